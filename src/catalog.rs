@@ -1,11 +1,14 @@
 //! The catalog: the one file that names every protocol, and the way from a scenario to its player.
 //! Each protocol is a chunk, which the page loads when one of its scenarios is opened.
 
+use std::any::Any;
+
 use crate::chunk;
 use crate::chunk::{Chunk, File};
 use crate::explorer::settings::Settings;
 use crate::presentation::comparison::Played;
 use crate::presentation::dyn_protocol::DynProtocol;
+use crate::presentation::dyn_protocol::value::{DebugText, print_whole_values};
 use crate::presentation::playback::{self, Playback};
 use crate::presentation::player::Player;
 use crate::presentation::protocol_view::ProtocolView;
@@ -14,6 +17,7 @@ use crate::protocols::atomic_commit::paxos_commit::PaxosCommit;
 use crate::protocols::atomic_commit::three_phase::ThreePhase;
 use crate::protocols::atomic_commit::two_phase::TwoPhase;
 use crate::protocols::backup::PrimaryBackup;
+use crate::protocols::chain::ChainReplication;
 use crate::protocols::hash_ring::HashRing;
 use crate::protocols::lock::DistributedLock;
 use crate::protocols::multi_paxos::MultiPaxos;
@@ -35,7 +39,7 @@ use crate::scenario::registry::{self, ProtocolInfo};
 use crate::scenario::scenario::Scenario;
 use crate::scenario::validate::{ScenarioError, ValidScenario};
 use crate::sim::params::{ParamError, Params};
-use crate::sim::protocol::Configured;
+use crate::sim::protocol::{Configured, StateValue};
 
 /// A generic function to call for each protocol with its types, for instance a test.
 pub trait ProtocolWork {
@@ -85,6 +89,7 @@ protocols! {
     REGISTER: QuorumRegister, in "register";
     LOCK: DistributedLock, in "register" beside(REGISTER.file, "2");
     BACKUP: PrimaryBackup, in "register" beside(REGISTER.file, "1");
+    CHAIN: ChainReplication, in "register" beside(REGISTER.file, "3");
     RAFT: Raft, in "raft";
     MULTI_PAXOS: MultiPaxos, in "raft" beside(RAFT.file, "1");
     VIEWSTAMPED: Viewstamped, in "raft" beside(RAFT.file, "2");
@@ -94,6 +99,36 @@ protocols! {
 chunk! {
     /// The stories of scripts. Whoever opens a link with a script needs none of them.
     static SCRIPT_STORIES: &'static [&'static [Entry]] = "scripts" of OwnProtocol::ENTRIES;
+}
+
+chunk! {
+    /// What `Debug` writes of the protocols' values, for exports with types.
+    static DEBUG_TEXT: DebugText = "types" of debug_text;
+}
+
+fn debug_text(value: &dyn Any) -> Option<String> {
+    struct Search<'a>(&'a dyn Any, Option<String>);
+    impl ProtocolWork for Search<'_> {
+        fn run<P: ProtocolView + Configured>(&mut self, _info: &ProtocolInfo) {
+            fn text<T: StateValue>(value: &dyn Any) -> Option<String> {
+                value.downcast_ref().map(|value: &T| format!("{value:?}"))
+            }
+            let Search(value, found) = self;
+            let found = found.take().or_else(|| text::<P::State>(*value));
+            let found = found.or_else(|| text::<P::Durable>(*value));
+            self.1 = found.or_else(|| text::<P::Message>(*value));
+        }
+    }
+    let mut search = Search(value, None);
+    for_each_protocol(&mut search);
+    search.1
+}
+
+/// From now on, exports have the values of protocols with their types. The error is the chunk to
+/// load before that.
+pub fn know_types() -> Result<(), &'static File> {
+    print_whole_values(*DEBUG_TEXT.get().ok_or(DEBUG_TEXT.file)?);
+    Ok(())
 }
 
 /// The protocol of a scenario that names none.
@@ -238,44 +273,46 @@ pub fn open(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
 
 /// Lets an edited run go on from what it has in common with the run before the edit.
 pub fn continue_run(edited: &mut dyn Player, previous: &mut dyn Player) {
-    #[cfg(any(test, target_family = "wasm"))]
+    #[cfg(any(debug_assertions, target_family = "wasm"))]
     playback::continue_from::<DynProtocol>(edited, previous);
-    #[cfg(not(any(test, target_family = "wasm")))]
+    #[cfg(not(any(debug_assertions, target_family = "wasm")))]
     for_each_protocol(&mut Continuation { edited, previous });
 }
 
 /// Two runs, which are of the protocol that [`playback::continue_from`] does anything for.
-#[cfg(not(any(test, target_family = "wasm")))]
+#[cfg(not(any(debug_assertions, target_family = "wasm")))]
 struct Continuation<'a> {
     edited: &'a mut dyn Player,
     previous: &'a mut dyn Player,
 }
 
-#[cfg(not(any(test, target_family = "wasm")))]
+#[cfg(not(any(debug_assertions, target_family = "wasm")))]
 impl ProtocolWork for Continuation<'_> {
     fn run<P: ProtocolView + Configured>(&mut self, _info: &ProtocolInfo) {
         playback::continue_from::<P>(self.edited, self.previous);
     }
 }
 
-fn play(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
+/// Makes the player of one side, which has to be valid. No event is simulated yet.
+pub fn play(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
     match parts().find(|part| part.info.id == scenario.protocol) {
         Some(part) => (part.play)(scenario),
         None => Err(ScenarioError::UnknownProtocol { id: scenario.protocol.to_string() }),
     }
 }
 
-/// All protocols of the page share one player, which keeps the download small. Unit tests have the
-/// page's player, too: it takes less time to compile.
-#[cfg(any(test, target_family = "wasm"))]
+/// All protocols of the page share one player, which keeps the download small. What is built
+/// without optimisation has the page's player, too: it takes less time to compile, and is what
+/// tests test.
+#[cfg(any(debug_assertions, target_family = "wasm"))]
 fn play_side<P: ProtocolView + Configured>(
     scenario: &Scenario,
 ) -> Result<Box<dyn Player>, ScenarioError> {
     player_of(make::<P>(&scenario.params), scenario)
 }
 
-/// Native programs have a player for each protocol, which is faster.
-#[cfg(not(any(test, target_family = "wasm")))]
+/// Optimised native programs have a player for each protocol, which is faster.
+#[cfg(not(any(debug_assertions, target_family = "wasm")))]
 fn play_side<P: ProtocolView + Configured>(
     scenario: &Scenario,
 ) -> Result<Box<dyn Player>, ScenarioError> {

@@ -50,6 +50,16 @@ bench_logs() {
     bench logs ${shiviz:+"$shiviz"}
 }
 
+# The browser's measurements are among the WebAssembly tests; of their output only the lines count.
+# What a run takes is measured alone, in memory that nothing else has used.
+bench_wasm() {
+    local output
+    output=$(CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
+        WASM_BINDGEN_TEST_TIMEOUT=600 cargo test --locked --profile page \
+        --target "$WASM_TARGET" --test wasm -- --nocapture "$@" 2>&1) || fail "$output"
+    printf '%s\n' "$output" | grep -o 'wasm: .*'
+}
+
 tools/install.sh
 need_browsers
 need_chromedriver
@@ -60,11 +70,7 @@ bench place
 bench explore
 bench_judge
 bench_logs
-# The browser's measurements are among the WebAssembly tests; of their output only the lines count.
-output=$(CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
-    WASM_BINDGEN_TEST_TIMEOUT=600 \
-    cargo test --locked --profile page --target "$WASM_TARGET" --test wasm -- --nocapture 2>&1) ||
-    fail "$output"
-printf '%s\n' "$output" | grep -o 'wasm: .*'
+bench_wasm a_run_of_a_million_events
+bench_wasm --skip a_run_of_a_million_events
 tools/build.sh
 node tests/browser/frames.mjs

@@ -22,6 +22,8 @@ use splitbrain::sim::time::Time;
 /// Two proposers that never agree, because one of the acceptors that all have to accept is down.
 const ENDLESS: &str = "paxos?p=2&n=5&q2=all&until=1000000000&q=0-0-blue.0-1-green&f=1c6";
 const SIZES: [u32; 2] = [20_000, 200_000];
+/// ShiViz takes a hundred times as long for ten times as many events.
+const SHIVIZ_MAX: u32 = 20_000;
 
 fn main() {
     let shiviz = env::args().nth(1);
@@ -33,7 +35,7 @@ fn main() {
         println!(
             "logs: splitbrain: {events} events, {arrows} messages: {ours_s:.2} s of processor time"
         );
-        let Some(shiviz) = &shiviz else { continue };
+        let Some(shiviz) = shiviz.as_ref().filter(|_| events <= SHIVIZ_MAX) else { continue };
         let file = env::temp_dir().join(format!("splitbrain-{}.log", std::process::id()));
         fs::write(&file, log).expect("a temporary file");
         let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("logs/shiviz.mjs");

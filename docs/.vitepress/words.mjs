@@ -8,6 +8,7 @@ const CHAPTERS = [
   ["paxos", "Paxos, and Paxos Commit", "Paxos 与 Paxos Commit"],
   ["replication", "Replication, and what clients can rely on", "数据复制，以及客户端可以依赖什么"],
   ["primary-backup", "Primary–backup replication", "主备复制"],
+  ["chain-replication", "Chain replication", "链式复制"],
   ["raft", "Raft: one log on many servers", "Raft：多个服务器，一份日志"],
   ["multi-paxos", "Multi-Paxos: one decision after another", "Multi-Paxos：一个接一个地作出决定"],
   ["viewstamped-replication", "Viewstamped Replication: a log without disks", "Viewstamped Replication：不用磁盘的日志"],

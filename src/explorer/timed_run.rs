@@ -191,7 +191,9 @@ impl<P: Protocol> Writer<'_, P> {
                 return (due >= after(node).max(in_order)).then_some(due);
             }
             Action::Sync { node } => self.nodes[node.index()].synced,
-            Action::Choose { node, .. } => self.nodes[node.index()].until,
+            Action::Choose { node, .. } | Action::Tick { node, .. } => {
+                self.nodes[node.index()].until
+            }
             Action::Crash { node, .. } if self.world.node(*node).writing => after(node),
             _ => last,
         })

@@ -146,6 +146,9 @@ pub struct LaneViews {
     pub verdicts: DrawSide,
     /// The bars on the lanes of the diagram.
     pub layer: fn(&LaneLayerProps) -> Html,
+    /// Whether compared sides are shown as rows, and the rows.
+    pub has_rows: fn(&[RenderContext]) -> bool,
+    pub rows: DrawSides,
 }
 
 /// Views of the chunk `gallery`.

@@ -35,11 +35,13 @@ use crate::page::msg::{Cmd, Msg};
 use crate::page::options::Layer;
 use crate::page::panels::challenge;
 use crate::page::panels::problem;
+use crate::page::side_rows;
 use crate::page::story;
 use crate::page::update::editing;
 use crate::page::update::import_export;
 use crate::presentation::player::LocalizedText;
 use crate::presentation::search_job::{JobRequest, Report};
+use crate::scenario::comparison::SIDES_MAX;
 
 chunk! {
     /// Editing, import and export: all that is not needed to show the first run. It is fetched
@@ -127,7 +129,12 @@ chunk! {
     /// What clients saw: operations on their lanes, and the verdict on their answers. It is fetched
     /// when a client has asked for something that is judged.
     pub static LANES: LaneFunctions = "lanes" beside(LANES_FILE, "1") of LaneFunctions {
-        views: LaneViews { verdicts: lanes::verdicts::verdicts, layer: lanes::layer::layer },
+        views: LaneViews {
+            verdicts: lanes::verdicts::verdicts,
+            layer: lanes::layer::layer,
+            has_rows: side_rows::are_shown,
+            rows: side_rows::rows,
+        },
         refresh: derived::lanes::refresh,
     };
 }
@@ -240,7 +247,8 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
         missing.push(EDITOR.file);
     }
     let is_judged = |run: &Run| !run.player.borrow().lanes().is_empty();
-    if !LANES.file.is_here() && model.runs.iter().any(is_judged) {
+    let needs_lanes = model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged);
+    if !LANES.file.is_here() && needs_lanes {
         missing.push(LANES.file);
     }
     // The first run is shown before the means to edit it are fetched.

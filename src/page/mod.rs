@@ -28,6 +28,7 @@ pub mod platform;
 pub mod progress;
 pub mod ring_options;
 pub mod run;
+pub mod side_rows;
 pub mod store;
 pub mod story;
 pub mod story_state;

@@ -15,10 +15,10 @@ use crate::page::model::{Dialog, LowerPane, Tab, Tool};
 use crate::page::options::Theme;
 use crate::page::page_cmd::PageCmd;
 use crate::page::ring_options::RingMsg;
-use crate::page::story_state::{Mode, WritingMsg};
+pub use crate::page::story_state::StoryMsg;
+use crate::page::story_state::WritingMsg;
 use crate::presentation::export::Format;
 use crate::presentation::lanes::verdict::Promise;
-use crate::presentation::narration::reading::Named;
 use crate::presentation::search_job::JobRequest;
 use crate::scenario::scenario::TimedRequest;
 use crate::sim::fault::{Fault, TimedFault};
@@ -41,47 +41,6 @@ pub enum Copied {
     /// A sequence diagram.
     Diagram,
     Failed,
-}
-
-/// What readers of a story do.
-#[derive(Clone, Debug, PartialEq)]
-pub enum StoryMsg {
-    ModePicked {
-        mode: Mode,
-    },
-    /// An index into [`ReadingPace::ALL`](crate::page::story_state::ReadingPace).
-    PacePicked {
-        index: usize,
-    },
-    FutureShown {
-        shown: bool,
-    },
-    ToolsShown {
-        shown: bool,
-    },
-    /// A word of the note that names something in the picture is pointed at.
-    Pointed {
-        at: Option<Named>,
-    },
-    /// Text was selected, or no longer is.
-    TextSelected {
-        selected: bool,
-    },
-    /// A node of the picture is pointed at, or has the focus.
-    NodePointed {
-        node: Option<NodeId>,
-    },
-    WentOn,
-    StartedAgain,
-    /// Only picture and note are shown, as large as the screen allows, or no longer.
-    PresentationSwitched,
-    /// A step of the explanation of a violation, or the violation itself.
-    ReasonShown {
-        step: Option<usize>,
-    },
-    NotePicked {
-        index: usize,
-    },
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -286,6 +245,10 @@ pub enum Msg {
         protocol: &'static str,
     },
     SideRemoved {
+        side: usize,
+    },
+    /// One side is to be shown alone.
+    SideKept {
         side: usize,
     },
     SeedAsked,

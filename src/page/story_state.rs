@@ -277,6 +277,47 @@ impl StoryState {
     }
 }
 
+/// What readers of a story do.
+#[derive(Clone, Debug, PartialEq)]
+pub enum StoryMsg {
+    ModePicked {
+        mode: Mode,
+    },
+    /// An index into [`ReadingPace::ALL`](crate::page::story_state::ReadingPace).
+    PacePicked {
+        index: usize,
+    },
+    FutureShown {
+        shown: bool,
+    },
+    ToolsShown {
+        shown: bool,
+    },
+    /// A word of the note that names something in the picture is pointed at.
+    Pointed {
+        at: Option<Named>,
+    },
+    /// Text was selected, or no longer is.
+    TextSelected {
+        selected: bool,
+    },
+    /// A node of the picture is pointed at, or has the focus.
+    NodePointed {
+        node: Option<NodeId>,
+    },
+    WentOn,
+    StartedAgain,
+    /// Only picture and note are shown, as large as the screen allows, or no longer.
+    PresentationSwitched,
+    /// A step of the explanation of a violation, or the violation itself.
+    ReasonShown {
+        step: Option<usize>,
+    },
+    NotePicked {
+        index: usize,
+    },
+}
+
 /// What the writer of a story does.
 #[derive(Clone, Debug, PartialEq)]
 pub enum WritingMsg {

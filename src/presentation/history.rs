@@ -120,6 +120,8 @@ pub struct ClientEvent {
     pub time: Time,
     /// The node that received the request.
     pub node: NodeId,
+    /// Nobody has asked for this: it says what was there from the start.
+    pub is_stored: bool,
 }
 
 /// An operation without an answer so far.
@@ -197,7 +199,7 @@ impl Recorder {
             self.processes - 1
         });
         let (f, value, kind) = (operation.f, operation.value.clone(), ClientEventKind::Invoke);
-        self.events.push(ClientEvent { process, kind, f, value, time, node });
+        self.events.push(ClientEvent { process, kind, f, value, time, node, is_stored: false });
         self.open.push(Open { process, node, operation, lost_by_node: false });
         process
     }
@@ -219,7 +221,7 @@ impl Recorder {
     fn end(&mut self, open: &Open, kind: ClientEventKind, value: Option<Edn>, time: Time) {
         let value = value.unwrap_or_else(|| open.operation.value.clone());
         let (process, f, node) = (open.process, open.operation.f, open.node);
-        self.events.push(ClientEvent { process, kind, f, value, time, node });
+        self.events.push(ClientEvent { process, kind, f, value, time, node, is_stored: false });
         // A process whose answer is unknown makes no more requests.
         if kind != ClientEventKind::Info {
             self.free.push(process);

@@ -14,6 +14,7 @@ pub mod imported_trace;
 pub mod lanes;
 pub mod layout;
 pub mod logs;
+pub mod manner;
 pub mod narration;
 pub mod picture;
 pub mod playback;
@@ -25,6 +26,7 @@ pub mod ring_data;
 pub mod run_text;
 pub mod search_job;
 mod session_history;
+pub mod side_row;
 pub mod violation_search;
 pub mod window;
 

@@ -15,6 +15,7 @@ pub use crate::presentation::event_view::{EventView, MessageEnd, MessageView};
 use crate::presentation::history::ClientAct;
 use crate::presentation::lanes::{Clients, Lanes};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 pub use crate::presentation::picture::{
     Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
 };
@@ -78,6 +79,11 @@ pub trait Player: Any {
     /// Who asks for something in this run.
     fn clients(&self) -> Clients {
         Clients::Others
+    }
+
+    /// How copies are kept, if clients read and write them.
+    fn manner(&self) -> Option<Manner> {
+        None
     }
 
     /// The operations of clients that are nodes, what nodes did for others, and what they hold or

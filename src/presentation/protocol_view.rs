@@ -8,6 +8,7 @@ use crate::presentation::history::{Completion, Edn, Operation, Outcome};
 use crate::presentation::lanes::requests::{Reaction, RequestStep};
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{
     Caption, ClusterInfo, LocalizedText, NodeBadge, Outline, ParamText, RanPart,
 };
@@ -34,6 +35,10 @@ pub trait ProtocolView: Protocol {
         _disk: &Self::Durable,
     ) -> NodeAppearance {
         NodeAppearance { ring: Outline::Plain, badge: None, caption: None }
+    }
+    /// What a node has on disk as `Debug` writes it, for exports with types.
+    fn debug_disk(&self, disk: &Self::Durable) -> String {
+        format!("{disk:?}")
     }
     /// The text of a note. The default is the note's own English in both languages.
     fn note(&self, note: &Self::Note) -> LocalizedText {
@@ -79,6 +84,11 @@ pub trait ProtocolView: Protocol {
     /// `request_steps`, or in `operation` and `completion`, as [`Clients`] says.
     fn clients(&self) -> Clients {
         Clients::Others
+    }
+
+    /// How it keeps copies, if clients read and write them.
+    fn manner(&self) -> Option<Manner> {
+        None
     }
 
     /// What a node did in an event for clients outside of the cluster.

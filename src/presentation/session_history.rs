@@ -25,8 +25,10 @@ struct Asked {
 /// time `end`, ends as unknown.
 pub fn session_history(lanes: &Lanes, events_max: u32, end: Time) -> Vec<ClientEvent> {
     let operations = lanes.operations.iter().filter(|one| one.asked.event < events_max);
-    let has_keys = operations.clone().map(|one| one.access.key).collect::<BTreeSet<u8>>().len() > 1;
-    let operations = operations.map(|one| operation(lanes, one, has_keys));
+    let keys: BTreeSet<u8> = operations.clone().map(|one| one.access.key).collect();
+    let nothing = value_of_nothing(operations.clone(), events_max);
+    let registers = Registers { lanes, has_keys: keys.len() > 1, nothing };
+    let operations = operations.map(|one| registers.operation(one));
     let transactions = lanes.transactions.iter().filter(|one| one.asked.event < events_max);
     let transactions = transactions.map(|one| transaction(lanes, one));
     let list: Vec<Asked> = operations.chain(transactions).collect();
@@ -41,7 +43,10 @@ pub fn session_history(lanes: &Lanes, events_max: u32, end: Time) -> Vec<ClientE
         };
         let answer = if kind == ClientEventKind::Ok { one.answer } else { one.question.clone() };
         let (process, f, node) = (processes.number(one.client, one.session), one.f, one.client);
-        let event = |kind, value, time| ClientEvent { process, kind, f, value, time, node };
+        let event = |kind, value, time| {
+            let is_stored = false;
+            ClientEvent { process, kind, f, value, time, node, is_stored }
+        };
         // In one event a client is answered before it asks for the next thing.
         let is_at_once = at.event == one.asked.event;
         let invoke = event(ClientEventKind::Invoke, one.question, one.asked.time);
@@ -49,55 +54,92 @@ pub fn session_history(lanes: &Lanes, events_max: u32, end: Time) -> Vec<ClientE
         events.push(((at.event, if is_at_once { 2 } else { 0 }), event(kind, answer, at.time)));
     }
     events.sort_by_key(|(order, _)| *order);
-    let first = stored(lanes, has_keys, processes.count());
+    let first = registers.stored(&keys, processes.count());
     first.into_iter().chain(events.into_iter().map(|(_, event)| event)).collect()
 }
 
-fn operation(lanes: &Lanes, operation: &ClientOperation, has_keys: bool) -> Asked {
-    let ClientOperation { client, session, access, asked, end } = *operation;
-    // A read has found nothing until it is answered.
-    let (f, question, answer) = match access.action {
-        Action::Read(found) => ("read", Edn::Nil, edn(found)),
-        Action::Write(value) => ("write", edn(value), edn(value)),
-        Action::Update(Update::Add(addend), _) => {
-            let addend = Edn::Whole(addend);
-            ("add", addend.clone(), Edn::Vector(vec![addend, edn(access.action.result())]))
-        }
-        Action::Update(Update::Swap { from, to }, _) => {
-            let values = Edn::Vector(vec![Edn::Whole(from), Edn::Whole(to)]);
-            ("cas", values.clone(), values)
-        }
-    };
-    // A compare-and-swap that finds another value has no effect.
-    let end = match end {
-        OperationEnd::Answered(at) if f == "cas" && !access.action.changes() => {
-            OperationEnd::Failed(at)
-        }
-        end => end,
-    };
-    let value = |value| keyed(&lanes.key_name(access.key), value, has_keys);
-    Asked { client, session, asked, end, f, question: value(question), answer: value(answer) }
+/// The number that stands for nothing. Checkers take `nil` for an answer that nobody knows, so what
+/// clients find in an empty register has to be a number that no client writes. Those that add, or
+/// compare and swap, take nothing for 0.
+fn value_of_nothing<'a>(
+    operations: impl Iterator<Item = &'a ClientOperation> + Clone,
+    events_max: u32,
+) -> Option<i64> {
+    let actions = operations.clone().map(|one| one.access.action);
+    if actions.clone().any(|action| matches!(action, Action::Update(..))) {
+        return Some(0);
+    }
+    let mut answered = operations
+        .filter(|one| matches!(one.end, OperationEnd::Answered(at) if at.event < events_max));
+    let written: BTreeSet<Value> =
+        actions.filter(|one| one.changes()).map(Action::result).collect();
+    let is_found = answered.any(|one| one.access.action == Action::Read(None));
+    is_found.then(|| (0..).find(|value| !written.contains(&Some(*value))))?
 }
 
-/// Checkers of one register want its values alone; those of several want keys with them.
-fn keyed(key: &str, value: Edn, has_keys: bool) -> Edn {
-    if has_keys { Edn::Vector(vec![Edn::text(key), value]) } else { value }
+/// How the registers of a history are written.
+struct Registers<'a> {
+    lanes: &'a Lanes,
+    /// Checkers of one register want its values alone; those of several want keys with them.
+    has_keys: bool,
+    /// What stands for nothing, if clients have found that or count with it.
+    nothing: Option<i64>,
 }
 
-fn edn(value: Value) -> Edn {
-    value.map_or(Edn::Nil, Edn::Whole)
-}
+impl Registers<'_> {
+    fn operation(&self, operation: &ClientOperation) -> Asked {
+        let ClientOperation { client, session, access, asked, end } = *operation;
+        // A read has found nothing until it is answered.
+        let (f, question, answer) = match access.action {
+            Action::Read(found) => ("read", Edn::Nil, self.value(found)),
+            Action::Write(value) => ("write", self.value(value), self.value(value)),
+            Action::Update(Update::Add(addend), _) => {
+                let addend = Edn::Whole(addend);
+                let sum = self.value(access.action.result());
+                ("add", addend.clone(), Edn::Vector(vec![addend, sum]))
+            }
+            Action::Update(Update::Swap { from, to }, _) => {
+                let values = Edn::Vector(vec![Edn::Whole(from), Edn::Whole(to)]);
+                ("cas", values.clone(), values)
+            }
+        };
+        // A compare-and-swap that finds another value has no effect.
+        let end = match end {
+            OperationEnd::Answered(at) if f == "cas" && !access.action.changes() => {
+                OperationEnd::Failed(at)
+            }
+            end => end,
+        };
+        let [question, answer] = [question, answer].map(|value| self.keyed(access.key, value));
+        Asked { client, session, asked, end, f, question, answer }
+    }
 
-/// What keys held from the start: a process of its own wrote it before anybody asked.
-fn stored(lanes: &Lanes, has_keys: bool, process: u32) -> Vec<ClientEvent> {
-    let held = lanes.keys.iter().filter(|key| key.first.is_some());
-    let writes = held.flat_map(|key| {
-        [ClientEventKind::Invoke, ClientEventKind::Ok].map(|kind| {
-            let value = keyed(&key.name, edn(key.first), has_keys);
-            ClientEvent { process, kind, f: "write", value, time: Time::ZERO, node: NodeId(0) }
-        })
-    });
-    writes.collect()
+    fn value(&self, value: Value) -> Edn {
+        value.or(self.nothing).map_or(Edn::Nil, Edn::Whole)
+    }
+
+    fn keyed(&self, key: u8, value: Edn) -> Edn {
+        if !self.has_keys {
+            return value;
+        }
+        Edn::Vector(vec![Edn::text(self.lanes.key_name(key)), value])
+    }
+
+    /// What registers held from the start: a process of its own wrote it before anybody asked.
+    fn stored(&self, keys: &BTreeSet<u8>, process: u32) -> Vec<ClientEvent> {
+        let held = keys.iter().filter_map(|key| {
+            let named = self.lanes.keys.get(usize::from(*key));
+            let first = self.value(named.and_then(|key| key.first));
+            (first != Edn::Nil).then(|| self.keyed(*key, first))
+        });
+        let writes = held.flat_map(|value| {
+            [ClientEventKind::Invoke, ClientEventKind::Ok].map(|kind| {
+                let (value, time, node) = (value.clone(), Time::ZERO, NodeId(0));
+                ClientEvent { process, kind, f: "write", value, time, node, is_stored: true }
+            })
+        });
+        writes.collect()
+    }
 }
 
 /// A transaction as Elle reads it. Each account is a list of its versions: a transaction that

@@ -48,6 +48,8 @@ fn link_by_hand(text: &str) -> Option<&str> {
 /// Whether the text behind a link may be the rest of it.
 fn goes_on(link: &str, behind: &str) -> bool {
     const JOINTS: [char; 5] = ['.', '?', '&', '=', '-'];
+    // Chinese input methods write these in full width.
+    let behind = behind.replace('＝', "=").replace('＆', "&");
     let mut words = behind.split(ends_link);
     if words.clone().any(|word| word.starts_with("c=") || word.contains("?c=")) {
         // The checksum of a link that the page made.

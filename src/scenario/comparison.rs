@@ -14,6 +14,8 @@ use crate::sim::params::Params;
 
 /// The largest number of sides, with the scenario's own.
 pub const SIDES_MAX: usize = 3;
+/// The same if all sides have clients that read and write: then each side can be shown as a row.
+pub const ROWS_MAX: usize = 8;
 
 /// A further side of a comparison: its protocol and parameters. The script is the scenario's.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,6 +43,14 @@ pub struct ScriptMapping {
 
 pub fn count(scenario: &Scenario) -> usize {
     1 + scenario.compared_with.len()
+}
+
+/// The largest number of sides that a comparison of these protocols may have.
+pub fn sides_max(scenario: &Scenario, protocols: &[ProtocolInfo]) -> usize {
+    let beside = scenario.compared_with.iter().map(|side| side.protocol);
+    let mut sides =
+        beside.chain([scenario.protocol]).filter_map(|id| registry::find(protocols, id));
+    if sides.all(|info| info.has_clients) { ROWS_MAX } else { SIDES_MAX }
 }
 
 /// The protocol and parameters of a side. Side 0 is the scenario's own.

@@ -21,6 +21,8 @@ pub struct ProtocolInfo {
     pub accepts: fn(&Params, NodeId, RequestText) -> Result<(), String>,
     /// The scenario that its bare id stands for.
     pub plain: fn() -> Scenario,
+    /// Whether its clients are nodes that read and write.
+    pub has_clients: bool,
     /// Its scenarios with a story.
     pub gallery: &'static [&'static [Entry]],
 }
@@ -33,6 +35,7 @@ impl ProtocolInfo {
             names: names::<P>,
             accepts: accepts::<P>,
             plain: P::plain,
+            has_clients: P::HAS_CLIENTS,
             gallery: P::ENTRIES,
         }
     }

@@ -6,7 +6,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use crate::lang::LocalizedText;
-use crate::scenario::comparison::{self, SIDES_MAX};
+use crate::scenario::comparison;
 use crate::scenario::fault_table::FaultParts;
 use crate::scenario::fault_table::field::Value;
 pub use crate::scenario::problem::{Place, Problem, Quantity, ScenarioError};
@@ -169,7 +169,7 @@ pub fn items<'a>(
     params(&scenario.params, info)?;
     let own = (info.names)(&scenario.params).map_err(ScenarioError::Param)?.len();
     let nodes = comparison::names(scenario, protocols)?.len();
-    counts(scenario, nodes)?;
+    counts(scenario, nodes, comparison::sides_max(scenario, protocols))?;
     until(scenario.until).map_err(|problem| at(Place::Until, problem))?;
     link(&scenario.network.default).map_err(|problem| at(Place::Network, problem))?;
     for (ends, config) in &scenario.network.links {
@@ -216,14 +216,14 @@ fn base(scenario: &Scenario, protocols: &[ProtocolInfo]) -> Result<(), Problem> 
     }
 }
 
-fn counts(scenario: &Scenario, nodes: usize) -> Result<(), ScenarioError> {
+fn counts(scenario: &Scenario, nodes: usize, sides_max: usize) -> Result<(), ScenarioError> {
     let counts = [
         (Place::Nodes, nodes, NODES_MAX),
         (Place::Links, scenario.network.links.len(), LINKS_MAX),
         (Place::Requests, scenario.requests.len(), REQUESTS_MAX),
         (Place::Faults, scenario.faults.len(), FAULTS_MAX),
         (Place::Notes, scenario.story.notes.len(), NOTES_MAX),
-        (Place::Sides, comparison::count(scenario), SIDES_MAX),
+        (Place::Sides, comparison::count(scenario), sides_max),
     ];
     match counts.into_iter().find(|(_, found, max)| found > max) {
         Some((place, found, max)) => Err(at(place, Problem::TooMany { found, max })),

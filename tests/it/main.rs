@@ -56,6 +56,7 @@ mod page {
     mod logs;
     mod players;
     mod ring_drawings;
+    mod side_rows;
 }
 
 mod placement {
@@ -67,6 +68,7 @@ mod placement {
 
 mod protocols {
     mod catalog;
+    mod chain_replication;
     mod fault_schedules;
     mod golden;
     mod hash_ring;

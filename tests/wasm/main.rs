@@ -17,7 +17,8 @@ use splitbrain::sim::fingerprint;
 use splitbrain::sim::scheduler::random::{self, Stream};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
-wasm_bindgen_test_configure!(run_in_browser);
+// In a worker: the driver gives up on a page that does not answer for 30 s.
+wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 #[wasm_bindgen_test]
 fn draws_are_the_same_as_native() {

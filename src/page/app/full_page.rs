@@ -180,6 +180,14 @@ pub fn stages(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     }
 }
 
+/// On a phone: the picture of one side with a switch to the others, or all sides as rows.
+pub fn narrow_stage(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    if sides::has_rows(contexts) {
+        return stages(context, contexts);
+    }
+    html! { <>{ sides::switch(contexts) }{ stage(context) }</> }
+}
+
 pub fn stage(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let tools = shows_tools(context);
@@ -253,8 +261,7 @@ fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <main>
             <h1 class="hidden">{ panels::title(model, run) }</h1>
-            { sides::switch(contexts) }
-            { stage(context) }
+            { narrow_stage(context, contexts) }
             if model.imported_trace.is_none() {
                 { story::band::band(context) }
             }
@@ -283,7 +290,7 @@ fn sheet(context: &RenderContext) -> Html {
                 { panels::lower_pane_switch(context) }
                 if model.lower_pane == LowerPane::Log {
                     { panels::log(context) }
-                } else if model.lower_pane == LowerPane::Comparison {
+                } else if model.lower_pane == LowerPane::Comparison && model.has_ring() {
                     { context.ring(|views| views.comparison) }
                 } else {
                     { pictures::diagram(context) }

@@ -20,7 +20,7 @@ use crate::page::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
 use crate::page::msg::{Msg, StoryMsg};
 use crate::page::store::StoreHandle;
 use crate::presentation::player::Window;
-use crate::scenario::comparison::SIDES_MAX;
+use crate::scenario::comparison::ROWS_MAX;
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
@@ -30,7 +30,7 @@ pub struct AppProps {
 pub struct App {
     send: Callback<Msg>,
     /// One for every side that a scenario may have.
-    sides: [(DerivedState, DrawingCallbacks); SIDES_MAX],
+    sides: [(DerivedState, DrawingCallbacks); ROWS_MAX],
 }
 
 const NO_WINDOW: Window = Window {

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::catalog;
 use crate::lang::StaticText;
 use crate::page::app::panels::title;
 use crate::page::app::ring;
@@ -22,7 +23,7 @@ use crate::page::msg::Msg;
 use crate::page::panels::banner::{FailedDownloadProps, failed_download};
 use crate::page::strings;
 use crate::presentation::request_form;
-use crate::scenario::comparison::SIDES_MAX;
+use crate::scenario::comparison;
 use crate::scenario::scenario::TimedRequest;
 use crate::sim::protocol::NodeId;
 use crate::sim::request_text::RequestText;
@@ -44,7 +45,8 @@ pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Optio
             framed(ui, model, strings::SHARE_TITLE, true, shared(ui, model, run, link))
         }
         Dialog::Compare => {
-            let room = model.runs.len() < SIDES_MAX;
+            let most = comparison::sides_max(run.script(), &catalog::protocols());
+            let room = model.runs.len() < most;
             let protocol = run.scenario.protocol;
             let body = memo(compare, CompareProps { ui: ui.clone(), protocol, room });
             framed(ui, model, strings::PUT_BESIDE_TITLE, false, body)

@@ -17,6 +17,7 @@ use crate::page::panels::rules::value_words;
 use crate::page::strings;
 use crate::page::strings::sentences;
 use crate::presentation::player::{PropertyView, Verdict};
+use crate::scenario::comparison::SIDES_MAX;
 
 /// The title of a side: its protocol if the sides have several, and the parameters in which it
 /// differs from others of the same protocol.
@@ -24,20 +25,24 @@ pub fn title_of(run: &Run, model: &Model, lang: Lang) -> String {
     let own = &run.scenario;
     let alike: Vec<&Run> =
         model.runs.iter().filter(|other| other.scenario.protocol == own.protocol).collect();
-    let mut words: Vec<String> = Vec::new();
+    let (mut words, mut as_usual): (Vec<String>, Vec<String>) = Default::default();
     if alike.len() < model.runs.len() {
         words.push(run.cluster.protocol.get(lang).to_string());
     }
     for param in &run.cluster.params {
         let value = own.params.get(&param.spec);
         let differs = |other: &&Run| other.scenario.params.get(&param.spec) != value;
-        if value != param.spec.default && alike.iter().any(differs) {
+        if alike.iter().any(differs) {
+            let list = if value == param.spec.default { &mut as_usual } else { &mut words };
             let value = value_words(lang, param, value);
-            words.push(format!("{}: {value}", param.title.get(lang)));
+            list.push(format!("{}: {value}", param.title.get(lang)));
         }
     }
     if words.is_empty() && own.protocol == OWN {
         words.extend(script_title(run, &alike, lang));
+    }
+    if words.is_empty() && as_usual.len() == 1 {
+        words = as_usual;
     }
     if words.is_empty() {
         words.push(strings::RULES_AS_THEY_ARE.get(lang).to_string());
@@ -130,7 +135,17 @@ fn class(context: &RenderContext, name: &'static str) -> Classes {
     classes!(name, "side", context.has_focus().then_some("focused"))
 }
 
+/// Whether the sides are shown as rows. Too many for pictures wait until rows can be drawn.
+pub fn has_rows(contexts: &[RenderContext]) -> bool {
+    let lanes = contexts.first().and_then(|context| context.loaded.lanes);
+    lanes.map_or(contexts.len() > SIDES_MAX, |views| (views.has_rows)(contexts))
+}
+
 pub fn pictures(contexts: &[RenderContext]) -> Html {
+    if has_rows(contexts) {
+        let lanes = contexts.first().and_then(|context| context.loaded.lanes);
+        return lanes.map_or_else(Html::default, |views| (views.rows)(contexts));
+    }
     let pictures = contexts.iter().map(|context| {
         html! {
             <section key={context.side} class={class(context, "stage")} aria-label={title(context)}>
@@ -149,6 +164,9 @@ pub fn pictures(contexts: &[RenderContext]) -> Html {
 pub fn diagrams(contexts: &[RenderContext]) -> Html {
     if let [alone] = contexts {
         return pictures::diagram(alone);
+    }
+    if has_rows(contexts) {
+        return Html::default();
     }
     let diagrams = contexts.iter().map(|context| {
         let title = title(context);

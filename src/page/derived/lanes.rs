@@ -2,8 +2,18 @@
 
 use std::rc::Rc;
 
+use crate::catalog;
 use crate::page::model::{Model, Run};
+use crate::presentation::lanes::Clients;
 use crate::presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use crate::presentation::side_row::SideRow;
+use crate::presentation::side_row::price::{Prices, in_peace, measure};
+use crate::scenario::scenario::Scenario;
+use crate::sim::protocol::NodeId;
+
+/// A run that measures prices ends long before that, unless a script never does.
+const TURNS_MAX: u32 = 10;
+const EVENTS_AT_ONCE: u32 = 2_000;
 
 #[derive(Default)]
 pub struct LaneState {
@@ -13,6 +23,10 @@ pub struct LaneState {
     /// The promise whose break is explained: the one that the reader has chosen, or else the
     /// strongest that is broken by now.
     pub explained: Option<Promise>,
+    /// The row of this side, while it is compared with others and has clients.
+    pub row: Option<Rc<SideRow>>,
+    /// The prices of this side, and the run in which they were measured.
+    prices: Option<(Scenario, Option<Prices>)>,
 }
 
 pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
@@ -22,6 +36,12 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
         let lanes = player.lanes();
         let judge = || Rc::new(JudgedLanes::new(lanes, player.clients()));
         state.judged = (!lanes.is_empty()).then(judge);
+        let is_row = model.runs.len() > 1 && player.clients() == Clients::Nodes;
+        state.row = is_row.then(|| {
+            let client = lanes.operations.first().map_or(NodeId(0), |first| first.client);
+            let prices = prices(state, &run.scenario, client);
+            Rc::new(SideRow::new(&**player, prices))
+        });
     }
     let Some(judged) = &state.judged else {
         state.explained = None;
@@ -34,6 +54,20 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
     let chosen =
         model.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));
     state.explained = chosen.or_else(|| promises.into_iter().find(is_broken));
+}
+
+/// What an operation of this side costs in peace, measured anew if that may have changed.
+fn prices(state: &mut LaneState, side: &Scenario, client: NodeId) -> Option<Prices> {
+    let scenario = in_peace(side, client);
+    if let Some((_, prices)) = state.prices.as_ref().filter(|(known, _)| *known == scenario) {
+        return *prices;
+    }
+    let prices = catalog::play(&scenario).ok().and_then(|mut player| {
+        let is_over = (0..TURNS_MAX).any(|_| player.advance(EVENTS_AT_ONCE).finished);
+        is_over.then(|| measure(&*player))?
+    });
+    state.prices = Some((scenario, prices));
+    prices
 }
 
 /// A verdict holds for every moment of what was judged. So a run that is still simulated is judged

@@ -62,13 +62,15 @@ pub fn find(query: &str) -> Found {
         let has_some = || texts.iter().any(|text| has_one_word(*text, &query));
         let place = place.or_else(|| has_some().then_some(texts.len()));
         if let Some(rank) = if is_of_topic { Some(0) } else { place.map(|place| place + 1) } {
-            stories.push((rank, (story, details.summary)));
+            let missing = query.split(' ').filter(|word| !has(story.title, word)).count();
+            let order = (rank, if rank > WHOLE_RANK_MAX { missing } else { 0 });
+            stories.push((order, (story, details.summary)));
         }
     }
-    stories.sort_by_key(|(rank, _)| *rank);
+    stories.sort_by_key(|(order, _)| *order);
     // What has only some of the words is shown where nothing has all of them.
-    let first = stories.first().map_or(0, |(rank, _)| *rank);
-    stories.retain(|(rank, _)| *rank <= WHOLE_RANK_MAX.max(first));
+    let first = stories.first().map_or(0, |((rank, _), _)| *rank);
+    stories.retain(|((rank, _), _)| *rank <= WHOLE_RANK_MAX.max(first));
     let chapters = chapters().filter(|(_, title)| {
         let is_named = |name: StaticText| has(*title, &name.en.to_ascii_lowercase());
         tells_of(*title, &query, same) || name.is_some_and(is_named)

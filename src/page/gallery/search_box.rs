@@ -66,7 +66,10 @@ fn use_search(props: &SearchProps) -> Html {
     let on_input = {
         let (platform, search, active) = (ui.platform.clone(), search.clone(), active.clone());
         Callback::from(move |event: InputEvent| {
-            active.set(0);
+            // This draws the field anew, with what stood there before the letter.
+            if *active > 0 {
+                active.set(0);
+            }
             search.emit(platform.value(&event));
         })
     };

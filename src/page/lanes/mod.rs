@@ -3,6 +3,7 @@
 
 pub mod layer;
 pub mod next_break;
+mod statements;
 pub mod verdicts;
 
 use std::rc::Rc;

@@ -5,7 +5,9 @@ use yew::prelude::*;
 use crate::judge::operation::Action;
 use crate::lang::{Lang, LocalizedText};
 use crate::page::context::RenderContext;
+use crate::page::lanes::statements::statements;
 use crate::page::msg::Msg;
+use crate::page::side_rows;
 use crate::page::strings::lanes as words;
 use crate::presentation::lanes::explanation::OperationText;
 use crate::presentation::lanes::verdict::{JudgedLanes, Promise, Standing, promise_text};
@@ -15,6 +17,9 @@ pub fn verdicts(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
     let Some(judged) = derived.lanes.judged.as_deref() else { return Html::default() };
     let promises = judged.promises();
+    if promises.is_empty() && model.runs.len() > 1 {
+        return statements(context);
+    }
     let is_kept = |promise: &Promise| !matches!(judged.at(*promise, u32::MAX), Standing::Broken(_));
     // A story says beside its notes what must hold. Beside a transaction that ends differently at
     // two nodes, ticks about the order of reads and writes would say that all is well.
@@ -68,6 +73,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
                         { ui.t(words::SHOW_ORDER) }
                     </button>
                 }
+                { side_rows::switch(context) }
             </div>
             if let Some((name, meaning)) = asked.map(promise_text) {
                 <p class="hint"><b>{ ui.t(name) }</b>{ ": " }{ ui.t(meaning) }</p>

@@ -19,6 +19,7 @@ use crate::page::strings;
 use crate::page::strings::rounds::in_words;
 use crate::page::strings::sentences;
 use crate::page::strings::story as words;
+use crate::presentation::narration::deed::rule_name;
 use crate::presentation::narration::reading::named_nodes;
 use crate::presentation::player::{Fact, NodeView, ParamText, Status};
 use crate::scenario::gallery::Lesson;
@@ -232,7 +233,7 @@ fn law(ui: &UiContext, param: &ParamText, value: &str) -> Html {
                 })
             }
             <div>
-                <label {id} for={switch_id}>{ ui.t(param.title) }</label>
+                <label {id} for={switch_id}>{ rule_name(param).get(ui.lang).to_string() }</label>
                 <p>
                     if is_kept {
                         { ui.t(param.meaning) }

@@ -24,6 +24,7 @@ use crate::presentation::narration::{
 use crate::presentation::player::{
     Caption, LocalizedText, MessageView, Moment, NodeLook, Picture, Player, Status,
 };
+use crate::scenario::comparison;
 use crate::scenario::gallery::{Entry, Lesson};
 use crate::scenario::scenario::Scenario;
 use crate::scenario::validate::ValidScenario;
@@ -238,7 +239,10 @@ fn next_of_path(id: &str) -> Option<Story> {
 
 /// The rules whose values differ from those of the author's run.
 fn switched(model: &Model, run: &Run) -> Vec<&'static str> {
-    let Some(original) = original(model, run.script()) else { return Vec::new() };
+    let original = original(model, run.script());
+    let Some(original) = original.and_then(|whole| comparison::side(&whole, model.side)) else {
+        return Vec::new();
+    };
     let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
     let rules = rules.filter(|spec| run.scenario.params.get(spec) != original.params.get(spec));
     rules.map(|spec| spec.key).collect()
@@ -264,7 +268,8 @@ fn tell(model: &Model, run: &Run, switched: &[&'static str]) -> (Narration, Sche
     }
     let subject = lesson(run.script()).property;
     let original = original(model, run.script());
-    let is_here_changed = original.as_ref().is_some_and(|original| {
+    let own_side = original.as_ref().and_then(|whole| comparison::side(whole, model.side));
+    let is_here_changed = own_side.is_some_and(|original| {
         let mut rules = run.cluster.params.iter().map(|param| param.spec);
         rules.any(|spec| switched.contains(&spec.key) && original.params.get(&spec) != spec.default)
     });

@@ -160,8 +160,7 @@ pub fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <main>
             <h1 class="hidden">{ panels::title(model, run) }</h1>
-            { sides::switch(contexts) }
-            { full_page::stage(context) }
+            { full_page::narrow_stage(context, contexts) }
             { band(context) }
             <div class="tabs" role="tablist" aria-label={ui.t(strings::SHEETS)}>{ for tabs }</div>
             <div class="sheet now" id="sheet" role="tabpanel" aria-label={ui.t(strings::SHEETS)}>

@@ -23,6 +23,7 @@ pub mod problems;
 pub mod ring;
 pub mod rounds;
 pub mod sentences;
+pub mod side_rows;
 pub mod story;
 
 use crate::lang::StaticText;
@@ -107,7 +108,7 @@ words! {
     BESIDE_HOW:
         "Same requests, same faults, another protocol. Click a side to see its rules and state.",
         "同样的请求，同样的故障，另一个协议。点击一侧可查看它的规则和状态。";
-    BESIDE_FULL: "There is no room for more than three. Take one away first.", "最多三侧。请先移除一侧。";
+    BESIDE_FULL: "There is no room for more. Take one away first.", "没有更多位置。请先移除一侧。";
     // Branches.
     BRANCHES: "Branches", "分支";
     BRANCH_NOW: "this run", "当前运行";

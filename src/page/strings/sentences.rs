@@ -104,7 +104,7 @@ pub fn failed_at(cluster: &ClusterInfo, violation: &ViolationView, lang: Lang) -
     }
 }
 
-/// `R1: T1 prepared since 27 ms, holds a, waits for C1`
+/// `R1: T1 prepared since 27 ms, holds 1a, waits for C1`
 pub fn blocked(cluster: &ClusterInfo, view: &BlockView, lang: Lang) -> String {
     let BlockView { block, since } = view;
     let name = |id: NodeId| cluster.nodes.get(id.index()).map_or("?", |node| node.name.as_str());

@@ -68,6 +68,10 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         Msg::OriginalRestored => restore_original(model),
         Msg::SideAdded { protocol } => add_side(model, protocol),
         Msg::SideRemoved { side } => remove_side(model, side),
+        Msg::SideKept { side } => match model.runs.get(side).map(|run| run.scenario.clone()) {
+            Some(alone) => edit(model, |scenario| *scenario = (*alone).clone()),
+            None => Vec::new(),
+        },
         Msg::SeedChanged { seed } => edit(model, |scenario| scenario.seed = seed),
         Msg::UntilChanged { until } => edit(model, |scenario| scenario.until = until),
         Msg::LossChanged { ppm } => edit(model, |scenario| scenario.network.default.loss_ppm = ppm),

@@ -179,6 +179,11 @@ pub fn save(model: &mut Model) -> Vec<Cmd> {
 
 /// Exports the simulated part of the run.
 pub fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
+    if format == Format::Itf
+        && let Err(file) = catalog::know_types()
+    {
+        return fetch(file, Msg::ExportAsked { format });
+    }
     let Some(run) = model.run() else { return Vec::new() };
     let name = file_name(&run.scenario, format.extension());
     let text = format.write(&**run.player.borrow(), 0..EXPORTED_EVENTS_MAX);

@@ -13,7 +13,7 @@
 //! It is kept although the first download, which has Paxos alone, would be smaller without it: a
 //! protocol that is written while the page runs can have no static types.
 
-mod value;
+pub mod value;
 mod view;
 
 use std::rc::Rc;
@@ -26,6 +26,7 @@ use crate::presentation::history::{Completion, Operation};
 use crate::presentation::lanes::requests::{Reaction, RequestStep};
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{ClusterInfo, LocalizedText, RanPart};
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::presentation::ring_data::{Comparing, KeyPath, RingPicture};
@@ -181,6 +182,10 @@ impl ProtocolView for DynProtocol {
         self.view().look(me, state, disk)
     }
 
+    fn debug_disk(&self, disk: &OrDefault) -> String {
+        format!("{:?}", self.view().whole_disk(disk))
+    }
+
     fn note(&self, note: &Value<dyn DynDisplay>) -> LocalizedText {
         self.view().note(note)
     }
@@ -220,6 +225,10 @@ impl ProtocolView for DynProtocol {
 
     fn clients(&self) -> Clients {
         self.view().clients()
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        self.view().manner()
     }
 
     fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {

@@ -5,11 +5,22 @@ use std::cmp::Ordering;
 use std::fmt::{self, Debug, Display};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
+use std::sync::OnceLock;
 
 use crate::sim::protocol::StateValue;
 
-/// The operations of [`StateValue`] as a trait object. `Debug` prints only the name of the type;
-/// the implementations of all types would add to the download.
+/// Writes a value as the `Debug` of its type does, if it knows the type.
+pub type DebugText = fn(&dyn Any) -> Option<String>;
+
+/// The `Debug` of all types would add to the first download, so it comes later.
+static DEBUG_TEXT: OnceLock<DebugText> = OnceLock::new();
+
+/// From now on, `Debug` writes the whole of a value and no longer only the name of its type.
+pub fn print_whole_values(text: DebugText) {
+    let _ = DEBUG_TEXT.set(text);
+}
+
+/// The operations of [`StateValue`] as a trait object.
 pub trait DynValue: 'static {
     fn type_name(&self) -> &'static str;
     fn as_any(&self) -> &dyn Any;
@@ -99,7 +110,8 @@ impl<D: DynValue + ?Sized> Clone for Value<D> {
 
 impl<D: DynValue + ?Sized> Debug for Value<D> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.0.type_name())
+        let whole = DEBUG_TEXT.get().and_then(|text| text(self.0.as_any()));
+        f.write_str(whole.as_deref().unwrap_or_else(|| self.0.type_name()))
     }
 }
 

@@ -11,6 +11,7 @@ use crate::presentation::history::{Completion, Operation};
 use crate::presentation::lanes::requests::{Reaction, RequestStep};
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{ClusterInfo, LocalizedText, RanPart};
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::presentation::ring_data::{Comparing, KeyPath, RingPicture};
@@ -63,6 +64,8 @@ pub trait DynProtocolView: DynValue {
     fn message_kind(&self, message: &Spoken) -> u8;
     fn message_label(&self, message: &Spoken) -> String;
     fn look(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> NodeAppearance;
+    /// The disk with the default of its type in place of nothing.
+    fn whole_disk(&self, disk: &OrDefault) -> Any;
     fn note(&self, note: &Spoken) -> LocalizedText;
     fn finding(&self, finding: &Spoken) -> LocalizedText;
     fn goal_text(&self, world: World, goal: Goal) -> LocalizedText;
@@ -72,6 +75,7 @@ pub trait DynProtocolView: DynValue {
     fn locks(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Vec<Lock>;
     fn blocked(&self, world: World) -> Vec<Block>;
     fn clients(&self) -> Clients;
+    fn manner(&self) -> Option<Manner>;
     fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep>;
     fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session>;
     fn holding(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Option<Holding>;
@@ -188,6 +192,10 @@ impl<P: ProtocolView> DynProtocolView for P {
         with(disk, |disk| P::look(self, me, state.map(Value::get), disk))
     }
 
+    fn whole_disk(&self, disk: &OrDefault) -> Any {
+        with(disk, |disk: &P::Durable| Value::new(disk.clone()))
+    }
+
     fn note(&self, note: &Spoken) -> LocalizedText {
         P::note(self, note.get())
     }
@@ -227,6 +235,10 @@ impl<P: ProtocolView> DynProtocolView for P {
 
     fn clients(&self) -> Clients {
         P::clients(self)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        P::manner(self)
     }
 
     fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {

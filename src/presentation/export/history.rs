@@ -19,8 +19,11 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
         let _ = writeln!(
             text,
             "{{:index {index}, :time {nanoseconds}, :process {}, :type :{kind}, :f :{}, :value {}, \
-             :node {node}}}",
-            event.process, event.f, event.value
+             :node {node}{}}}",
+            event.process,
+            event.f,
+            event.value,
+            if event.is_stored { ", :initial true" } else { "" }
         );
     }
     for violation in violations(player, 0..events_max) {

@@ -190,18 +190,7 @@ fn operation_bar(
     let lane = axes.across(operation.client.index());
     let half = HALF.min(axes.lane_gap() * 0.4);
     let rect = axes.rect((from, to), (lane - half, lane + half));
-    let (text, value) = match (operation.access.action, answered) {
-        (Action::Read(_), Some(_)) if has_failed => (String::from("→?"), None),
-        (Action::Write(value), _) => (format!("←{}", value_text(value)), value),
-        (Action::Read(found), Some(_)) => (format!("→{}", value_text(found)), found),
-        (Action::Read(_), None) => (String::from("→"), None),
-        (Action::Update(update, _), None) => (update_text(update), None),
-        (action @ Action::Update(update, _), Some(_)) => {
-            let value = action.result();
-            (format!("{}→{}", update_text(update), value_text(value)), value)
-        }
-    };
-    let text = format!("{}{text}", shown.lanes.key_name(operation.access.key));
+    let (text, value) = text_of(shown.lanes, operation, answered.is_some());
     let (label, is_label_inside) = label(axes, &text, &rect, to);
     let broken_at = shown.broken.and_then(|(at, _)| shown.lanes.operations[at].answered());
     let is_culprit = shown.broken.is_some_and(|(at, _)| at == place);
@@ -220,6 +209,23 @@ fn operation_bar(
         is_culprit,
         is_unjudged: broken_at.is_some_and(|broken| operation.asked.time > broken.time),
     })
+}
+
+/// What was asked and told, as it stands on a bar, and the value that gives the bar its colour.
+pub fn text_of(lanes: &Lanes, operation: &ClientOperation, is_answered: bool) -> (String, Value) {
+    let has_failed = matches!(operation.end, OperationEnd::Failed(_));
+    let (text, value) = match operation.access.action {
+        Action::Read(_) if is_answered && has_failed => (String::from("→?"), None),
+        Action::Write(value) => (format!("←{}", value_text(value)), value),
+        Action::Read(found) if is_answered => (format!("→{}", value_text(found)), found),
+        Action::Read(_) => (String::from("→"), None),
+        Action::Update(update, _) if !is_answered => (update_text(update), None),
+        action @ Action::Update(update, _) => {
+            let value = action.result();
+            (format!("{}→{}", update_text(update), value_text(value)), value)
+        }
+    };
+    (format!("{}{text}", lanes.key_name(operation.access.key)), value)
 }
 
 fn update_text(update: Update) -> String {

@@ -17,6 +17,7 @@ pub mod ring;
 pub mod ring_keys;
 pub mod ring_moves;
 pub mod ring_slices;
+pub mod side_row;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {

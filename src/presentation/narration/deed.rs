@@ -178,23 +178,26 @@ fn is_same_place(event: &Event, other: &Event) -> bool {
 }
 
 /// What happens at the first event that differs from the run with every rule, and what happens
-/// there under the rule.
+/// there under the rule. The flag says that the text names the time by itself, because the rule
+/// would have made its difference earlier.
 pub fn told_with_rule(
     player: &dyn Player,
     mended: &dyn Player,
     difference: Difference,
     rule: &ParamText,
-) -> Option<LocalizedText> {
+) -> Option<(LocalizedText, bool)> {
     let event = Event::of(player, difference.event)?;
     let other = Event::of(mended, difference.other)?;
     let LocalizedText { en: title_en, zh: title_zh } = rule_name(rule);
     let who = event.en.node.map(|node| name(player.cluster(), node)).unwrap_or_default();
     if !is_same_place(&event, &other) && other.en.time < event.en.time {
         let LocalizedText { en, zh } = sentence(mended, &other, &[]);
-        return Some(LocalizedText::new(
-            format!("With the rule “{title_en}”, {en}"),
-            format!("如果遵守规则“{title_zh}”，{zh}"),
-        ));
+        let ms = other.en.time.us() / 1_000;
+        let text = LocalizedText::new(
+            format!("With the rule “{title_en}”, at {ms} ms {en}"),
+            format!("如果遵守规则“{title_zh}”，在 {ms} ms 时，{zh}"),
+        );
+        return Some((text, true));
     }
     let (deeds, others) = (event.deeds(player), other.deeds(mended));
     let (told, kept) = match is_same_place(&event, &other) {
@@ -202,18 +205,20 @@ pub fn told_with_rule(
         true if deeds == others => {
             let LocalizedText { en, zh } = sentence(player, &event, &[]);
             let kept = found_with_rule(player, mended, difference);
-            return Some(LocalizedText::new(
+            let text = LocalizedText::new(
                 format!("{en} With the rule “{title_en}”, {}.", kept.en),
                 format!("{zh}如果遵守规则“{title_zh}”，{}。", kept.zh),
-            ));
+            );
+            return Some((text, false));
         }
         true => (sentence(player, &event, &others), instead(&others, &deeds)),
         false => (sentence(player, &event, &[]), instead(&deeds, &deeds)),
     };
-    Some(LocalizedText::new(
+    let text = LocalizedText::new(
         format!("{} With the rule “{title_en}”, {who} {}.", told.en, kept.en),
         format!("{}如果遵守规则“{title_zh}”，{who} 这时{}。", told.zh, kept.zh),
-    ))
+    );
+    Some((text, false))
 }
 
 /// What the observer finds under the rule where the nodes do the same: less than in this run, or
@@ -229,7 +234,7 @@ fn found_with_rule(player: &dyn Player, mended: &dyn Player, at: Difference) -> 
 }
 
 /// The title of a rule; of a quorum also its size.
-fn rule_name(rule: &ParamText) -> LocalizedText {
+pub fn rule_name(rule: &ParamText) -> LocalizedText {
     let size = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
     match size.filter(|_| matches!(rule.spec.kind, ParamKind::Quorum { .. })) {
         Some((_, size)) => LocalizedText::new(

@@ -15,7 +15,7 @@ pub use crate::presentation::narration::violation::{ReasonStep, ViolationStory};
 
 use crate::lang::{Lang, LocalizedText};
 use crate::presentation::narration::deed::KeptRule;
-use crate::presentation::narration::remarks::{Remark, capitalised, remarks};
+use crate::presentation::narration::remarks::{Remark, remarks};
 use crate::presentation::player::{EventView, Moment, Player};
 use crate::scenario::scenario::{Story, StoryNote};
 use crate::sim::protocol::{Property, PropertyKind};
@@ -106,10 +106,12 @@ fn tell_other_violations(
     let (en, zh) = (player.violations(Lang::En), player.violations(Lang::Zh));
     for (en, zh) in en.iter().zip(&zh).filter(|(en, _)| is_safety(en.property)) {
         let moment = Moment { applied: en.event + 1, time: en.at };
-        let text = LocalizedText::new(capitalised(&en.text) + ".", format!("{}。", zh.text));
-        let is_told = explained.is_some_and(|told| told.moment == moment || told.headline == text);
-        match notes.iter_mut().find(|note| note.moment.applied >= moment.applied) {
-            _ if is_told => {}
+        let text = violation::headline(en, zh);
+        if explained.is_some_and(|told| told.moment == moment || told.headline == text) {
+            continue;
+        }
+        let place = notes.partition_point(|note| note.moment.applied < moment.applied);
+        match notes.get_mut(place) {
             Some(note)
                 if note.moment == moment
                     && (note.by_author || note.text.en.contains(en.text.as_str())) => {}
@@ -119,10 +121,7 @@ fn tell_other_violations(
                     format!("{}{}", note.text.zh, text.zh),
                 );
             }
-            _ => {
-                let place = notes.partition_point(|note| note.moment.applied < moment.applied);
-                notes.insert(place, Note { moment, text, by_author: false });
-            }
+            _ => notes.insert(place, Note { moment, text, by_author: false }),
         }
     }
 }

@@ -40,6 +40,8 @@ pub struct ReasonStep {
     /// The first event that shows that a rule is broken.
     pub is_rule_missed: bool,
     pub is_fault: bool,
+    /// The text names a time of its own: that at which the rule would have made the difference.
+    names_time: bool,
 }
 
 impl ReasonStep {
@@ -83,22 +85,28 @@ pub fn explain(
     let mut steps = steps(player, en, missed.map(|(difference, _)| difference.event));
     if let Some((difference, kept)) = missed
         && let Some(step) = steps.iter_mut().find(|step| step.is_rule_missed)
-        && let Some(text) = deed::told_with_rule(player, &*kept.run, difference, kept.rule)
+        && let Some((text, names_time)) =
+            deed::told_with_rule(player, &*kept.run, difference, kept.rule)
     {
-        step.text = text;
+        (step.text, step.names_time) = (text, names_time);
     }
     let is_stall = kind(en).kind == PropertyKind::Liveness;
     let down = if is_stall { who_is_down(player, moment) } else { LocalizedText::default() };
     Some(ViolationStory {
         property: en.property,
         moment,
-        headline: LocalizedText::new(capitalised(&en.text) + ".", format!("{}。", zh.text)),
+        headline: headline(en, zh),
         reason: reason(down, &steps, en, is_stall),
         steps,
         is_mended_by_rules: compared.mended.is_some_and(|mended| {
             mended.violations(Lang::En).iter().all(|other| other.property != en.property)
         }),
     })
+}
+
+/// The violation as a sentence.
+pub fn headline(en: &ViolationView, zh: &ViolationView) -> LocalizedText {
+    LocalizedText::new(capitalised(&en.text) + ".", format!("{}。", zh.text))
 }
 
 /// The broken rule that explains the violation, and the first event that shows it. A rule that
@@ -142,7 +150,7 @@ fn reason(
     };
     let last = violation.at;
     told.into_iter().fold(down, |before, step| {
-        let LocalizedText { en, zh } = match step.moment.time < last {
+        let LocalizedText { en, zh } = match step.moment.time < last && !step.names_time {
             true => at_time(step.moment.time, &step.text),
             false => step.text.clone(),
         };
@@ -198,6 +206,7 @@ fn steps(player: &dyn Player, violation: &ViolationView, missed: Option<u32>) ->
             text: remark.text,
             is_rule_missed: missed == Some(event),
             is_fault: faults.contains(&event),
+            names_time: false,
         })
     });
     steps.collect()

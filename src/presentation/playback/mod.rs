@@ -18,6 +18,7 @@ use crate::presentation::event_text;
 use crate::presentation::history::ClientAct;
 use crate::presentation::lanes::{Clients, Lanes};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 use crate::presentation::playback::cost_tracker::CostTracker;
 use crate::presentation::playback::picture::AppearanceCache;
 use crate::presentation::player::*;
@@ -256,6 +257,10 @@ impl<P: ProtocolView> Player for Playback<P> {
         self.protocol().clients()
     }
 
+    fn manner(&self) -> Option<Manner> {
+        self.protocol().manner()
+    }
+
     fn lanes(&self) -> &Lanes {
         &self.cost_tracker.lanes.lanes
     }
@@ -267,7 +272,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn debug_state(&self, node: NodeId, at: Moment) -> [String; 2] {
         self.run.with_state_at(at.applied, |sim, _| {
             let node = sim.world().node(node);
-            [format!("{:?}", node.state), format!("{:?}", node.synced)]
+            [format!("{:?}", node.state), self.protocol().debug_disk(&node.synced)]
         })
     }
 

@@ -1,25 +1,13 @@
-//! Logs, messages, timers, notes, and what is on disk.
+//! Messages, timers, notes, and what is on disk.
 
 use std::fmt;
 
-use crate::judge::operation::{Action, Value};
+use crate::judge::operation::Value;
 use crate::judge::session::Access;
+pub use crate::protocols::register_clients::log::{Entry, ServerId, log_text, value_in};
+use crate::protocols::register_clients::log::{answer_text, question_text};
 use crate::protocols::register_clients::workload::OperationId;
 use crate::protocols::register_clients::{key_name, value_text};
-use crate::sim::protocol::NodeId;
-
-/// A server by its number among the servers, from 0.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct ServerId(pub u16);
-
-/// A write in a server's log.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Entry {
-    pub client: NodeId,
-    pub operation: OperationId,
-    pub key: u8,
-    pub value: Value,
-}
 
 /// The servers that must have a write before it is acknowledged. Only `ack=all` needs to know them;
 /// otherwise the list is empty.
@@ -124,17 +112,6 @@ pub enum Record {
     Monitor { term: u16, primary: ServerId, in_sync: InSync },
 }
 
-/// The value of a key after these writes.
-pub fn value_in(log: &[Entry], key: u8) -> Value {
-    log.iter().rev().find(|entry| entry.key == key).and_then(|entry| entry.value)
-}
-
-/// A log as people read it: `x=1 y=2`.
-pub fn log_text(log: &[Entry]) -> String {
-    let entries = log.iter().map(Entry::to_string);
-    if log.is_empty() { String::from("nothing") } else { entries.collect::<Vec<_>>().join(" ") }
-}
-
 impl InSync {
     pub fn contains(&self, server: ServerId) -> bool {
         self.servers.binary_search(&server).is_ok()
@@ -154,22 +131,10 @@ impl InSync {
     }
 }
 
-impl fmt::Display for ServerId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "S{}", self.0 + 1)
-    }
-}
-
 /// The end of a message's text; nothing if nobody counts who is in sync.
 impl fmt::Display for InSync {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.servers.is_empty() { Ok(()) } else { write!(f, " · in sync {}", self.names()) }
-    }
-}
-
-impl fmt::Display for Entry {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}={}", key_name(self.key), value_text(self.value))
     }
 }
 
@@ -182,17 +147,8 @@ impl fmt::Display for Progress {
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Message::Ask { access, .. } => {
-                let key = key_name(access.key);
-                match access.action {
-                    Action::Read(_) => write!(f, "Read {key}"),
-                    action => write!(f, "Write {key} = {}", value_text(action.result())),
-                }
-            }
-            Message::Answer { access, .. } => {
-                let value = value_text(access.action.result());
-                write!(f, "Answer {} = {value}", key_name(access.key))
-            }
+            Message::Ask { access, .. } => f.write_str(&question_text(*access)),
+            Message::Answer { access, .. } => f.write_str(&answer_text(*access)),
             Message::Copy { term, log } => write!(f, "Copy {} · term {term}", log_text(log)),
             Message::Copied { term, length } => write!(f, "Copied {length} · term {term}"),
             Message::Alive { term, in_sync, .. } => write!(f, "Alive · term {term}{in_sync}"),

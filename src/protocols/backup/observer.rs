@@ -3,9 +3,10 @@
 use std::fmt;
 
 use crate::judge::clients::{BrokenAnswer, WatchedClients};
-use crate::judge::operation::{Action, Value};
+use crate::judge::operation::Value;
 use crate::protocols::backup::{Acknowledge, PrimaryBackup, Server, ServerId, State};
 use crate::protocols::quorum::majority;
+use crate::protocols::register_clients::log::remember_written;
 use crate::protocols::register_clients::{broken_answer, judge_answer, key_name, value_text};
 use crate::sim::protocol::{Goal, NodeId, Observation, Property};
 use crate::sim::world_view::{WorldView, can_talk};
@@ -79,13 +80,7 @@ impl Seen {
                 _ => None,
             };
             judge_answer(&mut self.clients, node, session, found);
-            let answered = session.and_then(|session| session.answered);
-            if let Some(access) = answered
-                && let Action::Write(value) = access.action
-                && let Err(place) = self.acknowledged.binary_search(&(access.key, value))
-            {
-                self.acknowledged.insert(place, (access.key, value));
-            }
+            remember_written(&mut self.acknowledged, session);
         }
         self.watch_answers(backup, world, found);
         let (term, id) = self.newest;

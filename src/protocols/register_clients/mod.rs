@@ -1,6 +1,7 @@
 //! Clients that read and write registers, for every protocol that keeps copies of them: what they
 //! ask for, what they are told, and what is wrong with an answer.
 
+pub mod log;
 pub mod requests;
 pub mod view;
 pub mod workload;
@@ -105,13 +106,13 @@ pub fn broken_answer_of(client: &str, broken: BrokenAnswer) -> String {
         Broken::Replaced => format!("{told}, which had been replaced before it asked"),
         Broken::NoOrder(Contradiction::NeverWritten) => format!("{told}, which nobody wrote"),
         Broken::NoOrder(Contradiction::NoWay) => {
-            format!("{told}. No single order of all operations leads to that")
+            format!("{told}. No order that keeps to the clock leads to that")
         }
         Broken::NoOrder(Contradiction::BothBefore(other)) => {
             let other = value_text(other);
             format!(
-                "{told}. No single order explains that: {other} must come before {value}, and \
-                 {value} before {other}"
+                "{told}. No order that keeps to the clock explains that: {key} = {other} would have \
+                 to come both before and after {key} = {value}"
             )
         }
     }

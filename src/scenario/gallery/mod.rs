@@ -14,6 +14,8 @@ pub trait Gallery: Configured {
     const ID: &'static str;
     /// The scenarios with a story, in the order of the page.
     const ENTRIES: &'static [&'static [Entry]];
+    /// Whether its clients are nodes that read and write, so that many sides can be compared.
+    const HAS_CLIENTS: bool = false;
     /// How people find the protocol. Without a question it has no path of its own.
     const TOPIC: Topic = Topic::NONE;
 

@@ -97,7 +97,9 @@ impl Maps {
             return Ok(History { initial: self.initial, ..numbered(self.operations) });
         }
         let places = self.places;
-        events::history(self.events).map_err(|(line, problem)| {
+        let history = events::history(self.events);
+        let history = history.map(|history| History { initial: self.initial, ..history });
+        history.map_err(|(line, problem)| {
             let place = places.partition_point(|(other, _)| *other < line);
             HistoryError::new(text, places.get(place).map_or(0, |(_, at)| *at), problem)
         })
@@ -135,9 +137,18 @@ impl Read<'_> {
         if let Form::List(histories) = map.take("histories") {
             return self.choose(at, histories, name);
         }
-        if let Form::Map(initial) = map.take("initial") {
-            let values = initial.fields.into_iter().map(|(key, value)| (key.to_string(), value));
-            self.maps.initial.extend(values);
+        match map.take("initial") {
+            Form::Map(initial) => {
+                let values = initial.fields.into_iter();
+                let values = values.map(|(key, value)| (key.to_string(), value));
+                self.maps.initial.extend(values);
+            }
+            // Our own exports begin with writes that nobody has asked for.
+            Form::Bool(true) => {
+                self.maps.initial.extend(stored(map.take("value")));
+                return Ok(());
+            }
+            _ => {}
         }
         for list in ["ops", "txns"] {
             if map.get("call").is_none()
@@ -273,6 +284,17 @@ impl Read<'_> {
 /// A name without the colon that keywords have, also where JSON has kept it.
 fn bare(name: &str) -> String {
     name.trim_start_matches(':').to_string()
+}
+
+/// The key, which may be none, and the value that it had from the start.
+fn stored(value: Form) -> Option<(String, Form)> {
+    match value {
+        Form::List(pair) => {
+            let [key, value] = <[Form; 2]>::try_from(pair).ok()?;
+            Some((key.to_string(), value))
+        }
+        value => Some((String::new(), value)),
+    }
 }
 
 fn key(map: &mut Map, name: &str) -> Option<Form> {

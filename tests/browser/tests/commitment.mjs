@@ -24,12 +24,12 @@ export default [
     name: "commitment: who is blocked says since when, and holds padlocks",
     async run(tab) {
       await open(tab, "commit.blocked", "?t=400");
-      assert.match(await told(tab, "R1"), /blocked since 27 ms .*locked: a T1/);
-      assert.match(await told(tab, "R2"), /blocked since 27 ms .*locked: b T1/);
+      assert.match(await told(tab, "R1"), /blocked since 27 ms .*locked: 1a T1/);
+      assert.match(await told(tab, "R2"), /blocked since 27 ms .*locked: 2b T1/);
       assert.doesNotMatch(await told(tab, "R3"), /blocked/);
       assert.equal(await tab.count(".cluster .lock"), 3);
       assert.match(await tab.text(".properties"), /blocked: R1, R2/);
-      const blocked = "R1: T1 prepared since 27 ms, holds a, waits for C1";
+      const blocked = "R1: T1 prepared since 27 ms, holds 1a, waits for C1";
       assert.ok((await tab.text(".properties .blocked")).startsWith(blocked));
       assert.ok((await tab.count(".spacetime .band.blocked")) >= 2);
       await axe(tab);
@@ -42,8 +42,8 @@ export default [
     name: "commitment: who waits for a lock stands behind it",
     async run(tab) {
       await open(tab, "commit.blocked", "?t=330");
-      assert.match(await told(tab, "R1"), /locked: a T1 ← T1·C2/);
-      assert.match(await tab.text(".cluster .lock"), /a T1 ← T1·C2/);
+      assert.match(await told(tab, "R1"), /locked: 1a T1 ← T1·C2/);
+      assert.match(await tab.text(".cluster .lock"), /1a T1 ← T1·C2/);
       await tab.click(node("R1"));
       assert.match(await tab.text(".inspector"), /waits for a lock/);
     },

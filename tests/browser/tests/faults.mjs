@@ -127,7 +127,7 @@ export default [
       const of = (role, name) => `.faults-panel li >> role=${role}|${name}`;
       await entry(of("textbox", "Amount"), "45");
       await asked("5-0-t1a2b45");
-      await choose(of("combobox", "From account"), "b at R3");
+      await choose(of("combobox", "From account"), "3b");
       await asked("5-0-t3b2b45");
       await entry(of("textbox", "Time, ms"), "26.305");
       await asked("26305u-0-t3b2b45");

@@ -211,11 +211,13 @@ export default [
         ["Mermaid", "sequenceDiagram\n"],
         ["ShiViz", "\n\n0 ms start\nP1 "],
         ["Event log", '{"event":0,'],
+        ["ITF trace", '{"#meta":{"format":"ITF"'],
       ]) {
         await tab.evaluate(() => (window.saved = []));
         await tab.click(`.share >> role=button|${name}`);
         const text = await tab.until("the file", () => window.saved[0]);
         assert.ok(text.startsWith(beginning), text.slice(0, 80));
+        if (name === "ITF trace") assert.match(text, /"type":"Proposer","round"/);
       }
     },
   },

@@ -197,6 +197,7 @@ export default [
       await write(tab, "patience(50)", "patience(55)");
       const { link } = await rerun(tab, before.link);
       await open(tab, link);
+      await tab.find(FIELD);
       assert.match(await script(tab), /patience\(55\)/);
       await write(tab, "patience(55)", "patience(66)");
       await rerun(tab, link);

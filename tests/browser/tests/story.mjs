@@ -53,6 +53,17 @@ export default [
     },
   },
   {
+    name: "story: the picture keeps its width while a node writes to disk",
+    async run(tab) {
+      await openStory(tab, "commit.transfer");
+      const isWide = await tab.evaluate(() => {
+        const [center, beside] = ["main > .center", "main > .beside-note"].map((part) => document.querySelector(part));
+        return center.clientWidth > 2 * beside.clientWidth && Boolean(center.querySelector(".node.writing"));
+      });
+      assert.ok(isWide);
+    },
+  },
+  {
     name: "story: Space plays after a click, and presses what the keyboard reached",
     everywhere: true,
     async run(tab) {

@@ -212,6 +212,8 @@ pub fn unbroken() -> Vec<(&'static str, &'static str)> {
         ("threephase?n=2", "crash=1,timer=1"),
         ("threephase?n=3&lock=waitdie", "crash=1"),
         ("backup?clients=1&n=2&q=1-0-wx1", "crash=1,timer=1"),
+        ("chain?clients=1&n=2&q=1-0-wx1", "crash=1,timer=1"),
+        ("chain?reads=ask&n=2&q=1-0-wx1.2-1-rx.3-1-rx", "timer=1"),
         ("ring?n=2&r=1&v=1&keys=20&q=5-2-join", "timer=1"),
         ("ring?n=1&r=1&keys=90&q=5-1-join.6-1-gkey1", "timer=1"),
         ("ring?n=3&spare=0&v=1&r=3&keys=20&reads=spread&q=5-0-pkey1.6-2-gkey1", "lose=1"),

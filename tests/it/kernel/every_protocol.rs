@@ -5,11 +5,14 @@ use std::fs;
 use std::path::Path;
 
 use splitbrain::catalog::{self, PROTOCOLS, ProtocolWork};
-use splitbrain::presentation::dyn_protocol::DynProtocol;
 use splitbrain::presentation::playback::Playback;
 use splitbrain::presentation::player::Player;
 use splitbrain::presentation::protocol_view::ProtocolView;
+use splitbrain::protocols::atomic_commit::two_phase::TwoPhase;
+use splitbrain::protocols::hash_ring::HashRing;
+use splitbrain::protocols::raft::Raft;
 use splitbrain::scenario::comparison;
+use splitbrain::scenario::gallery::Gallery;
 use splitbrain::scenario::registry::{self, ProtocolInfo};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::protocol::{Configured, Protocol};
@@ -85,15 +88,15 @@ pub fn assert_faults_change_nothing_before_them<P: Protocol>(
     }
 }
 
-/// Compares the player of native programs with the page's, which has forgotten the protocol's types.
+/// Compares the player of optimised native programs with the page's, which has forgotten the
+/// protocol's types, and which tests have.
 fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
     let case = link_of(scenario);
-    let typed = finished(scenario);
-    let protocol = DynProtocol::new(P::from_params(&scenario.params).expect(&case));
-    let mut untyped = Playback::new(registry::setup_of(protocol, scenario).expect(&case));
-    while !untyped.advance(1 << 12).finished {}
+    let untyped = finished(scenario);
+    let mut typed = Playback::new(registry::setup::<P>(scenario).expect(&case));
+    while !typed.advance(1 << 12).finished {}
     assert_eq!(untyped.trace_hash(), typed.trace_hash(), "{case}");
-    assert_eq!(shown(&untyped, scenario.seed), shown(&*typed, scenario.seed), "{case}");
+    assert_eq!(shown(&*untyped, scenario.seed), shown(&typed, scenario.seed), "{case}");
 }
 
 #[test]
@@ -125,23 +128,27 @@ fn taking_out_a_fault_changes_nothing_before_it() {
     catalog::for_each_protocol(&mut Unchanged);
 }
 
-#[test]
-fn a_run_does_not_depend_on_whether_its_types_are_known() {
-    struct Same;
-    impl ProtocolWork for Same {
-        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
-            for seed in 0..slow::cases(RUNS) {
-                assert_same_when_typed::<P>(&scenario(seed, &plan(info)));
-            }
-            for entry in info.entries() {
-                let sides = comparison::parts(&(entry.make)(), PROTOCOLS).expect(entry.id);
-                for side in sides.iter().filter(|side| side.scenario.protocol == info.id) {
-                    assert_same_when_typed::<P>(&side.scenario);
-                }
-            }
+/// Generated runs and all stories of a protocol.
+fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
+    let info = &ProtocolInfo::of::<P>();
+    for seed in 0..slow::cases(RUNS) {
+        assert_same_when_typed::<P>(&scenario(seed, &plan(info)));
+    }
+    for entry in info.entries() {
+        let sides = comparison::parts(&(entry.make)(), PROTOCOLS).expect(entry.id);
+        for side in sides.iter().filter(|side| side.scenario.protocol == info.id) {
+            assert_same_when_typed::<P>(&side.scenario);
         }
     }
-    catalog::for_each_protocol(&mut Same);
+}
+
+/// A few protocols are enough for what is written once for all of them, and a player for each would
+/// take long to compile.
+#[test]
+fn a_run_does_not_depend_on_whether_its_types_are_known() {
+    assert_all_same_when_typed::<TwoPhase>();
+    assert_all_same_when_typed::<HashRing>();
+    assert_all_same_when_typed::<Raft>();
 }
 
 /// Generated scenarios say every word that the page offers, and clients are answered.

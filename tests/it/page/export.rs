@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use splitbrain::catalog;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::export::arrows::{Line, in_order};
 use splitbrain::presentation::export::{self, ExportedEvent, Format};
@@ -26,6 +27,7 @@ fn players() -> Vec<Box<dyn Player>> {
 
 #[test]
 fn exports_of_a_busy_run_read_like_this() {
+    catalog::know_types().expect("native programs have all chunks");
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/exports");
     for format in Format::ALL {
         let path = folder.join(format!("busy.{}", format.extension()));

@@ -87,6 +87,7 @@ fn the_search_knows_the_chapters_of_the_documentation() {
         "fault-tolerance",
         "replication",
         "primary-backup",
+        "chain-replication",
         "raft",
         "multi-paxos",
         "viewstamped-replication",

@@ -1,6 +1,8 @@
 //! The clients' history as other tools read it: one map of EDN a line, every invocation completed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
 
 use splitbrain::lang::Lang;
 use splitbrain::presentation::export::Format;
@@ -109,11 +111,11 @@ fn invocations_and_completions_are_the_runs_own() {
         let player = finished(&scenario);
         let history = history(&*player);
         let mut counts = checked(&history);
-        // What a ring held from the start is written without a request. Its value is 0.
+        // What registers held from the start is written without a request: 0, as no client writes.
         let is_stored = |line: &&Line| {
             line["f"] == ":write" && (line["value"] == "0" || line["value"].ends_with(" 0]"))
         };
-        for line in history.iter().filter(|_| scenario.protocol == "ring").filter(is_stored) {
+        for line in history.iter().filter(is_stored) {
             counts.entry(&line["type"]).and_modify(|count| *count -= 1);
         }
         let count = |kind: &str| counts.get(kind).copied().unwrap_or(0);
@@ -132,8 +134,8 @@ fn invocations_and_completions_are_the_runs_own() {
         // A node that is paused to the end never takes in what it was asked.
         assert!(count(":invoke") <= wished && count(":invoke") <= taken, "{counts:?}");
         // Clients that are nodes do one thing after another, and may not come to the last.
-        const WITH_CLIENTS: [&str; 7] =
-            ["ring", "register", "backup", "raft", "multipaxos", "vr", "own"];
+        const WITH_CLIENTS: [&str; 8] =
+            ["ring", "register", "backup", "chain", "raft", "multipaxos", "vr", "own"];
         if !WITH_CLIENTS.contains(&scenario.protocol) {
             assert_eq!(count(":invoke"), taken, "{}", scenario.protocol);
         }
@@ -184,7 +186,12 @@ fn each_protocol_says_what_clients_asked_and_were_told() {
 fn a_get_tells_which_put_it_found() {
     let told = types("ring?q=50-0-pk1.100-0-pk1.150-1-gk1.300-2-gnone.320-2-gkey1&until=600");
     let expected = [
-        // From the start there is a value under key1, and no put can have it.
+        // From the start there is a value under key1, and nothing under the others. No put can
+        // have either.
+        r#"9 :invoke :write ["k1" 0]"#,
+        r#"9 :ok :write ["k1" 0]"#,
+        r#"9 :invoke :write ["none" 0]"#,
+        r#"9 :ok :write ["none" 0]"#,
         r#"9 :invoke :write ["key1" 0]"#,
         r#"9 :ok :write ["key1" 0]"#,
         r#"0 :invoke :write ["k1" 1]"#,
@@ -194,11 +201,62 @@ fn a_get_tells_which_put_it_found() {
         r#"1 :invoke :read ["k1" nil]"#,
         r#"1 :ok :read ["k1" 2]"#,
         r#"2 :invoke :read ["none" nil]"#,
-        r#"2 :ok :read ["none" nil]"#,
+        r#"2 :ok :read ["none" 0]"#,
         r#"2 :invoke :read ["key1" nil]"#,
         r#"2 :ok :read ["key1" 0]"#,
     ];
     assert_eq!(told, expected);
+}
+
+/// Updates take nothing for 0, so that is what checkers have to find.
+#[test]
+fn registers_begin_with_0_where_clients_compare_and_swap() {
+    let told = types("multipaxos?q=5-2-timeout.75-0-cx0to1.150-1-rx&until=400");
+    let expected = [
+        "4 :invoke :write 0",
+        "4 :ok :write 0",
+        "0 :invoke :cas [0 1]",
+        "0 :ok :cas [0 1]",
+        "1 :invoke :read nil",
+        "1 :ok :read 1",
+    ];
+    assert_eq!(told, expected);
+}
+
+/// Knossos was given exported runs, one register after another. At the index that it named, no
+/// order explained the answers any more.
+#[test]
+fn knossos_and_the_judge_agree_on_exported_runs() {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/histories/knossos.txt");
+    let record = fs::read_to_string(path).expect("the record");
+    let (mut holding, mut broken) = (0, 0);
+    for run in record.trim_end().split("\n\n") {
+        let mut lines = run.lines();
+        let payload = lines.next().expect("a run");
+        let (said, given): (Vec<&str>, Vec<&str>) = lines.partition(|line| line.starts_with("; "));
+        let changed = "the run has changed since Knossos judged it: see tests/histories/README.md";
+        assert_eq!(types(payload), given, "{payload}: {changed}");
+
+        let exported = Format::History.write(&*finished(&open(payload)), 0..u32::MAX);
+        let history = imported_history::read(&exported, None).expect("a history");
+        let judged = ImportedHistory::new(history, &Choices::default()).expect("registers");
+        let found = judged.keys.iter().map(|key| {
+            let name = key.name.as_ref().map_or("register".to_string(), ToString::to_string);
+            match &key.standing {
+                Verdict::Holds => format!("; {name} is linearizable"),
+                Verdict::NotDecided => format!("; {name} is not decided"),
+                Verdict::Broken(proof) => {
+                    let line = judged.answered(proof).expect("an answer").line;
+                    format!("; {name} is not linearizable: {}", line - 1)
+                }
+            }
+        });
+        let found: BTreeSet<String> = found.collect();
+        assert_eq!(found, said.iter().map(ToString::to_string).collect(), "{payload}");
+        broken += usize::from(*judged.standing() != Verdict::Holds);
+        holding += usize::from(*judged.standing() == Verdict::Holds);
+    }
+    assert!(holding >= 15 && broken >= 15, "{holding} hold, {broken} are broken");
 }
 
 /// A process is a session, so whoever judges the file comes to the verdicts that the page shows.
@@ -273,9 +331,23 @@ fn a_restarted_client_is_a_new_process() {
             "2 :ok :read 1",
         ]
     );
-    let of_two = types("register?q=5-0-wx1.100-1-ry&until=400");
-    assert_eq!(of_two[0], "0 :invoke :write [\"x\" 1]");
-    assert_eq!(of_two[3], "1 :ok :read [\"y\" nil]");
+}
+
+/// Checkers take `nil` for an answer that nobody knows, so nothing is a number that nobody writes.
+#[test]
+fn what_finds_nothing_finds_a_number_that_was_there_from_the_start() {
+    let told = types("register?q=5-0-wx1.100-1-ry&until=400");
+    let expected = [
+        r#"4 :invoke :write ["x" 0]"#,
+        r#"4 :ok :write ["x" 0]"#,
+        r#"4 :invoke :write ["y" 0]"#,
+        r#"4 :ok :write ["y" 0]"#,
+        r#"0 :invoke :write ["x" 1]"#,
+        r#"0 :ok :write ["x" 1]"#,
+        r#"1 :invoke :read ["y" nil]"#,
+        r#"1 :ok :read ["y" 0]"#,
+    ];
+    assert_eq!(told, expected);
 }
 
 #[test]

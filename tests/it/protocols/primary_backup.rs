@@ -15,14 +15,15 @@ use crate::support::runs::{finished, link_of, open, set, violated_in};
 const PROGRESS: &str = "Progress";
 const HEALED_MS: u64 = 1_400;
 
-/// Clients ask one thing after another, while nodes fail and come back.
-fn scenario(seed: u64) -> Scenario {
+/// Clients ask one thing after another, while nodes fail and come back. One of the two settings is
+/// taken.
+fn scenario(protocol: &str, key: &str, settings: [&str; 2], seed: u64) -> Scenario {
     let mut chance = Chance::new(seed);
     let (clients, servers) = (chance.between(2, 3) as u16, chance.between(2, 5) as u16);
-    let mut scenario = Scenario { seed, until: Time::from_ms(2_500), ..open("backup") };
+    let mut scenario = Scenario { seed, until: Time::from_ms(2_500), ..open(protocol) };
     set(&mut scenario, "clients", &clients.to_string());
     set(&mut scenario, "n", &servers.to_string());
-    set(&mut scenario, "ack", if chance.one_in(2) { "all" } else { "majority" });
+    set(&mut scenario, key, settings[usize::from(!chance.one_in(2))]);
     if chance.one_in(3) {
         scenario.network.default.loss_ppm = 50_000;
         scenario.network.default.duplication_ppm = 50_000;
@@ -69,18 +70,25 @@ fn outage(chance: &mut Chance, clients: u16, servers: u16) -> (Fault, Fault) {
     }
 }
 
-#[test]
-fn failovers_lose_nothing_and_every_operation_ends() {
-    let mut failovers = 0;
+/// Plays generated runs: nothing breaks, and everybody is answered. Returns how often `change` is
+/// noted in them.
+pub fn count_changes(protocol: &str, key: &str, settings: [&str; 2], change: &str) -> usize {
+    let mut changes = 0;
     for seed in 0..500 {
-        let scenario = scenario(seed);
+        let scenario = scenario(protocol, key, settings, seed);
         let (player, link) = (finished(&scenario), link_of(&scenario));
         let broken = violated_in(&*player);
         assert!(broken.iter().all(|property| *property == PROGRESS), "{broken:?}: {link}");
         let end = Moment { applied: player.event_count(), time: scenario.until };
         let goal = player.properties(end, Lang::En).pop().expect("a goal");
         assert_eq!(goal.verdict, Verdict::Holds, "somebody still waits in {link}");
-        failovers += player.timeline().matches("is primary in term").count();
+        changes += player.timeline().matches(change).count();
     }
+    changes
+}
+
+#[test]
+fn failovers_lose_nothing_and_every_operation_ends() {
+    let failovers = count_changes("backup", "ack", ["all", "majority"], "is primary in term");
     assert!(failovers > 200, "only {failovers} failovers");
 }

@@ -21,9 +21,16 @@ const HEADING: &str = "{#which-promise-by-which-protocol}";
 /// Settings, their names in both languages, and the promises that they keep, strongest first.
 type Row = (&'static str, &'static str, &'static str, [bool; SHOWN.len()]);
 
-const ROWS: [Row; 7] = [
+const ROWS: [Row; 9] = [
     ("register", "Quorums, with write-back", "法定人数，读后写回", [true; 5]),
     ("backup", "Primary–backup", "主备复制", [true; 5]),
+    ("chain", "Chain", "链式复制", [true; 5]),
+    (
+        "chain?reads=ask",
+        "Chain, reads at every server (CRAQ)",
+        "链式复制，在任意服务器上读取（CRAQ）",
+        [true; 5],
+    ),
     (
         "backup?ack=majority&lease=off",
         "Primary–backup without a lease",

@@ -3,6 +3,7 @@
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::{Played, timeline, trace_hash};
+use splitbrain::presentation::lanes::Clients;
 use splitbrain::scenario::comparison::{self, SIDES_MAX, Variant};
 use splitbrain::scenario::file;
 use splitbrain::scenario::link;
@@ -132,6 +133,23 @@ fn refusals_say_which_side() {
     for (payload, sentence) in cases {
         let error = link::decode(payload, PROTOCOLS).expect_err(payload);
         assert_eq!(error.to_string(), sentence, "{payload}");
+    }
+}
+
+/// Sides with clients that read and write are shown as rows, for which there is more room.
+#[test]
+fn more_sides_fit_if_all_have_clients() {
+    let five = open("backup?beside=register.raft.multipaxos.vr&q=60-0-wx1");
+    assert_eq!(comparison::count(&five), 5);
+    assert_eq!(open(&link_of(&five)), five);
+    let beside = |last: &str| format!("backup?beside=register.raft.{last}&q=60-0-wx1");
+    let error = link::decode(&beside("paxos"), PROTOCOLS).expect_err("a side without clients");
+    assert!(error.to_string().contains("4 is too many (at most 3)"), "{error}");
+    let error = link::decode(&beside(&["raft"; 6].join(".")), PROTOCOLS).expect_err("nine sides");
+    assert!(error.to_string().contains("9 is too many (at most 8)"), "{error}");
+    for info in PROTOCOLS.iter().filter(|info| info.id != "own") {
+        let player = catalog::open(&(info.plain)()).expect(info.id);
+        assert_eq!(info.has_clients, player.clients() == Clients::Nodes, "{}", info.id);
     }
 }
 

@@ -11,6 +11,7 @@ use splitbrain::scenario::validate::{self, ValidScenario};
 use crate::support::beacon::Beacon;
 use crate::support::chance::Chance;
 use crate::support::generate::{anything, by_the_paper, scenario};
+use crate::support::slow;
 
 /// The catalog and one protocol more: links know of none by name.
 pub fn protocols() -> Vec<ProtocolInfo> {
@@ -167,8 +168,7 @@ fn every_prefix_of_a_sealed_link_is_refused() {
 
 #[test]
 fn every_changed_character_of_a_sealed_link_is_refused() {
-    let printable = (' '..='~').chain(['é', '中', '\u{0}', '\u{a0}', '🙂', '.']);
-    let others: Vec<char> = printable.collect();
+    let others = characters();
     for scenario in victims() {
         let payload = encode(&scenario, Some(0xfeed_beef_0000_0001));
         for (mutant, position) in changed(&payload, &others) {
@@ -190,7 +190,7 @@ fn every_changed_character_of_a_sealed_link_is_refused() {
 
 #[test]
 fn a_damaged_link_by_hand_is_refused_or_well_formed() {
-    let others: Vec<char> = (' '..='~').chain(['é', '中', '\u{0}']).collect();
+    let others = characters();
     for scenario in victims() {
         let text = link::spell_out(&valid(&scenario), &protocols());
         let prefixes = (0..text.len()).map(|len| text[..len].to_string());
@@ -204,6 +204,14 @@ fn a_damaged_link_by_hand_is_refused_or_well_formed() {
             }
         }
     }
+}
+
+/// What one may type instead of a character: some of each kind, or all with slow tests.
+pub fn characters() -> Vec<char> {
+    let others = ['é', '中', '\u{0}', '\u{a0}', '🙂'];
+    let ascii =
+        (' '..='~').filter(|one| slow::is_asked_for() || " #%&+,-./059=?_AZaz~".contains(*one));
+    ascii.chain(others).collect()
 }
 
 /// Every way to change one character of an ASCII text, with the changed byte.

@@ -75,7 +75,7 @@ fn every_prefix_of_a_packed_link_is_refused() {
 
 #[test]
 fn every_changed_character_of_a_packed_link_is_refused() {
-    let others: Vec<char> = (' '..='~').chain(['é', '中', '\u{0}']).collect();
+    let others = crate::scenario::link::characters();
     for scenario in generated(3).map(told) {
         let payload = pack(&scenario);
         let body_at = payload.match_indices('.').nth(1).expect("two dots").0 + 1;

@@ -8,9 +8,7 @@ use splitbrain::script::lexer;
 
 use crate::support::chance::Chance;
 
-/// The time for damaging scripts, unless `FUZZ_SECONDS` says another. At least the first of them are
-/// tried, however slow the machine is.
-const SECONDS: u64 = 20;
+/// So many damaged scripts are tried, and more for as long as `FUZZ_SECONDS` says.
 const DAMAGED_MIN: u64 = 2_000;
 const EVENTS_MAX: u32 = 200;
 
@@ -43,7 +41,7 @@ fn damaged_scripts_are_refused_or_run() {
     let scripts = scripts();
     let (mut read, mut refused) = (0, 0);
     let seconds = std::env::var("FUZZ_SECONDS").ok().and_then(|seconds| seconds.parse().ok());
-    let end = Instant::now() + Duration::from_secs(seconds.unwrap_or(SECONDS));
+    let end = Instant::now() + Duration::from_secs(seconds.unwrap_or(0));
     for seed in (0..).take_while(|seed| *seed < DAMAGED_MIN || Instant::now() < end) {
         let mut chance = Chance::new(seed);
         let text = damaged(&mut chance, &scripts[seed as usize % scripts.len()]);

@@ -125,6 +125,16 @@ fn a_side_is_put_beside_and_taken_away() {
 }
 
 #[test]
+fn one_side_is_kept_and_the_others_come_back() {
+    let mut model = opened(DOUBT);
+    let hash = model.runs[1].player.borrow().trace_hash();
+    update(&mut model, Msg::SideKept { side: 1 });
+    assert_eq!((model.runs.len(), model.trace_hash()), (1, hash));
+    update(&mut model, Msg::Undone);
+    assert_eq!(model.runs.len(), 3);
+}
+
+#[test]
 fn a_comparison_goes_on_until_it_shows_the_difference() {
     // In two-phase commit the participants ask the crashed coordinator for ever.
     let mut model = opened("commit.transfer?f=26c0");

@@ -306,11 +306,17 @@ impl Bank {
         }
     }
 
+    /// The accounts whose balance is to be told, with their balances.
+    pub fn balances_text(&self, at: u16, is_told: impl Fn(i64) -> bool) -> String {
+        let accounts = (0..).map(|letter| Account { at, letter }).zip(&self.balances);
+        let told = accounts.filter(|(_, balance)| is_told(**balance));
+        let texts = told.map(|(account, balance)| format!("{account} {balance}"));
+        texts.collect::<Vec<String>>().join(" · ")
+    }
+
     pub fn facts(&self, terms: BankPolicy, at: u16) -> StateRows {
         let mut facts: StateRows = Vec::new();
-        let balances = self.balances.iter().enumerate();
-        let balances = balances.map(|(index, b)| format!("{} {b}", (b'a' + index as u8) as char));
-        facts.push(("accounts", balances.collect::<Vec<String>>().join(" · ")));
+        facts.push(("accounts", self.balances_text(at, |_| true)));
         for part in self.parts.values() {
             match part.phase {
                 Phase::Waiting => facts.push(("waits for a lock", part.transaction.id.to_string())),
@@ -345,12 +351,9 @@ impl Bank {
 }
 
 impl Part {
-    /// The letters of the accounts that the transaction locks here.
+    /// The accounts that the transaction locks here.
     pub fn keys(&self, at: u16) -> String {
-        self.transaction
-            .operations_at(at)
-            .iter()
-            .map(|operation| operation.account.letter())
-            .collect()
+        let here = self.transaction.operations_at(at);
+        here.iter().map(|one| one.account.to_string()).collect::<Vec<String>>().join(" ")
     }
 }

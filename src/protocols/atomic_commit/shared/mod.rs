@@ -138,9 +138,11 @@ impl Roles {
                 return Err(format!("“{word}” names R{}: the last is R{last}", account.at + 1));
             }
             if account.letter >= self.accounts {
-                let letter = account.letter();
                 let accounts = self.accounts;
-                return Err(format!("“{word}” names account {letter}: there are {accounts}"));
+                return Err(format!(
+                    "“{word}” names account {account}: R{} has {accounts}",
+                    account.at + 1
+                ));
             }
         }
         Ok(word)

@@ -75,7 +75,7 @@ impl fmt::Display for Note {
             Note::Prepares(id) => write!(f, "is prepared for {id}, takes its locks"),
             Note::OnlyReads(id) => write!(f, "only reads for {id}"),
             Note::LacksFunds { id, account } => {
-                write!(f, "refuses {id}: not enough in {}", account.letter())
+                write!(f, "refuses {id}: not enough in {account}")
             }
             Note::WaitedTooLong(id) => write!(f, "refuses {id}: waited too long for a lock"),
             Note::Dies { id, holder } => {

@@ -1,7 +1,8 @@
 //! The observer: judges what the nodes have done by their states and logs, not by what anybody
 //! says. Transactions that only read are left out: both outcomes are the same.
 //!
-//! - Atomicity: no transaction commits at one node and aborts at another.
+//! - Atomicity: no transaction commits at one node, and at another one aborts or is unknown in the
+//!   end.
 //! - Validity: a transaction commits only if all its participants voted yes (or read-only).
 //! - No undo: no node reverses what it has decided or carried out.
 //! - Durability: a decision outlives crashes: who is in doubt is not told the opposite, and no
@@ -69,6 +70,12 @@ pub enum Finding {
         id: Id,
         committed: Who,
         aborted: Who,
+    },
+    /// Carried out by one participant, while another one has no record of it.
+    HalfDone {
+        id: Id,
+        committed: Who,
+        missing: Who,
     },
     NotAllVotedYes {
         id: Id,
@@ -404,8 +411,24 @@ impl Observer {
         let total: i64 = views.iter().flat_map(|view| view.balances.iter()).sum();
         if total != expected {
             self.does_not_add_up = true;
+            let half_done = self.half_done(config, views).into_iter();
+            found.extend(half_done.map(|finding| Observation::violation(finding, ATOMICITY)));
             found.push(Observation::violation(Finding::AddsUpTo { total, expected }, CONSERVATION));
         }
+    }
+
+    /// A transaction that is decided and that one participant has committed, while another one
+    /// knows nothing of it.
+    fn half_done<P: CommitProtocol>(&self, config: &P, views: &[View]) -> Option<Finding> {
+        let who = |at: u16| config.roles().who(config.roles().participant(at));
+        let mut decided = self.fates.iter().filter(|(_, fate)| !fate.decided_commit.is_empty());
+        decided.find_map(|(id, fate)| {
+            let committed = fate.committed.iter().next()?;
+            let part = views[committed as usize].parts.get(id)?;
+            let knows = |at: &u16| views[*at as usize].parts.contains_key(id);
+            let missing = part.transaction.members().iter().find(|at| !knows(at))?;
+            Some(Finding::HalfDone { id: *id, committed: who(committed), missing: who(missing) })
+        })
     }
 }
 
@@ -433,6 +456,9 @@ impl fmt::Display for Finding {
             Finding::Ends { who, id, outcome: Outcome::Abort } => write!(f, "{who} aborts {id}"),
             Finding::Split { id, committed, aborted } => {
                 write!(f, "{id} is committed at {committed} and aborted at {aborted}")
+            }
+            Finding::HalfDone { id, committed, missing } => {
+                write!(f, "{id} is committed at {committed}, and {missing} has no record of it")
             }
             Finding::NotAllVotedYes { id, missing } => {
                 write!(f, "{id} is committed, and {missing} never voted yes")

@@ -2,8 +2,8 @@
 //!
 //! A word says what to do: `t` FROM TO… AMOUNT transfers, `r` ACCOUNT… reads, and both may stand in
 //! one word, in this order. An account is a participant's number and a letter. `t1a2b30` takes 30
-//! from account a at R1 and gives it to account b at R2; `t1a2b3a5` gives 5 to each of two accounts
-//! and takes 10; `r1a2b` reads two accounts; `t1a2b30r3a` transfers and reads.
+//! from account 1a, which R1 has, and gives it to 2b at R2; `t1a2b3a5` gives 5 to each of two
+//! accounts and takes 10; `r1a2b` reads two accounts; `t1a2b30r3a` transfers and reads.
 
 use std::fmt;
 
@@ -43,9 +43,10 @@ pub struct Account {
     pub letter: u16,
 }
 
-impl Account {
-    pub fn letter(self) -> char {
-        (b'a' + self.letter as u8) as char
+/// Accounts are named as in requests: `1a` is the first account of R1.
+impl fmt::Display for Account {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}{}", self.at + 1, (b'a' + self.letter as u8) as char)
     }
 }
 
@@ -160,7 +161,8 @@ impl fmt::Display for Transaction {
     }
 }
 
-const GRAMMAR: &str = "write t1a2b30 to transfer 30 from account a at R1 to b at R2, r1a2b to read";
+const GRAMMAR: &str =
+    "write t1a2b30 to transfer 30 from account 1a, at R1, to 2b, at R2, or r1a2b to read";
 
 /// Parses a request; the error is a message for the user.
 pub fn parse(word: RequestText) -> Result<Vec<Operation>, String> {
@@ -219,19 +221,23 @@ fn read_accounts(text: &str) -> (Vec<Account>, &str) {
 mod tests {
     use super::*;
 
-    fn changes(text: &str) -> Result<Vec<(u16, char, i64)>, String> {
+    fn changes(text: &str) -> Result<String, String> {
         let operations = parse(RequestText::new(text).expect("a word"))?;
-        let one = |op: &Operation| (op.account.at + 1, op.account.letter(), op.change);
-        Ok(operations.iter().map(one).collect())
+        let changes = operations.iter().map(|one| format!("{} {:+}", one.account, one.change));
+        Ok(changes.collect::<Vec<String>>().join(", "))
     }
 
     #[test]
     fn words_are_read_as_they_are_meant() {
-        assert_eq!(changes("t1a2b30"), Ok(vec![(1, 'a', -30), (2, 'b', 30)]));
-        assert_eq!(changes("t1a2b3a5"), Ok(vec![(1, 'a', -10), (2, 'b', 5), (3, 'a', 5)]));
-        assert_eq!(changes("t1a2b30r3c"), Ok(vec![(1, 'a', -30), (2, 'b', 30), (3, 'c', 0)]));
-        assert_eq!(changes("r1a9e"), Ok(vec![(1, 'a', 0), (9, 'e', 0)]));
-        assert_eq!(changes("t1a1b999999"), Ok(vec![(1, 'a', -999_999), (1, 'b', 999_999)]));
+        for (word, meaning) in [
+            ("t1a2b30", "1a -30, 2b +30"),
+            ("t1a2b3a5", "1a -10, 2b +5, 3a +5"),
+            ("t1a2b30r3c", "1a -30, 2b +30, 3c +0"),
+            ("r1a9e", "1a +0, 9e +0"),
+            ("t1a1b999999", "1a -999999, 1b +999999"),
+        ] {
+            assert_eq!(changes(word).as_deref(), Ok(meaning));
+        }
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The same partition under several ways to replicate.
 
 use crate::lang::StaticText;
-use crate::protocols::backup::stories::{C1, C2, S1, entry, params, plain};
+use crate::protocols::backup::stories::{C1, C2, S1, entry, params, plain, set};
 use crate::protocols::register_clients::LINEARIZABLE;
 use crate::scenario::comparison::Variant;
 use crate::scenario::gallery::build::{faults, partition, requests, story};
@@ -13,61 +13,93 @@ use crate::sim::time::Time;
 use crate::sim::world::network::{LinkConfig, Network};
 
 pub const PARTITION: Entry = entry("backup.partition", one_partition).about(Lesson {
-    rule: Some("ack"),
+    rule: Some("lease"),
     property: Some(LINEARIZABLE),
     experiment: Some(Experiment {
-        button: StaticText::new("Leave it cut and play", "不恢复连接，再播放"),
-        change: |scenario| scenario.faults.retain(|timed| timed.fault != Fault::HealCuts),
-        shows: Outcome::Stalls,
+        button: StaticText::new("Give it a lease and play", "给它租约再播放"),
+        change: give_leases,
+        shows: Outcome::Succeeds,
     }),
     chapter: "replication#what-it-costs",
 })
 .answered(
-    "Who needs S1 waits for ever. The others go on, but in the first run C2 still finds an old value.",
-    "需要 S1 的一直在等。其他的能继续，但在第一次运行中，C2 读到的仍是旧值。",
+    "S1 stops by itself before S2 takes over. Nobody is told anything false, and C1 waits in every row.",
+    "S2 接任之前，S1 已自行停止。没有人得到错误的答复，而 C1 在每一行都要等待。",
 );
+
+/// Without a lease the first two ways have two primaries for a while.
+const ANSWERS_FIRST: [(&str, &str); 2] = [("ack", "1"), ("lease", "off")];
+const COPIES_FIRST: [(&str, &str); 2] = [("ack", "majority"), ("lease", "off")];
+
+fn give_leases(scenario: &mut Scenario) {
+    set(scenario, "lease", "on");
+    for side in scenario.compared_with.iter_mut().filter(|side| side.protocol == "backup") {
+        side.params = params(&COPIES_FIRST[..1]);
+    }
+}
 
 fn one_partition() -> Scenario {
     Scenario {
         base: Some("backup.partition"),
-        params: params(&[("ack", "1")]),
+        params: params(&ANSWERS_FIRST),
         network: Network { default: LinkConfig::fixed(10_000), ..Network::default() },
-        requests: requests(&[(10, C1, "wx1"), (62, C1, "wx2"), (200, C2, "rx"), (340, C1, "rx")]),
-        faults: faults(&[(80, partition(&[C1, S1])), (250, Fault::HealCuts)]),
-        until: Time::from_ms(420),
+        requests: requests(&[
+            // Only Raft understands this: S1 leads from the start, as it does elsewhere.
+            (5, S1, "timeout"),
+            (70, C1, "wx1"),
+            (130, C2, "rx"),
+            (160, C1, "ry"),
+            (210, C2, "wy1"),
+            (440, C1, "ry"),
+            (480, C1, "wx2"),
+            (640, C1, "rx"),
+            (690, C2, "rx"),
+        ]),
+        faults: faults(&[(200, partition(&[C1, S1])), (560, Fault::HealCuts)]),
+        until: Time::from_ms(800),
         story: story(
-            ("One partition, three ways to replicate", "一次网络分区，三种复制方式"),
+            ("One partition, five ways to replicate", "一次网络分区，五种复制方式"),
             (
-                "C1 and S1 are cut off while C1 writes. Who goes on, who waits, and who is told something false?",
-                "C1 正在写入时，C1 和 S1 被断开。谁能继续，谁要等待，谁会得到错误的答复？",
+                "S1 and C1 are cut off for a while. Who may go on, who must wait, and who is told something false?",
+                "S1 和 C1 被断开了一阵。谁能继续，谁必须等待，谁会得到错误的答复？",
             ),
-            ("What if the line never came back?", "如果连接再也不恢复呢？"),
+            (
+                "What if an old primary stopped by itself when it hears nothing?",
+                "如果旧的主节点在听不到消息时自行停止呢？",
+            ),
             &[
                 (
-                    62,
-                    "C1 writes 2. In the first run S1 answers before it copies, in the second after a majority has it. The third has no leader.",
-                    "C1 写入 2。第一次运行中 S1 先答复再复制，第二次等多数派写完才答复，第三次没有主节点。",
+                    180,
+                    "C1 writes x, and both clients read. All is well everywhere, at different prices.",
+                    "C1 写入 x，两个客户端都来读。处处都正常，只是代价不同。",
                 ),
                 (
-                    83,
-                    "Now C1 and S1 are cut off. Only the first run has told C1 that 2 is written.",
-                    "现在 C1 和 S1 被断开。只有第一次运行告诉 C1：2 已写入。",
+                    210,
+                    "S1 and C1 are cut off, and C2 writes y. Whoever relied on S1 has to replace it first.",
+                    "S1 和 C1 被断开，C2 写入 y。依赖 S1 的方式必须先替换它。",
                 ),
                 (
-                    220,
-                    "C2 reads x and finds 1 in all three. In the first run that is wrong: 2 was written.",
-                    "C2 读 x，三次运行都读到 1。在第一次运行中这是错的：2 已经写入。",
+                    460,
+                    "C1 reads y on its small side. Where an old primary answers without asking anybody, it is wrong.",
+                    "C1 在较小的一侧读 y。旧的主节点不问别人就答复，因而出错。",
                 ),
                 (
-                    360,
-                    "The line is back. Where C1 had to wait, it finds 2. Where it was quick, 2 is gone.",
-                    "连接恢复了。让 C1 等待的方式，读到 2；答复很快的方式，2 已经丢失。",
+                    501,
+                    "Only who answers before it copies says that x = 2 is written. Everywhere else C1 has to wait.",
+                    "只有先答复后复制的方式说 x = 2 已写入。在其他方式中，C1 都要等待。",
+                ),
+                (
+                    680,
+                    "The line is back. One way has forgotten a write that was finished.",
+                    "连接恢复了。有一种方式忘掉了已经完成的写入。",
                 ),
             ],
         ),
         compared_with: vec![
-            Variant { protocol: "backup", params: params(&[("ack", "majority")]) },
+            Variant { protocol: "backup", params: params(&COPIES_FIRST) },
+            Variant { protocol: "chain", params: Params::default() },
             Variant { protocol: "register", params: Params::default() },
+            Variant { protocol: "raft", params: Params::default() },
         ],
         ..plain()
     }

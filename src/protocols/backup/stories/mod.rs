@@ -16,6 +16,7 @@ use crate::sim::protocol::Configured;
 
 impl Gallery for PrimaryBackup {
     const ID: &'static str = "backup";
+    const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] = &[ENTRIES];
     const TOPIC: Topic = Topic {
         question: StaticText::new("Go on when a server dies", "服务器失效后继续工作"),

@@ -2,18 +2,18 @@
 
 pub mod text;
 
-use crate::judge::operation::{Action, Value};
+use crate::judge::operation::Action;
 use crate::judge::session::Session;
 use crate::presentation::lanes::{Clients, Holding};
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     PropertyText, Unit,
 };
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
 use crate::protocols::backup::view::text as words;
-use crate::protocols::backup::{
-    Entry, Finding, Message, Monitor, Note, PrimaryBackup, Record, State, value_in,
-};
+use crate::protocols::backup::{Finding, Message, Monitor, Note, PrimaryBackup, Record, State};
+use crate::protocols::register_clients::log::latest;
 use crate::protocols::register_clients::view as clients;
 use crate::sim::protocol::{Configured, Goal, NodeId, Protocol};
 use crate::sim::world_view::WorldView;
@@ -112,13 +112,15 @@ impl ProtocolView for PrimaryBackup {
                 let leads = server.primary.is_some();
                 let ring = if leads { Outline::Double } else { Outline::Plain };
                 let badge = leads.then(|| term_badge(server.term));
-                NodeAppearance { ring, badge, caption: log_chip(&server.log) }
+                NodeAppearance { ring, badge, caption: clients::log_chip(&server.log) }
             }
             Some(State::Monitor(monitor)) => {
                 NodeAppearance { caption: monitor_caption(monitor), ..plain }
             }
             None => match disk {
-                Record::Server { log, .. } => NodeAppearance { caption: log_chip(log), ..plain },
+                Record::Server { log, .. } => {
+                    NodeAppearance { caption: clients::log_chip(log), ..plain }
+                }
                 _ => plain,
             },
         }
@@ -136,6 +138,10 @@ impl ProtocolView for PrimaryBackup {
     }
 
     /// A primary is in charge as far as it knows; a backup holds its copies.
+    fn manner(&self) -> Option<Manner> {
+        Some(words::manner(self.acknowledge))
+    }
+
     fn holding(&self, _: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
         match (state, disk) {
             (Some(State::Server(server)), _) => match &server.primary {
@@ -167,19 +173,7 @@ impl ProtocolView for PrimaryBackup {
     }
 
     fn goal_text(&self, _: &dyn WorldView<PrimaryBackup>, goal: Goal) -> LocalizedText {
-        let (en, zh) = match goal {
-            Goal::Idle => ("nobody has asked yet", "尚无请求"),
-            Goal::Reached => ("every operation has ended", "所有操作都已结束"),
-            Goal::Possible => (
-                "a client waits, and reaches a server that can answer",
-                "有客户端在等待，且能联系到可以答复的服务器",
-            ),
-            Goal::Impossible => (
-                "a client waits, and reaches no server that could answer",
-                "有客户端在等待，联系不到可以答复的服务器",
-            ),
-        };
-        LocalizedText::new(en, zh)
+        clients::goal_text(goal)
     }
 }
 
@@ -188,18 +182,12 @@ impl PrimaryBackup {
         let (role, hue, place) = if id.0 < self.clients {
             (clients::CLIENT, Hue::Green, (0.1, along(id.0, self.clients)))
         } else if id == self.monitor() {
-            (words::MONITOR, Hue::Orange, (0.93, 0.5))
+            (words::MONITOR, Hue::Orange, clients::OVERSEER_PLACE)
         } else {
-            (words::SERVER, Hue::Blue, on_arc(along(self.server_of(id).0, self.servers)))
+            (words::SERVER, Hue::Blue, clients::server_place(self.server_of(id).0, self.servers))
         };
         ClusterNode { id, name: self.name(id), role, hue, place }
     }
-}
-
-/// The place of a server at this height. An arc keeps the links between servers apart.
-fn on_arc(y: f32) -> (f32, f32) {
-    let from_middle = 2.0 * y - 1.0;
-    (0.64 - 0.16 * from_middle * from_middle, y)
 }
 
 fn term_badge(term: u16) -> NodeBadge {
@@ -210,19 +198,6 @@ fn term_badge(term: u16) -> NodeBadge {
             format!("任期 {term} 的主节点"),
         ),
     }
-}
-
-/// Each key with the value that the log gives it, sorted.
-fn latest(log: &[Entry]) -> Vec<(u8, Value)> {
-    let mut keys: Vec<u8> = log.iter().map(|entry| entry.key).collect();
-    keys.sort_unstable();
-    keys.dedup();
-    keys.into_iter().map(|key| (key, value_in(log, key))).collect()
-}
-
-fn log_chip(log: &[Entry]) -> Option<Caption> {
-    let text = clients::held(latest(log).into_iter())?.text;
-    Some(Caption { text, chip: true })
 }
 
 fn monitor_caption(monitor: &Monitor) -> Option<Caption> {

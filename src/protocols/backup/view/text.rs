@@ -1,9 +1,10 @@
 //! Texts of primary–backup replication.
 
 use crate::lang::StaticText;
+use crate::presentation::manner::Manner;
 use crate::presentation::player::PropertyText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
-use crate::protocols::backup::{DURABLE, Finding, Note, ONE_PRIMARY, PREFIX};
+use crate::protocols::backup::{Acknowledge, DURABLE, Finding, Note, ONE_PRIMARY, PREFIX};
 use crate::protocols::register_clients::key_name;
 use crate::protocols::register_clients::view::{SAME_VALUE_TWICE, value_zh};
 
@@ -153,6 +154,25 @@ const SESSION: ParamWords = (
     ),
     &[("off", StaticText::new("off", "关闭")), ("on", StaticText::new("on", "开启"))],
 );
+
+/// How the copies are kept, which is decided by who has to have them before a client is answered.
+pub const fn manner(acknowledge: Acknowledge) -> Manner {
+    let (name, order) = match acknowledge {
+        Acknowledge::All => (
+            StaticText::new("Primary–backup", "主备"),
+            StaticText::new("copies to all, then answers", "先复制到全部，再答复"),
+        ),
+        Acknowledge::Majority => (
+            StaticText::new("Majority backup", "多数派备份"),
+            StaticText::new("copies to a majority, then answers", "先复制到多数派，再答复"),
+        ),
+        Acknowledge::Primary => (
+            StaticText::new("Asynchronous backup", "异步备份"),
+            StaticText::new("answers, then copies", "先答复，再复制"),
+        ),
+    };
+    Manner { name, order }
+}
 
 /// Title, meaning and values of a parameter.
 pub fn param(key: &str) -> Option<ParamWords> {

@@ -4,6 +4,7 @@ use crate::lang::StaticText;
 use crate::protocols::lock::DistributedLock;
 use crate::protocols::lock::observer::{NO_STALE_WRITE, PROGRESS};
 use crate::protocols::lock::stories::{C1, C2, entry, params, set, steady};
+use crate::scenario::comparison::Variant;
 use crate::scenario::gallery::build::{SWITCH_ON, add_fault, crash, faults, requests, story};
 use crate::scenario::gallery::{Entry, Experiment, Gallery, Lesson, Outcome};
 use crate::scenario::scenario::Scenario;
@@ -139,5 +140,73 @@ fn fencing() -> Scenario {
             ],
         ),
         ..DistributedLock::plain()
+    }
+}
+
+pub const COMPARED: Entry = entry("lock.compared", compared)
+    .about(Lesson {
+        rule: Some("fence"),
+        property: Some(NO_STALE_WRITE),
+        experiment: Some(Experiment {
+            button: StaticText::new("Pause it earlier and play", "早一点暂停它再播放"),
+            change: |scenario| {
+                if let Some(pause) = scenario.faults.first_mut() {
+                    pause.at = Time::from_ms(40);
+                }
+                scenario.until = Time::from_ms(400);
+            },
+            shows: Outcome::Succeeds,
+        }),
+        chapter: "locks#fencing",
+    })
+    .answered(
+        "C1 wakes up, sees that its time is over, and writes nothing. Fencing is for the moment after that look.",
+        "C1 醒来后发现时间已过，于是什么也不写。栅栏防的是查看之后的那一刻。",
+    );
+
+/// The same run twice: storage that takes every write, and storage that looks at the token.
+fn compared() -> Scenario {
+    Scenario {
+        base: Some("lock.compared"),
+        compared_with: vec![Variant { protocol: "lock", params: params(&[]) }],
+        story: story(
+            ("A paused holder, with and without fencing", "暂停的持有者：有栅栏与无栅栏"),
+            (
+                "The lock does everything right, and without fencing the data are lost all the same.",
+                "锁没有做错任何事，但没有栅栏时，数据照样丢失。",
+            ),
+            (
+                "What if C1 had been paused before it looked at the clock?",
+                "如果 C1 在查看时间之前就被暂停呢？",
+            ),
+            &[
+                (
+                    22,
+                    "C1 has the lock for 100 ms, with the token 33. It wants to write “a”.",
+                    "C1 得到锁 100 毫秒，令牌 33。它想写入 “a”。",
+                ),
+                (
+                    43,
+                    "C1 looks at its lease, all is well, and is paused before it writes.",
+                    "C1 查看租约，一切正常，然后在写入之前被暂停。",
+                ),
+                (
+                    170,
+                    "The lease is over. C2 has got the lock with the token 34, and has written “b”.",
+                    "租约结束了。C2 得到锁，令牌 34，并写入了 “b”。",
+                ),
+                (
+                    180,
+                    "C1 wakes up, and sends what it had decided to send.",
+                    "C1 醒来，发出它早已决定发送的写入。",
+                ),
+                (
+                    190,
+                    "Without fencing D takes it, and “b” is gone. With fencing D has seen 34, and refuses 33.",
+                    "没有栅栏时 D 接受了它，“b” 丢失。有栅栏时 D 见过 34，于是拒绝 33。",
+                ),
+            ],
+        ),
+        ..fencing()
     }
 }

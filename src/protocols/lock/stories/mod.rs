@@ -32,8 +32,14 @@ impl Gallery for DistributedLock {
 }
 
 /// The easy ones come first.
-const ENTRIES: &[Entry] =
-    &[leases::FIRST, leases::FENCING, majorities::REDLOCK, majorities::PAUSE, queues::ETCD];
+const ENTRIES: &[Entry] = &[
+    leases::FIRST,
+    leases::FENCING,
+    leases::COMPARED,
+    majorities::REDLOCK,
+    majorities::PAUSE,
+    queues::ETCD,
+];
 
 const fn entry(id: &'static str, make: fn() -> Scenario) -> Entry {
     Entry::story(id, "lock", make)
@@ -65,6 +71,6 @@ mod tests {
     fn every_setting_is_one_that_its_spec_allows() {
         let changed = |entry: &Entry| (entry.make)().params.changed().count();
         let counts: Vec<usize> = ENTRIES.iter().map(changed).collect();
-        assert_eq!(counts, [0, 1, 2, 1, 4]);
+        assert_eq!(counts, [0, 1, 1, 2, 1, 4]);
     }
 }

@@ -15,6 +15,7 @@ use crate::sim::world::network::{LinkConfig, Network};
 
 impl Gallery for MultiPaxos {
     const ID: &'static str = "multipaxos";
+    const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] = &[ENTRIES];
     const TOPIC: Topic = Topic {
         question: StaticText::new("Decide one thing after another", "一个接一个地作出决定"),

@@ -3,8 +3,10 @@
 mod text;
 
 use crate::judge::session::Session;
+use crate::lang::StaticText;
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::{LogEntry, Logs, ServerLog};
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline};
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::protocols::multi_paxos::view::text as words;
@@ -80,6 +82,16 @@ impl ProtocolView for MultiPaxos {
 
     fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
         shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Multi-Paxos"),
+            order: StaticText::new(
+                "a leader with a ballot, and a majority",
+                "持有编号的领导者和多数派",
+            ),
+        })
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {

@@ -21,6 +21,7 @@ use crate::sim::protocol::Configured;
 
 impl Gallery for Raft {
     const ID: &'static str = "raft";
+    const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] = &[ENTRIES, quiz::ENTRIES];
     const TOPIC: Topic = Topic {
         question: StaticText::new("Keep one log together", "共同维护一份日志"),

@@ -7,8 +7,10 @@ pub mod rules;
 pub mod text;
 
 use crate::judge::session::Session;
+use crate::lang::StaticText;
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::Logs;
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
@@ -109,6 +111,13 @@ impl ProtocolView for Raft {
 
     fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
         shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Raft"),
+            order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
+        })
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {

@@ -17,6 +17,7 @@ use crate::sim::world::network::{LinkConfig, Network};
 
 impl Gallery for QuorumRegister {
     const ID: &'static str = "register";
+    const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] = &[
         &[quorums::FIRST, readers::READERS, quorums::SMALL, readers::CLOCK, cart::CART],
         challenges::ENTRIES,

@@ -4,7 +4,9 @@ pub mod text;
 
 use crate::judge::operation::Value;
 use crate::judge::session::Session;
+use crate::lang::StaticText;
 use crate::presentation::lanes::{Clients, Holding};
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
@@ -82,6 +84,13 @@ impl ProtocolView for QuorumRegister {
             State::Client(client) => Some(&client.workload.session),
             State::Replica(_) => None,
         }
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::new("Quorums", "法定人数"),
+            order: StaticText::new("enough replicas, no leader", "足够多的副本，没有领导者"),
+        })
     }
 
     fn holding(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {

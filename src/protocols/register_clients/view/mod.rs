@@ -7,11 +7,14 @@ use crate::judge::session::{Access, Session};
 use crate::judge::untimed::Contradiction;
 use crate::lang::StaticText;
 use crate::presentation::lanes::Holding;
-use crate::presentation::player::{LocalizedText, PropertyText};
+use crate::presentation::player::{Caption, LocalizedText, PropertyText};
+use crate::presentation::protocol_view::along;
 use crate::presentation::request_form::{Entry, RequestField, RequestForm};
+use crate::protocols::register_clients::log::{self, latest};
 use crate::protocols::register_clients::{
     FRESH, LINEARIZABLE, PROGRESS, broken_answer_of, key_name, value_text,
 };
+use crate::sim::protocol::Goal;
 
 pub const CLIENT: StaticText = StaticText::new("client", "客户端");
 
@@ -117,6 +120,23 @@ fn done(Access { key, action }: Access) -> Option<LocalizedText> {
     })
 }
 
+/// How the goal stands where a server has to answer.
+pub fn goal_text(goal: Goal) -> LocalizedText {
+    let (en, zh) = match goal {
+        Goal::Idle => ("nobody has asked yet", "尚无请求"),
+        Goal::Reached => ("every operation has ended", "所有操作都已结束"),
+        Goal::Possible => (
+            "a client waits, and reaches a server that can answer",
+            "有客户端在等待，且能联系到可以答复的服务器",
+        ),
+        Goal::Impossible => (
+            "a client waits, and reaches no server that could answer",
+            "有客户端在等待，联系不到可以答复的服务器",
+        ),
+    };
+    LocalizedText::new(en, zh)
+}
+
 /// What a replica's lane shows of its copies. With several keys no colour stands for all of them.
 pub fn held(copies: impl Iterator<Item = (u8, Value)>) -> Option<Holding> {
     let copies: Vec<(u8, Value)> = copies.collect();
@@ -129,6 +149,22 @@ pub fn held(copies: impl Iterator<Item = (u8, Value)>) -> Option<Holding> {
         _ => Some(Holding { text, value: None, is_belief: false, until_clock_us: None }),
     }
 }
+
+/// What stands below a server: the values that its log gives.
+pub fn log_chip(writes: &[log::Entry]) -> Option<Caption> {
+    let text = held(latest(writes).into_iter())?.text;
+    Some(Caption { text, chip: true })
+}
+
+/// The place of a server among others. An arc keeps the links between them apart.
+pub fn server_place(index: u16, count: u16) -> (f32, f32) {
+    let y = along(index, count);
+    let from_middle = 2.0 * y - 1.0;
+    (0.64 - 0.16 * from_middle * from_middle, y)
+}
+
+/// The place of the node that says which servers take part.
+pub const OVERSEER_PLACE: (f32, f32) = (0.93, 0.5);
 
 pub fn value_zh(value: Value) -> String {
     value.map_or_else(|| String::from("空"), |value| value.to_string())
@@ -152,12 +188,13 @@ pub fn finding_of(client: &str, broken: BrokenAnswer) -> LocalizedText {
         Broken::Replaced => format!("{told}，而它在提问之前已被取代"),
         Broken::NoOrder(Contradiction::NeverWritten) => format!("{told}，而没有人写过它"),
         Broken::NoOrder(Contradiction::NoWay) => {
-            format!("{told}。没有任何一种操作顺序能得到这个结果")
+            format!("{told}。没有符合时间先后的操作顺序能得到这个结果")
         }
         Broken::NoOrder(Contradiction::BothBefore(other)) => {
             let other = value_zh(other);
             format!(
-                "{told}。没有任何一种顺序能解释：{other} 必须先于 {value}，{value} 又必须先于 {other}"
+                "{told}。没有符合时间先后的顺序能解释：{key} = {other} 必须既在 {key} = {value} 之前，\
+                 又在其后"
             )
         }
     };

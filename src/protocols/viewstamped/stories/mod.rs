@@ -15,6 +15,7 @@ use crate::sim::world::network::{LinkConfig, Network};
 
 impl Gallery for Viewstamped {
     const ID: &'static str = "vr";
+    const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] = &[ENTRIES];
     const TOPIC: Topic = Topic {
         question: StaticText::new("Keep a log without disks", "不用磁盘，共同维护日志"),

@@ -3,8 +3,10 @@
 mod text;
 
 use crate::judge::session::Session;
+use crate::lang::StaticText;
 use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::{LogEntry, Logs, ServerLog};
+use crate::presentation::manner::Manner;
 use crate::presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline};
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::protocols::register_clients::view as clients;
@@ -90,6 +92,13 @@ impl ProtocolView for Viewstamped {
 
     fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
         shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Viewstamped Replication"),
+            order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
+        })
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {

@@ -2,7 +2,7 @@
 
 use crate::presentation::history;
 use crate::presentation::lanes::requests::{KeyAccess, Reaction, RequestStep};
-use crate::protocols::atomic_commit::shared::transaction::{Account, Id, parse};
+use crate::protocols::atomic_commit::shared::transaction::{Id, parse};
 use crate::protocols::atomic_commit::shared::{Answer, CommitProtocol, Note, Outcome};
 use crate::sim::request_text::RequestText;
 
@@ -37,7 +37,7 @@ fn asked(word: RequestText, notes: &[&Note]) -> RequestStep {
         _ => None,
     });
     let accesses = parse(word).unwrap_or_default().into_iter().map(|operation| KeyAccess {
-        key: account_name(operation.account),
+        key: operation.account.to_string(),
         writes: operation.writes(),
         is_stored: false,
     });
@@ -50,7 +50,7 @@ fn carried_out<P: CommitProtocol>(config: &P, of: &Reaction<P>, id: Id) -> Vec<R
     let Some(bank) = of.state.and_then(P::bank) else { return Vec::new() };
     let Some(part) = bank.parts.get(&id) else { return Vec::new() };
     let steps = part.transaction.operations_at(at).into_iter().flat_map(|operation| {
-        let (request, key) = (id.to_string(), account_name(operation.account));
+        let (request, key) = (id.to_string(), operation.account.to_string());
         let changed_by = bank.changes_seen(config.terms(), at, operation.account);
         let others = changed_by.into_iter().filter(|other| *other != id);
         let written_by = others.map(|other| other.to_string()).collect();
@@ -59,9 +59,4 @@ fn carried_out<P: CommitProtocol>(config: &P, of: &Reaction<P>, id: Id) -> Vec<R
         [Some(found), wrote].into_iter().flatten()
     });
     steps.collect()
-}
-
-/// As requests name it: `1a` is account a at R1.
-fn account_name(account: Account) -> String {
-    format!("{}{}", account.at + 1, account.letter())
 }

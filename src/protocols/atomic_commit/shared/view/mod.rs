@@ -10,7 +10,7 @@ use crate::presentation::player::{Caption, ClusterNode, Hue, LocalizedText, Node
 use crate::presentation::protocol_view::{NodeAppearance, along};
 use crate::protocols::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Phase};
 use crate::protocols::atomic_commit::shared::log::{Kind, Log};
-use crate::protocols::atomic_commit::shared::transaction::{Id, Operation};
+use crate::protocols::atomic_commit::shared::transaction::{Id, Operation, Transaction};
 use crate::protocols::atomic_commit::shared::view::text as words;
 use crate::protocols::atomic_commit::shared::{Blocked, CommitProtocol, Outcome, Roles};
 use crate::sim::protocol::{Goal, NodeId};
@@ -68,26 +68,30 @@ pub fn look(roles: Roles, me: NodeId, bank: &Bank) -> NodeAppearance {
         return NodeAppearance { ring: Outline::Double, badge, caption };
     }
     let waiting = bank.parts.values().filter(|part| part.phase == Phase::Waiting);
-    let (waiting, letters): (Vec<_>, Vec<String>) =
+    let (waiting, keys): (Vec<_>, Vec<String>) =
         waiting.map(|part| (part.transaction.id, part.keys(roles.index(me)))).unzip();
     if let Some(id) = waiting.first() {
-        let keys = letters.concat();
+        let keys = keys.join(" ");
         let (en, zh) = (format!("waits for {keys}"), format!("等待 {keys} 的锁"));
         let caption = Some(Caption { text: LocalizedText { en, zh }, chip: false });
         return NodeAppearance { ring: Outline::Dashed, badge: Some(badge(*id, "waits")), caption };
     }
     // Only what has changed: the accounts of a node are its own, and no copies.
-    let accounts = (b'a'..=b'z').map(char::from).zip(&bank.balances);
-    let changed = accounts.filter(|(_, balance)| **balance != OPENING_BALANCE);
-    let pairs: Vec<String> = changed.map(|(letter, b)| format!("{letter} {b}")).collect();
-    let text = LocalizedText::same(pairs.join(" · "));
-    let caption = (!pairs.is_empty()).then_some(Caption { text, chip: true });
+    let changed = bank.balances_text(roles.index(me), |balance| balance != OPENING_BALANCE);
+    let caption =
+        (!changed.is_empty()).then(|| Caption { text: LocalizedText::same(changed), chip: true });
     let ended = bank.parts.iter().rev().find_map(|(id, part)| match part.phase {
         Phase::Committed => Some(badge(*id, "committed")),
         Phase::Aborted => Some(badge(*id, "aborted")),
         _ => None,
     });
     NodeAppearance { ring: Outline::Plain, badge: ended, caption }
+}
+
+/// The label of a message that asks a participant to prepare. What it is to do there is written in
+/// a code that only requests need.
+pub fn prepare_label(transaction: &Transaction) -> String {
+    format!("Prepare {}", transaction.id)
 }
 
 /// The badge of a transaction in a state that [`words::STATE_LABELS`] translates.
@@ -138,7 +142,7 @@ pub fn locks<P: CommitProtocol>(
             let waits =
                 waits.filter(|transaction| transaction.operations_at(at).iter().any(clashes));
             locks.push(Lock {
-                key: operation.account.letter().to_string(),
+                key: operation.account.to_string(),
                 holder: part.transaction.id.to_string(),
                 waiters: waits.map(|transaction| transaction.id.to_string()).collect(),
             });

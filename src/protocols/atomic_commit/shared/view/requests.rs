@@ -12,8 +12,8 @@ const TO: StaticText = StaticText::new("To account", "转入账户");
 const ACCOUNT: StaticText = StaticText::new("Account", "账户");
 const AMOUNT: StaticText = StaticText::new("Amount", "金额");
 const FUNDS: StaticText = StaticText::new(
-    "Every account begins with 100. A participant whose account holds too little votes no.",
-    "每个账户起初有 100。余额不足时，该参与者投反对票。",
+    "R1 keeps account 1a, R2 keeps 2a. Every account begins with 100. A participant whose account holds too little votes no.",
+    "账户 1a 在 R1，2a 在 R2。每个账户起初有 100。余额不足时，该参与者投反对票。",
 );
 
 /// The forms for which the bank has enough accounts.
@@ -69,10 +69,8 @@ pub fn forms(roles: Roles) -> Vec<RequestForm> {
 fn accounts(roles: Roles) -> Vec<(String, LocalizedText)> {
     let at = |at| (0..roles.accounts).map(move |letter| Account { at, letter });
     let choice = |account: Account| {
-        let (letter, number) = (account.letter(), account.at + 1);
-        let name =
-            LocalizedText::new(format!("{letter} at R{number}"), format!("R{number} 的 {letter}"));
-        (format!("{number}{letter}"), name)
+        let name = account.to_string();
+        (name.clone(), LocalizedText::same(name))
     };
     (0..roles.participants).flat_map(at).map(choice).collect()
 }

@@ -110,7 +110,7 @@ fn values_zh(values: &Values) -> String {
     sets.map(|(members, what)| format!("{members} {what}")).collect::<Vec<String>>().join("，")
 }
 
-/// The text of a note. A transaction is told account by account: `begins T1: a at R1 −30`.
+/// The text of a note. A transaction is told account by account: `begins T1: 1a −30, 2b +30`.
 pub fn note(note: &Note) -> LocalizedText {
     let en = match note {
         Note::Begins(transaction) => {
@@ -128,14 +128,14 @@ pub fn note(note: &Note) -> LocalizedText {
 
 fn accesses(transaction: &Transaction, lang: Lang) -> String {
     let access = |operation: Operation| {
-        let (at, letter) = (operation.account.at + 1, operation.account.letter());
+        let account = operation.account;
         let sign = if operation.change < 0 { "−" } else { "+" };
         let change = operation.change.unsigned_abs();
         match (lang, operation.writes()) {
-            (Lang::En, true) => format!("{letter} at R{at} {sign}{change}"),
-            (Lang::En, false) => format!("reads {letter} at R{at}"),
-            (Lang::Zh, true) => format!("R{at} 的 {letter} {sign}{change}"),
-            (Lang::Zh, false) => format!("读取 R{at} 的 {letter}"),
+            (Lang::En, true) => format!("{account} {sign}{change}"),
+            (Lang::En, false) => format!("reads {account}"),
+            (Lang::Zh, true) => format!("{account} {sign}{change}"),
+            (Lang::Zh, false) => format!("读取 {account}"),
         }
     };
     let accesses: Vec<String> = transaction.operations().into_iter().map(access).collect();
@@ -160,7 +160,7 @@ fn note_zh(note: &Note) -> String {
         Note::Prepares(id) => format!("对 {id} 已准备，加锁"),
         Note::OnlyReads(id) => format!("{id} 在此只读"),
         Note::LacksFunds { id, account } => {
-            format!("拒绝 {id}：账户 {} 余额不足", account.letter())
+            format!("拒绝 {id}：账户 {account} 余额不足")
         }
         Note::WaitedTooLong(id) => format!("拒绝 {id}：等锁太久"),
         Note::Dies { id, holder } => format!("拒绝 {id}：锁在更早的 {holder} 手里"),
@@ -194,6 +194,9 @@ pub fn finding_zh(finding: &Finding) -> String {
         Finding::Ends { who, id, outcome } => format!("{who} {} {id}", outcome_zh(outcome)),
         Finding::Split { id, committed, aborted } => {
             format!("{id} 在 {committed} 提交，却在 {aborted} 中止")
+        }
+        Finding::HalfDone { id, committed, missing } => {
+            format!("{id} 在 {committed} 已提交，而 {missing} 没有它的记录")
         }
         Finding::NotAllVotedYes { id, missing } => {
             format!("{id} 已提交，但 {missing} 从未投赞成票")

@@ -45,8 +45,8 @@ fn transfer() -> Scenario {
             &[
                 (
                     5,
-                    "A client moves 30 from account a at R1 to b at R2. C1, the coordinator, asks both; the third participant has no part.",
-                    "客户端要从 R1 的账户 a 转 30 到 R2 的账户 b。协调者 C1 询问双方，第三个参与者与此无关。",
+                    "A client moves 30 from account 1a, at R1, to 2b, at R2. C1, the coordinator, asks both; the third participant has no part.",
+                    "客户端要从 R1 的账户 1a 转 30 到 R2 的账户 2b。协调者 C1 询问双方，第三个参与者与此无关。",
                 ),
                 (
                     20,
@@ -105,8 +105,8 @@ fn no() -> Scenario {
             &[
                 (
                     5,
-                    "A client wants to move 150 from account a at R1 to account b at R2. But a holds only 100.",
-                    "客户端要从 R1 的账户 a 转 150 到 R2 的账户 b。但 a 里只有 100。",
+                    "A client wants to move 150 from account 1a, at R1, to 2b, at R2. But 1a holds only 100.",
+                    "客户端要从 R1 的账户 1a 转 150 到 R2 的账户 2b。但 1a 里只有 100。",
                 ),
                 (16, "R1 can't do it, and votes No.", "R1 做不到，投 No 票。"),
                 (
@@ -162,8 +162,8 @@ fn some() -> Scenario {
             &[
                 (
                     16,
-                    "150 are to move from account a at R1 to account b at R2. a holds only 100, so R1 votes No.",
-                    "要从 R1 的账户 a 转 150 到 R2 的账户 b。a 里只有 100，所以 R1 投 No 票。",
+                    "150 are to move from account 1a, at R1, to 2b, at R2. 1a holds only 100, so R1 votes No.",
+                    "要从 R1 的账户 1a 转 150 到 R2 的账户 2b。1a 里只有 100，所以 R1 投 No 票。",
                 ),
                 (20, "R2 could add 150, and votes Yes.", "R2 可以入账 150，投 Yes 票。"),
                 (

@@ -77,8 +77,7 @@ impl ProtocolView for TwoPhase {
 
     fn message_label(&self, message: &Message) -> String {
         match message {
-            // What each participant is asked to do has a code that only requests need.
-            Message::Prepare(transaction) => format!("Prepare {}", transaction.id),
+            Message::Prepare(transaction) => bank::prepare_label(transaction),
             other => other.to_string(),
         }
     }

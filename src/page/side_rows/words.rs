@@ -1,0 +1,61 @@
+//! What is said of a row: the promises that hold, what was wrong or who had to wait, and the costs.
+
+use yew::prelude::*;
+
+use crate::page::context::UiContext;
+use crate::page::side_rows::Side;
+use crate::page::strings::side_rows as text;
+use crate::presentation::lanes::verdict::{SHOWN, level_text};
+use crate::presentation::side_row::summary::{rungs, summary};
+
+pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
+    let Side { row, judged, cluster, at, .. } = side;
+    let told = summary(row, judged, cluster, *at);
+    let holds = rungs(judged, *at);
+    let names = SHOWN.iter().rev().map(|level| ui.t(level_text(*level).0));
+    let holding: Vec<&str> =
+        names.zip(holds).filter_map(|(name, holds)| holds.then_some(name)).collect();
+    let promises = text::promises(&holding, holds.len(), ui.lang);
+    let longest = row.clients.iter().filter_map(|client| {
+        let name = cluster.nodes.get(client.index())?.name.as_str();
+        Some((name, row.longest_us(&judged.lanes, *client, at.time)))
+    });
+    let longest: Vec<(&str, u64)> = longest.collect();
+    let prices = row.prices.map(|prices| {
+        let write = text::price(prices.write, ui.lang);
+        let read = text::price(prices.read, ui.lang);
+        html! {
+            <span title={ui.t(text::TAKES)}>
+                <span>{ ui.t(text::WRITE) }{ numbers(write) }</span>
+                <span>{ ui.t(text::READ) }{ numbers(read) }</span>
+            </span>
+        }
+    });
+    html! {
+        <div class="row-words">
+            <p class={classes!("row-verdict", told.is_bad.then_some("bad"))}>
+                <span class="rungs" role="img" aria-label={promises.clone()} title={promises}>
+                    { for holds.iter().map(|holds| html! { <i class={holds.then_some("on")} /> }) }
+                </span>
+                <b>{ ui.localized(&told.headline) }</b>
+            </p>
+            <p>{ ui.localized(&told.sentence) }</p>
+            <p class="row-cost">
+                { prices }
+                <span>{ numbers(text::longest(&longest, ui.lang)) }</span>
+            </p>
+        </div>
+    }
+}
+
+/// A text in parts, of which every second one is a number.
+fn numbers(parts: Vec<String>) -> Html {
+    let parts = parts.into_iter().enumerate().map(|(index, part)| {
+        if index % 2 == 1 {
+            html! { <b>{ part }</b> }
+        } else {
+            html! { { part } }
+        }
+    });
+    html! { { for parts } }
+}
