@@ -4,7 +4,11 @@ const chunks = {};
 /** A worker has been told the links (www/worker.js). */
 const links = globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
 /** What a chunk waits for: code that it shares with others. */
-const needs = { paxos: [], shared: [], behind: ["shared"], around: ["shared"], start: ["shared"] };
+const forScripts = ["shared", "behind", "interpreter"];
+const needs = {
+    paxos: [], shared: [], behind: ["shared"], around: ["shared"], start: ["shared"],
+    own: forScripts, scripts: forScripts, editor: forScripts,
+};
 const needed = (name) =>
     links.filter((link) => (needs[name] ?? ["shared", "behind"]).includes(link.dataset.chunk));
 

@@ -5,7 +5,7 @@ set -euo pipefail
 
 ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 TOOLS=${XDG_CACHE_HOME:-$HOME/.cache}/splitbrain/tools
-NODE_TOOLS=$TOOLS/node
+export NODE_TOOLS=$TOOLS/node
 
 TRUNK_VERSION=0.21.14
 BINARYEN_VERSION=132

@@ -11,6 +11,8 @@ import { gzipSync } from "node:zlib";
 
 const RUN_MAX = 250_000;
 const PAGE_MAX = 350_000;
+/** The chunk that reads and runs scripts. The chunk `own` makes a protocol of them. */
+const INTERPRETER_MAX = 60_000;
 /** The chunk of the protocol that a page without a link opens on. */
 const OPENS_ON = "paxos";
 /** The chunks with what stands around the picture, and with the front door. */
@@ -25,7 +27,7 @@ const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
 const html = readFileSync(join(directory, "index.html"), "utf8");
 const linked = [...html.matchAll(/href="?\.\/([^" ]+)"? data-chunk="?(\w+)/g)];
 const chunks = new Map(linked.map(([, file, chunk]) => [file, chunk]));
-const counted = { run: 0, page: 0, whole: 0 };
+const counted = { run: 0, page: 0, whole: 0, interpreter: 0 };
 const files = readdirSync(directory, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
   .map((entry) => join(entry.parentPath ?? entry.path, entry.name))
@@ -38,6 +40,7 @@ for (const file of files) {
   const later = ON_DEMAND.includes(basename(file)) || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
   if ([".wasm", ".js"].includes(extname(file))) {
     counted.whole += gzipped;
+    if (chunk === "interpreter") counted.interpreter = gzipped;
     if (!later) counted.page += gzipped;
     if (!later && !AROUND.includes(chunk)) counted.run += gzipped;
   }
@@ -47,9 +50,10 @@ for (const file of files) {
 console.log("WebAssembly and JavaScript together, gzipped:");
 console.log(`${kb(counted.run)} to see a run and play it, at most ${kb(RUN_MAX).trim()}`);
 console.log(`${kb(counted.page)} with the page around it, at most ${kb(PAGE_MAX).trim()}`);
+console.log(`${kb(counted.interpreter)} for the interpreter of scripts, at most ${kb(INTERPRETER_MAX).trim()}`);
 console.log(`${kb(counted.whole)} with all that is fetched when needed`);
 if (process.argv.includes("--check")) {
-  const isOver = counted.run > RUN_MAX || counted.page > PAGE_MAX;
+  const isOver = counted.run > RUN_MAX || counted.page > PAGE_MAX || counted.interpreter > INTERPRETER_MAX;
   if (counted.run === 0 || isOver) {
     console.error(`error: ${directory}: ${isOver ? "takes more than that" : "is empty"}`);
     process.exit(1);

@@ -5,38 +5,52 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-// What rustc may use on this target.
-const FEATURES = [
-  "--enable-bulk-memory",
-  "--enable-multivalue",
-  "--enable-mutable-globals",
-  "--enable-nontrapping-float-to-int",
-  "--enable-reference-types",
-  "--enable-sign-ext",
-];
-// Beyond -Oz: what makes the file itself smaller but not what is left of it when compressed.
-const SMALL = [
-  "-Oz",
-  "--reorder-functions-by-name",
-  "--always-inline-max-function-size=4",
-  "--one-caller-inline-max-function-size=100",
-  "--skip-pass=local-cse",
-  "--skip-pass=rse",
-  // The lowest memory is the end of the stack, which a program that goes on never reaches.
-  "--low-memory-unused",
-];
+// Binaryen as a library: each start of one of its programs takes seconds.
+const require = createRequire(join(process.env.NODE_TOOLS, "/"));
+const { default: binaryen } = await import(require.resolve("binaryen"));
+
+/** What rustc may use on this target, as Binaryen's programs and its library name it. */
+const FEATURES = {
+  "--enable-bulk-memory": binaryen.Features.BulkMemory | binaryen.Features.BulkMemoryOpt,
+  "--enable-multivalue": binaryen.Features.Multivalue,
+  "--enable-mutable-globals": binaryen.Features.MutableGlobals,
+  "--enable-nontrapping-float-to-int": binaryen.Features.NontrappingFPToInt,
+  "--enable-reference-types": binaryen.Features.ReferenceTypes,
+  "--enable-sign-ext": binaryen.Features.SignExt,
+};
+/** Names stay until functions are sorted by them, which saves 4 KB of the first download, gzipped. */
+const MERGE_FLAGS = ["--debuginfo", ...Object.keys(FEATURES)];
+const FEATURE_BITS = Object.values(FEATURES).reduce((all, bits) => all | bits);
+
+// As `wasm-opt -Oz`, without what makes a file smaller but its compressed form larger.
+binaryen.setOptimizeLevel(2);
+binaryen.setShrinkLevel(2);
+binaryen.setGenerateStackIR(true);
+binaryen.setOptimizeStackIR(true);
+binaryen.setAlwaysInlineMaxSize(4);
+binaryen.setOneCallerInlineMaxSize(100);
+binaryen.addPassToSkip("local-cse");
+binaryen.addPassToSkip("rse");
+// The lowest memory is the end of the stack, which a program that goes on never reaches.
+binaryen.setLowMemoryUnused(true);
 
 /**
  * As tools/chunks.js has them: the chunk of a page without a link, the chunks that are seen first, and
- * what these share with others; and what only the rest have in common.
+ * what these share with others; the chunks for scripts, and the interpreter that they share; and what
+ * the rest have in common.
  */
 const ALONE = "paxos";
 const SEEN_FIRST = ["around", "start"];
 const SHARED = "shared";
+const FOR_SCRIPTS = ["own", "scripts", "editor"];
+const INTERPRETER = "interpreter";
 const BEHIND = "behind";
+
+const HEADER_BYTES = 8;
 
 const site = "dist";
 const target = process.env.CARGO_TARGET_DIR ?? "target";
@@ -45,31 +59,31 @@ const at = (name) => join(work, name);
 
 run("wasm-split-cli", join(target, "wasm32-unknown-unknown/page/page.wasm"), work);
 const made = readdirSync(work).filter((name) => name.endsWith(".wasm"));
+for (const name of made) writeFileSync(at(name), withFunctionNamesOnly(readFileSync(at(name))));
 const chunks = made.filter((name) => name.startsWith("split_"));
 // What several chunks share comes in many small files. Of these, what one needs that a page may open
-// on is with the page from the start, and the rest in two chunks that others wait for.
+// on is with the page from the start, and the rest in three chunks that others wait for.
 const { early, ...later } = sharedOf(readFileSync(at("__wasm_split.js"), "utf8"));
 run(
-  "wasm-bindgen", at("main.wasm"), "--target", "web", "--no-typescript", "--remove-name-section",
+  "wasm-bindgen", at("main.wasm"), "--target", "web", "--no-typescript",
   // The chunks use its table.
   "--keep-lld-exports", "--out-dir", at("start"), "--out-name", "page",
 );
 const named = (files) => files.flatMap((name) => [at(`${name}.wasm`), name]);
-run("wasm-merge", ...FEATURES, at("start/page_bg.wasm"), "__wasm_split", ...named(early), "-o", at("all"));
+run("wasm-merge", ...MERGE_FLAGS, at("start/page_bg.wasm"), "__wasm_split", ...named(early), "-o", at("all"));
 for (const [chunk, files] of Object.entries(later)) {
-  writeFileSync(at("passed.wat"), passedOn(at(`${files[0]}.wasm`)));
-  run("wasm-as", ...FEATURES, at("passed.wat"), "-o", at("passed.wasm"));
-  run("wasm-merge", ...FEATURES, at("passed.wasm"), "__wasm_split", ...named(files), "-o", at(`split_${chunk}.wasm`));
+  writeFileSync(at("passed.wasm"), passedOn(at(`${files[0]}.wasm`)));
+  run("wasm-merge", ...MERGE_FLAGS, at("passed.wasm"), "__wasm_split", ...named(files), "-o", at(`split_${chunk}.wasm`));
   chunks.push(`split_${chunk}.wasm`);
 }
 
 let html = readFileSync(join(site, "index.html"), "utf8");
 const links = chunks.map((name) => {
-  small(at(name), at(name));
+  shrink(at(name));
   const chunk = name.slice("split_".length, -".wasm".length);
   return `<link href="./${place(at(name), chunk, "wasm")}" data-chunk="${chunk}">`;
 });
-small(at("all"), at("all"));
+shrink(at("all"));
 const { program, names } = withShortImports(readFileSync(at("all")), "./page_bg.js");
 writeFileSync(at("all"), program);
 const js = linked(readFileSync(at("start/page.js"), "utf8"), chunks.length);
@@ -92,23 +106,25 @@ function run(program, ...args) {
 function sharedOf(loader) {
   const found = [...loader.matchAll(/^\/\* ([\w, ]+) \*\/\nconst __(chunk_\d+) = /gm)];
   if (!found.length) throw new Error("wasm-split does not tell of what chunks share as it used to");
-  const groups = { early: [], [SHARED]: [], [BEHIND]: [] };
-  for (const [, list, name] of found) {
-    const users = list.split(", ");
-    const isSeenFirst = users.some((user) => SEEN_FIRST.includes(user));
-    groups[users.includes(ALONE) ? "early" : isSeenFirst ? SHARED : BEHIND].push(name);
-  }
+  const groups = { early: [], [SHARED]: [], [INTERPRETER]: [], [BEHIND]: [] };
+  for (const [, list, name] of found) groups[groupOf(list.split(", "))].push(name);
   return groups;
+}
+
+function groupOf(users) {
+  if (users.includes(ALONE)) return "early";
+  if (users.some((user) => SEEN_FIRST.includes(user))) return SHARED;
+  return users.every((user) => FOR_SCRIPTS.includes(user)) ? INTERPRETER : BEHIND;
 }
 
 /** A module that passes on what such a file takes of the program: merged, they take it once. */
 function passedOn(file) {
-  const text = execFileSync("wasm-dis", [...FEATURES, file], { env: quiet(), stdio: ["ignore", "pipe", "ignore"] });
+  const text = readModule(file).emitText();
   const taken = /^ \(import "__wasm_split" (".+?") \((\w+) (\$\S+) (.+)\)\)$/gm;
-  const found = [...text.toString().matchAll(taken)];
+  const found = [...text.matchAll(taken)];
   const imports = found.map(([, name, kind, id, type]) => `(import "page" ${name} (${kind} ${id} ${type}))`);
   const exports = found.map(([, name, kind, id]) => `(export ${name} (${kind} ${id}))`);
-  return `(module ${[...imports, ...exports].join(" ")})`;
+  return binaryen.parseText(`(module ${[...imports, ...exports].join(" ")})`).emitBinary();
 }
 
 /** Without the tools' remarks on each other's sections. */
@@ -116,8 +132,19 @@ function quiet() {
   return { ...process.env, RUST_LOG: "error" };
 }
 
-function small(from, to) {
-  run("wasm-opt", ...FEATURES, ...SMALL, from, "-o", to);
+function readModule(file) {
+  const module = binaryen.readBinary(readFileSync(file));
+  module.setFeatures(FEATURE_BITS);
+  return module;
+}
+
+/** Optimises a file for size, in its place. */
+function shrink(file) {
+  const module = readModule(file);
+  module.optimize();
+  module.runPasses(["reorder-functions-by-name", "strip-producers", "strip-target-features"]);
+  writeFileSync(file, module.emitBinary());
+  module.dispose();
 }
 
 /** Puts a file into the site under a name that changes with what is in it. */
@@ -135,22 +162,38 @@ function replaced(html, pattern, by) {
 }
 
 /**
+ * The sections from `start` on, each with the content that `change` gives it; none leaves it out.
+ * WebAssembly Core Specification 2.0, 5.5: a section is its number, its length and its content.
+ */
+function mapSections(bytes, start, change) {
+  const out = [bytes.subarray(0, start)];
+  for (let at = start; at < bytes.length; ) {
+    const [length, from] = number(bytes, at + 1);
+    const content = change(bytes[at], bytes.subarray(from, from + length));
+    if (content) out.push(bytes.subarray(at, at + 1), coded(content.length), content);
+    at = from + length;
+  }
+  return Buffer.concat(out);
+}
+
+/** Functions are sorted by their names. Of other names Binaryen warns, once for each file. */
+function withFunctionNamesOnly(bytes) {
+  const [CUSTOM, FUNCTION_NAMES] = [0, 1];
+  return mapSections(bytes, HEADER_BYTES, (id, section) => {
+    const [name, start] = id === CUSTOM ? text(section, 0) : [];
+    return name === "name" ? mapSections(section, start, (id, names) => id === FUNCTION_NAMES && names) : section;
+  });
+}
+
+/**
  * The program with a short name for each of its imports from a module, and which name became which.
  * Short names save 8 KB of the first download, gzipped.
- * WebAssembly Core Specification 2.0, 5.5: a section is its number, its length and its content.
  */
 function withShortImports(bytes, module) {
   const IMPORTS = 2;
   const names = new Map();
-  const out = [bytes.subarray(0, 8)];
-  for (let at = 8; at < bytes.length; ) {
-    const [length, from] = number(bytes, at + 1);
-    const section = bytes.subarray(from, from + length);
-    const content = bytes[at] === IMPORTS ? short(section, module, names) : section;
-    out.push(bytes.subarray(at, at + 1), coded(content.length), content);
-    at = from + length;
-  }
-  return { program: Buffer.concat(out), names };
+  const change = (id, section) => (id === IMPORTS ? short(section, module, names) : section);
+  return { program: mapSections(bytes, HEADER_BYTES, change), names };
 }
 
 function short(section, module, names) {

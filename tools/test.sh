@@ -16,9 +16,10 @@ step_lint() {
     if [ -z "${PAGE_BUILD:-}" ]; then lint_page; fi
 }
 
-# In the page's own profile, so that neither waits for the other's build directory.
+# In the page's own profile, so that neither waits for the other's build directory. And with its
+# RUSTC_BOOTSTRAP: all procedural macros are built anew whenever that changes.
 lint_page() {
-    cargo clippy --locked --profile page --target "$WASM_TARGET" --features split \
+    RUSTC_BOOTSTRAP=1 cargo clippy --locked --profile page --target "$WASM_TARGET" --features split \
         --lib --bin page --test wasm -- -D warnings
 }
 

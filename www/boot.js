@@ -23,6 +23,7 @@ const chunks = [
 // What chunks share they wait for (tools/chunks.js).
 if (chunks.some((name) => name && name !== "paxos")) chunks.push("shared");
 if (chunks.some((name) => name && !["paxos", "around", "start", "shared"].includes(name))) chunks.push("behind");
+if (protocol === "own") chunks.push("interpreter");
 for (const name of chunks) {
   const chunk = document.querySelector(`link[data-chunk="${name}"]`);
   if (chunk && !chunk.href.startsWith("data:")) Object.assign(chunk, { crossOrigin: "", as: "fetch", rel: "preload" });

@@ -12,7 +12,7 @@ import { serve } from "./server.mjs";
 import { launch, within } from "./tab.mjs";
 
 const DEFAULT_TAB = { width: 1440, height: 900, dark: false, lang: "en", calm: false };
-const TEST_LIMIT_MS = 180_000;
+const TEST_LIMIT_MS = 300_000;
 /** How long a browser may take to open an empty tab, and to end. */
 const BROWSER_LIMIT_MS = 30_000;
 

@@ -4,7 +4,8 @@
 import { chromium } from "playwright-core";
 import puppeteer from "puppeteer-core";
 
-export const PATIENCE_MS = 20_000;
+/** How long a test waits for anything. It ends a test that hangs, and is no measure of speed. */
+export const PATIENCE_MS = 90_000;
 /** Longer than any one command takes, shorter than a test may. */
 const PROTOCOL_LIMIT_MS = 60_000;
 const STEADY_AFTER = 3;

@@ -53,7 +53,7 @@ export default [
       await tab.goto(`${BASE}?ui=player#own`);
       await simulated(tab);
       const names = fetched(tab);
-      assert.ok(names.includes("own"), names.join(" "));
+      assert.ok(names.includes("own") && names.includes("interpreter"), names.join(" "));
       assert.ok(!names.some((name) => ["editor", "scripts"].includes(name)), names.join(" "));
     },
   },
