@@ -324,7 +324,8 @@ fn player_of<P: ProtocolView>(
     scenario: &Scenario,
 ) -> Result<Box<dyn Player>, ScenarioError> {
     let protocol = protocol.map_err(ScenarioError::Param)?;
-    Ok(Box::new(Playback::new(registry::setup_of(protocol, scenario)?)))
+    let player = Playback::new(registry::setup_of(protocol, scenario)?);
+    Ok(Box::new(player.with_requests(scenario.requests.clone())))
 }
 
 /// Searches every schedule within `scope` for a violation.

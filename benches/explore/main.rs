@@ -30,9 +30,12 @@ const ROUNDS: u32 = 20;
 
 fn main() {
     let now_ms = || ProcessTime::now().as_duration().as_secs_f64() * 1000.0;
-    for searched in played::measure(now_ms) {
+    let played = played::measure(now_ms);
+    for searched in &played {
         println!("explore: {}", searched.line());
     }
+    let (in_rust, as_script) = (played[0].rate(), played[1].rate());
+    println!("explore: Paxos as a script: {:.2} times as fast as in Rust", as_script / in_rust);
     for managers in [7, 9] {
         let what = format!("2pc n={managers}");
         let ours = ours(&what, 1);

@@ -10,8 +10,9 @@ use splitbrain::scenario::link;
 
 const STATES: u64 = 1_000_000;
 /// Each with the faults that the schedules may have.
-const SCHEDULES: [(&str, &str, &str); 3] = [
+const SCHEDULES: [(&str, &str, &str); 4] = [
     ("Paxos, 2 proposers", "paxos?q=2-0-blue.3-1-green", "crash=1"),
+    ("Paxos as a script", "own.paxos", "crash=1"),
     ("two-phase commit, 3 participants", "commit?n=3", "lose=1,crash=1,timer=2"),
     (
         "hash ring, 3 requests",
@@ -28,11 +29,16 @@ pub struct Searched {
 }
 
 impl Searched {
+    /// States a second.
+    pub fn rate(&self) -> f64 {
+        self.states as f64 / self.seconds
+    }
+
     pub fn line(&self) -> String {
-        let Searched { name, states, seconds, bytes } = self;
+        let Searched { name, states, bytes, .. } = self;
         format!(
             "{name}: {states} states, {:.0} a second, {} bytes each",
-            *states as f64 / seconds,
+            self.rate(),
             bytes / states
         )
     }

@@ -1,12 +1,14 @@
 //! The native half of `make bench`. It counts processor time, so that other programs don't matter.
 
 mod measure;
+mod replicated_logs;
 
 use cpu_time::ProcessTime;
 
 fn main() {
     let now_ms = || ProcessTime::now().as_duration().as_secs_f64() * 1000.0;
-    for line in measure::measure(now_ms, resident_mb).lines() {
+    let paxos = measure::measure(now_ms, resident_mb);
+    for line in [paxos.lines(), replicated_logs::lines(now_ms, paxos.rate())].concat() {
         println!("native: {line}");
     }
 }

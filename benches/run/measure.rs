@@ -28,8 +28,13 @@ pub struct Measured {
 }
 
 impl Measured {
+    /// Events a second.
+    pub fn rate(&self) -> f64 {
+        f64::from(self.events) / self.simulate_ms * 1000.0
+    }
+
     pub fn lines(&self) -> Vec<String> {
-        let rate = f64::from(self.events) / self.simulate_ms * 1000.0;
+        let rate = self.rate();
         let mut lines = vec![
             format!(
                 "simulate {} events: {:.0} ms, {rate:.0} events per second",

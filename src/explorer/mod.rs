@@ -11,7 +11,7 @@ pub mod exploration;
 pub mod model;
 pub mod property_check;
 pub mod protocol_model;
-mod protocol_search;
+pub mod protocol_search;
 /// The page plays none of them, and they take long to compile.
 #[cfg(not(feature = "split"))]
 pub mod reference_specs;

@@ -35,15 +35,24 @@ pub fn shortest_script<P: Protocol>(
 
 fn styles() -> impl Iterator<Item = ScriptStyle> {
     let orders = [(false, false), (true, false), (false, true), (true, true)];
-    // Slow clocks are the last resort.
+    // Slow clocks, and then late requests, are the last resort.
     let variants = [false, true].into_iter();
     let variants =
         variants.flat_map(move |slow| orders.into_iter().map(move |order| (slow, order)));
     let variants =
         variants.flat_map(|way| LATENCIES_US.into_iter().map(move |latency| (way, latency)));
-    variants.flat_map(|((slow, (in_order, late)), latency_us)| {
-        (1..=SEEDS).map(move |seed| ScriptStyle { seed, latency_us, in_order, late, slow })
-    })
+    let styles = variants.flat_map(|((slow, (in_order, late)), latency_us)| {
+        (1..=SEEDS).map(move |seed| ScriptStyle {
+            seed,
+            latency_us,
+            in_order,
+            late,
+            late_requests: false,
+            slow,
+        })
+    });
+    let late = styles.clone().filter(|style| style.late && !style.slow);
+    styles.chain(late.map(|style| ScriptStyle { late_requests: true, ..style }))
 }
 
 /// When the script's run first breaks the property.

@@ -66,6 +66,8 @@ pub struct ScriptStyle {
     /// Messages arrive shortly before the next timer that fires instead of as early as possible, so
     /// that their consequences have less time until then.
     pub late: bool,
+    /// Requests are as late as messages, so that timers which they start end after that timer.
+    pub late_requests: bool,
     /// Nodes whose timers never fire get slow clocks.
     pub slow: bool,
 }
@@ -195,6 +197,7 @@ impl<P: Protocol> Writer<'_, P> {
                 self.nodes[node.index()].until
             }
             Action::Crash { node, .. } if self.world.node(*node).writing => after(node),
+            Action::Request { .. } if self.style.late_requests => last.max(self.arrive_after),
             _ => last,
         })
     }

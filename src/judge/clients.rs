@@ -19,22 +19,39 @@ pub struct WatchedClients {
 /// A register's history, for both of the promises that are judged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct WatchedRegister {
-    /// `None` once an answer could not be explained: what comes after it is not judged.
-    history: Option<UntimedRegister>,
-    /// Takes the place of `history` once somebody has changed the value that is there.
-    number: Option<UntimedNumber>,
-    /// A value was written twice, so that nobody can tell which write a read has found. Or there is
-    /// no `number` any more. Nothing is judged from then on.
-    is_ambiguous: bool,
-    /// Values that somebody has begun to write.
-    values: BTreeSet<Value>,
+    history: History,
+    /// Somebody has added to the value, or swapped it. Which values are replaced is not followed
+    /// from then on.
+    has_updates: bool,
+    /// The value of each write that was begun and has not ended, sorted.
+    unfinished: Vec<Value>,
     /// Values whose write has ended.
     written: BTreeSet<Value>,
     /// Those of them that were not replaced: no write that began after theirs had ended has ended.
     current: Vec<Value>,
-    /// Each open operation by its client, with `current` as it was when it began, and the values
-    /// whose write has ended since.
-    open: Vec<(u16, Vec<Value>, Vec<Value>)>,
+    /// Sorted by client.
+    open: Vec<OpenOperation>,
+}
+
+/// What judges whether a register is linearizable.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum History {
+    /// Each value tells which write it is from.
+    Register(UntimedRegister),
+    /// A value was written twice, or changed.
+    Number(UntimedNumber),
+    /// An answer could not be explained, or there were too many orders to look at.
+    NotJudged,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct OpenOperation {
+    client: u16,
+    action: Action,
+    /// The values that were not replaced when it began.
+    current: Vec<Value>,
+    /// The values whose write has ended since.
+    since: Vec<Value>,
 }
 
 /// An answer that breaks a promise.
@@ -111,90 +128,100 @@ impl WatchedClients {
 impl WatchedRegister {
     fn new() -> WatchedRegister {
         WatchedRegister {
-            history: Some(UntimedRegister::new(None)),
-            number: None,
-            is_ambiguous: false,
-            values: BTreeSet::from([None]),
+            history: History::Register(UntimedRegister::new(None)),
+            has_updates: false,
+            unfinished: Vec::new(),
             written: BTreeSet::from([None]),
             current: vec![None],
             open: Vec::new(),
         }
     }
 
-    fn begun(&mut self, client: u16, access: Access) {
-        self.open.push((client, self.current.clone(), Vec::new()));
-        self.open.sort_unstable();
-        let session = u32::from(client);
-        if matches!(access.action, Action::Update(..)) && self.number.is_none() {
-            let history = self.history.take().filter(|_| !self.is_ambiguous);
-            self.number = history.map(|history| UntimedNumber::new(history.last()));
-            self.is_ambiguous = self.number.is_none();
-        }
-        if let Some(number) = &mut self.number {
-            return number.asked(session, access.action);
-        }
-        match access.action {
-            Action::Update(..) => {}
+    fn begun(&mut self, client: u16, Access { action, .. }: Access) {
+        match action {
+            Action::Read(_) => {}
             Action::Write(value) => {
-                self.is_ambiguous |= !self.values.insert(value);
-                if let Some(history) = &mut self.history {
-                    history.write_asked(session, value);
+                if self.written.contains(&value) || self.unfinished.contains(&value) {
+                    self.judge_as_number();
                 }
+                let place = self.unfinished.partition_point(|other| *other < value);
+                self.unfinished.insert(place, value);
             }
-            Action::Read(_) => {
-                if let Some(history) = &mut self.history {
-                    history.read_asked(session);
-                }
+            Action::Update(..) => {
+                self.has_updates = true;
+                self.judge_as_number();
             }
+        }
+        let (current, since) = (self.current.clone(), Vec::new());
+        insert(&mut self.open, OpenOperation { client, action, current, since });
+        let session = u32::from(client);
+        match (&mut self.history, action) {
+            (History::Register(it), Action::Write(value)) => it.write_asked(session, value),
+            (History::Register(register), _) => register.read_asked(session),
+            (History::Number(number), _) => number.asked(session, action),
+            (History::NotJudged, _) => {}
+        }
+    }
+
+    fn judge_as_number(&mut self) {
+        if let History::Register(register) = &self.history {
+            let open = self.open.iter().map(|open| (u32::from(open.client), open.action));
+            let number = UntimedNumber::new(register.clone(), open.collect());
+            self.history = number.map_or(History::NotJudged, History::Number);
         }
     }
 
     fn answered(&mut self, client: u16, access: Access) -> Vec<Broken> {
-        let open = self.open.iter().position(|(known, ..)| *known == client);
+        let open = self.open.iter().position(|open| open.client == client);
         let Some(at) = open else { return Vec::new() };
-        let (_, current, since) = self.open.remove(at);
-        if self.is_ambiguous {
-            return Vec::new();
-        }
-        let value = access.action.value();
-        if let Some(number) = &mut self.number {
-            let is_possible = number.answered(u32::from(client), value);
-            if is_possible != Some(true) {
-                (self.number, self.is_ambiguous) = (None, true);
-            }
-            let is_broken = is_possible == Some(false);
-            return is_broken
-                .then_some(Broken::NoOrder(Contradiction::NoWay))
-                .into_iter()
-                .collect();
-        }
+        let OpenOperation { current, since, .. } = self.open.remove(at);
         let mut broken = Vec::new();
-        if let Action::Read(_) = access.action {
-            let was_written = self.written.contains(&value) && !since.contains(&value);
-            let was_replaced = was_written && !current.contains(&value);
-            broken.extend(was_replaced.then_some(Broken::Replaced));
-        } else {
-            self.written.insert(value);
-            self.current.retain(|other| since.binary_search(other).is_ok());
-            insert(&mut self.current, value);
-            self.open.iter_mut().for_each(|(_, _, since)| insert(since, value));
+        match access.action {
+            Action::Read(value) if !self.has_updates => {
+                let may_be_there = [&current, &since, &self.unfinished];
+                let may_be_there = may_be_there.iter().any(|values| values.contains(&value));
+                let was_replaced = self.written.contains(&value) && !may_be_there;
+                broken.extend(was_replaced.then_some(Broken::Replaced));
+            }
+            Action::Write(value) => {
+                if let Ok(place) = self.unfinished.binary_search(&value) {
+                    self.unfinished.remove(place);
+                }
+                self.written.insert(value);
+                self.current.retain(|other| since.binary_search(other).is_ok());
+                insert(&mut self.current, value);
+                self.open.iter_mut().for_each(|open| insert(&mut open.since, value));
+            }
+            Action::Read(_) | Action::Update(..) => {}
         }
-        let judged =
-            self.history.as_mut().map(|history| history.answered(u32::from(client), value));
-        if let Some(Err(why)) = judged {
-            broken.push(Broken::NoOrder(why));
-            self.history = None;
-        }
+        let contradiction = self.history.answered(u32::from(client), access.action.value());
+        broken.extend(contradiction.map(Broken::NoOrder));
         broken
     }
 
     fn ended(&mut self, client: u16) {
-        self.open.retain(|(known, ..)| *known != client);
-        if let Some(history) = &mut self.history {
-            history.session_ended(u32::from(client));
+        self.open.retain(|open| open.client != client);
+        match &mut self.history {
+            History::Register(register) => register.session_ended(u32::from(client)),
+            History::Number(number) => number.session_ended(u32::from(client)),
+            History::NotJudged => {}
         }
-        if let Some(number) = &mut self.number {
-            number.session_ended(u32::from(client));
-        }
+    }
+}
+
+impl History {
+    /// Takes an answer, and returns why no order explains it, if that is so.
+    fn answered(&mut self, session: u32, value: Value) -> Option<Contradiction> {
+        let contradiction = match self {
+            History::Register(register) => Some(register.answered(session, value).err()?),
+            History::Number(number) => match number.answered(session, value) {
+                Some(true) => return None,
+                Some(false) => Some(Contradiction::NoWay),
+                None => None,
+            },
+            History::NotJudged => None,
+        };
+        *self = History::NotJudged;
+        contradiction
     }
 }

@@ -1,11 +1,12 @@
-//! Linearizability of a number that clients also change, without any clock, for the explorer. An
-//! answer tells what the number was, and not which operation has made it so. So this keeps all that
-//! may have happened until the last answer ("just in time", Lowe, "Testing for Linearizability",
-//! 2017).
+//! Linearizability of a number that clients also change, or set to the same value twice, without
+//! any clock, for the explorer. An answer tells what the number was, and not which operation has
+//! made it so. So this keeps all that may have happened until the last answer ("just in time",
+//! Lowe, "Testing for Linearizability", 2017).
 
 use std::collections::BTreeSet;
 
 use crate::judge::operation::{Action, Value};
+use crate::judge::untimed::UntimedRegister;
 
 /// With more possibilities than this, nothing is judged any more.
 const POSSIBLE_MAX: usize = 10_000;
@@ -28,11 +29,31 @@ struct Possible {
 }
 
 impl UntimedNumber {
-    /// It is one of the first values now. The others may still be written.
-    pub fn new((values, late): (Vec<Value>, Vec<Value>)) -> UntimedNumber {
-        let late: Vec<Action> = late.into_iter().map(Action::Write).collect();
-        let possible = |value| Possible { value, happened: Vec::new(), late: late.clone() };
-        UntimedNumber { open: Vec::new(), possible: values.into_iter().map(possible).collect() }
+    /// Takes over from a register in which these reads and writes are open, sorted by session. Each
+    /// of them may have happened already: the register tells with which answers. `None` if there is
+    /// too much to look at.
+    pub fn new(register: UntimedRegister, open: Vec<(u32, Action)>) -> Option<UntimedNumber> {
+        let mut ways = vec![(register, Vec::new())];
+        for (session, action) in &open {
+            for nth in 0..ways.len() {
+                let (register, happened) = ways[nth].clone();
+                let is_read = matches!(action, Action::Read(_));
+                for value in register.values().filter(|value| is_read || *value == action.value()) {
+                    let mut next = register.clone();
+                    if next.answered(*session, value).is_ok() {
+                        ways.push((next, [&happened[..], &[(*session, value)]].concat()));
+                    }
+                }
+                if ways.len() > POSSIBLE_MAX {
+                    return None;
+                }
+            }
+        }
+        let mut possible = BTreeSet::new();
+        for (register, happened) in &ways {
+            possible.extend(Possible::all_in(register, happened, &open));
+        }
+        Some(UntimedNumber { open, possible })
     }
 
     pub fn asked(&mut self, session: u32, action: Action) {
@@ -87,6 +108,28 @@ impl UntimedNumber {
 }
 
 impl Possible {
+    /// How a register may stand if exactly these of the open operations have happened.
+    fn all_in(
+        register: &UntimedRegister,
+        happened: &[(u32, Value)],
+        open: &[(u32, Action)],
+    ) -> Vec<Possible> {
+        let (values, unseen) = register.last();
+        let mut late: Vec<Action> = unseen.into_iter().map(Action::Write).collect();
+        for (session, action) in open {
+            let has_happened = happened.iter().any(|(known, _)| known == session);
+            if matches!(action, Action::Write(_)) && !has_happened {
+                // A write whose value was found has happened.
+                let Some(place) = late.iter().position(|write| write == action) else {
+                    return Vec::new();
+                };
+                late.remove(place);
+            }
+        }
+        let possible = |value| Possible { value, happened: happened.to_vec(), late: late.clone() };
+        values.into_iter().map(possible).collect()
+    }
+
     /// What can come of it when one more operation happens.
     fn followers(&self, open: &[(u32, Action)]) -> impl Iterator<Item = Possible> {
         let has_happened = |session| self.happened.iter().any(|(known, _)| *known == session);
@@ -119,9 +162,13 @@ mod tests {
     const ADD: Action = Action::Update(Update::Add(1), None);
     const READ: Action = Action::Read(None);
 
+    fn number(initial: Value) -> UntimedNumber {
+        UntimedNumber::new(UntimedRegister::new(initial), Vec::new()).expect("one way")
+    }
+
     #[test]
     fn an_addition_counts_once_whoever_is_told_of_it() {
-        let mut number = UntimedNumber::new((vec![None], Vec::new()));
+        let mut number = number(None);
         number.asked(1, ADD);
         number.asked(2, ADD);
         number.asked(3, READ);
@@ -135,7 +182,7 @@ mod tests {
 
     #[test]
     fn what_nobody_waits_for_may_happen_late_and_only_once() {
-        let mut number = UntimedNumber::new((vec![Some(5)], Vec::new()));
+        let mut number = number(Some(5));
         number.asked(1, ADD);
         number.session_ended(1);
         for found in [5, 5, 6, 6] {

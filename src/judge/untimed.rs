@@ -35,7 +35,7 @@ pub enum Contradiction {
     NeverWritten,
     /// The answer's value was there before this one, and this one before it.
     BothBefore(Value),
-    /// Clients also change the value, and no order of their operations leads to this one.
+    /// Clients change the value or write one twice, and no order of that leads to this one.
     NoWay,
 }
 
@@ -88,6 +88,11 @@ impl UntimedRegister {
         Ok(())
     }
 
+    /// The values that a read may have found.
+    pub fn values(&self) -> impl Iterator<Item = Value> {
+        self.answered.iter().copied().chain(self.writes.iter().map(|(value, _)| *value))
+    }
+
     /// The values that may be there now, and those that may still be written.
     pub fn last(&self) -> (Vec<Value>, Vec<Value>) {
         let is_replaced = |value: &Value| self.before.iter().any(|(earlier, _)| earlier == value);
@@ -125,7 +130,7 @@ impl UntimedRegister {
         let writes = self.writes.iter_mut().map(|(_, answered)| answered);
         let open = self.open.iter_mut().map(|(_, answered)| answered);
         writes.chain(open).for_each(|answered| answered.retain(is_left));
-        self.past.append(&mut past);
+        self.past.extend(past);
     }
 
     /// The session is gone, and its open operation with it: nobody will hear the answer.

@@ -255,6 +255,11 @@ impl StoryState {
         self.narration.difference.is_some()
     }
 
+    /// The summary of the run. What the author says of the whole run is not true of another one.
+    pub fn summary<'a>(&'a self, by_author: &'a LocalizedText) -> &'a LocalizedText {
+        if self.is_changed() { &self.tag } else { by_author }
+    }
+
     /// The scale on which a story's time is drawn; plain time has no skips.
     pub fn scale(&self) -> TimeScale {
         let has_skips = self.is_story() && self.pace != ReadingPace::Even;

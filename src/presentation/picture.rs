@@ -43,11 +43,19 @@ pub struct NodeBadge {
     pub text: LocalizedText,
     /// The same in words, for those who point at it. Empty if the text says it.
     pub meaning: LocalizedText,
+    /// The CSS class of its colour, if it has one of its own.
+    pub colour: Option<&'static str>,
+    /// The other node that this one has voted for in the term that the badge shows.
+    pub voted_for: Option<NodeId>,
 }
 
 impl NodeBadge {
     pub fn new(text: LocalizedText) -> NodeBadge {
-        NodeBadge { text, meaning: LocalizedText::default() }
+        NodeBadge::explained(text, LocalizedText::default())
+    }
+
+    pub fn explained(text: LocalizedText, meaning: LocalizedText) -> NodeBadge {
+        NodeBadge { text, meaning, colour: None, voted_for: None }
     }
 }
 

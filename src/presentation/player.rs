@@ -25,6 +25,7 @@ pub use crate::presentation::window::{Band, BandKind, Cone, Mark, Window};
 pub use crate::sim::event::{EventCategory, LossReason};
 use crate::sim::fault::MessageName;
 use crate::sim::protocol::NodeId;
+use crate::sim::request_text::RequestText;
 use crate::sim::time::Time;
 
 /// A run that is simulated and shown. Reading from it never changes the run.
@@ -74,6 +75,11 @@ pub trait Player: Any {
     /// What the observer has found so far: events with a sentence about each.
     fn findings(&self) -> Vec<(u32, LocalizedText)> {
         Vec::new()
+    }
+
+    /// The request that a node takes in an event, as the scenario writes it.
+    fn request_word(&self, _event: u32) -> Option<RequestText> {
+        None
     }
 
     /// Who asks for something in this run.

@@ -117,6 +117,11 @@ pub trait ProtocolView: Protocol {
     ) -> Option<Holding> {
         None
     }
+    /// A number that changes whenever the holding of a running node does. Without one, the holding
+    /// is put into words after every event.
+    fn holding_stamp(&self, _state: &Self::State) -> Option<u64> {
+        None
+    }
 
     /// The operation that a request asks for. The answers of a node come in the order of requests.
     fn operation(&self, request: &Self::Request) -> Operation {

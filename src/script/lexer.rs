@@ -23,6 +23,9 @@ pub struct Token {
     pub range: TextRange,
 }
 
+/// The byte order mark, with which some editors begin a file. It counts as space.
+pub const BYTE_ORDER_MARK: char = '\u{feff}';
+
 /// Longer signs come first. Those that only other languages have are here to be recognised.
 const SIGNS: &[&str] = &[
     "===", "!==", "...", "=>", "==", "!=", "<=", ">=", "&&", "||", "??", "?.", "+=", "-=", "++",
@@ -35,7 +38,7 @@ pub fn tokens(text: &str) -> Vec<Token> {
     let mut tokens = Vec::new();
     let mut at = 0;
     while let Some(first) = text[at..].chars().next() {
-        if first.is_whitespace() {
+        if first.is_whitespace() || first == BYTE_ORDER_MARK {
             at += first.len_utf8();
             continue;
         }

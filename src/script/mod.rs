@@ -4,6 +4,7 @@
 //!
 //! This layer knows nothing of the simulator. `crate::protocols::own` makes a protocol of a script.
 
+mod durations;
 pub mod error;
 pub mod interpreter;
 pub mod lexer;
@@ -20,11 +21,11 @@ use crate::script::program::{Formula, Program};
 use crate::script::value::Value;
 
 /// The version of the language. A script that meant something else before gets a new number.
-pub const LANGUAGE_VERSION: u32 = 1;
+pub const LANGUAGE_VERSION: u32 = 2;
 
 /// Whether a text is a script and nothing else: it declares a node.
 pub fn is_script(text: &str) -> bool {
-    text.lines().any(|line| {
+    text.trim_start_matches(lexer::BYTE_ORDER_MARK).lines().any(|line| {
         let mut words = line.split_whitespace();
         words.next() == Some("node") && matches!(words.nth(1), Some("{" | "*"))
     })

@@ -19,6 +19,8 @@ pub const SEARCH_KEYS: &[&str] =
     &["lose", "duplicate", "crash", "torn", "restart", "disk", "pause", "cut", "timer"];
 /// How often each of them can be allowed.
 pub const SEARCH_COUNT_MAX: u32 = 100;
+/// The longest duration of a timer, in ms.
+pub const TIMER_MS_MAX: i64 = 1_000_000;
 /// The greatest number that a client can write to a register.
 pub const WRITTEN_MAX: i64 = 9_999;
 
@@ -98,6 +100,8 @@ pub struct Timer {
     pub name: String,
     /// Whether it starts itself again.
     pub repeats: bool,
+    /// The longest of its durations that are known before the run.
+    pub(super) longest_ms: u64,
     pub(super) span: Span<Formula>,
     pub(super) body: Body,
 }
@@ -169,6 +173,8 @@ pub struct Branch {
 pub struct Member {
     pub name: Arc<str>,
     pub part: Option<Part>,
+    /// Whether the script writes the name as the key of a map.
+    pub is_key: bool,
 }
 
 #[derive(Debug)]
@@ -373,6 +379,15 @@ impl Program {
     /// Whether clients can ask a node for something.
     pub fn takes_requests(&self, node: u16) -> bool {
         self.role(node).on_request.is_some() || self.role(node).is_client()
+    }
+
+    /// Whether a reaction or a property looks at a clock.
+    pub fn uses_clocks(&self) -> bool {
+        let is_clock = |(index, member): (usize, &Member)| {
+            let is_variable = self.roles.iter().any(|role| role.variable_of[index].is_some());
+            member.part == Some(Part::Clock) && !member.is_key && !is_variable
+        };
+        self.reads_clock || self.members.iter().enumerate().any(is_clock)
     }
 
     /// Whether some node looks at the word of a request.

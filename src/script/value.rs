@@ -2,7 +2,7 @@
 //! their storage, and a change never shows in another copy.
 
 use std::cmp::Ordering;
-use std::fmt::{self, Display};
+use std::fmt::{self, Display, Write};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -14,6 +14,8 @@ pub const NESTING_MAX: u8 = 32;
 const NAME_BYTES: usize = 5;
 /// Of a longer list only so many items are shown.
 const SHOWN_MAX: usize = 40;
+/// The longest text that is put together, and the most that is shown of a value, in bytes.
+pub const TEXT_BYTES_MAX: usize = 1_000;
 
 /// A node: its number in the cluster, and the name that people read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -320,38 +322,49 @@ impl Display for Node {
 
 impl Display for Value {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Value::None => f.write_str("none"),
-            Value::Bool(value) => write!(f, "{value}"),
-            Value::Number(number) => write!(f, "{number}"),
-            Value::Text(text) => f.write_str(text),
-            Value::Node(node) => write!(f, "{node}"),
-            Value::List(items) => write_row(f, ('[', ']'), &items.list, Display::fmt),
-            Value::Set(items) => write_row(f, ('{', '}'), &items.list, Display::fmt),
-            Value::Map(entries) => write_row(f, ('{', '}'), &entries.list, |(key, value), f| {
-                write!(f, "{key}: {value}")
-            }),
-        }
+        let mut text = String::new();
+        write_value(&mut text, self)?;
+        f.write_str(&shortened(text))
     }
 }
 
-fn write_row<T>(
-    f: &mut fmt::Formatter<'_>,
-    (open, close): (char, char),
-    items: &[T],
-    write_item: fn(&T, &mut fmt::Formatter<'_>) -> fmt::Result,
-) -> fmt::Result {
-    write!(f, "{open}")?;
-    for (index, item) in items.iter().take(SHOWN_MAX).enumerate() {
-        if index > 0 {
-            f.write_str(", ")?;
+/// The text, or its beginning with an ellipsis if it is too long to be shown.
+pub fn shortened(text: String) -> String {
+    match (TEXT_BYTES_MAX..text.len()).find_map(|end| text.get(..end)) {
+        Some(beginning) => format!("{beginning}…"),
+        None => text,
+    }
+}
+
+/// Writes a value, but not much more of it than is shown.
+fn write_value(out: &mut String, value: &Value) -> fmt::Result {
+    let (open, close) = match value {
+        Value::None => return out.write_str("none"),
+        Value::Bool(value) => return write!(out, "{value}"),
+        Value::Number(number) => return write!(out, "{number}"),
+        Value::Text(text) => return out.write_str(text),
+        Value::Node(node) => return out.write_str(node.name()),
+        Value::List(_) => ("[", "]"),
+        Value::Set(_) | Value::Map(_) => ("{", "}"),
+    };
+    out.push_str(open);
+    for (place, item) in (0..SHOWN_MAX).map_while(|place| value.item(place)).enumerate() {
+        if out.len() > TEXT_BYTES_MAX {
+            break;
         }
-        write_item(item, f)?;
+        if place > 0 {
+            out.push_str(", ");
+        }
+        write_value(out, item)?;
+        if let Value::Map(entries) = value {
+            out.push_str(": ");
+            write_value(out, &entries.list[place].1)?;
+        }
     }
-    if items.len() > SHOWN_MAX {
-        write!(f, ", … {} more", items.len() - SHOWN_MAX)?;
+    if value.count() > SHOWN_MAX {
+        write!(out, ", … {} more", value.count() - SHOWN_MAX)?;
     }
-    write!(f, "{close}")
+    out.write_str(close)
 }
 
 #[cfg(test)]

@@ -292,6 +292,19 @@ impl<P: Protocol> Effects<P> {
         self.list.push(Effect::Write(record));
     }
 
+    /// Ends a reaction with the write, if there is one, and then all its messages: they wait for a
+    /// forced write, whenever they were sent.
+    pub fn write_before_sending(&mut self, write: Option<Effect<P>>) {
+        self.list.extend(write);
+        let mut first_message = 0;
+        for position in 0..self.list.len() {
+            if !matches!(self.list[position], Effect::Send { .. }) {
+                self.list[first_message..=position].rotate_right(1);
+                first_message += 1;
+            }
+        }
+    }
+
     pub fn choose(&mut self, choices: Vec<P::Choice>) {
         self.list.push(Effect::Choose(choices));
     }

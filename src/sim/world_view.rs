@@ -79,7 +79,7 @@ impl<P: Protocol> WorldView<P> for World<P> {
     }
 
     fn has_asked(&self) -> bool {
-        self.asked().next().is_some()
+        !self.asked.is_empty()
     }
 
     fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {

@@ -20,6 +20,7 @@ mod docs {
 mod explorer {
     mod eventually;
     mod jobs;
+    mod mutants;
     mod protocol_search;
     mod published_models;
     mod random_protocols;
@@ -73,6 +74,7 @@ mod protocols {
     mod golden;
     mod hash_ring;
     mod lock;
+    mod log_clients;
     mod outside_clients;
     mod paxos;
     mod paxos_commit;
@@ -80,6 +82,7 @@ mod protocols {
     mod primary_backup;
     mod promised_schedules;
     mod promises;
+    mod published_numbers;
     mod raft;
     mod raft_clusters;
     mod raft_etcd;
@@ -88,6 +91,7 @@ mod protocols {
     mod raft_quiz;
     mod raft_situations;
     mod raft_steps;
+    mod raft_toydb;
     mod replicated_logs;
     mod three_phase;
     pub mod two_phase;
@@ -97,6 +101,7 @@ mod protocols {
 
 mod scenario {
     mod comparison;
+    mod everyday_logs;
     mod file;
     mod imported_trace;
     pub mod link;
@@ -117,6 +122,7 @@ mod script {
 
 mod stories {
     mod breaks;
+    mod changed_runs;
     mod lessons;
     mod named_messages;
     mod notes;
@@ -131,6 +137,7 @@ mod support {
     pub mod runs;
     pub mod slow;
     pub mod small_pictures;
+    pub mod toydb_cluster;
     pub mod walk;
 }
 

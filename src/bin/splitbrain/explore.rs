@@ -5,7 +5,7 @@ use std::io::Write;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use splitbrain::catalog::{self, PROTOCOLS};
+use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::exploration::{Exploration, Finding};
 use splitbrain::explorer::model::Expectation;
@@ -27,6 +27,9 @@ const MEGABYTES: u64 = 2048;
 const EVENTS_AT_ONCE: u32 = 1 << 12;
 /// The default length of a random walk.
 const STEPS: u32 = 200;
+/// What is said of a search in a protocol that reads clocks.
+pub const CLOCKS_STOOD_STILL: &str =
+    "clocks stood still in the search: what depends on their readings was not tested";
 
 /// The options of the command.
 struct Options<'a> {
@@ -93,7 +96,10 @@ fn explore_model(
 
 fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) -> Result<(), Stop> {
     let (scenario, _) = read_scenario(input)?;
-    let budget = Budget::parse(options.budget.unwrap_or_default()).map_err(said)?;
+    let script = own_scripts::script_of(&scenario);
+    let asked = script.and_then(own_scripts::budget);
+    let budget =
+        Budget::parse(options.budget.or(asked.as_deref()).unwrap_or_default()).map_err(said)?;
     let settings = Settings {
         symmetry: !options.every_state,
         relevant_only: !options.every_state,
@@ -128,6 +134,9 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
     }
     if relevant_only {
         writeln!(out, "messages that no longer matter are left out")?;
+    }
+    if hunt.reads_clock() || script.is_some_and(own_scripts::uses_clocks) {
+        writeln!(out, "{CLOCKS_STOOD_STILL}")?;
     }
     report(&*hunt, took, out)
 }

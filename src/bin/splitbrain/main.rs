@@ -36,7 +36,7 @@ splitbrain: break a distributed system and watch it happen message by message
                                   by side all time lines, and `all traces HASH`; with --costs what
                                   it took: messages, delays, writes, time with locks; with --check
                                   the exit status is 1 if a property is violated or progress stalls
-  splitbrain check FILE... [--junit FILE] [--github]
+  splitbrain check FILE... [--junit FILE] [--github] [--limit STATES]
                                   runs what the files list and prints what differs; each line has a
                                   scenario, and behind it `holds` or `breaks PROPERTY [by T]`; of a
                                   protocol of your own, FILE.sb, every property has to hold, and in
@@ -175,7 +175,10 @@ fn obey(arguments: &[String], out: &mut impl Write) -> Result<(), Stop> {
         ["--help" | "-h" | "help", ..] | [_, "--help" | "-h", ..] => {
             Ok(out.write_all(HELP.as_bytes())?)
         }
-        ["--version" | "-V"] => Ok(writeln!(out, "splitbrain {}", env!("CARGO_PKG_VERSION"))?),
+        ["--version" | "-V"] => {
+            writeln!(out, "splitbrain {}", env!("CARGO_PKG_VERSION"))?;
+            Ok(writeln!(out, "script language {}", catalog::own_scripts::LANGUAGE_VERSION)?)
+        }
         ["run", options @ ..] => run(options, out),
         ["check", options @ ..] => check::check(options, out),
         ["export", format, options @ ..] => export::export(format, options, out),

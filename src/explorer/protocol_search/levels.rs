@@ -15,7 +15,7 @@ pub struct Levels {
     pub tables: Tables,
     pub visited: Visited,
     /// The states at the current distance from the start that have yet to be explored.
-    level: Frontier,
+    pub level: Frontier,
     /// The states at the next distance.
     pub next: Frontier,
     /// The distance of `level` from the start.

@@ -14,6 +14,7 @@
 //! ([`relevance`]). Both are checked while the search goes on. If it turns out that the nodes are
 //! not interchangeable after all, or that a message mattered, the search begins again.
 
+pub mod escape;
 mod exchange;
 mod frontier;
 mod levels;

@@ -106,7 +106,7 @@ fn what(kind: EventCategory) -> StaticText {
 }
 
 pub fn share(share: ViolationShare, lang: Lang) -> String {
-    let ViolationShare { from, broken, of } = share;
+    let ViolationShare { from, broken, of, .. } = share;
     match lang {
         Lang::En => format!("from {from} ms: {broken} of {of} random futures break something"),
         Lang::Zh => format!("自 {from} ms：{of} 个随机未来中有 {broken} 个违反"),

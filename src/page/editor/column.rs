@@ -91,6 +91,7 @@ fn field_and_search(context: &RenderContext) -> Html {
     let error = draft.and_then(|draft| draft.error.clone());
     let is_running = draft.is_none_or(|draft| draft.text == whole);
     let wrong_line = error.as_ref().map(|error| position(text, error.range.start).line);
+    let uses_clocks = SCRIPTS.get().is_some_and(|scripts| (scripts.uses_clocks)(whole));
     html! {
         <>
             { exercise(context, whole) }
@@ -110,6 +111,7 @@ fn field_and_search(context: &RenderContext) -> Html {
                         cluster: run.cluster.clone(),
                         task: model.explorer.task.clone(),
                         wrong_line,
+                        uses_clocks,
                     })
                 }
             }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::lang::Lang;
+use crate::lang::{Lang, StaticText};
 use crate::page::context::RenderContext;
 use crate::page::editor::EditorMsg;
 use crate::page::editor::exercises_begun::begun;
@@ -14,6 +14,7 @@ use crate::page::progress::has_seen;
 use crate::page::strings::editor as words;
 use crate::page::strings::story::next_story;
 use crate::presentation::player::{Moment, PropertyView, Verdict};
+use crate::presentation::search_job::Outcome;
 
 /// The question above the script; nothing if the script is no exercise.
 pub fn exercise(context: &RenderContext, script: &str) -> Html {
@@ -33,6 +34,8 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let draft = model.draft.as_deref().filter(|draft| draft.running == script);
     let has_mistake = draft.is_some_and(|draft| draft.error.is_some());
     let is_searched = !has_mistake && is_searched(&model.explorer);
+    let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&hold)));
+    let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.script().base.is_some_and(|id| has_seen(&model.seen, id));
     let next = model.story.facts.next.filter(|_| was_solved);
     let begun = run.script().base.and_then(|id| begun(&model.exercises_begun, id));
@@ -62,11 +65,9 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
                     <p>{ hint.get(ui.lang).to_string() }</p>
                 </details>
             }
-            <p class="solved" role="status">
-                if is_searched && holds(&hold) {
-                    { "✓ " }{ ui.t(words::SOLVED) }
-                } else if is_searched {
-                    { ui.t(words::NOT_SOLVED) }
+            <p class={classes!("solved", (!is_proved).then_some("unproved"))} role="status">
+                if let Some(verdict) = verdict {
+                    { if is_proved { "✓ " } else { "" } }{ ui.t(verdict) }
                 }
             </p>
             if let Some(next) = next {
@@ -78,8 +79,22 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     }
 }
 
+/// The verdict after a search that has found nothing. `holds` is that on the exercise's own run.
+fn verdict(explorer: &Explorer, script: &str, holds: bool) -> StaticText {
+    let is_exhausted = |task: &Task| task.report.outcome == Outcome::Exhausted;
+    if !holds {
+        words::NOT_SOLVED
+    } else if !explorer.task.as_ref().is_some_and(is_exhausted) {
+        words::ACCEPTED_UNFINISHED
+    } else if SCRIPTS.get().is_some_and(|scripts| (scripts.uses_clocks)(script)) {
+        words::ACCEPTED_WITHOUT_CLOCKS
+    } else {
+        words::SOLVED
+    }
+}
+
 /// Whether the run keeps all properties and reaches its goal, and a search from the editor has
-/// found nothing.
+/// found nothing. It need not have finished: a right solution may have too many states for that.
 pub fn is_solved(explorer: &Explorer, run: &Run) -> bool {
     is_searched(explorer) && holds(&held_at_end(run))
 }

@@ -80,11 +80,17 @@ pub fn lines(script: &str, remarks: &Remarks) -> Vec<Line> {
 
 fn mark_violations(script: &str, violations: &[Violation], lines: &mut [Line]) {
     let Some(scripts) = SCRIPTS.get().filter(|_| !violations.is_empty()) else { return };
-    let properties = (scripts.property_lines)(script).named;
+    let properties = (scripts.property_lines)(script);
     for violation in violations {
         // The script's name for a property ends at the dash.
         let name = violation.property.split(" — ").next();
-        let property = properties.iter().find(|(known, _)| Some(known.as_str()) == name);
+        let property = properties.named.iter().find(|(known, _)| Some(known.as_str()) == name);
+        let is_goal = properties
+            .goals
+            .first()
+            .is_some_and(|(first, _)| violation.property.starts_with(first));
+        let property =
+            property.or(properties.missed_goals(&violation.text).next().filter(|_| is_goal));
         let broken = property.map(|(_, line)| *line);
         let failure = failure(&violation.text).filter(|_| broken.is_none());
         let number = broken.or(failure.map(|(line, _)| line)).unwrap_or_default() as usize;

@@ -18,6 +18,8 @@ pub struct Scripts {
     pub shown: fn(&str) -> &str,
     /// What the script wants its search to allow.
     pub budget: fn(&str) -> Option<String>,
+    /// Whether the script looks at clocks.
+    pub uses_clocks: fn(&str) -> bool,
     /// The question and the hint of an exercise.
     pub exercise: fn(&str) -> Option<[LocalizedText; 2]>,
     pub property_lines: fn(&str) -> own_scripts::PropertyLines,
@@ -30,6 +32,7 @@ chunk! {
         scenario: own_scripts::scenario,
         shown: own_scripts::shown,
         budget: own_scripts::budget,
+        uses_clocks: own_scripts::uses_clocks,
         exercise: own_scripts::exercise,
         property_lines: own_scripts::property_lines,
     };

@@ -22,6 +22,8 @@ pub struct SearchProps {
     pub task: Option<Task>,
     /// The line with a mistake. Until it is mended there is nothing to search.
     pub wrong_line: Option<u32>,
+    /// Whether the script looks at clocks, which stand still in a search.
+    pub uses_clocks: bool,
 }
 
 pub fn search(props: SearchProps) -> Html {
@@ -71,6 +73,7 @@ fn result(props: &SearchProps, task: &Task) -> Html {
     let property = report.property.and_then(|index| props.cluster.properties.get(index));
     let (class, headline) = match (&report.outcome, property) {
         (Outcome::Found, Some(property)) => ("bad", format!("✗ {}", ui.t(property.text))),
+        (Outcome::Exhausted, _) if props.uses_clocks => ("", words::holds(states, ui.lang)),
         (Outcome::Exhausted, _) => ("ok", format!("✓ {}", words::holds(states, ui.lang))),
         (Outcome::Working | Outcome::Shrinking, _) => ("", words::searching(states, ui.lang)),
         (Outcome::Failed(why), _) => ("bad", why.clone()),
@@ -82,9 +85,20 @@ fn result(props: &SearchProps, task: &Task) -> Html {
         _ => explorer::bounds(task.request.budget, ui.lang),
     };
     html! {
-        <p class={classes!("outcome", class)}>
-            <b>{ headline }</b>
-            <span>{ more }</span>
-        </p>
+        <>
+            <p class={classes!("outcome", class)}>
+                <b>{ headline }</b>
+                <span>{ more }</span>
+            </p>
+            if props.uses_clocks && report.outcome.is_over() && !task.has_failed() {
+                <p class="hint">{ ui.t(words::CLOCKS_STOOD_STILL) }</p>
+            }
+            if task.has_found() && report.payload.is_none() {
+                <p class="hint">{ ui.t(words::NO_RUN) }</p>
+                <ol class="steps mono" tabindex="0" aria-label={ui.t(explorer::STEPS)}>
+                    { for report.steps.iter().map(|step| html! { <li>{ step }</li> }) }
+                </ol>
+            }
+        </>
     }
 }

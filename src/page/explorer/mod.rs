@@ -4,7 +4,7 @@ pub mod engine;
 
 use std::rc::Rc;
 
-use crate::presentation::search_job::{Budget, JobRequest, Limits, Outcome, Report};
+use crate::presentation::search_job::{Budget, Escape, JobRequest, Limits, Outcome, Report};
 use crate::sim::time::Time;
 
 /// The number of random futures that are tried from each moment.
@@ -112,6 +112,7 @@ pub struct ViolationShare {
     pub from: Time,
     pub broken: u32,
     pub of: u32,
+    pub escape: Escape,
 }
 
 impl Explorer {
@@ -146,7 +147,9 @@ impl Task {
 pub fn inevitable_from(
     strip: &[ViolationShare],
 ) -> Option<(ViolationShare, Option<ViolationShare>)> {
-    let lost = |share: &ViolationShare| share.of > 0 && share.broken == share.of;
+    let lost = |share: &ViolationShare| {
+        share.of > 0 && share.broken == share.of && share.escape != Escape::Exists
+    };
     let index = strip.iter().rposition(|share| !lost(share)).map_or(0, |open| open + 1);
     let first = *strip.get(index)?;
     Some((first, index.checked_sub(1).map(|before| strip[before])))
@@ -158,11 +161,18 @@ mod tests {
 
     #[test]
     fn inevitable_is_what_every_later_future_breaks() {
-        let share = |ms, broken| ViolationShare { from: Time::from_ms(ms), broken, of: 4 };
+        let share = |ms, broken| ViolationShare {
+            from: Time::from_ms(ms),
+            broken,
+            of: 4,
+            escape: Escape::Unknown,
+        };
         let strip = [share(0, 1), share(1, 4), share(2, 3), share(3, 4), share(4, 4)];
         assert_eq!(inevitable_from(&strip), Some((strip[3], Some(strip[2]))));
         assert_eq!(inevitable_from(&strip[3..]), Some((strip[3], None)));
         assert_eq!(inevitable_from(&strip[..1]), None);
         assert_eq!(inevitable_from(&[]), None);
+        let lucky = ViolationShare { escape: Escape::Exists, ..strip[3] };
+        assert_eq!(inevitable_from(&[lucky, strip[4]]), Some((strip[4], Some(lucky))));
     }
 }

@@ -13,7 +13,7 @@ use crate::sim::time::Time;
 /// What is printed, as HTML; `None` where the page shows no run.
 pub fn paper(model: &Model) -> Option<String> {
     let run = model.run().filter(|_| model.place == Place::Run)?;
-    let summary = run.scenario.story.summary.get(model.lang);
+    let summary = model.story.summary(&run.scenario.story.summary).get(model.lang);
     let title = escaped(&panels::title(model, run));
     let mut html = format!("<h1>{title}</h1><p>{}</p>", escaped(summary));
     for side in &model.runs {

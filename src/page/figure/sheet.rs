@@ -201,11 +201,13 @@ fn matches(steps: &[Step], path: &[Element]) -> bool {
 /// The value with `var()` and `color-mix()` replaced by what they stand for.
 fn resolved(value: &str, scope: &Scope) -> String {
     let mut text = value.replace('"', "");
-    while let Some(start) = text.find("var(") {
+    // From the end, so that a fallback is resolved before the `var()` that it belongs to.
+    while let Some(start) = text.rfind("var(") {
         let end = text[start..].find(')').map_or(text.len(), |end| start + end);
-        let name = text[start + 4..end].trim();
-        let known = scope.iter().find(|(known, _)| known == name);
-        let known = known.map_or("none", |(_, value)| value).to_string();
+        let inner = &text[start + 4..end];
+        let (name, fallback) = inner.split_once(',').unwrap_or((inner, "none"));
+        let known = scope.iter().find(|(known, _)| known == name.trim());
+        let known = known.map_or(fallback.trim(), |(_, value)| value).to_string();
         text.replace_range(start..(end + 1).min(text.len()), &known);
     }
     mixed(&text).unwrap_or(text)
@@ -244,6 +246,7 @@ mod tests {
         .a .b:hover { fill: red; }
         @media print { .a path { fill: red; } }
         .a path.c { fill: none; cursor: pointer; }
+        .a rect { fill: var(--unset, var(--sky)); stroke: var(--ink, var(--sky)); }
     ";
 
     fn element(tag: &str, classes: &str) -> Element {
@@ -270,6 +273,7 @@ mod tests {
         assert_eq!(of("dark", ("path", "")), "fill=#ffffff stroke-width=2 ");
         assert_eq!(of("light", ("path", "h-sky")), "fill=#2b5a75 stroke-width=2 ");
         assert_eq!(of("light", ("path", "c")), "fill=none stroke-width=2 ");
+        assert_eq!(of("light", ("rect", "")), "fill=#56b4e9 stroke=#000000 ");
         assert_eq!(of("light", ("text", "")), "");
         let deep = styled("light", &[("div", "a drawing"), ("g", "b"), ("g", ""), ("text", "")]);
         assert_eq!(deep, "fill=#000000 stroke-width=2 ");

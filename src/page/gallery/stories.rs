@@ -18,7 +18,7 @@ use crate::page::progress::has_seen;
 use crate::page::strings::gallery as words;
 
 /// Incidents of real systems that stories retell.
-pub const INCIDENTS: [&str; 19] = [
+pub const INCIDENTS: [&str; 22] = [
     "register.clock",
     "register.cart",
     "lock.fencing",
@@ -32,6 +32,9 @@ pub const INCIDENTS: [&str; 19] = [
     "backup.kafka",
     "backup.elasticsearch",
     "backup.zookeeper",
+    "raft.stale",
+    "raft.alone",
+    "raft.tikv",
     "raft.retry",
     "raft.ccf",
     "raft.etcd",

@@ -130,7 +130,9 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
 
 /// The fields for expression and delimiter. The events beside them follow what is typed.
 pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
-    if opened.whole.origin != Origin::ShiViz {
+    // JSON lines in a single lane may name their hosts in a field that only an expression finds.
+    let is_one_lane = opened.whole.origin == Origin::JsonLines && opened.whole.hosts.len() == 1;
+    if opened.whole.origin != Origin::ShiViz && !is_one_lane {
         return Html::default();
     }
     let rule = opened.source.rule.clone().unwrap_or_default();

@@ -14,7 +14,7 @@ pub fn statements(context: &RenderContext) -> Html {
         let text = ui.t(property.name);
         let (name, meaning) = text.split_once(" — ").unwrap_or((text, ""));
         html! {
-            <li class={classes!("inv", class)} key={property.index}>
+            <li class={classes!("inv", class)} key={property.index} title={meaning}>
                 <span class="sign" role="img" aria-label={ui.t(word)}>{ sign }</span>
                 <b>{ name }</b>
                 <span class="hint">{ meaning }</span>

@@ -10,11 +10,8 @@ use crate::page::context::{RenderContext, UiContext};
 use crate::page::controls::memo::memo_with_hooks;
 use crate::page::strings::logs as words;
 use crate::presentation::logs::standing::Standing;
-use crate::presentation::logs::{LogEntry, Logs, ServerLog};
+use crate::presentation::logs::{LogEntry, Logs, ServerLog, term_class};
 use crate::presentation::player::ClusterInfo;
-
-/// Terms from the second on take turns with so many colours.
-const COLOURS: u32 = 5;
 
 #[derive(Clone, PartialEq)]
 struct LogsProps {
@@ -70,6 +67,9 @@ fn use_logs(props: &LogsProps) -> Html {
                 </tfoot>
             </table>
             { reason(props, index) }
+            if logs.keeps_terms {
+                <p class="key">{ "▲ " }{ ui.t(words::VOTE) }</p>
+            }
             if logs.servers.iter().any(|server| server.compacted > 0) {
                 <p class="key">
                     <span class="entry compacted" />{ " " }{ ui.t(words::SNAPSHOT) }
@@ -214,14 +214,6 @@ fn reason(props: &LogsProps, index: u32) -> Html {
     };
     html! {
         <p class="why-not"><b>{ title }</b>{ " " }{ ui.localized(&standing.text()) }</p>
-    }
-}
-
-/// The class that gives a term its colour. The first one is grey: a run often has no other.
-fn term_class(term: u32) -> String {
-    match term.checked_sub(2) {
-        Some(later) => format!("term-{}", later % COLOURS + 2),
-        None => "term-1".to_string(),
     }
 }
 

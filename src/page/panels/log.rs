@@ -133,7 +133,7 @@ fn use_row(props: &RowProps) -> Html {
                 <span class="what">
                     { &event.text }
                     if !event.notes.is_empty() {
-                        <em>{ " · " }{ event.notes.join(", ") }</em>
+                        <em>{ " · " }{ sentences::notes(event) }</em>
                     }
                     if props.ahead {
                         <span class="hidden">{ ", " }{ ui.t(strings::LOG_FUTURE) }</span>

@@ -5,17 +5,21 @@ use yew::prelude::*;
 use crate::page::context::UiContext;
 use crate::page::side_rows::Side;
 use crate::page::strings::side_rows as text;
-use crate::presentation::lanes::verdict::{SHOWN, level_text};
+use crate::presentation::lanes::verdict::{SHOWN, Standing, level_text};
 use crate::presentation::side_row::summary::{rungs, summary};
 
 pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
     let Side { row, judged, cluster, at, .. } = side;
     let told = summary(row, judged, cluster, *at);
-    let holds = rungs(judged, *at);
+    let rungs = rungs(judged, *at);
     let names = SHOWN.iter().rev().map(|level| ui.t(level_text(*level).0));
-    let holding: Vec<&str> =
-        names.zip(holds).filter_map(|(name, holds)| holds.then_some(name)).collect();
-    let promises = text::promises(&holding, holds.len(), ui.lang);
+    let holding = names.zip(rungs).filter(|(_, standing)| *standing == Standing::Holds);
+    let holding: Vec<&str> = holding.map(|(name, _)| name).collect();
+    let is_open = |standing: &Standing| rung_class(*standing).is_none();
+    let promises = match holding.is_empty() && rungs.iter().any(is_open) {
+        true => ui.t(text::NO_VERDICT).to_string(),
+        false => text::promises(&holding, rungs.len(), ui.lang),
+    };
     let longest = row.clients.iter().filter_map(|client| {
         let name = cluster.nodes.get(client.index())?.name.as_str();
         Some((name, row.longest_us(&judged.lanes, *client, at.time)))
@@ -35,7 +39,7 @@ pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
         <div class="row-words">
             <p class={classes!("row-verdict", told.is_bad.then_some("bad"))}>
                 <span class="rungs" role="img" aria-label={promises.clone()} title={promises}>
-                    { for holds.iter().map(|holds| html! { <i class={holds.then_some("on")} /> }) }
+                    { for rungs.map(|standing| html! { <i class={rung_class(standing)} /> }) }
                 </span>
                 <b>{ ui.localized(&told.headline) }</b>
             </p>
@@ -58,4 +62,12 @@ fn numbers(parts: Vec<String>) -> Html {
         }
     });
     html! { { for parts } }
+}
+
+fn rung_class(standing: Standing) -> Option<&'static str> {
+    match standing {
+        Standing::Holds => Some("on"),
+        Standing::Broken(_) => Some("off"),
+        Standing::Unasked | Standing::NotDecided => None,
+    }
 }

@@ -12,7 +12,7 @@ use crate::page::msg::{Msg, StoryMsg};
 use crate::page::panels::challenge;
 use crate::page::panels::properties::verdict_sign;
 use crate::page::panels::rules::value_words;
-use crate::page::story::band;
+use crate::page::story::note_list::note_list;
 use crate::page::story::writing;
 use crate::page::story_state::{Mode, WritingMsg};
 use crate::page::strings;
@@ -43,21 +43,22 @@ pub fn about(context: &RenderContext) -> Html {
     }
     let lesson = model.story.facts.lesson;
     let is_broken = model.story.is_at_violation();
+    let lists_notes = model.story.is_changed() || is_broken;
     let rules = run.cluster.params.iter().filter(|param| param.spec.is_rule).count();
     html! {
         <>
             { challenge::challenge(context) }
-            // What the reader has switched stays in view above the notes of the run.
-            if model.story.is_changed() || is_broken {
-                { rule(context, &lesson) }
-                { own_run(context) }
-            } else {
+            if !lists_notes {
                 { who_knows_what(context) }
-                { rule(context, &lesson) }
             }
-            if !model.story.is_changed() && !is_broken {
+            // What the reader has switched stays in view above the notes of the run.
+            { rule(context, &lesson) }
+            if !is_broken {
                 { experiment(context, &lesson) }
                 { promise(context, &lesson) }
+            }
+            if lists_notes {
+                { own_run(context) }
             }
             <div class="doors-small">
                 if ui.editable && is_broken && can_compare(context) {
@@ -102,7 +103,7 @@ fn own_run(context: &RenderContext) -> Html {
     html! {
         <>
             <h2>{ ui.t(title) }</h2>
-            { band::notes(context) }
+            { note_list(context) }
             if model.story.is_changed() && has_author {
                 <p class="put-aside">
                     { ui.t(words::PUT_ASIDE) }{ " " }
@@ -219,6 +220,9 @@ fn law(ui: &UiContext, param: &ParamText, value: &str) -> Html {
     let flipped = if is_kept { off } else { Some(spec.default) };
     let on_flip = flipped
         .map(|value| ui.on_click(Msg::ParamChanged { key: spec.key, value: value.to_string() }));
+    // The full name of a quorum has its usual size, which is true only while the rule is kept.
+    let full_name = rule_name(param);
+    let name = if is_kept { full_name.get(ui.lang) } else { param.title.get(ui.lang) };
     let (id, switch_id) = (format!("law-{}", spec.key), format!("law-switch-{}", spec.key));
     html! {
         <div class="law" key={spec.key}>
@@ -233,7 +237,7 @@ fn law(ui: &UiContext, param: &ParamText, value: &str) -> Html {
                 })
             }
             <div>
-                <label {id} for={switch_id}>{ rule_name(param).get(ui.lang).to_string() }</label>
+                <label {id} for={switch_id}>{ name.to_string() }</label>
                 <p>
                     if is_kept {
                         { ui.t(param.meaning) }
@@ -249,7 +253,8 @@ fn law(ui: &UiContext, param: &ParamText, value: &str) -> Html {
 fn experiment(context: &RenderContext, lesson: &Lesson) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let question = run.scenario.story.try_this.get(ui.lang);
-    if question.is_empty() || model.story.is_experiment_made {
+    let is_offered = model.story.is_experiment_open || !model.story.is_changed();
+    if question.is_empty() || model.story.is_experiment_made || !is_offered {
         return Html::default();
     }
     html! {

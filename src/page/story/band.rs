@@ -11,7 +11,6 @@ use crate::page::msg::{Msg, StoryMsg};
 use crate::page::strings;
 use crate::page::strings::story as words;
 use crate::presentation::layout::Point;
-use crate::presentation::narration::Note;
 use crate::presentation::narration::reading::{Named, Span, spans};
 
 pub fn band(context: &RenderContext) -> Html {
@@ -22,12 +21,7 @@ pub fn band(context: &RenderContext) -> Html {
     if model.story.is_at_violation() {
         return context.editing(|views| views.violation);
     }
-    // What the author says of the whole run is not true of another one.
-    let summary = match model.story.is_changed() {
-        true => &model.story.tag,
-        false => &run.scenario.story.summary,
-    };
-    let summary = summary.get(ui.lang);
+    let summary = model.story.summary(&run.scenario.story.summary).get(ui.lang);
     let note = model.story.note_now();
     let text = note.map_or(summary, |note| note.text.get(ui.lang));
     if text.is_empty() && model.story.notes().is_empty() {
@@ -161,25 +155,4 @@ fn reading_time(context: &RenderContext) -> Html {
             <i style={format!("width:{percent}%")} />
         </div>
     }
-}
-
-/// The notes of the run as a list, with the present one marked.
-pub fn notes(context: &RenderContext) -> Html {
-    let RenderContext { ui, model, .. } = *context;
-    let notes = model.story.notes().iter().enumerate().map(|(index, note)| {
-        let Note { moment, text, .. } = note;
-        let is_now = model.story.note == Some(index);
-        html! {
-            <li key={format!("note-{index}")} class={classes!(is_now.then_some("here"))}>
-                <button
-                    type="button" class="quiet" aria-current={is_now.then_some("step")}
-                    onclick={ui.on_click(Msg::Story(StoryMsg::NotePicked { index }))}
-                >
-                    <span class="at mono">{ moment.time.us() / 1_000 }</span>
-                    <span>{ text.get(ui.lang) }</span>
-                </button>
-            </li>
-        }
-    });
-    html! { <ol class="own-run">{ for notes }</ol> }
 }

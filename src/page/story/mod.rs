@@ -5,6 +5,7 @@ pub mod about;
 pub mod around_note;
 pub mod band;
 pub mod narrator;
+pub mod note_list;
 pub mod page;
 pub mod update;
 pub mod violation_band;

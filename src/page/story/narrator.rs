@@ -13,13 +13,13 @@ use crate::page::story::update;
 use crate::page::story_state::{GalleryFacts, LitKey, StoryState, ViolationStage};
 use crate::page::strings::story as words;
 use crate::presentation::narration::deed::KeptRule;
-use crate::presentation::narration::ending::{Change, add_ending};
+use crate::presentation::narration::ending::{Change, add_ending, time_of_last_news};
 use crate::presentation::narration::reading::{Named, named_nodes};
 use crate::presentation::narration::repetition::time_of_repetition;
 use crate::presentation::narration::schedule::Schedule;
 use crate::presentation::narration::told::{Cast, NamedKind, keep_delivered, told_messages};
 use crate::presentation::narration::{
-    Compared, Narration, Note, OWN_NOTES_MAX, ViolationStory, narrate, own_notes,
+    Compared, Narration, Note, OWN_NOTES_MAX, ViolationStory, and_so_on, narrate, own_notes,
 };
 use crate::presentation::player::{
     Caption, LocalizedText, MessageView, Moment, NodeLook, Picture, Player, Status,
@@ -292,7 +292,8 @@ fn tell(model: &Model, run: &Run, switched: &[&'static str]) -> (Narration, Sche
     narration.violation = narration.violation.filter(is_told);
     tell_that_it_goes_on(&mut narration, &**player);
     if let Some(change) = change(run, switched).filter(|_| narration.difference.is_some()) {
-        add_ending(&mut narration, &**player, change);
+        let sides = model.runs.iter().map(|side| time_of_last_news(&**side.player.borrow()));
+        add_ending(&mut narration, &**player, change, sides.max().unwrap_or_default());
     }
     let moments = narration.notes.iter().map(|note| note.moment);
     let stops: Vec<_> = moments
@@ -313,7 +314,7 @@ fn tell_that_it_goes_on(narration: &mut Narration, player: &dyn Player) {
     let Some(place) = narration.notes.iter().rposition(|note| !note.by_author) else { return };
     let last = narration.notes[place].moment.applied;
     let Some(next) = own_notes(player, last, &[]).into_iter().next() else { return };
-    let text = words::and_so_on(&next.text);
+    let text = and_so_on(&next.text);
     narration.notes.insert(place + 1, Note { text, ..next });
 }
 

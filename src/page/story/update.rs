@@ -7,7 +7,7 @@ use crate::page::progress;
 use crate::page::story::narrator;
 use crate::page::story_state::{Mode, Reading, ReadingPace, Restart, ViolationStage};
 use crate::page::strings::story as words;
-use crate::page::update::playhead;
+use crate::page::update::{playhead, writing};
 use crate::presentation::narration::{Note, reading};
 use crate::presentation::player::Moment;
 use crate::scenario::challenge::{ChallengeStatus, judge};
@@ -26,6 +26,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
         Msg::FrameArrived { now_ms } if model.playing && model.story.pace != ReadingPace::Even => {
             return Ok(next_frame(model, now_ms));
         }
+        Msg::NoteStepped { notes } if explained_step(model).is_some() => turn_reason(model, notes),
         Msg::NoteStepped { notes } => step_note(model, notes),
         Msg::Stepped { events } if explained_step(model).is_some() => step_reason(model, events),
         Msg::Played => play(model),
@@ -73,14 +74,10 @@ fn story_message(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::Pointed { at } => model.story.pointed = at,
         StoryMsg::TextSelected { selected } => model.story.selects_text = selected,
         StoryMsg::NodePointed { node } => model.story.pointed_node = node,
+        StoryMsg::WentOn if explained_step(model).is_some() => turn_reason(model, 1),
         StoryMsg::WentOn => go_on(model),
         StoryMsg::NotePicked { index } => show_note(model, index),
-        StoryMsg::PresentationSwitched => {
-            model.story.is_presented = !model.story.is_presented;
-            model.story.mode = Mode::Story;
-            model.dialog = None;
-            return vec![Cmd::ToggleFullscreen];
-        }
+        StoryMsg::PresentationSwitched => return writing::after_draft(model, switch_presentation),
         StoryMsg::StartedAgain => {
             rewind(model);
             play(model);
@@ -92,6 +89,13 @@ fn story_message(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         }
     }
     Vec::new()
+}
+
+fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
+    model.story.is_presented = !model.story.is_presented;
+    model.story.mode = Mode::Story;
+    model.dialog = None;
+    vec![Cmd::ToggleFullscreen]
 }
 
 fn go_to_end(model: &mut Model) {
@@ -296,6 +300,12 @@ fn step_reason(model: &mut Model, steps: i32) {
     let step = explained_step(model).unwrap_or_default();
     let next = step.saturating_add_signed(steps.signum() as isize).min(last);
     show_reason(model, Some(next));
+}
+
+/// On to another step of the explanation; beyond its ends, back to what broke.
+fn turn_reason(model: &mut Model, steps: i32) {
+    let step = explained_step(model).unwrap_or_default();
+    show_reason(model, step.checked_add_signed(steps.signum() as isize));
 }
 
 /// On to the next note, or to what breaks before it; or back by one note.

@@ -1,16 +1,21 @@
 //! The band under the picture when a promise breaks: what is broken, why, and what undoes it.
 
+use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::lang::StaticText;
-use crate::page::context::RenderContext;
+use crate::page::context::{RenderContext, UiContext};
 use crate::page::controls::icon::{Icon, picture};
+use crate::page::controls::memo::memo_with_hooks;
 use crate::page::msg::{Msg, StoryMsg};
 use crate::page::panels::undo;
 use crate::page::story::band::marked;
 use crate::page::story_state::ViolationStage;
 use crate::page::strings::story as words;
 use crate::presentation::narration::{Note, ViolationStory};
+
+/// The id of the band.
+const BAND: &str = "violation-band";
 
 /// The violation that stops play, or a step of its explanation.
 pub fn violation(context: &RenderContext) -> Html {
@@ -31,13 +36,16 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let rule = violation.rule_step().filter(|_| harm.is_some());
     let reason = rule.map_or(&violation.reason, |step| &step.text);
     html! {
-        <section class="told-note broken" role="alert">
+        <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
             <div>
                 <p class="voice">{ words::stopped_at(violation.moment.time, ui.lang) }</p>
                 <h2>{ violation.headline.get(ui.lang) }</h2>
                 <p class="who-why">
                     if *reason != violation.headline {
                         { marked(context, reason.get(ui.lang)) }{ " " }
+                    }
+                    if harm.is_some_and(|note| note.moment > violation.moment) {
+                        { ui.t(words::HOW_IT_ENDS) }
                     }
                     { harm.map(|note| marked(context, note.text.get(ui.lang))).unwrap_or_default() }
                 </p>
@@ -83,8 +91,11 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
         (false, true) => violation.headline.get(ui.lang),
         (false, false) => text,
     };
+    let focus = (ui.clone(), (step == 0 || is_last).then_some(step));
     html! {
-        <section class="told-note broken" aria-label={ui.t(words::WHY_IT_BROKE)}>
+        <section
+            class="told-note broken" id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}
+        >
             <div>
                 <p class="voice">{ ui.t(words::WHY_IT_BROKE) }</p>
                 <h2>{ headline }</h2>
@@ -93,6 +104,7 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
                 }
             </div>
             <div class="acts">
+                { memo_with_hooks("focus".into(), |of, ctx| use_focus(of).run(ctx), focus) }
                 { steps(context, step, violation.steps.len()) }
                 { mend(context, violation) }
                 <button
@@ -104,6 +116,19 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
             </div>
         </section>
     }
+}
+
+/// Gives the band the focus at the first and the last step, where the button that led there is gone
+/// or disabled.
+#[hook]
+fn use_focus(of: &(UiContext, Option<usize>)) -> Html {
+    let (ui, outer_step) = of.clone();
+    use_effect_with(outer_step, move |step| {
+        if step.is_some() {
+            ui.platform.focus(BAND);
+        }
+    });
+    Html::default()
 }
 
 /// The way through the steps of the explanation.

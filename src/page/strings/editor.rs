@@ -21,11 +21,27 @@ words! {
     RESUME: "Go on with what you wrote", "接着你写的继续";
     HAS_TO_HOLD: "This has to hold, here and in every schedule that is searched:",
         "以下性质在这里和搜索到的每个调度中都必须成立：";
-    NOT_SOLVED: "Not solved yet: no schedule breaks it, but this run does not reach all of it (✗).",
-        "尚未完成：没有调度打破它，但这次运行没有达到全部要求（✗）。";
+    NOT_SOLVED:
+        "Not solved yet: the search found nothing, but this run does not reach all of it (✗).",
+        "尚未完成：搜索没有找到反例，但这次运行没有达到全部要求（✗）。";
     WAS_SOLVED: "solved", "已完成";
     SOLVED: "Solved: all of it holds, and the search has found nothing.",
         "完成：全部成立，搜索也没有找到反例。";
+    ACCEPTED_UNFINISHED:
+        "Accepted, but not proved: all of it holds in this run, and the search found nothing \
+        before it stopped at its limit.",
+        "通过，但未经证明：这次运行中全部成立，搜索在达到上限之前没有找到反例。";
+    ACCEPTED_WITHOUT_CLOCKS:
+        "Accepted, but not proved: all of it holds in this run, and the search found nothing \
+        while clocks stood still.",
+        "通过，但未经证明：这次运行中全部成立，搜索在时钟不走的前提下没有找到反例。";
+    CLOCKS_STOOD_STILL:
+        "Clocks stood still in the search: what depends on their readings was not tested.",
+        "搜索时时钟不走：依赖时钟读数的行为没有得到检验。";
+    NO_RUN:
+        "There is no run to open: the search lets timers end early or late, and no run was \
+        found that takes these steps with their real durations.",
+        "没有可打开的运行：搜索允许定时器提前或推迟结束，而按它们的实际时长，没有找到能走出这些步骤的运行。";
 }
 
 /// The button that writes a text in place of a mistake.

@@ -3,7 +3,7 @@
 use crate::lang::{Lang, StaticText};
 use crate::page::explorer::{Task, ViolationShare, inevitable_from};
 use crate::presentation::player::LocalizedText;
-use crate::presentation::search_job::{Budget, Outcome, Reductions, SearchTask};
+use crate::presentation::search_job::{Budget, Escape, Outcome, Reductions, SearchTask};
 use crate::sim::world::action::FaultBudget;
 
 macro_rules! words {
@@ -65,8 +65,15 @@ words! {
     COUNT_RATE: "states a second", "每秒状态数";
     INEVITABLE: "When did it become inevitable?", "从何时起不可避免？";
     INEVITABLE_HOW:
-        "From moments all along this run, random futures are tried under the same bounds.",
-        "从这次运行的各个时刻出发，在同样的界限下尝试随机的未来。";
+        "From moments all along this run, random futures are tried under the same bounds. Where \
+         all of them break it, every schedule is searched for a way out.",
+        "从这次运行的各个时刻出发，在同样的界限下尝试随机的未来。如果它们全都违反，就在所有调度中寻找出路。";
+    NO_ESCAPE: " The search confirms it: no schedule ends without breaking it.",
+        "搜索证实了这一点：没有哪种调度能在不违反的情况下结束。";
+    ESCAPE_UNKNOWN: " There are too many schedules to rule out a way out.",
+        "调度太多，无法排除存在出路。";
+    ESCAPE_BEFORE: " At the earlier moment the search still found a way out.",
+        "在较早的那个时刻，搜索仍找到了出路。";
     CHALLENGE: "Challenge", "挑战";
     TO_BREAK: "Break:", "要违反的：";
     OTHER_RULES: "Rules, set-up or requests have been changed: this is another challenge now.",
@@ -219,6 +226,16 @@ pub fn inevitable(strip: &[ViolationShare], is_whole: bool, lang: Lang) -> Strin
             (false, _) => WORKING.get(lang).to_string(),
         };
     };
+    let mut text = shares_around(first, before, lang);
+    text += if first.escape == Escape::Impossible { NO_ESCAPE } else { ESCAPE_UNKNOWN }.get(lang);
+    if before.is_some_and(|before| before.escape == Escape::Exists) {
+        text += ESCAPE_BEFORE.get(lang);
+    }
+    text
+}
+
+/// How many futures break it from the first inevitable moment, and from the one before.
+fn shares_around(first: ViolationShare, before: Option<ViolationShare>, lang: Lang) -> String {
     let share = |share: ViolationShare| share.broken * 100 / share.of.max(1);
     match (lang, before) {
         (Lang::En, Some(before)) => format!(

@@ -14,6 +14,7 @@ words! {
     COPIES_MEANING: "How many servers have stored the entry", "有多少台服务器已存储该条目";
     TRUTH_MEANING: "What is committed, whatever the servers know", "实际已提交的位置，与服务器所知无关";
     SNAPSHOT: "A snapshot stands for these entries", "这些条目已由快照代替";
+    VOTE: "points to whom a server voted for", "指向服务器投票给了谁";
     IN_SNAPSHOT: ", now in the snapshot", "，现在快照中";
     NO_MEMBER: "Its copies do not count: it is no member", "它的副本不算数：它不是成员";
     NOTHING_WAITS: "No entry waits to be committed.", "没有等待提交的条目。";

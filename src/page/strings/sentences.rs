@@ -132,8 +132,19 @@ pub fn since(time: Time, lang: Lang) -> String {
 /// The node and its remarks on an event; without remarks the event itself.
 pub fn event_with_notes(cluster: &ClusterInfo, event: &EventView) -> String {
     let who = event.node.map(|node| faults::node_name(cluster, node)).unwrap_or_default();
-    let what = if event.notes.is_empty() { event.text.clone() } else { event.notes.join(", ") };
+    let what = if event.notes.is_empty() { event.text.clone() } else { notes(event) };
     format!("{who} {what}").trim_start().to_string()
+}
+
+/// The notes of an event, or their beginning: a script can make more than a browser lays out at
+/// once.
+pub fn notes(event: &EventView) -> String {
+    const CHARACTERS_MAX: usize = 300;
+    let notes = event.notes.join(", ");
+    match notes.char_indices().nth(CHARACTERS_MAX) {
+        Some((end, _)) => format!("{}…", &notes[..end]),
+        None => notes,
+    }
 }
 
 /// The address of a chapter of the documentation.

@@ -12,6 +12,7 @@ words! {
     PICTURES_WHY: "Show each side with its nodes and its diagram", "显示每一侧的节点和时空图";
     ALONE: "Enter or a double click opens it alone", "按回车或双击可单独打开";
     TAKES: "Costs are measured in a run in peace", "代价在没有故障的运行中测得";
+    NO_VERDICT: "No verdict so far", "暂无结论";
     WRITE: "write", "写";
     READ: "read", "读";
 }

@@ -64,6 +64,7 @@ words! {
     REWRITE: "Write it anew", "重写";
     REWRITE_HERE: "Rewrite it here", "在这里重写";
     NO_LONGER: "No longer happens. Readers don’t see this note.", "不再发生。读者看不到这条讲解。";
+    HOW_IT_ENDS: "How this run ends: ", "这次运行的结局：";
     NOTE_BEHIND: "Read the note that stands here", "阅读这里的讲解";
     LINK_HAS_ALL: "The link carries all of it: the run and its notes.", "链接包含全部内容：运行和讲解。";
 }
@@ -98,11 +99,6 @@ pub fn your_run(rules_off: usize) -> LocalizedText {
             format!("{zh}：关闭了 {rules_off} 条规则"),
         ),
     }
-}
-
-/// What a run does next that has been told at length.
-pub fn and_so_on(next: &LocalizedText) -> LocalizedText {
-    LocalizedText::new(format!("And so on: {}", next.en), format!("如此继续：{}", next.zh))
 }
 
 /// One line about a violation that play has left behind.

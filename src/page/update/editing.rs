@@ -2,7 +2,7 @@
 
 use crate::page::imported_history;
 use crate::page::imported_trace;
-use crate::page::model::{Model, Place};
+use crate::page::model::{Dialog, Model, Place};
 use crate::page::msg::{Cmd, Msg};
 use crate::page::page_cmd::PageCmd;
 use crate::page::update::edit;
@@ -32,6 +32,9 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
             let mut cmds = select::update(model, msg);
             cmds.push(Cmd::Page(PageCmd::LeaveDrawing));
             cmds
+        }
+        Msg::DialogOpened { dialog: Dialog::Share } => {
+            writing::after_draft(model, |model| select::update(model, msg))
         }
         Msg::NodeSelected { .. }
         | Msg::Deselected

@@ -160,6 +160,7 @@ fn show_strip(model: &mut Model, report: &Report) {
         from: from(share.event),
         broken: share.broken,
         of: share.of,
+        escape: share.escape,
     });
     let strip = Some(Rc::new(shares.collect()));
     drop(player);

@@ -47,6 +47,20 @@ pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
     Vec::new()
 }
 
+/// Keeps the note that is being typed before the story is shown to others. If the note is refused,
+/// it stays in its form, and nothing is shown.
+pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {
+    model.story.writing.take_if(|draft| draft.text.trim().is_empty());
+    let Some(draft) = model.story.writing.clone() else { return show(model) };
+    model.problem = None;
+    let mut cmds = update(model, WritingMsg::NoteWritten);
+    match model.problem {
+        Some(_) => model.story.writing = Some(draft),
+        None => cmds.extend(show(model)),
+    }
+    cmds
+}
+
 /// Begins a note at the playhead. One that was written for this very moment is written anew.
 fn begin(model: &mut Model, old: Option<StoryNote>) {
     model.playing = false;
@@ -127,7 +141,14 @@ fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
 
 /// Makes notes the story of a run that is not the author's any more.
 fn write_for_this_run(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
-    let cmds = edit_story(model, |story| story.notes = notes);
+    let entry = model.run().and_then(|run| run.script().base).and_then(catalog::entry);
+    let cmds = edit_story(model, |story| {
+        story.notes = notes;
+        // The summary of the gallery tells of another run.
+        if entry.is_some_and(|entry| (entry.make)().story.summary == story.summary) {
+            story.summary = LocalizedText::default();
+        }
+    });
     if model.problem.is_none() {
         model.story.opened = model.run().and_then(|run| run.whole.clone());
     }

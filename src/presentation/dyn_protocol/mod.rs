@@ -13,6 +13,7 @@
 //! It is kept although the first download, which has Paxos alone, would be smaller without it: a
 //! protocol that is written while the page runs can have no static types.
 
+mod typed_world;
 pub mod value;
 mod view;
 
@@ -65,7 +66,7 @@ impl Protocol for DynProtocol {
     }
 
     fn stall_timeout_us(&self) -> u64 {
-        self.view().patience_us()
+        self.view().stall_timeout_us()
     }
 
     fn parse_request(
@@ -246,6 +247,10 @@ impl ProtocolView for DynProtocol {
         disk: &OrDefault,
     ) -> Option<Holding> {
         self.view().holding(me, state, disk)
+    }
+
+    fn holding_stamp(&self, state: &Value<dyn DynValue>) -> Option<u64> {
+        self.view().holding_stamp(state)
     }
 
     fn operation(&self, request: &Value<dyn DynDisplay>) -> Operation {

@@ -97,7 +97,7 @@ impl Value<dyn DynValue> {
 }
 
 impl Value<dyn DynDisplay> {
-    pub fn said(value: impl StateValue + Display) -> Value<dyn DynDisplay> {
+    pub fn displayable(value: impl StateValue + Display) -> Value<dyn DynDisplay> {
         Value(Rc::new(value))
     }
 }

@@ -1,11 +1,10 @@
 //! The trait object behind [`DynProtocol`]. It restores the types of the arguments, calls the
 //! protocol, and removes the types from the result.
 
-use std::ops::Range;
-
 use crate::judge::session::Session;
 use crate::presentation::costs::{Attribution, Block, Lock, Written};
 use crate::presentation::dyn_protocol::DynProtocol;
+use crate::presentation::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::presentation::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
 use crate::presentation::history::{Completion, Operation};
 use crate::presentation::lanes::requests::{Reaction, RequestStep};
@@ -17,18 +16,15 @@ use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::presentation::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::sim::protocol::{Effect, Effects, Goal, NodeId, Observation, StateRows, StateValue};
 use crate::sim::request_text::RequestText;
-use crate::sim::world::network::Link;
-use crate::sim::world_view::{ObservedNode, WorldView};
 
 type Any = Value<dyn DynValue>;
-type Spoken = Value<dyn DynDisplay>;
-type World<'a> = &'a dyn WorldView<DynProtocol>;
+type Displayable = Value<dyn DynDisplay>;
 
 /// [`ProtocolView`] as a trait object, implemented once for all protocols.
 pub trait DynProtocolView: DynValue {
     fn reads_clock(&self) -> bool;
-    fn patience_us(&self) -> u64;
-    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Spoken, String>;
+    fn stall_timeout_us(&self) -> u64;
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Displayable, String>;
     fn nodes(&self) -> u16;
     fn name(&self, node: NodeId) -> String;
     fn interchangeable(&self) -> Vec<Vec<NodeId>>;
@@ -38,36 +34,47 @@ pub trait DynProtocolView: DynValue {
         me: NodeId,
         state: &mut Any,
         from: NodeId,
-        message: &Spoken,
+        message: &Displayable,
         fx: &mut Effects<DynProtocol>,
     );
-    fn on_timer(&self, me: NodeId, state: &mut Any, timer: &Spoken, fx: &mut Effects<DynProtocol>);
+    fn on_timer(
+        &self,
+        me: NodeId,
+        state: &mut Any,
+        timer: &Displayable,
+        fx: &mut Effects<DynProtocol>,
+    );
     fn on_request(
         &self,
         me: NodeId,
         state: &mut Any,
-        request: &Spoken,
+        request: &Displayable,
         fx: &mut Effects<DynProtocol>,
     );
     fn on_choice(
         &self,
         me: NodeId,
         state: &mut Any,
-        choice: &Spoken,
+        choice: &Displayable,
         fx: &mut Effects<DynProtocol>,
     );
     fn memory(&self, me: NodeId, state: &Any) -> StateRows;
     fn disk(&self, me: NodeId, disk: &OrDefault) -> StateRows;
-    fn observe(&self, seen: &mut OrDefault, world: World, found: &mut Vec<Observation<Spoken>>);
+    fn observe(
+        &self,
+        seen: &mut OrDefault,
+        world: World,
+        found: &mut Vec<Observation<Displayable>>,
+    );
     fn goal(&self, seen: &OrDefault, world: World) -> Goal;
     fn cluster(&self) -> ClusterInfo;
-    fn message_kind(&self, message: &Spoken) -> u8;
-    fn message_label(&self, message: &Spoken) -> String;
+    fn message_kind(&self, message: &Displayable) -> u8;
+    fn message_label(&self, message: &Displayable) -> String;
     fn look(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> NodeAppearance;
     /// The disk with the default of its type in place of nothing.
     fn whole_disk(&self, disk: &OrDefault) -> Any;
-    fn note(&self, note: &Spoken) -> LocalizedText;
-    fn finding(&self, finding: &Spoken) -> LocalizedText;
+    fn note(&self, note: &Displayable) -> LocalizedText;
+    fn finding(&self, finding: &Displayable) -> LocalizedText;
     fn goal_text(&self, world: World, goal: Goal) -> LocalizedText;
     fn work(&self, of: Attribution<DynProtocol>) -> Option<String>;
     fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written>;
@@ -79,17 +86,18 @@ pub trait DynProtocolView: DynValue {
     fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep>;
     fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session>;
     fn holding(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Option<Holding>;
-    fn operation(&self, request: &Spoken) -> Operation;
-    fn completion(&self, response: &Spoken) -> Completion;
+    fn holding_stamp(&self, state: &Any) -> Option<u64>;
+    fn operation(&self, request: &Displayable) -> Operation;
+    fn completion(&self, response: &Displayable) -> Completion;
     fn steps_taken(&self) -> u64;
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart>;
-    fn carried(&self, message: &Spoken) -> Vec<((u32, u32), u32)>;
+    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)>;
     fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture>;
     fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64>;
     fn ring_key(&self, world: World, viewer: Option<NodeId>, name: &str) -> Option<KeyPath>;
     fn comparison(&self, world: World, viewer: Option<NodeId>) -> Option<Box<dyn Comparing>>;
-    fn logs(&self, world: World, committed: Option<&Spoken>) -> Option<Logs>;
-    fn tells_commitment(&self, finding: &Spoken) -> bool;
+    fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs>;
+    fn tells_commitment(&self, finding: &Displayable) -> bool;
 }
 
 impl<P: ProtocolView> DynProtocolView for P {
@@ -97,12 +105,12 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::reads_clock(self)
     }
 
-    fn patience_us(&self) -> u64 {
+    fn stall_timeout_us(&self) -> u64 {
         P::stall_timeout_us(self)
     }
 
-    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Spoken, String> {
-        P::parse_request(self, node, word).map(Value::said)
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Displayable, String> {
+        P::parse_request(self, node, word).map(Value::displayable)
     }
 
     fn nodes(&self) -> u16 {
@@ -126,13 +134,19 @@ impl<P: ProtocolView> DynProtocolView for P {
         me: NodeId,
         state: &mut Any,
         from: NodeId,
-        message: &Spoken,
+        message: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
         react(fx, |fx| P::on_message(self, me, state.edit(), from, message.get(), fx));
     }
 
-    fn on_timer(&self, me: NodeId, state: &mut Any, timer: &Spoken, fx: &mut Effects<DynProtocol>) {
+    fn on_timer(
+        &self,
+        me: NodeId,
+        state: &mut Any,
+        timer: &Displayable,
+        fx: &mut Effects<DynProtocol>,
+    ) {
         react(fx, |fx| P::on_timer(self, me, state.edit(), timer.get(), fx));
     }
 
@@ -140,7 +154,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         &self,
         me: NodeId,
         state: &mut Any,
-        request: &Spoken,
+        request: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
         react(fx, |fx| P::on_request(self, me, state.edit(), request.get(), fx));
@@ -150,7 +164,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         &self,
         me: NodeId,
         state: &mut Any,
-        choice: &Spoken,
+        choice: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
         react(fx, |fx| P::on_choice(self, me, state.edit(), choice.get(), fx));
@@ -164,11 +178,16 @@ impl<P: ProtocolView> DynProtocolView for P {
         with(disk, |disk| P::disk(self, me, disk))
     }
 
-    fn observe(&self, seen: &mut OrDefault, world: World, found: &mut Vec<Observation<Spoken>>) {
+    fn observe(
+        &self,
+        seen: &mut OrDefault,
+        world: World,
+        found: &mut Vec<Observation<Displayable>>,
+    ) {
         let mut typed = Vec::new();
         P::observe(self, seen.edit(), &TypedWorld::new(world), &mut typed);
         for Observation { finding, bears_on, violates } in typed {
-            found.push(Observation { finding: Value::said(finding), bears_on, violates });
+            found.push(Observation { finding: Value::displayable(finding), bears_on, violates });
         }
     }
 
@@ -180,11 +199,11 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::cluster(self)
     }
 
-    fn message_kind(&self, message: &Spoken) -> u8 {
+    fn message_kind(&self, message: &Displayable) -> u8 {
         P::message_kind(self, message.get())
     }
 
-    fn message_label(&self, message: &Spoken) -> String {
+    fn message_label(&self, message: &Displayable) -> String {
         P::message_label(self, message.get())
     }
 
@@ -196,11 +215,11 @@ impl<P: ProtocolView> DynProtocolView for P {
         with(disk, |disk: &P::Durable| Value::new(disk.clone()))
     }
 
-    fn note(&self, note: &Spoken) -> LocalizedText {
+    fn note(&self, note: &Displayable) -> LocalizedText {
         P::note(self, note.get())
     }
 
-    fn finding(&self, finding: &Spoken) -> LocalizedText {
+    fn finding(&self, finding: &Displayable) -> LocalizedText {
         P::finding(self, finding.get())
     }
 
@@ -258,15 +277,19 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::sessions(self, state.get(), is_writing)
     }
 
+    fn holding_stamp(&self, state: &Any) -> Option<u64> {
+        ProtocolView::holding_stamp(self, state.get())
+    }
+
     fn holding(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Option<Holding> {
         with(disk, |disk| P::holding(self, me, state.map(Value::get), disk))
     }
 
-    fn operation(&self, request: &Spoken) -> Operation {
+    fn operation(&self, request: &Displayable) -> Operation {
         P::operation(self, request.get())
     }
 
-    fn completion(&self, response: &Spoken) -> Completion {
+    fn completion(&self, response: &Displayable) -> Completion {
         P::completion(self, response.get())
     }
 
@@ -278,7 +301,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::ran(self, react)
     }
 
-    fn carried(&self, message: &Spoken) -> Vec<((u32, u32), u32)> {
+    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)> {
         P::carried(self, message.get())
     }
 
@@ -298,11 +321,11 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::comparison(self, &TypedWorld::new(world), viewer)
     }
 
-    fn logs(&self, world: World, committed: Option<&Spoken>) -> Option<Logs> {
+    fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs> {
         P::logs(self, &TypedWorld::new(world), committed.map(|finding| finding.get()))
     }
 
-    fn tells_commitment(&self, finding: &Spoken) -> bool {
+    fn tells_commitment(&self, finding: &Displayable) -> bool {
         P::tells_commitment(self, finding.get())
     }
 }
@@ -322,76 +345,24 @@ fn react<P: ProtocolView, R>(
     let mut typed = Effects::new(fx.clock_us());
     let result = reaction(&mut typed);
     for effect in typed.take() {
-        fx.push(forget(effect));
+        fx.push(erase_types(effect));
     }
     result
 }
 
-fn forget<P: ProtocolView>(effect: Effect<P>) -> Effect<DynProtocol> {
+fn erase_types<P: ProtocolView>(effect: Effect<P>) -> Effect<DynProtocol> {
     match effect {
-        Effect::Send { to, message } => Effect::Send { to, message: Value::said(message) },
-        Effect::SetTimer { timer, span } => Effect::SetTimer { timer: Value::said(timer), span },
-        Effect::CancelTimer { timer } => Effect::CancelTimer { timer: Value::said(timer) },
+        Effect::Send { to, message } => Effect::Send { to, message: Value::displayable(message) },
+        Effect::SetTimer { timer, span } => {
+            Effect::SetTimer { timer: Value::displayable(timer), span }
+        }
+        Effect::CancelTimer { timer } => Effect::CancelTimer { timer: Value::displayable(timer) },
         Effect::Persist(record) => Effect::Persist(OrDefault::full(record)),
         Effect::Write(record) => Effect::Write(OrDefault::full(record)),
-        Effect::Choose(choices) => Effect::Choose(choices.into_iter().map(Value::said).collect()),
-        Effect::Reply(response) => Effect::Reply(Value::said(response)),
-        Effect::Note(note) => Effect::Note(Value::said(note)),
-    }
-}
-
-/// A view of a world without static types that restores the types of `P`.
-struct TypedWorld<'a, P: ProtocolView> {
-    world: World<'a>,
-    empty: P::Durable,
-}
-
-impl<'a, P: ProtocolView> TypedWorld<'a, P> {
-    fn new(world: World<'a>) -> TypedWorld<'a, P> {
-        TypedWorld { world, empty: P::Durable::default() }
-    }
-}
-
-impl<P: ProtocolView> WorldView<P> for TypedWorld<'_, P> {
-    fn node_count(&self) -> u16 {
-        self.world.node_count()
-    }
-
-    fn node(&self, id: NodeId) -> ObservedNode<'_, P> {
-        let node = self.world.node(id);
-        ObservedNode {
-            state: node.state.map(Value::get),
-            synced: node.synced.get().unwrap_or(&self.empty),
-            writing: node.writing,
-            paused: node.paused,
+        Effect::Choose(choices) => {
+            Effect::Choose(choices.into_iter().map(Value::displayable).collect())
         }
-    }
-
-    fn clock_us(&self, id: NodeId) -> Option<u64> {
-        self.world.clock_us(id)
-    }
-
-    fn is_cut(&self, link: Link) -> bool {
-        self.world.is_cut(link)
-    }
-
-    fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool {
-        self.world.any_cut(which)
-    }
-
-    fn changed(&self) -> Range<u16> {
-        self.world.changed()
-    }
-
-    fn is_flooded(&self) -> bool {
-        self.world.is_flooded()
-    }
-
-    fn has_asked(&self) -> bool {
-        self.world.has_asked()
-    }
-
-    fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {
-        self.world.for_each_asked(&mut |node, request| look(node, request.get()));
+        Effect::Reply(response) => Effect::Reply(Value::displayable(response)),
+        Effect::Note(note) => Effect::Note(Value::displayable(note)),
     }
 }

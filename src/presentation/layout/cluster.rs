@@ -50,6 +50,9 @@ pub struct Badge {
     /// The same in words; may be empty.
     pub meaning: String,
     pub fresh: bool,
+    pub colour: Option<&'static str>,
+    /// The tip of the arrowhead that points from the node's rim to whom it has voted for.
+    pub vote: Option<Point>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -92,10 +95,12 @@ pub fn node_scene(
         let at = map.place(member.id);
         let badge = look.badge.as_ref().filter(|_| map.shows_names()).map(|badge| {
             let (text, meaning) = (badge.text.get(lang), badge.meaning.get(lang));
-            let rect = map.badge_rect(at, text);
+            let towards = |node| at.along(at.direction(map.place(node)), map.radius * 1.5 + 4.0);
+            let vote = badge.voted_for.map(towards);
+            let rect = map.badge_rect(at, text, vote);
             placer.reserve(rect);
             let (text, meaning) = (text.to_string(), meaning.to_string());
-            Badge { rect, text, meaning, fresh: look.badge_fresh }
+            Badge { rect, text, meaning, fresh: look.badge_fresh, colour: badge.colour, vote }
         });
         nodes.push(NodeDrawing {
             id: member.id,

@@ -84,7 +84,7 @@ impl ClusterMap {
     }
 
     /// The badge at the upper right of a node, or at its upper left if it would cover another one.
-    pub fn badge_rect(&self, at: Point, text: &str) -> Rect {
+    pub fn badge_rect(&self, at: Point, text: &str, vote: Option<Point>) -> Rect {
         let font = self.badge_px();
         let width = (text_width(text, font) + font * 0.9).max(font * 1.75);
         let rect = |left: f64| {
@@ -100,7 +100,8 @@ impl ClusterMap {
         let side = self.radius * 0.62;
         let right = rect(at.x + side);
         let left = rect(at.x - side - width);
-        if covers(&right) && !covers(&left) { left } else { right }
+        let hides_vote = vote.is_some_and(|tip| tip.x > at.x + side / 2.0 && tip.y < at.y);
+        if (covers(&right) || hides_vote) && !covers(&left) { left } else { right }
     }
 
     pub fn badge_px(&self) -> f64 {

@@ -137,13 +137,10 @@ pub fn shorten(text: &str, px: f64, room: f64) -> String {
     if text_width(text, px) <= room {
         return text.to_string();
     }
-    let mut left: Vec<char> = text.chars().collect();
-    loop {
-        let shorter: String = left.iter().chain(&['…']).collect();
-        if text_width(&shorter, px) <= room || left.pop().is_none() {
-            return shorter;
-        }
-    }
+    let ends: Vec<usize> = text.char_indices().map(|(end, _)| end).skip(1).collect();
+    let cut_at = |end: usize| format!("{}…", &text[..end]);
+    let fitting = ends.partition_point(|end| text_width(&cut_at(*end), px) <= room);
+    cut_at(ends[..fitting].last().copied().unwrap_or(0))
 }
 
 /// Estimates the width of a text without a font. The estimate is generous, so that labels don't

@@ -105,9 +105,13 @@ pub fn draw(axes: &Axes, shown: &Shown) -> RowDrawing {
         Some((serving, false))
     });
     let mut in_charge: Vec<(Rect, bool)> = in_charge.collect();
-    if shown.row.in_charge.is_empty() {
-        let whole = |node: &NodeId| Some((serving(*node, (axes.start, end))?, true));
-        in_charge.extend(shown.row.servers.iter().filter_map(whole));
+    // Where nobody was answered, there may just be no leader.
+    let has_answers = shown.lanes.operations.iter().any(|one| one.answered().is_some());
+    if shown.row.in_charge.is_empty() && has_answers {
+        for node in &shown.row.servers {
+            let pale = |(from, to)| Some((serving(*node, stretch(from, to)?)?, true));
+            in_charge.extend(shown.row.running(*node).into_iter().filter_map(pale));
+        }
     }
     let bars = bars(axes, shown, &|node| Some(lane_of(node)?.y));
     RowDrawing { bands: bands.collect(), in_charge, bars, lanes }

@@ -152,3 +152,9 @@ impl ServerLog {
         self.entries.get(position as usize)
     }
 }
+
+/// The CSS class that gives a term its colour. The first one is grey: a run often has no other.
+pub fn term_class(term: u32) -> &'static str {
+    const LATER: [&str; 5] = ["term-2", "term-3", "term-4", "term-5", "term-6"];
+    term.checked_sub(2).map_or("term-1", |later| LATER[later as usize % LATER.len()])
+}

@@ -141,12 +141,9 @@ impl Standing {
         match self.copies[..] {
             [one] => {
                 let quorum = one.servers / 2 + 1;
-                (format!("and safe only on {quorum}"), format!("要有 {quorum} 台才安全"))
+                (format!("and a majority is {quorum}"), format!("而多数派需要 {quorum} 台"))
             }
-            _ => (
-                "and safe only on a majority of each".to_string(),
-                "要两边各过半数才安全".to_string(),
-            ),
+            _ => ("and needs a majority of each".to_string(), "而两边都需要过半数".to_string()),
         }
     }
 }

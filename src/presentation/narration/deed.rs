@@ -189,12 +189,14 @@ pub fn told_with_rule(
     let event = Event::of(player, difference.event)?;
     let other = Event::of(mended, difference.other)?;
     let LocalizedText { en: title_en, zh: title_zh } = rule_name(rule);
+    // What nodes remark is in the present tense, so the lead-in says that it did not happen.
+    let with_rule = format!("With the rule “{title_en}”, it would have gone like this:");
     let who = event.en.node.map(|node| name(player.cluster(), node)).unwrap_or_default();
     if !is_same_place(&event, &other) && other.en.time < event.en.time {
         let LocalizedText { en, zh } = sentence(mended, &other, &[]);
         let ms = other.en.time.us() / 1_000;
         let text = LocalizedText::new(
-            format!("With the rule “{title_en}”, at {ms} ms {en}"),
+            format!("{with_rule} at {ms} ms {en}"),
             format!("如果遵守规则“{title_zh}”，在 {ms} ms 时，{zh}"),
         );
         return Some((text, true));
@@ -206,7 +208,7 @@ pub fn told_with_rule(
             let LocalizedText { en, zh } = sentence(player, &event, &[]);
             let kept = found_with_rule(player, mended, difference);
             let text = LocalizedText::new(
-                format!("{en} With the rule “{title_en}”, {}.", kept.en),
+                format!("{en} {with_rule} {}.", kept.en),
                 format!("{zh}如果遵守规则“{title_zh}”，{}。", kept.zh),
             );
             return Some((text, false));
@@ -215,7 +217,7 @@ pub fn told_with_rule(
         false => (sentence(player, &event, &[]), instead(&deeds, &deeds)),
     };
     let text = LocalizedText::new(
-        format!("{} With the rule “{title_en}”, {who} {}.", told.en, kept.en),
+        format!("{} {with_rule} {who} {}.", told.en, kept.en),
         format!("{}如果遵守规则“{title_zh}”，{who} 这时{}。", told.zh, kept.zh),
     );
     Some((text, false))
@@ -247,7 +249,13 @@ pub fn rule_name(rule: &ParamText) -> LocalizedText {
 
 /// The event with what the node does in it, above all what it does not do among `others`.
 fn sentence(player: &dyn Player, event: &Event, others: &[Deed]) -> LocalizedText {
-    if let Some(LocalizedText { en, zh }) = outside(player, &event.en, &event.zh) {
+    let deeds = event.deeds(player);
+    // Both runs have the request: they differ in what the node makes of it.
+    let reacts_otherwise = event.en.kind == EventCategory::Request
+        && !others.is_empty()
+        && phrase(&deeds, others).is_some();
+    let outside = outside(player, &event.en, &event.zh).filter(|_| !reacts_otherwise);
+    if let Some(LocalizedText { en, zh }) = outside {
         return LocalizedText::new(capitalised(&en) + ".", zh + "。");
     }
     let Some(node) = event.en.node else {
@@ -255,7 +263,6 @@ fn sentence(player: &dyn Player, event: &Event, others: &[Deed]) -> LocalizedTex
         return LocalizedText::new(format!("{en}."), format!("{zh}。"));
     };
     let who = name(player.cluster(), node);
-    let deeds = event.deeds(player);
     let LocalizedText { en, zh } = phrase(&deeds, others)
         .or_else(|| phrase(&deeds, &[]))
         .unwrap_or(LocalizedText::new("goes on waiting", "继续等待"));

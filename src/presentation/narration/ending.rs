@@ -2,10 +2,16 @@
 //! change of a rule has shown.
 
 use crate::lang::{Lang, LocalizedText, StaticText};
-use crate::presentation::narration::remarks::capitalised;
-use crate::presentation::narration::{Narration, Note};
-use crate::presentation::player::{Moment, Player, Verdict};
+use crate::presentation::narration::remarks::{answers, capitalised};
+use crate::presentation::narration::{Narration, Note, time_of};
+use crate::presentation::player::{EventCategory, Moment, Player, Verdict};
 use crate::sim::protocol::PropertyKind;
+use crate::sim::time::Time;
+
+/// The number of events that are looked through.
+const LOOKED_AT_MAX: usize = 20_000;
+/// The number of events that are replayed in search of the last answer.
+const REPLAYED_MAX: usize = 1_000;
 
 /// How the scenario of a run differs from the author's.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,10 +23,12 @@ pub enum Change {
 }
 
 /// Adds a note that says what the change has shown. A broken promise speaks for itself, unless the
-/// author has something to add.
-pub fn add_ending(narration: &mut Narration, player: &dyn Player, change: Change) {
+/// author has something to add. The note may tell of all sides of a comparison, so it waits for
+/// `all_sides`, the time of their last news.
+pub fn add_ending(narration: &mut Narration, player: &dyn Player, change: Change, all_sides: Time) {
     let is_broken = narration.violation.is_some();
-    let (is_reached, state) = goal(player);
+    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
+    let (is_reached, state) = goal(player, end);
     let text = match change {
         Change::Experiment(answer) if !answer.en.is_empty() => {
             LocalizedText::new(answer.en, answer.zh)
@@ -31,16 +39,65 @@ pub fn add_ending(narration: &mut Narration, player: &dyn Player, change: Change
     };
     let last = narration.notes.last().map(|note| note.moment);
     let broken = narration.violation.as_ref().map(|violation| violation.moment);
-    let moment = last.into_iter().chain(broken).max().unwrap_or_default();
+    let news = after(player, last_news(player, is_reached).map_or(0, |event| event + 1));
+    let told = last.into_iter().chain(broken).fold(news, Moment::max);
+    let moment = if is_broken { told } else { settled(player, told, end) };
+    let later = Moment { applied: player.events_until(all_sides), time: all_sides };
+    let moment = if later.time > moment.time { later } else { moment };
     narration.notes.push(Note { moment, text, by_author: true });
 }
 
-/// Whether the protocol has reached its goal at the end of the run, and how that stands.
-fn goal(player: &dyn Player) -> (bool, LocalizedText) {
-    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
+/// The time of the last request, answer, fault or finding.
+pub fn time_of_last_news(player: &dyn Player) -> Time {
+    last_news(player, false).map_or(Time::ZERO, |event| time_of(player, event + 1))
+}
+
+fn after(player: &dyn Player, applied: u32) -> Moment {
+    Moment { applied, time: time_of(player, applied) }
+}
+
+/// The last request, answer, fault or finding. What nodes remark counts only if the goal is
+/// reached, for otherwise they may try for ever.
+fn last_news(player: &dyn Player, is_reached: bool) -> Option<u32> {
+    let marks = player.window(Time::ZERO, player.progress().simulated, LOOKED_AT_MAX).marks;
+    let mark = marks
+        .iter()
+        .rfind(|mark| mark.kind == EventCategory::Request || is_reached && mark.label.is_some());
+    let fault = player.fault_outcomes().iter().filter_map(|outcome| outcome.event).max();
+    let finding = player.findings().last().map(|(event, _)| *event);
+    let known = mark.map(|mark| mark.event).max(fault).max(finding).max(answers(player).max());
+    // Answers that are on no lane show only in the details of their events.
+    let is_answer = |index: &u32| {
+        let event = player.event(*index, Lang::En);
+        event.is_some_and(|event| event.details.iter().any(|line| line.starts_with("answers ")))
+    };
+    let later = (known.unwrap_or(0)..player.event_count()).take(REPLAYED_MAX);
+    later.filter(is_answer).max().or(known)
+}
+
+/// The moment, not before `from`, at which the goal comes to stand as it does at the end.
+fn settled(player: &dyn Player, from: Moment, end: Moment) -> Moment {
+    let last = goal(player, end);
+    if goal(player, from) == last {
+        return from;
+    }
+    let (mut early, mut late) = (from, end);
+    while early.applied + 1 < late.applied {
+        let middle = after(player, early.applied.midpoint(late.applied));
+        match goal(player, middle) == last {
+            true => late = middle,
+            false => early = middle,
+        }
+    }
+    let event = after(player, late.applied).max(from);
+    if goal(player, event) == last { event } else { end }
+}
+
+/// Whether the protocol has reached its goal at a moment, and how that stands.
+fn goal(player: &dyn Player, at: Moment) -> (bool, LocalizedText) {
     let kind = |index: usize| player.cluster().properties[index].property.kind;
     let goal = |lang| {
-        let mut properties = player.properties(end, lang).into_iter();
+        let mut properties = player.properties(at, lang).into_iter();
         properties.find(|property| kind(property.index) == PropertyKind::Liveness)
     };
     let (Some(en), Some(zh)) = (goal(Lang::En), goal(Lang::Zh)) else { return Default::default() };

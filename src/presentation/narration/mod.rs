@@ -11,6 +11,7 @@ pub mod schedule;
 pub mod told;
 mod violation;
 
+pub use crate::presentation::narration::remarks::and_so_on;
 pub use crate::presentation::narration::violation::{ReasonStep, ViolationStory};
 
 use crate::lang::{Lang, LocalizedText};

@@ -3,12 +3,13 @@
 use litemap::LiteMap;
 
 use crate::lang::{Lang, LocalizedText};
+use crate::presentation::lanes::OperationEnd;
+use crate::presentation::narration::repetition::{is_unfinished, uncounted};
 use crate::presentation::narration::{Note, deed};
 use crate::presentation::player::{ClusterInfo, EventCategory, EventView, Moment, Player};
 use crate::presentation::request_form;
 use crate::sim::fault::Fault;
 use crate::sim::protocol::NodeId;
-use crate::sim::request_text::RequestText;
 use crate::sim::time::Time;
 
 /// The number of events that are looked through.
@@ -21,6 +22,8 @@ pub struct Remark {
     pub time: Time,
     pub text: LocalizedText,
     rank: Rank,
+    /// Who remarks what, without the numbers that count up; `None` if it comes from outside.
+    gist: Option<(Vec<NodeId>, String)>,
 }
 
 /// What is kept first when there is not room for everything.
@@ -28,7 +31,8 @@ pub struct Remark {
 enum Rank {
     /// A violation rests on it.
     Important,
-    /// The observer found something, a client asked, or a fault struck.
+    Fault,
+    /// The observer found something, or a client asked or got its answer.
     Outside,
     /// A node remarked something.
     Inside,
@@ -69,7 +73,38 @@ pub fn remarks(
     told.extend(group.map(|group| group.remark(player.cluster(), important)));
     // Who said the same just before is named, so only whole remarks are left out.
     told.retain(|remark| remark.event >= first);
+    if is_unfinished(player) {
+        leave_out_repetitions(&mut told);
+    }
     shorten(told, count_max)
+}
+
+/// Ends with "and so on" where nodes that try in vain have nothing new to remark any more.
+fn leave_out_repetitions(told: &mut Vec<Remark>) {
+    let first = told.iter().rposition(|remark| remark.gist.is_none()).map_or(0, |last| last + 1);
+    let is_new =
+        |index: &usize| told[first..*index].iter().all(|old| old.gist != told[*index].gist);
+    let Some(last_new) = (first..told.len()).rfind(is_new) else { return };
+    let mut repeated = told.split_off(last_new + 1).into_iter();
+    if repeated.len() > 1 {
+        told.extend(repeated.next().map(|next| Remark { text: and_so_on(&next.text), ..next }));
+        told.extend(repeated.filter(|remark| remark.rank == Rank::Important));
+    } else {
+        told.extend(repeated);
+    }
+}
+
+/// A remark that stands for all that follow it.
+pub fn and_so_on(next: &LocalizedText) -> LocalizedText {
+    LocalizedText::new(format!("And so on: {}", next.en), format!("如此继续：{}", next.zh))
+}
+
+/// The events in which clients get their answers.
+pub fn answers(player: &dyn Player) -> impl Iterator<Item = u32> {
+    player.lanes().operations.iter().filter_map(|operation| match operation.end {
+        OperationEnd::Answered(at) => Some(at.event),
+        _ => None,
+    })
 }
 
 /// The sentence about one event; what the node does in it if there is nothing to remark.
@@ -80,7 +115,7 @@ pub fn remark_on(player: &dyn Player, index: u32) -> Option<Remark> {
     }
     let time = player.event(index, Lang::En)?.time;
     let text = deed::told(player, index)?;
-    Some(Remark { event: index, time, text, rank: Rank::Inside })
+    Some(Remark { event: index, time, text, rank: Rank::Inside, gist: None })
 }
 
 /// Keeps the most important remarks, in their order.
@@ -109,7 +144,7 @@ fn candidates(player: &dyn Player, findings: &LiteMap<u32, LocalizedText>) -> Ve
     let marks = marks.filter(|mark| mark.label.is_some() || mark.kind == EventCategory::Request);
     let faults = player.fault_outcomes().into_iter().filter_map(|outcome| outcome.event);
     let mut events: Vec<u32> = marks.map(|mark| mark.event).chain(faults).collect();
-    events.extend(findings.keys().copied());
+    events.extend(findings.keys().copied().chain(answers(player)));
     events.sort_unstable();
     events.dedup();
     events
@@ -123,14 +158,19 @@ struct Spoken {
     node: Option<NodeId>,
     said: LocalizedText,
     finding: Option<LocalizedText>,
-    is_outside: bool,
+    rank: Rank,
 }
 
 impl Spoken {
     fn of(player: &dyn Player, index: u32, finding: Option<&LocalizedText>) -> Option<Spoken> {
         let (en, zh) = (player.event(index, Lang::En)?, player.event(index, Lang::Zh)?);
         let outside = outside(player, &en, &zh);
-        let is_outside = outside.is_some() || finding.is_some();
+        let is_answer = answers(player).any(|event| event == index);
+        let rank = match en.fault {
+            Some(_) => Rank::Fault,
+            None if outside.is_some() || finding.is_some() || is_answer => Rank::Outside,
+            None => Rank::Inside,
+        };
         let remarked = || {
             let (en, zh) = match finding {
                 // It comes of what the node did last.
@@ -148,14 +188,7 @@ impl Spoken {
         };
         let finding = finding.cloned();
         let says_something = !said.is_empty() || finding.is_some();
-        says_something.then_some(Spoken {
-            event: index,
-            time: en.time,
-            node,
-            said,
-            finding,
-            is_outside,
-        })
+        says_something.then_some(Spoken { event: index, time: en.time, node, said, finding, rank })
     }
 }
 
@@ -164,12 +197,15 @@ pub fn outside(player: &dyn Player, en: &EventView, zh: &EventView) -> Option<Lo
     let cluster = player.cluster();
     let who = en.node.map(|node| name(cluster, node)).unwrap_or_default();
     if en.kind == EventCategory::Request {
-        let request = RequestText::new(en.text.strip_prefix("asked ")?)?;
+        let request = player.request_word(en.index)?;
         let sentence = |lang| request_form::sentence(&cluster.requests, request, lang);
-        return Some(LocalizedText::new(
-            format!("A client asks {who} {}", sentence(Lang::En)),
-            format!("客户端请求 {who} {}", sentence(Lang::Zh)),
-        ));
+        let is_client = cluster.nodes.get(en.node?.index())?.role.en == "client";
+        let (en, zh) = (sentence(Lang::En), sentence(Lang::Zh));
+        let (en, zh) = match is_client {
+            true => (format!("{who} asks {en}"), format!("{who} 请求{zh}")),
+            false => (format!("A client asks {who} {en}"), format!("客户端请求 {who} {zh}")),
+        };
+        return Some(LocalizedText { en, zh });
     }
     let outcomes = player.fault_outcomes();
     let fault = &outcomes.get(en.fault? as usize)?.fault;
@@ -263,19 +299,19 @@ impl Group {
         self.last = (spoken.event, spoken.time);
         self.events.push(spoken.event);
         self.finding = spoken.finding;
-        self.first.is_outside |= spoken.is_outside;
+        self.first.rank = self.first.rank.min(spoken.rank);
     }
 
     fn remark(self, cluster: &ClusterInfo, important: &[u32]) -> Remark {
-        let rank = if self.events.iter().any(|event| important.contains(event)) {
-            Rank::Important
-        } else if self.first.is_outside {
-            Rank::Outside
-        } else {
-            Rank::Inside
-        };
+        let is_important = self.events.iter().any(|event| important.contains(event));
+        let rank = if is_important { Rank::Important } else { self.first.rank };
+        let mut nodes = self.others.clone();
+        nodes.extend(self.first.node);
+        nodes.sort_unstable();
+        let gist =
+            (self.first.rank == Rank::Inside).then(|| (nodes, uncounted(&self.first.said.en)));
         let (event, time) = self.last;
-        Remark { event, time, text: self.sentence(cluster), rank }
+        Remark { event, time, text: self.sentence(cluster), rank, gist }
     }
 
     fn sentence(&self, cluster: &ClusterInfo) -> LocalizedText {

@@ -49,6 +49,11 @@ pub fn time_of_repetition(player: &dyn Player) -> Option<Time> {
     is_going_on.then_some(ended)
 }
 
+/// Whether the run ends before its goal is reached.
+pub(super) fn is_unfinished(player: &dyn Player) -> bool {
+    goal(player).is_some_and(|goal| goal != Verdict::Holds)
+}
+
 /// How the liveness goal stands at the end of the run.
 fn goal(player: &dyn Player) -> Option<Verdict> {
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
@@ -59,7 +64,7 @@ fn goal(player: &dyn Player) -> Option<Verdict> {
 }
 
 /// The text without its numbers; those of nodes, as in `P1`, stay.
-fn uncounted(text: &str) -> String {
+pub(super) fn uncounted(text: &str) -> String {
     let mut in_name = false;
     let is_kept = |letter: &char| {
         in_name = letter.is_alphabetic() || in_name && letter.is_ascii_digit();

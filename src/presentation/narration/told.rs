@@ -105,12 +105,18 @@ fn between_named(messages: Vec<MessageView>, nodes: &[NodeId]) -> Vec<MessageVie
 }
 
 /// Keeps delivered messages in the picture as whole arrows, the latest ones if there are many.
+/// A message that was sent again is drawn once.
 pub fn keep_delivered(picture: &mut Picture, told: &[MessageView], at: Moment) {
     let is_delivered = |message: &&MessageView| match message.end {
         MessageEnd::Delivered { event, .. } => event < at.applied,
         MessageEnd::InFlight { .. } | MessageEnd::Lost { .. } => false,
     };
-    let delivered: Vec<&MessageView> = told.iter().filter(is_delivered).collect();
+    let arrow = |message: &MessageView| (message.name.from, message.name.to, message.kind);
+    let mut delivered: Vec<&MessageView> = Vec::new();
+    for message in told.iter().filter(is_delivered) {
+        delivered.retain(|earlier| arrow(earlier) != arrow(message));
+        delivered.push(message);
+    }
     let first = delivered.len().saturating_sub(DELIVERED_MAX);
     picture.flying.extend(delivered[first..].iter().map(|message| whole_arrow(message)));
 }

@@ -11,7 +11,6 @@ use crate::sim::event::{Event, EventKind};
 use crate::sim::protocol::{Effect, NodeId};
 use crate::sim::recording::run::Run;
 use crate::sim::scheduler::Simulation;
-use crate::sim::time::Time;
 
 #[derive(Default)]
 pub(super) struct LaneLog {
@@ -24,6 +23,8 @@ pub(super) struct LaneLog {
     starts: Vec<(u32, NodeId)>,
     /// The holding that goes on at each node, by its place in the list.
     open: LiteMap<NodeId, usize>,
+    /// The stamp of each node's holding after the node's latest event.
+    stamps: Vec<Option<u64>>,
 }
 
 impl LaneLog {
@@ -107,23 +108,34 @@ impl LaneLog {
         event: u32,
     ) {
         let at = sim.world().node(node);
+        let stamp = at.state.as_ref().and_then(|state| protocol.holding_stamp(state));
+        while self.stamps.len() <= node.index() {
+            self.stamps.push(None);
+        }
+        if std::mem::replace(&mut self.stamps[node.index()], stamp) == stamp && stamp.is_some() {
+            return;
+        }
         let holding = protocol.holding(node, at.state.as_ref(), &at.synced);
         let open = self.open.get(&node).copied();
         let held = &mut self.lanes.held;
-        if open.map(|place| &held[place].holding) == holding.as_ref() {
+        let (now, clock) = (sim.now(), sim.runtime(node).clock);
+        let expires = holding.as_ref().and_then(|holding| {
+            let left_us = holding.until_clock_us?.saturating_sub(clock.reading_us(now));
+            Some(clock.time_at_reading(clock.monotonic_us(now).saturating_add(left_us)).max(now))
+        });
+        // A clock that jumps or changes its rate moves the end, and a new span begins.
+        let span = open.map(|place| &held[place]);
+        let has_same_end = span.and_then(|span| Some(span.expires?.max(now))) == expires;
+        if has_same_end && span.map(|span| &span.holding) == holding.as_ref() {
             return;
         }
-        let from = At { event, time: sim.now() };
+        let from = At { event, time: now };
         if let Some(place) = open {
             held[place].to = Some(from);
             self.open.remove(&node);
         }
         if let Some(holding) = holding {
-            let left = holding.until_clock_us.map(|until_us| {
-                until_us.saturating_sub(sim.runtime(node).clock.reading_us(sim.now()))
-            });
             self.open.insert(node, held.len());
-            let expires: Option<Time> = left.map(|us| sim.now() + us);
             held.push(HeldSpan { node, holding, from, to: None, expires });
         }
     }
@@ -154,6 +166,7 @@ impl LaneLog {
         self.answers.truncate(self.answers.partition_point(|event| *event < count));
         held.truncate(held.partition_point(|span| span.from.event < count));
         self.open = LiteMap::new();
+        self.stamps.clear();
         for (place, span) in held.iter_mut().enumerate() {
             span.to = span.to.filter(|to| to.event < count);
             if span.to.is_none() {

@@ -25,10 +25,12 @@ use crate::presentation::player::*;
 use crate::presentation::protocol_view::ProtocolView;
 use crate::presentation::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::presentation::run_text;
+use crate::scenario::scenario::TimedRequest;
 use crate::sim::event::{Event, EventKind};
 use crate::sim::fault::MessageName;
 use crate::sim::protocol::{Effects, NodeId};
 use crate::sim::recording::run::Run;
+use crate::sim::request_text::RequestText;
 use crate::sim::scheduler::SimulationConfig;
 use crate::sim::time::Time;
 
@@ -41,6 +43,8 @@ const STEPS_AT_ONCE: u64 = 200_000;
 pub struct Playback<P: ProtocolView> {
     run: Run<P>,
     cluster: ClusterInfo,
+    /// The requests of the run as the scenario writes them, in the same order.
+    requests: Vec<TimedRequest>,
     cost_tracker: CostTracker<P>,
     appearances: RefCell<Vec<AppearanceCache<P>>>,
     /// The last hash ring that was asked for, with its stamp.
@@ -54,9 +58,16 @@ impl<P: ProtocolView> Playback<P> {
             cost_tracker: CostTracker::new(setup.protocol.nodes()),
             run: Run::new(setup),
             cluster,
+            requests: Vec::new(),
             appearances: RefCell::default(),
             ring: RefCell::default(),
         }
+    }
+
+    /// Adds the scenario's requests, so that notes can put them into words.
+    pub fn with_requests(mut self, requests: Vec<TimedRequest>) -> Playback<P> {
+        self.requests = requests;
+        self
     }
 
     fn protocol(&self) -> &P {
@@ -83,6 +94,8 @@ impl<P: ProtocolView> Playback<P> {
             return;
         }
         let unsimulated = Playback::new(previous.run.setup().clone());
+        let unsimulated = unsimulated.with_requests(std::mem::take(&mut previous.requests));
+        previous.requests = std::mem::take(&mut self.requests);
         *self = std::mem::replace(previous, unsimulated);
         self.run.edit(setup);
         self.cost_tracker.truncate(&self.run);
@@ -142,6 +155,13 @@ impl<P: ProtocolView> Player for Playback<P> {
             details: event_text::details(&self.run, &event, lang, &note_text),
             notes: notes.map(|(_, note)| pick(self.protocol().note(note), lang)).collect(),
         })
+    }
+
+    fn request_word(&self, event: u32) -> Option<RequestText> {
+        let event = self.run.replay(event)?;
+        let EventKind::Asked { request, .. } = &event.kind else { return None };
+        let index = self.run.setup().requests.iter().position(|(.., asked)| asked == request)?;
+        Some(self.requests.get(index)?.word)
     }
 
     fn message(&self, id: u32) -> Option<MessageView> {

@@ -1,6 +1,7 @@
 //! A search job, which works in slices of time.
 
 use crate::explorer::exploration::Finding;
+use crate::explorer::protocol_search::escape::Escape;
 use crate::explorer::settings::{SearchStatus, Settings};
 use crate::presentation::search_job::report::{Outcome, Report, Share};
 use crate::presentation::search_job::request::{JobRequest, Limits, SearchTask};
@@ -11,6 +12,8 @@ use crate::scenario::scenario::Scenario;
 const STATES_AT_ONCE: usize = 64;
 /// The most steps of a random future.
 const FUTURE_STEPS: u32 = 200;
+/// The most states in which an escape is looked for, at each moment.
+const ESCAPE_STATES: u64 = 20_000;
 
 /// Starts a search for violations.
 pub type StartSearch =
@@ -114,7 +117,8 @@ impl Job {
         self.report.outcome = Outcome::Found;
     }
 
-    /// Tries random futures, one after the other, for each event.
+    /// Tries random futures, one after the other, for each event. Where all of them break a
+    /// property, searches the other schedules.
     fn try_futures(
         &mut self,
         events: &[u32],
@@ -131,11 +135,15 @@ impl Job {
                 };
                 let scope = self.scope(*event);
                 self.search = Some((self.start)(scope, Settings::default())?);
-                self.report.shares.push(Share { event: *event, broken: 0, of: 0 });
+                let share = Share { event: *event, broken: 0, of: 0, escape: Escape::Unknown };
+                self.report.shares.push(share);
             }
             if let (Some(search), Some(share)) = (&self.search, self.report.shares.last_mut()) {
                 share.of += 1;
                 share.broken += u32::from(search.breaks(share.of.into(), FUTURE_STEPS));
+                if share.broken == futures {
+                    share.escape = search.escape(ESCAPE_STATES);
+                }
             }
             if !has_time() {
                 return Ok(());

@@ -8,6 +8,7 @@ mod request;
 mod wire;
 
 pub use crate::explorer::budget::{Budget, KEYS};
+pub use crate::explorer::protocol_search::escape::Escape;
 pub use crate::explorer::settings::Reductions;
 pub use crate::presentation::search_job::job::Job;
 pub use crate::presentation::search_job::report::{Outcome, Report, Share};

@@ -1,5 +1,6 @@
 //! The progress and the result of a search job.
 
+use crate::explorer::protocol_search::escape::Escape;
 use crate::explorer::settings::{Counts, Reductions};
 use crate::presentation::search_job::wire::{Writing, facts};
 
@@ -25,7 +26,11 @@ pub struct Share {
     pub event: u32,
     pub broken: u32,
     pub of: u32,
+    pub escape: Escape,
 }
+
+/// In the order of their numbers.
+const ESCAPES: [Escape; 3] = [Escape::Exists, Escape::Impossible, Escape::Unknown];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Outcome {
@@ -93,8 +98,8 @@ impl Report {
         if let Some(payload) = &self.payload {
             writing.fact("payload", payload);
         }
-        for Share { event, broken, of } in &self.shares {
-            writing.fact("share", format_args!("{event} {broken} {of}"));
+        for Share { event, broken, of, escape } in &self.shares {
+            writing.fact("share", format_args!("{event} {broken} {of} {}", *escape as u8));
         }
         writing.text()
     }
@@ -119,7 +124,8 @@ impl Report {
                     let mut numbers = says.split(' ').filter_map(|number| number.parse().ok());
                     let mut next = || numbers.next();
                     let (event, broken, of) = (next()?, next()?, next()?);
-                    report.shares.push(Share { event, broken, of });
+                    let escape = *ESCAPES.get(next()? as usize)?;
+                    report.shares.push(Share { event, broken, of, escape });
                 }
                 word => {
                     let index = COUNTS.iter().position(|known| *known == word)?;

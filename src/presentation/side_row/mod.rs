@@ -41,7 +41,9 @@ impl SideRow {
     pub fn new(player: &dyn Player, prices: Option<Prices>) -> SideRow {
         let lanes = player.lanes();
         let clients = alike(player, lanes.operations.iter().map(|operation| operation.client));
-        let servers = alike(player, lanes.held.iter().map(|span| span.node));
+        // Servers come right behind the clients, also if they never hold anything.
+        let first_server = clients.last().map(|client| NodeId(client.0 + 1));
+        let servers = alike(player, lanes.held.iter().map(|span| span.node).chain(first_server));
         let servers = servers.into_iter().filter(|node| !clients.contains(node)).collect();
         let whole = player.window(Time::ZERO, player.progress().simulated, 0);
         let is_fault = |band: &Band| {
@@ -55,6 +57,18 @@ impl SideRow {
             bands: whole.bands.into_iter().filter(is_fault).collect(),
             prices,
         }
+    }
+
+    /// The times in which a server was neither down nor paused.
+    pub fn running(&self, node: NodeId) -> Vec<(Time, Option<Time>)> {
+        let stops = |band: &&Band| band.node == node && band.kind != BandKind::CutOff;
+        let (mut times, mut since) = (Vec::new(), Some(Time::ZERO));
+        for band in self.bands.iter().filter(stops) {
+            times.extend(since.map(|since| (since, Some(band.from))));
+            since = band.to;
+        }
+        times.extend(since.map(|since| (since, None)));
+        times
     }
 
     /// Whether a client had to wait for this operation until it ended, or until `now`.

@@ -18,9 +18,9 @@ pub struct Summary {
     pub sentence: LocalizedText,
 }
 
-/// Each promise that the page shows, the weakest first, and whether it holds at the moment.
-pub fn rungs(judged: &JudgedLanes, at: Moment) -> [bool; SHOWN.len()] {
-    let mut rungs = SHOWN.map(|level| standing(judged, level, at) == Standing::Holds);
+/// Each promise that the page shows, the weakest first, and how it stands at the moment.
+pub fn rungs(judged: &JudgedLanes, at: Moment) -> [Standing; SHOWN.len()] {
+    let mut rungs = SHOWN.map(|level| standing(judged, level, at));
     rungs.reverse();
     rungs
 }
@@ -59,7 +59,8 @@ pub fn summary(row: &SideRow, judged: &JudgedLanes, cluster: &ClusterInfo, at: M
         is_bad: false,
         sentence: match broken {
             Some(read) => told.outdated(read),
-            None if strongest.is_none() => LocalizedText::default(),
+            // Without a price in peace nobody can tell what is late.
+            None if strongest.is_none() || row.prices.is_none() => LocalizedText::default(),
             None => told.waiting(row, at),
         },
     }
@@ -98,44 +99,50 @@ impl Told<'_> {
     }
 
     /// A client does not find what it wrote.
-    fn forgotten(&self, read: usize) -> Summary {
-        let read = self.operation(read);
+    fn forgotten(&self, index: usize) -> Summary {
+        let read = self.operation(index);
         let is_own = |one: &ClientOperation| one.client == read.client && is_write(one);
         let (who, key) = (self.name(read.client), self.judged.lanes.key_name(read.access.key));
         let [found_en, found_zh] = found(read);
         let written = self.before(read, is_own);
-        let written = written.map(|one| value_text(one.access.action.result())).unwrap_or_default();
+        let sentence = written.map(|one| {
+            let written = value_text(one.access.action.result());
+            LocalizedText::new(
+                format!("It was told that {key} = {written} is written, then read {found_en}"),
+                format!("它得知 {key} = {written} 已写入，之后却读到{found_zh}"),
+            )
+        });
         Summary {
             headline: LocalizedText::new(
                 format!("{who} doesn’t find what it wrote"),
                 format!("{who} 读不到自己写的值"),
             ),
             is_bad: true,
-            sentence: LocalizedText::new(
-                format!("It was told that {key} = {written} is written, then read {found_en}"),
-                format!("它得知 {key} = {written} 已写入，之后却读到{found_zh}"),
-            ),
+            sentence: sentence.unwrap_or_else(|| self.outdated(index)),
         }
     }
 
     /// A client finds something older than before.
-    fn backwards(&self, read: usize) -> Summary {
-        let read = self.operation(read);
+    fn backwards(&self, index: usize) -> Summary {
+        let read = self.operation(index);
         let is_own = |one: &ClientOperation| one.client == read.client && !is_write(one);
         let (who, key) = (self.name(read.client), self.judged.lanes.key_name(read.access.key));
         let [found_en, found_zh] = found(read);
         let known = self.before(read, is_own);
-        let known = known.map(|one| value_text(one.access.action.result())).unwrap_or_default();
+        let sentence = known.map(|one| {
+            let known = value_text(one.access.action.result());
+            LocalizedText::new(
+                format!("It read {key} = {known}, then {found_en}"),
+                format!("它先读到 {key} = {known}，之后读到{found_zh}"),
+            )
+        });
         Summary {
             headline: LocalizedText::new(
                 format!("{who} is taken back in time"),
                 format!("{who} 读到的值倒退了"),
             ),
             is_bad: true,
-            sentence: LocalizedText::new(
-                format!("It read {key} = {known}, then {found_en}"),
-                format!("它先读到 {key} = {known}，之后读到{found_zh}"),
-            ),
+            sentence: sentence.unwrap_or_else(|| self.outdated(index)),
         }
     }
 

@@ -6,6 +6,7 @@ pub mod counterexample_story;
 use crate::explorer::budget::Budget;
 use crate::explorer::exploration::{Exploration, Finding, TypedExploration};
 use crate::explorer::protocol_model::ProtocolModel;
+use crate::explorer::protocol_search::escape::{Escape, find_escape};
 use crate::explorer::settings::{Counts, Reductions, SearchStatus, Settings};
 use crate::explorer::shrink;
 use crate::explorer::strategies::random_walk;
@@ -32,6 +33,10 @@ pub trait ViolationSearch: Exploration {
     fn counterexample(&self) -> Option<Scenario>;
     /// Whether the random future with this seed violates a property within `steps` steps.
     fn breaks(&self, seed: u64, steps: u32) -> bool;
+    /// Whether any schedule ends without a violation, as far as `states_max` states tell.
+    fn escape(&self, states_max: u64) -> Escape;
+    /// Whether the protocol reads clocks, which stand still in a search.
+    fn reads_clock(&self) -> bool;
 }
 
 struct TypedViolationSearch<P: ProtocolView> {
@@ -108,12 +113,20 @@ impl<P: ProtocolView> ViolationSearch for TypedViolationSearch<P> {
     fn breaks(&self, seed: u64, steps: u32) -> bool {
         random_walk::violates(self.explored.model(), seed, steps)
     }
+
+    fn escape(&self, states_max: u64) -> Escape {
+        find_escape(self.explored.model().clone(), states_max)
+    }
+
+    fn reads_clock(&self) -> bool {
+        self.explored.model().protocol.reads_clock()
+    }
 }
 
 impl<P: ProtocolView> TypedViolationSearch<P> {
     /// Writes the story of the run, and checks whether it is due to the changed rules.
     fn story(&self, scenario: &Scenario, script: SimulationConfig<P>, property: usize) -> Story {
-        let player = finished(script);
+        let player = finished(script).with_requests(scenario.requests.clone());
         let params = &player.cluster().params;
         let rules: Vec<BrokenRule<'_>> = scenario
             .params

@@ -33,8 +33,8 @@
 //!   can give two primaries. The explorer's clocks stand still: in it a lease ends only when its
 //!   server says so.
 //! - The primary sends its whole log each time. Real systems send what is missing.
+//! - A server that returns with an empty disk before it is missed does not know what it has lost.
 //! - A client has one operation open at a time. What it is asked for meanwhile waits its turn.
-//! - Two writes of the same value can't be told apart. That register is not judged from then on.
 
 mod client;
 mod messages;

@@ -108,8 +108,9 @@ pub enum Record {
     Empty,
     /// How often the client has started. Answers to an earlier session are not for a later one.
     Client { starts: u16 },
-    /// The updates of a server, and whether it has a place in the chain, as far as it knows.
-    Server { history: Vec<Entry>, is_ready: bool },
+    /// The updates of a server, whether it has a place in the chain as far as it knows, and the
+    /// version of that chain.
+    Server { history: Vec<Entry>, is_ready: bool, version: u16 },
     /// The chain, the server that is told of it first, and the newest one if it is not ready.
     Master { chain: Chain, told_first: Option<ServerId>, joins: Option<ServerId> },
 }

@@ -29,8 +29,8 @@
 //!   waits until the lease of a silent server is over.
 //! - Links may lose and reorder messages: each one repeats the whole of `Sent`.
 //! - Two neighbours that can't reach each other stop the chain while the master reaches both.
+//! - A server that returns with an empty disk before it is missed does not know what it has lost.
 //! - A client has one operation open at a time. What it is asked for meanwhile waits its turn.
-//! - Two writes of the same value can't be told apart. That register is not judged from then on.
 
 mod client;
 mod master;
@@ -262,7 +262,9 @@ impl Protocol for ChainReplication {
         match disk {
             Record::Empty => Vec::new(),
             Record::Client { starts } => vec![("starts", starts.to_string())],
-            Record::Server { history, .. } => vec![("history", log_text(history))],
+            Record::Server { history, version, .. } => {
+                vec![("history", log_text(history)), ("version", version.to_string())]
+            }
             Record::Master { chain, .. } => vec![("chain", chain.to_string())],
         }
     }

@@ -6,7 +6,8 @@ use crate::sim::protocol::Effects;
 use crate::sim::time::Span;
 
 impl Server {
-    /// Rule 3: the master has changed the chain.
+    /// Rule 3: the master has changed the chain. Its version is on disk before the server acts on
+    /// it: after a restart, an older chain could make it a second tail.
     pub(super) fn on_chain(
         &mut self,
         protocol: &ChainReplication,
@@ -14,14 +15,15 @@ impl Server {
         has: u16,
         fx: &mut Effects<ChainReplication>,
     ) {
-        if chain.version <= self.chain.version {
+        if chain.version <= self.chain.version || chain.version < self.version {
             return self.on_chain_again(protocol, chain, fx);
         }
         let old = std::mem::replace(&mut self.chain, chain.clone());
+        self.version = chain.version;
+        self.is_ready &= chain.contains(self.id);
+        self.store(fx);
         if !chain.contains(self.id) {
             fx.note(Note::IsLeftOut);
-            self.is_ready = false;
-            self.store(fx);
             return self.report(protocol, fx);
         }
         if let Some(predecessor) = chain.predecessor(self.id) {

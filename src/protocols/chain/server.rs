@@ -19,6 +19,8 @@ pub struct Server {
     pub(super) id: ServerId,
     /// The newest chain that the server has heard of; empty after a restart.
     pub chain: Chain,
+    /// The version of the newest chain that it has heard of, also before a restart.
+    pub(super) version: u16,
     /// The versions of the chain in which it got its predecessor and its successor. What they sent
     /// in older ones does not count.
     pub(super) predecessor_since: u16,
@@ -47,14 +49,15 @@ impl Server {
         disk: &Record,
         fx: &mut Effects<ChainReplication>,
     ) -> Server {
-        let (history, is_ready) = match disk {
-            Record::Server { history, is_ready } => (history.clone(), *is_ready),
-            _ => (Vec::new(), true),
+        let (history, is_ready, version) = match disk {
+            Record::Server { history, is_ready, version } => (history.clone(), *is_ready, *version),
+            _ => (Vec::new(), true, protocol.first_chain().version),
         };
         let is_first = *disk == Record::Empty;
         let server = Server {
             id: protocol.server_of(me),
             chain: if is_first { protocol.first_chain() } else { Chain::default() },
+            version,
             predecessor_since: 0,
             successor_since: 0,
             history,
@@ -77,8 +80,8 @@ impl Server {
     }
 
     pub(super) fn store(&self, fx: &mut Effects<ChainReplication>) {
-        let Server { history, is_ready, .. } = self;
-        fx.write_forced(Record::Server { history: history.clone(), is_ready: *is_ready });
+        let Server { is_ready, version, .. } = *self;
+        fx.write_forced(Record::Server { history: self.history.clone(), is_ready, version });
     }
 
     pub fn on_message(

@@ -70,7 +70,7 @@ impl Server {
     /// Phase 2b: the server's last vote in this slot.
     pub(super) fn vote(&mut self, slot: u32, vote: Vote) {
         let later = self.votes.after(slot);
-        let mut votes = self.votes.up_to(slot - 1);
+        let mut votes = self.votes.up_to(slot - 1).clone();
         while votes.length() < slot - 1 {
             votes.push(Slot(None));
         }

@@ -153,7 +153,7 @@ impl Seen {
         if let Some(slot) = self.first_not_chosen(&server.chosen) {
             self.broken.report(Finding::NotChosen { server: id, slot }, INTEGRITY, found);
         }
-        match self.executed.judge(server.executed.clone(), &server.machine) {
+        match self.executed.judge(&server.executed, &server.machine) {
             Some(Deviation::Apart(slot)) => {
                 self.broken.report(Finding::Apart { server: id, slot }, STATE_MACHINES, found);
             }

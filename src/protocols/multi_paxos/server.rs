@@ -7,7 +7,7 @@ use crate::protocols::multi_paxos::{
     ClientMessage, ClientNote, Leader, Log, Machine, Message, MultiPaxos, NO_BALLOT, Note, Record,
     ReplicatedLog, ServerId, Slot, Timer, Value, Vote,
 };
-use crate::protocols::replicated_log::{LogServer, Stimulus, write_before_sending};
+use crate::protocols::replicated_log::{LogServer, Stimulus};
 use crate::sim::protocol::{Effect, Effects, NodeId, StateRows};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -72,16 +72,15 @@ impl LogServer<MultiPaxos> for Server {
         fx: &mut Effects<MultiPaxos>,
     ) {
         let before = (self.promised, self.votes.clone());
-        let mut own = Effects::new(fx.clock_us());
         match stimulus {
-            Stimulus::Message { from, message } => self.on_message(paxos, from, message, &mut own),
-            Stimulus::Timer(Timer::Heartbeat) => self.on_heartbeat(paxos, &mut own),
-            Stimulus::Timer(_) | Stimulus::Request(_) => self.on_time_out(paxos, &mut own),
+            Stimulus::Message { from, message } => self.on_message(paxos, from, message, fx),
+            Stimulus::Timer(Timer::Heartbeat) => self.on_heartbeat(paxos, fx),
+            Stimulus::Timer(_) | Stimulus::Request(_) => self.on_time_out(paxos, fx),
         }
-        let (promised, votes) = (self.promised, self.votes.clone());
-        let has_changed = before != (promised, votes.clone());
-        let write = has_changed.then(|| Effect::Persist(Record::Server { promised, votes }));
-        write_before_sending(own, write, fx);
+        let has_changed = before.0 != self.promised || before.1 != self.votes;
+        let record = || Record::Server { promised: self.promised, votes: self.votes.clone() };
+        let write = has_changed.then(|| Effect::Persist(record()));
+        fx.write_before_sending(write);
     }
 
     fn rows(&self) -> StateRows {

@@ -36,6 +36,11 @@ impl Client {
         Some(begun.action)
     }
 
+    /// Whether the open operation is a read.
+    pub fn is_reading(&self) -> bool {
+        matches!(self.workload.session.open, Some(Access { action: Action::Read(_), .. }))
+    }
+
     /// Ends the open operation with what its client is told.
     pub fn answer(&mut self, told: &Value) {
         if self.workload.session.open.is_none() {

@@ -15,6 +15,7 @@
 //!   `crate::sim::recording::run`.
 
 mod client;
+mod goals;
 mod meter;
 mod names;
 mod observer;
@@ -30,8 +31,8 @@ use crate::protocols::own::client::Client;
 use crate::protocols::own::meter::Meter;
 pub use crate::protocols::own::observer::{Finding, Memory, SCRIPT_RUNS};
 use crate::protocols::own::program::NamedProgram;
-pub use crate::protocols::own::values::{Choice, Label, Message, Note, State, Timer};
-use crate::script::interpreter::{self, Effect, Outcome, Ran, Trigger};
+pub use crate::protocols::own::values::{Choice, Label, Message, Note, State, Timer, Uncompared};
+use crate::script::interpreter::{self, Circumstances, Effect, Outcome, Ran, Trigger};
 use crate::script::program::WRITTEN_MAX;
 use crate::script::value::{Node, Value};
 use crate::sim::params::{ParamError, ParamKind, ParamSpec, Params};
@@ -44,6 +45,8 @@ use crate::sim::world_view::WorldView;
 pub const PLAIN: &str = include_str!("scripts/plain.sb");
 /// The key of the one parameter.
 pub const TEXT: &str = "text";
+/// A goal has stalled when it takes this much longer than the whole run of its script.
+const STALL_MARGIN_MS: u64 = 100;
 
 /// How a reaction ended.
 #[derive(Default)]
@@ -121,11 +124,16 @@ impl OwnProtocol {
         trigger: Trigger,
         fx: &mut Effects<Self>,
     ) -> ReactionEnd {
-        let clock_ms = (fx.clock_us() / 1_000) as i64;
+        let circumstances = Circumstances {
+            clock_ms: (fx.clock_us() / 1_000) as i64,
+            is_reading: state.client.as_ref().is_some_and(Client::is_reading),
+            output: state.output.0,
+            is_traced: self.meter.is_tracing(),
+        };
         let (script, variables) = (&self.program.script, &mut state.variables);
-        let is_traced = self.meter.is_tracing();
-        let Outcome { effects, error, steps, ran } =
-            interpreter::react(script, self.node(me), clock_ms, variables, trigger, is_traced);
+        let Outcome { effects, error, steps, output, ran } =
+            interpreter::react(script, self.node(me), variables, trigger, circumstances);
+        state.output.0 = output;
         self.meter.count(steps, ran);
         let end = ReactionEnd {
             is_open: effects.iter().any(|effect| matches!(effect, Effect::Choose(_))),
@@ -208,7 +216,7 @@ impl Protocol for OwnProtocol {
     }
 
     fn stall_timeout_us(&self) -> u64 {
-        500_000
+        (self.program.run_ms + STALL_MARGIN_MS) * 1_000
     }
 
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Value, String> {
@@ -242,7 +250,13 @@ impl Protocol for OwnProtocol {
 
     fn on_start(&self, me: NodeId, disk: &Vec<Value>, fx: &mut Effects<Self>) -> State {
         let client = self.program.script.role(me.0).is_client().then(Client::new);
-        let mut state = State { variables: Vec::new(), answers: Vec::new(), stopped: None, client };
+        let mut state = State {
+            variables: Vec::new(),
+            answers: Vec::new(),
+            stopped: None,
+            client,
+            output: Uncompared(0),
+        };
         self.react(me, &mut state, Some(Trigger::Start { disk }), fx);
         // An error leaves variables out.
         let variables = self.program.script.role(me.0).variables.len();
@@ -309,7 +323,7 @@ impl Protocol for OwnProtocol {
     }
 
     fn goal(&self, seen: &Memory, world: &dyn WorldView<Self>) -> Goal {
-        let (goal, steps) = observer::goal(&self.program, seen, world);
+        let (goal, steps) = goals::goal(&self.program, seen, world);
         self.meter.count(steps, Vec::new());
         goal
     }

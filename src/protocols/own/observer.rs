@@ -1,22 +1,27 @@
 //! The observer of a script: judges its properties after every step, and tells of errors.
 
+use std::cell::Cell;
 use std::fmt::{self, Display};
 use std::sync::Arc;
 
 use crate::judge::clients::{BrokenAnswer, WatchedClients};
 use crate::judge::session::Session;
-use crate::protocols::own::OwnProtocol;
 use crate::protocols::own::program::NamedProgram;
+use crate::protocols::own::{OwnProtocol, goals};
 use crate::protocols::register_clients::{broken_answer_of, promise};
 use crate::script::error::ScriptError;
 use crate::script::interpreter::{self, ClusterView, PROPERTY_STEPS_MAX};
-use crate::script::program::{PropertyKind, Storage};
-use crate::script::value::{Node, Value};
-use crate::sim::protocol::{Goal, NodeId, Observation, Property};
-use crate::sim::world_view::{WorldView, is_running};
+use crate::script::program::{Formula, PropertyKind, Storage};
+use crate::script::value::{Node, SIZE_MAX, Value};
+use crate::sim::protocol::{NodeId, Observation, Property};
+use crate::sim::world_view::WorldView;
 
 /// Broken by a reaction or a property that goes wrong.
 pub const SCRIPT_RUNS: Property = Property::safety("The script runs");
+/// More answers are not kept: each is three values at least, so `answers` is too large by then.
+const ANSWERS_MAX: usize = SIZE_MAX as usize / 3 + 1;
+/// What it costs to look an answer up, in steps.
+const ANSWER_STEPS: u32 = 10;
 
 /// What the observer remembers of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -81,10 +86,23 @@ impl Display for Finding {
 }
 
 /// The nodes as the properties of a script see them.
-struct View<'a> {
+pub struct View<'a> {
     program: &'a NamedProgram,
     world: &'a dyn WorldView<OwnProtocol>,
     seen: &'a Memory,
+    pub has_clocks: bool,
+    /// Whether `answers` or something remembered was looked at.
+    pub has_read_past: Cell<bool>,
+}
+
+impl<'a> View<'a> {
+    pub fn new(
+        program: &'a NamedProgram,
+        world: &'a dyn WorldView<OwnProtocol>,
+        seen: &'a Memory,
+    ) -> View<'a> {
+        View { program, world, seen, has_clocks: true, has_read_past: Cell::new(false) }
+    }
 }
 
 impl ClusterView for View<'_> {
@@ -104,14 +122,19 @@ impl ClusterView for View<'_> {
     }
 
     fn clock_ms(&self, node: Node) -> Option<i64> {
-        self.world.clock_us(NodeId(node.id)).map(|us| (us / 1_000) as i64)
+        self.world
+            .clock_us(NodeId(node.id))
+            .filter(|_| self.has_clocks)
+            .map(|us| (us / 1_000) as i64)
     }
 
     fn remembered(&self, index: u16) -> Value {
+        self.has_read_past.set(true);
         self.seen.remembered.get(usize::from(index)).cloned().unwrap_or_default()
     }
 
     fn answers(&self) -> Value {
+        self.has_read_past.set(true);
         Value::set(self.seen.answers.clone())
     }
 }
@@ -130,49 +153,106 @@ pub fn observe(
         seen.remembered = first.map(Result::unwrap_or_default).collect();
         seen.finals = vec![Value::None; program.properties.len()];
     }
-    note_answers(program, seen, world);
+    let answers = note_answers(program, seen, world);
     judge_clients(program, seen, world, found);
-    let mut wrong = stopped(program, world);
-    let mut steps_left = PROPERTY_STEPS_MAX;
-    let unjudged =
-        |error: &ScriptError| Finding::Unjudged { place: error.with_place(&script.text) };
-    let safety = script.properties.iter().filter(|one| one.kind != PropertyKind::Eventually);
-    for (index, property) in safety.enumerate() {
-        let view = View { program, world, seen };
-        let value = interpreter::judge(script, &property.condition, &view, &mut steps_left);
-        let fails = match (property.kind, value) {
-            (_, Err(error)) => {
-                wrong.get_or_insert_with(|| unjudged(&error));
-                None
-            }
-            (PropertyKind::Final, Ok(then)) => changed(&mut seen.finals[index], then),
-            (_, Ok(value)) if value.holds() => None,
-            _ => Some(Finding::Fails(interpreter::evidence(script, &property.condition, &view))),
-        };
-        report(seen, index, program.properties[index].0, fails, found);
+    let mut step =
+        Judgement { program, world, found, steps_left: PROPERTY_STEPS_MAX, broken: 0, error: None };
+    // Properties can compare the present with what was remembered before. What is remembered now
+    // is judged as well, since there may be no next step.
+    step.judge_safety(seen);
+    if step.remember(seen) {
+        step.judge_safety(seen);
     }
-    let view = View { program, world, seen };
-    let next = script.remembered.iter().enumerate().map(|(index, one)| {
-        let value = interpreter::judge(script, &one.next, &view, &mut steps_left);
-        value.unwrap_or_else(|error| {
-            wrong.get_or_insert_with(|| unjudged(&error));
-            view.remembered(index as u16)
-        })
-    });
-    let next: Vec<Value> = next.collect();
-    seen.remembered = next;
-    report(seen, program.properties.len(), SCRIPT_RUNS, wrong, found);
-    PROPERTY_STEPS_MAX - steps_left
+    let error =
+        step.error.take().or_else(|| goals::error(program, seen, world, &mut step.steps_left));
+    let unjudged = |error: ScriptError| Finding::Unjudged { place: error.with_place(&script.text) };
+    if let Some(wrong) = stopped(program, world).or_else(|| error.map(unjudged))
+        && step.mark_broken(seen, program.properties.len())
+    {
+        step.found.push(Observation::violation(wrong, SCRIPT_RUNS));
+    }
+    seen.broken = step.broken;
+    PROPERTY_STEPS_MAX - step.steps_left + answers * ANSWER_STEPS
 }
 
-/// Keeps what clients were told. An answer leaves its node when the disk has what it depends on.
-fn note_answers(program: &NamedProgram, seen: &mut Memory, world: &dyn WorldView<OwnProtocol>) {
-    if !program.script.reads_answers {
-        return;
+/// The judgement of the world after one step.
+struct Judgement<'a> {
+    program: &'a NamedProgram,
+    world: &'a dyn WorldView<OwnProtocol>,
+    found: &'a mut Vec<Observation<Finding>>,
+    steps_left: u32,
+    /// The properties that are broken after this step, one bit each.
+    broken: u64,
+    /// The first error in a property.
+    error: Option<ScriptError>,
+}
+
+impl Judgement<'_> {
+    /// Judges every `always` and `final`.
+    fn judge_safety(&mut self, seen: &mut Memory) {
+        let (program, script) = (self.program, &self.program.script);
+        let safety = script.properties.iter().filter(|one| one.kind != PropertyKind::Eventually);
+        for (index, property) in safety.enumerate() {
+            let Some(value) = self.value(seen, &property.condition) else { continue };
+            let finding = if property.kind == PropertyKind::Final {
+                changed(&mut seen.finals[index], value).filter(|_| self.mark_broken(seen, index))
+            } else if !value.holds() && self.mark_broken(seen, index) {
+                let view = View::new(program, self.world, seen);
+                Some(Finding::Fails(interpreter::evidence(script, &property.condition, &view)))
+            } else {
+                None
+            };
+            if let Some(finding) = finding {
+                self.found.push(Observation::violation(finding, program.properties[index].0));
+            }
+        }
     }
+
+    /// Computes every `remember` anew, and returns whether one has changed.
+    fn remember(&mut self, seen: &mut Memory) -> bool {
+        let mut next = seen.remembered.clone();
+        for (one, kept) in self.program.script.remembered.iter().zip(&mut next) {
+            if let Some(value) = self.value(seen, &one.next) {
+                *kept = value;
+            }
+        }
+        let has_changed = next != seen.remembered;
+        seen.remembered = next;
+        has_changed
+    }
+
+    /// The value of a formula; `None` if it goes wrong.
+    fn value(&mut self, seen: &Memory, formula: &Formula) -> Option<Value> {
+        let view = View::new(self.program, self.world, seen);
+        let value = interpreter::judge(&self.program.script, formula, &view, &mut self.steps_left);
+        value.map_err(|error| self.error.get_or_insert(error)).ok()
+    }
+
+    /// Marks a property as broken and returns whether that is new: it is reported when it breaks,
+    /// and not again while it stays broken.
+    fn mark_broken(&mut self, seen: &Memory, index: usize) -> bool {
+        let bit = 1 << index;
+        let is_new = (seen.broken | self.broken) & bit == 0;
+        self.broken |= bit;
+        is_new
+    }
+}
+
+/// Keeps what clients were told, and returns the number of answers that it has looked at. An answer
+/// leaves its node when the disk has what it depends on.
+fn note_answers(
+    program: &NamedProgram,
+    seen: &mut Memory,
+    world: &dyn WorldView<OwnProtocol>,
+) -> u32 {
+    if !program.script.reads_answers || seen.answers.len() >= ANSWERS_MAX {
+        return 0;
+    }
+    let mut count = 0;
     for node in &program.script.nodes {
         let at = world.node(NodeId(node.id));
         let Some(state) = at.state.filter(|_| !at.writing) else { continue };
+        count += state.answers.len() as u32;
         for answer in &state.answers {
             let told = Value::list(vec![Value::Node(*node), answer.clone()]);
             if let Err(place) = seen.answers.binary_search(&told) {
@@ -180,6 +260,7 @@ fn note_answers(program: &NamedProgram, seen: &mut Memory, world: &dyn WorldView
             }
         }
     }
+    count
 }
 
 /// Judges what clients of a register were told.
@@ -221,7 +302,8 @@ fn stopped(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> Option
     stops.or_else(|| world.is_flooded().then_some(Finding::Flood))
 }
 
-/// Whether a `final` property has changed. The first value that is something stays.
+/// Whether a `final` property has changed. The first value other than `none` stays. A later `none`
+/// is no change: it is what a node that is down has in its memory.
 fn changed(first: &mut Value, then: Value) -> Option<Finding> {
     match (&*first, then) {
         (_, Value::None) => None,
@@ -232,49 +314,4 @@ fn changed(first: &mut Value, then: Value) -> Option<Finding> {
         (first, then) if *first == then => None,
         (first, then) => Some(Finding::Changes { first: first.clone(), then }),
     }
-}
-
-/// Reports a property when it breaks, not again while it stays broken.
-fn report(
-    seen: &mut Memory,
-    index: usize,
-    property: Property,
-    fails: Option<Finding>,
-    found: &mut Vec<Observation<Finding>>,
-) {
-    let bit = 1 << index;
-    let was_broken = seen.broken & bit != 0;
-    seen.broken = if fails.is_some() { seen.broken | bit } else { seen.broken & !bit };
-    if let Some(finding) = fails.filter(|_| !was_broken) {
-        found.push(Observation::violation(finding, property));
-    }
-}
-
-/// How the script's `eventually` stands, and the steps that it took to find out.
-pub fn goal(
-    program: &NamedProgram,
-    seen: &Memory,
-    world: &dyn WorldView<OwnProtocol>,
-) -> (Goal, u32) {
-    let script = &program.script;
-    let goals = || script.properties.iter().filter(|one| one.kind == PropertyKind::Eventually);
-    let waits = !script.requests.is_empty() && !world.has_asked();
-    if waits || goals().next().is_none() {
-        return (Goal::Idle, 0);
-    }
-    let view = View { program, world, seen };
-    let mut steps_left = PROPERTY_STEPS_MAX;
-    let is_reached = goals().all(|goal| {
-        let value = interpreter::judge(script, &goal.condition, &view, &mut steps_left);
-        value.is_ok_and(|value| value.holds())
-    });
-    let all_run = || (0..world.node_count()).all(|id| is_running(world, NodeId(id)));
-    let goal = if is_reached {
-        Goal::Reached
-    } else if all_run() && !world.any_cut(&|_| true) {
-        Goal::Possible
-    } else {
-        Goal::Impossible
-    };
-    (goal, PROPERTY_STEPS_MAX - steps_left)
 }

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use crate::chunk;
 use crate::protocols::own::TEXT;
 use crate::protocols::own::names::lasting;
-use crate::protocols::own::values::Label;
+use crate::protocols::own::values::{Label, Uncompared};
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::program::{Program, PropertyKind, Role, Storage};
 use crate::script::value::Value;
@@ -41,6 +41,8 @@ pub struct NamedProgram {
     pub goal: (Property, &'static str),
     /// The words that the script asks for.
     pub words: Vec<&'static str>,
+    /// The duration of the script's run.
+    pub run_ms: u64,
     /// The first value of every variable of each node.
     first_values: Vec<Vec<Value>>,
 }
@@ -92,7 +94,7 @@ pub fn parse(text: &str) -> Result<Program, ScriptError> {
 impl NamedProgram {
     /// `None` if there is no room for more names.
     fn new(script: Program) -> Option<NamedProgram> {
-        let label = |name: &str| lasting(name).map(Label);
+        let label = |name: &str| lasting(name).map(Uncompared);
         let role = |role: &Role| {
             Some(RoleNames {
                 name: lasting(&role.name)?,
@@ -121,9 +123,12 @@ impl NamedProgram {
         }
         let goal = goals.join("; ");
         let name = if goals.is_empty() { NO_GOAL } else { goal.split(" — ").next()? };
-        let mut words: Vec<&str> = script.requests.iter().map(|asked| &*asked.word).collect();
-        words.sort_unstable();
-        words.dedup();
+        let mut words: Vec<&str> = Vec::new();
+        for asked in &script.requests {
+            if let Err(place) = words.binary_search(&&*asked.word) {
+                words.insert(place, &asked.word);
+            }
+        }
         let first_values =
             script.nodes.iter().map(|node| interpreter::first_values(&script, *node));
         let first_values: Vec<Vec<Value>> = first_values.collect();
@@ -139,6 +144,7 @@ impl NamedProgram {
             properties,
             goal: (Property::liveness(lasting(name)?), lasting(&goal)?),
             words: words.into_iter().map(lasting).collect::<Option<_>>()?,
+            run_ms: script.run_ms(),
             first_values,
             script,
         })

@@ -10,31 +10,34 @@ use crate::script::error::ScriptError;
 use crate::script::interpreter::OpenChoice;
 use crate::script::value::Value;
 
-/// A name that is shown and makes no difference: what it names has a number.
+/// A value that makes no difference to comparisons and hashes.
 #[derive(Clone, Copy, Debug)]
-pub struct Label(pub &'static str);
+pub struct Uncompared<T>(pub T);
 
-impl PartialEq for Label {
-    fn eq(&self, _: &Label) -> bool {
+/// A name that is shown and makes no difference: what it names has a number.
+pub type Label = Uncompared<&'static str>;
+
+impl<T> PartialEq for Uncompared<T> {
+    fn eq(&self, _: &Uncompared<T>) -> bool {
         true
     }
 }
 
-impl Eq for Label {}
+impl<T> Eq for Uncompared<T> {}
 
-impl PartialOrd for Label {
-    fn partial_cmp(&self, other: &Label) -> Option<Ordering> {
+impl<T> PartialOrd for Uncompared<T> {
+    fn partial_cmp(&self, other: &Uncompared<T>) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl Ord for Label {
-    fn cmp(&self, _: &Label) -> Ordering {
+impl<T> Ord for Uncompared<T> {
+    fn cmp(&self, _: &Uncompared<T>) -> Ordering {
         Ordering::Equal
     }
 }
 
-impl Hash for Label {
+impl<T> Hash for Uncompared<T> {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
@@ -70,6 +73,9 @@ pub struct State {
     pub stopped: Option<Arc<ScriptError>>,
     /// The operations of a node that reads and writes a register.
     pub client: Option<Client>,
+    /// The output of the node since its start. It only limits the memory of a run: for a search,
+    /// states that differ in nothing else are the same.
+    pub output: Uncompared<u32>,
 }
 
 /// Hashes are a part of links: those of nodes that are no clients are older than clients.

@@ -70,10 +70,9 @@ impl Leader {
     /// The highest index that enough servers have, the leader with its own log among them.
     pub fn index_on(&self, length: u32, are_enough: impl Fn(Servers) -> bool) -> u32 {
         let matched = self.followers.iter().map(|follower| follower.matched);
-        let mut indexes: Vec<u32> = matched.chain([length]).collect();
-        indexes.sort_unstable_by(|a, b| b.cmp(a));
-        let is_on_enough = |index: &u32| are_enough(self.with(|it| it.matched >= *index));
-        indexes.into_iter().find(is_on_enough).unwrap_or(0)
+        let is_on_enough = |index: u32| are_enough(self.with(|it| it.matched >= index));
+        let higher = |best, index| if index > best && is_on_enough(index) { index } else { best };
+        matched.chain([length]).fold(0, higher)
     }
 
     /// Rule 8: who has answered this round.
@@ -107,10 +106,8 @@ impl Follower {
     ) -> AppendEntries {
         let index = self.next - 1;
         let previous = Position { term: log.term_at(index).unwrap_or_default(), index };
-        let mut entries = if is_heartbeat { Vec::new() } else { log.after(index) };
-        if raft.sends_one {
-            entries.truncate(1);
-        }
+        let last = if raft.sends_one { index.max(log.start().index) + 1 } else { log.length() };
+        let entries = if is_heartbeat { Vec::new() } else { log.between(index, last) };
         AppendEntries { term, previous, entries, commit, round }
     }
 }

@@ -116,8 +116,8 @@ impl Log {
         if index == start.index {
             return Some(start.term);
         }
-        let mut newest = self.newest_first();
-        newest.find(|(at, _)| *at <= index).filter(|(at, _)| *at == index).map(|(_, it)| it.term)
+        let end = self.whole.up_to(index).end();
+        (index > start.index && end.index == index).then_some(end.term)
     }
 
     /// The last position not behind `limit.index` whose term is not above `limit.term`: there the
@@ -134,7 +134,7 @@ impl Log {
     /// Removes the entries behind this index.
     pub fn cut(&mut self, index: u32) {
         let last = index.max(self.start().index);
-        self.whole = self.whole.up_to(last);
+        self.whole = self.whole.up_to(last).clone();
         self.members.retain(|(index, _)| *index <= last);
     }
 

@@ -52,7 +52,6 @@
 //! - Servers remember every client for ever (6.3 lets sessions expire by the log).
 //! - A server that was removed may return with an empty disk: that is a fault here, not a rule.
 //! - A client has one operation open at a time. What it is asked for meanwhile waits its turn.
-//! - Two writes of the same value can't be told apart. That register is not judged from then on.
 
 mod change;
 mod election;

@@ -39,26 +39,29 @@ impl Seen {
         world: &dyn WorldView<Raft>,
         found: &mut Vec<Observation<Finding>>,
     ) {
-        let changed = world.changed();
+        let (changed, committed) = (world.changed(), self.committed.log.length());
         judge_clients(raft, &mut self.clients, world, found);
         self.disks.resize(usize::from(raft.servers), (0, Entries::default()));
         for id in raft.server_ids().filter(|id| changed.contains(&raft.node_of(*id).0)) {
             if let Some(server) = server(raft, world, id) {
                 self.note_members(raft, server, found);
             }
-            let disk = match world.node(raft.node_of(id)).synced {
-                Record::Server { term, log, .. } => (*term, log.whole().clone()),
-                _ => (0, Entries::default()),
+            let (term, log) = match world.node(raft.node_of(id)).synced {
+                Record::Server { term, log, .. } => (*term, log.whole()),
+                _ => (0, &Entries::default()),
             };
-            if self.disks[usize::from(id.0)] != disk {
-                self.disks[usize::from(id.0)] = disk;
+            let known = &mut self.disks[usize::from(id.0)];
+            if known.0 != term || known.1 != *log {
+                *known = (term, log.clone());
                 self.judge_disk(raft, id, found);
             }
             if let Some(server) = server(raft, world, id) {
                 self.judge_server(id, server, found);
             }
         }
-        for id in raft.server_ids() {
+        // A leader that has not changed can only lack what was committed just now.
+        let is_more = self.committed.log.length() > committed;
+        for id in raft.server_ids().filter(|id| is_more || changed.contains(&raft.node_of(*id).0)) {
             if let Some(server) = server(raft, world, id) {
                 self.judge_leader(id, server, found);
             }
@@ -157,7 +160,7 @@ impl Seen {
         found: &mut Vec<Observation<Finding>>,
     ) {
         let believed = server.log.whole().up_to(server.commit);
-        if !self.committed.log.starts_with(&believed) {
+        if !self.committed.log.starts_with(believed) {
             let finding = Finding::NotCommitted { server: id, entry: believed.end() };
             self.broken.report(finding, HONEST, found);
         }
@@ -213,14 +216,7 @@ fn unmatched(a: &Entries, b: &Entries) -> Option<u32> {
 
 /// The first entry of `whole` that is not in the log.
 fn first_missing(whole: &Entries, log: &Entries) -> Position {
-    let mut missing = whole.end();
-    for (index, entry) in whole.newest_first() {
-        if log.starts_with(&whole.up_to(index)) {
-            break;
-        }
-        missing = Position { term: entry.term, index };
-    }
-    missing
+    whole.up_to(whole.common(log) + 1).end()
 }
 
 fn server<'a>(raft: &Raft, world: &'a dyn WorldView<Raft>, id: ServerId) -> Option<&'a Server> {

@@ -7,7 +7,7 @@ use crate::protocols::raft::{
     Campaign, ClientMessage, FirstLogs, Leader, Log, Machine, Message, Note, Raft, Reads, Record,
     ReplicatedLog, Request, ServerId, Store, Timer, Vote,
 };
-use crate::protocols::replicated_log::{LogServer, Stimulus, write_before_sending};
+use crate::protocols::replicated_log::{LogServer, Stimulus};
 use crate::sim::protocol::{Effect, Effects, NodeId, StateRows};
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -71,23 +71,20 @@ impl LogServer<Raft> for Server {
         fx: &mut Effects<Raft>,
     ) {
         let (term, voted_for, before) = (self.term, self.voted_for, self.record(raft));
-        let mut own = Effects::new(fx.clock_us());
         match stimulus {
-            Stimulus::Message { from, message } => {
-                self.on_message(raft, me, from, message, &mut own)
-            }
-            Stimulus::Timer(Timer::Heartbeat) => self.on_heartbeat(raft, &mut own),
-            Stimulus::Timer(_) => self.on_silence(raft, me, &mut own),
-            Stimulus::Request(request) => self.on_request(raft, me, *request, &mut own),
+            Stimulus::Message { from, message } => self.on_message(raft, me, from, message, fx),
+            Stimulus::Timer(Timer::Heartbeat) => self.on_heartbeat(raft, fx),
+            Stimulus::Timer(_) => self.on_silence(raft, me, fx),
+            Stimulus::Request(request) => self.on_request(raft, me, *request, fx),
         }
-        self.compact(raft, &mut own);
+        self.compact(raft, fx);
         let after = self.record(raft);
         let is_log_alone = (term, voted_for) == (self.term, self.voted_for);
         let write = (after != before).then(|| match raft.store {
             Store::Lazy if is_log_alone => Effect::Write(after),
             _ => Effect::Persist(after),
         });
-        write_before_sending(own, write, fx);
+        fx.write_before_sending(write);
     }
 
     fn rows(&self) -> StateRows {

@@ -23,7 +23,6 @@
 //! - With a single writer the first phase of a write could fall away; here it never does.
 //! - A client has one operation open at a time. What it is asked for meanwhile waits its turn.
 //! - A client that was restarted begins a new session, and does not know what it was doing.
-//! - Two writes of the same value can't be told apart. That register is not judged from then on.
 
 mod client;
 mod messages;

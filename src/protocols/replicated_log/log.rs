@@ -31,6 +31,9 @@ struct Link<E: LogEntry> {
     /// Of this entry and all before it.
     fingerprint: u64,
     before: Log<E>,
+    /// The log up to this index without its lowest bit, as in a Fenwick tree. With it, a few steps
+    /// lead to any entry, however far a server lags behind.
+    shortcut: Log<E>,
 }
 
 impl<E: LogEntry> Log<E> {
@@ -47,8 +50,9 @@ impl<E: LogEntry> Log<E> {
     pub fn push(&mut self, entry: E) {
         let before = self.clone();
         let fingerprint = fingerprint::of(&(before.fingerprint(), entry));
-        let link = Link { entry, index: self.length() + 1, fingerprint, before };
-        self.last = Some(Arc::new(link));
+        let index = self.length() + 1;
+        let shortcut = self.up_to(index & (index - 1)).clone();
+        self.last = Some(Arc::new(Link { entry, index, fingerprint, before, shortcut }));
     }
 
     /// The entries with their indexes, the newest first.
@@ -58,12 +62,13 @@ impl<E: LogEntry> Log<E> {
     }
 
     /// The beginning of the log up to this index; all of it if it is shorter.
-    pub fn up_to(&self, index: u32) -> Log<E> {
+    pub fn up_to(&self, index: u32) -> &Log<E> {
         let mut log = self;
         while let Some(link) = log.last.as_ref().filter(|link| link.index > index) {
-            log = &link.before;
+            let is_too_far = link.index & (link.index - 1) < index;
+            log = if is_too_far { &link.before } else { &link.shortcut };
         }
-        log.clone()
+        log
     }
 
     /// The entries behind this index.
@@ -76,16 +81,23 @@ impl<E: LogEntry> Log<E> {
 
     /// Whether the log begins with all entries of the other.
     pub fn starts_with(&self, other: &Log<E>) -> bool {
-        self.up_to(other.length()) == *other
+        self.up_to(other.length()) == other
     }
 
     /// The number of entries with which both logs begin.
     pub fn common(&self, other: &Log<E>) -> u32 {
-        let mut length = self.length().min(other.length());
-        while !self.starts_with(&other.up_to(length)) {
-            length -= 1;
+        let (mut at_least, mut at_most) = (0, self.length().min(other.length()));
+        // Usually one log begins with the other, so that is tried first.
+        let mut length = at_most;
+        while at_least < at_most {
+            if self.up_to(length) == other.up_to(length) {
+                at_least = length;
+            } else {
+                at_most = length - 1;
+            }
+            length = at_least + (at_most - at_least).div_ceil(2);
         }
-        length
+        at_least
     }
 
     fn fingerprint(&self) -> u64 {
@@ -166,5 +178,34 @@ pub fn log_text<E: LogEntry>(log: &Log<E>, entry: impl Fn(&E) -> String) -> Stri
         (true, _) => String::from("nothing"),
         (_, 0) => shown.join(", "),
         _ => format!("{hidden} entries, then {}", shown.join(", ")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    impl LogEntry for u32 {
+        fn command(&self) -> Option<Command> {
+            None
+        }
+    }
+
+    #[test]
+    fn every_beginning_of_a_log_is_found() {
+        let log: Log<u32> = (1..=70).collect();
+        for index in 0..=72 {
+            let shared = index.min(70);
+            assert_eq!(log.up_to(index).after(0), (1..=shared).collect::<Vec<_>>());
+            for more in [0, 1, 90] {
+                let other: Log<u32> = (1..=shared).chain(100..100 + more).collect();
+                assert_eq!((log.common(&other), other.common(&log)), (shared, shared));
+            }
+        }
+    }
+
+    #[test]
+    fn a_long_log_is_dropped_within_the_stack() {
+        assert_eq!((0..200_000).collect::<Log<u32>>().length(), 200_000);
     }
 }

@@ -15,9 +15,7 @@ pub use crate::protocols::replicated_log::client::Client;
 pub use crate::protocols::replicated_log::log::{Log, LogEntry, log_text};
 pub use crate::protocols::replicated_log::machine::{Command, Machine};
 pub use crate::protocols::replicated_log::messages::{ClientMessage, ClientNote, ServerId};
-pub use crate::protocols::replicated_log::node::{
-    LogServer, Node, Request, Stimulus, write_before_sending,
-};
+pub use crate::protocols::replicated_log::node::{LogServer, Node, Request, Stimulus};
 pub use crate::protocols::replicated_log::observer::*;
 
 use crate::judge::session::Access;

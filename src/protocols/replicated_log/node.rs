@@ -6,7 +6,7 @@ use std::fmt;
 use crate::judge::session::Access;
 use crate::protocols::register_clients;
 use crate::protocols::replicated_log::{Client, ReplicatedLog, ServerId, commands};
-use crate::sim::protocol::{Effect, Effects, NodeId, Protocol, StateRows, StateValue};
+use crate::sim::protocol::{Effects, NodeId, Protocol, StateRows, StateValue};
 use crate::sim::request_text::RequestText;
 
 /// The state of a client, or that of a server.
@@ -113,18 +113,6 @@ impl<S> Node<S> {
             Node::Server(server) => server.rows(),
         }
     }
-}
-
-/// Adds what a server does to `fx`. Messages wait until the record, if there is a new one, is on
-/// disk.
-pub fn write_before_sending<P: Protocol>(
-    reaction: Effects<P>,
-    write: Option<Effect<P>>,
-    fx: &mut Effects<P>,
-) {
-    let is_message = |effect: &Effect<P>| matches!(effect, Effect::Send { .. });
-    let (messages, others): (Vec<_>, Vec<_>) = reaction.take().into_iter().partition(is_message);
-    others.into_iter().chain(write).chain(messages).for_each(|effect| fx.push(effect));
 }
 
 impl Request {

@@ -10,7 +10,7 @@ use crate::protocols::replicated_log::{
     Client, Log, LogEntry, Machine, Node, ReplicatedLog, ServerId,
 };
 use crate::sim::protocol::{Goal, NodeId, Observation, Property, StateValue};
-use crate::sim::world_view::{WorldView, can_talk};
+use crate::sim::world_view::{WorldView, can_talk, is_running};
 
 /// No two state machines execute different commands at the same index.
 pub const STATE_MACHINES: Property = Property::safety("State machines");
@@ -82,6 +82,9 @@ impl<E: LogEntry> Committed<E> {
         log: &Log<E>,
         are_enough: impl Fn(&[ServerId]) -> bool,
     ) -> bool {
+        if log.length() <= self.log.length() {
+            return false;
+        }
         let mut of_term: Vec<(u32, ServerId)> = Vec::new();
         of_term
             .extend(self.had.iter().filter(|it| it.0 == term).map(|(_, id, index)| (*index, *id)));
@@ -92,7 +95,7 @@ impl<E: LogEntry> Committed<E> {
         let committed = log.up_to(index);
         let is_more = committed.length() > self.log.length() && committed.starts_with(&self.log);
         if is_more {
-            (self.log, self.term) = (committed, term);
+            (self.log, self.term) = (committed.clone(), term);
             // In earlier terms nothing else can be committed.
             self.had.retain(|(known, ..)| *known >= term);
         }
@@ -125,9 +128,9 @@ pub enum Deviation {
 
 impl<E: LogEntry> Executed<E> {
     /// Judges a server whose machine has executed this log.
-    pub fn judge(&mut self, log: Log<E>, machine: &Machine) -> Option<Deviation> {
+    pub fn judge(&mut self, log: &Log<E>, machine: &Machine) -> Option<Deviation> {
         if log.length() <= self.log.length() {
-            if !self.log.starts_with(&log) {
+            if !self.log.starts_with(log) {
                 return Some(Deviation::Apart(log.length()));
             }
             let is_same = log.length() < self.log.length() || self.machine.values == machine.values;
@@ -139,7 +142,7 @@ impl<E: LogEntry> Executed<E> {
         for command in log.after(self.log.length()).iter().filter_map(LogEntry::command) {
             self.machine.execute(command, true);
         }
-        self.log = log;
+        self.log = log.clone();
         (self.machine.values != machine.values).then_some(Deviation::Twice)
     }
 }
@@ -194,15 +197,20 @@ pub fn goal_by<P: ReplicatedLog>(
     let waits = |node: &NodeId| {
         client(world, *node).is_some_and(|client| client.workload.session.open.is_some())
     };
+    let has_cuts = world.any_cut(&|_| true);
     let can_lead = |id: &ServerId| {
         let me = protocol.node_of(*id);
-        let reaches = |other: &ServerId| can_talk(world, me, protocol.node_of(*other));
-        let reached = protocol.others(*id).filter(reaches).chain([*id]);
-        are_enough(*id, &reached.collect::<Vec<_>>())
+        let reaches = |other: &ServerId| match has_cuts {
+            true => can_talk(world, me, protocol.node_of(*other)),
+            false => is_running(world, protocol.node_of(*other)),
+        };
+        let mut reached = Vec::with_capacity(usize::from(protocol.servers()));
+        reached.extend(protocol.others(*id).filter(reaches).chain([*id]));
+        are_enough(*id, &reached)
     };
     let can_end = |client: NodeId| {
-        let mut able = protocol.server_ids().filter(can_lead);
-        able.any(|id| can_talk(world, client, protocol.node_of(id)))
+        let is_reached = |id: &ServerId| can_talk(world, client, protocol.node_of(*id));
+        protocol.server_ids().filter(is_reached).any(|id| can_lead(&id))
     };
     match protocol.client_ids().filter(waits).any(can_end) {
         true => Goal::Possible,

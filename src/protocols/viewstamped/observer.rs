@@ -90,7 +90,7 @@ impl Seen {
             found.push(Observation::evidence(finding, &[KEPT]));
         }
         let believed = log.up_to(*commit);
-        if !self.committed.log.starts_with(&believed) {
+        if !self.committed.log.starts_with(believed) {
             self.broken.report(Finding::NotCommitted { replica: id, op: *commit }, HONEST, found);
         }
         match self.executed.judge(believed, &replica.machine) {

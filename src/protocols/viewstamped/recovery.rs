@@ -75,7 +75,7 @@ impl Replica {
             if self.log.length() > self.commit {
                 fx.note(Note::CutsFrom { op: self.commit + 1 });
             }
-            self.log = self.log.up_to(self.commit);
+            self.log = self.log.up_to(self.commit).clone();
             self.turn(vr, view, Status::Normal(Prepared::default()), fx);
         } else {
             self.turn(vr, view, Status::ViewChange(ViewChange::default()), fx);
@@ -125,7 +125,7 @@ impl Replica {
         if view != self.view || after > self.log.length() || !is_news {
             return;
         }
-        self.log = self.log.up_to(after);
+        self.log = self.log.up_to(after).clone();
         operations.iter().for_each(|command| self.log.push(*command));
         self.follow(vr, from, view, commit, fx);
     }

@@ -24,6 +24,10 @@ pub struct LeftOut {
     pub unlogged: u32,
     /// The first of them: its host, and its number there.
     pub first_unlogged: Option<(String, u64)>,
+    /// The number of spans whose parent the trace does not have.
+    pub orphans: u32,
+    /// The first of them: its service and its name.
+    pub first_orphan: Option<(String, String)>,
 }
 
 impl LeftOut {
@@ -52,10 +56,16 @@ impl LeftOut {
 
     /// A sentence for each kind of thing that is left out.
     pub fn sentences(&self, files: &[FileStart]) -> Vec<LocalizedText> {
-        [self.say_lines(files), self.say_events(), self.say_unlogged(), self.say_hosts()]
-            .into_iter()
-            .flatten()
-            .collect()
+        [
+            self.say_lines(files),
+            self.say_events(),
+            self.say_unlogged(),
+            self.say_hosts(),
+            self.say_orphans(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 
     fn say_lines(&self, files: &[FileStart]) -> Option<LocalizedText> {
@@ -108,6 +118,30 @@ impl LeftOut {
                 format!(
                     "时钟计入的事件中有 {unlogged} 个不在日志里，第一个是 {host} 的第 {number} \
                      个事件；由它们发出的箭头从前一个事件画起。"
+                ),
+            ),
+        })
+    }
+
+    fn say_orphans(&self) -> Option<LocalizedText> {
+        let (service, name) = self.first_orphan.as_ref()?;
+        let (service, name) = (shorten(service), shorten(name));
+        Some(match self.orphans {
+            1 => LocalizedText::new(
+                format!(
+                    "The parent of the span \"{name}\" of {service} is missing. Open the spans of \
+                     all services together."
+                ),
+                format!("{service} 的 span“{name}”缺少父 span。请同时打开所有服务的 span。"),
+            ),
+            orphans => LocalizedText::new(
+                format!(
+                    "The parents of {orphans} spans are missing, first that of \"{name}\" of \
+                     {service}. Open the spans of all services together."
+                ),
+                format!(
+                    "{orphans} 个 span 缺少父 span，第一个是 {service} 的“{name}”。\
+                     请同时打开所有服务的 span。"
                 ),
             ),
         })

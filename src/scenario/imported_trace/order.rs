@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
 use crate::scenario::imported_trace::axis::{self, Axis};
+use crate::scenario::imported_trace::midnight::dated_times;
 use crate::scenario::imported_trace::stamp;
 use crate::scenario::imported_trace::trace::{Event, Fact, Message, Order, Trace};
 
@@ -57,7 +58,7 @@ pub fn placed(
     placing: Placing,
 ) -> (Trace, Vec<usize>) {
     let (mut sequence, contradictory) = causal_sequence(&mut events);
-    let times = own_times(&events, &sequence);
+    let times = own_times(&events, &sequence, placing);
     let has_time = times.is_some();
     let times = times.filter(|_| placing.by_time);
     if let Some(times) = &times {
@@ -179,8 +180,9 @@ fn depths(events: &[Unplaced], sequence: &[usize]) -> Vec<u32> {
 
 /// The time of each event in ns, at least that of its causes: clocks of hosts differ a little.
 /// `None` if a tenth of the events has no time, or all have the same.
-fn own_times(events: &[Unplaced], sequence: &[usize]) -> Option<Vec<u64>> {
-    let known = events.iter().filter_map(|event| event.time);
+fn own_times(events: &[Unplaced], sequence: &[usize], placing: Placing) -> Option<Vec<u64>> {
+    let dated = dated_times(events, sequence, placing.is_joined);
+    let known = dated.iter().flatten().copied();
     let (first, last) = (known.clone().min()?, known.clone().max()?);
     if first == last || known.count() * 10 < events.len() * 9 {
         return None;
@@ -189,7 +191,7 @@ fn own_times(events: &[Unplaced], sequence: &[usize]) -> Option<Vec<u64>> {
     for index in sequence {
         let event = &events[*index];
         let caused = event.all_causes().map(|cause| times[cause]).max().unwrap_or(0);
-        times[*index] = event.time.map_or(0, |time| time - first).max(caused);
+        times[*index] = dated[*index].map_or(0, |time| time - first).max(caused);
     }
     Some(times)
 }

@@ -141,7 +141,7 @@ const HISTORY_FORM: StaticText = StaticText::new(
 );
 
 /// Whether the fields of an object tell who asked and what for.
-fn is_of_clients(fields: &[String]) -> bool {
+pub fn is_of_clients(fields: &[String]) -> bool {
     let has = |names: &[&str]| fields.iter().any(|field| names.contains(&field.as_str()));
     has(&["client", "process", "session"]) && has(&["op", "operation", "f", "function", "action"])
 }
@@ -181,8 +181,8 @@ impl Problem {
     fn say_of_form(&self) -> Option<LocalizedText> {
         Some(match self {
             Problem::NothingFound => LocalizedText::new(
-                "no event is found in this text. An event is one line of text and one line with host and vector clock, such as n1 {\"n1\": 1}; for any other form, write an expression into the first line, such as (?<host>\\S+) (?<event>.*)",
-                "这段文字中找不到事件。一个事件由一行文字和一行主机名与向量时钟组成，例如 n1 {\"n1\": 1}；其他形式请在第一行写出表达式，例如 (?<host>\\S+) (?<event>.*)",
+                "no event of a known form is found in this text. An event is one line of text and one line with host and vector clock, such as n1 {\"n1\": 1}; for any other form, write an expression into the first line, such as (?<host>\\S+) (?<event>.*)",
+                "这段文字中找不到已知形式的事件。一个事件由一行文字和一行主机名与向量时钟组成，例如 n1 {\"n1\": 1}；其他形式请在第一行写出表达式，例如 (?<host>\\S+) (?<event>.*)",
             ),
             Problem::UnknownJson { fields } if is_of_clients(fields) => LocalizedText::new(
                 format!("this looks like what clients asked and were told; {}", HISTORY_FORM.en),

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 use std::rc::Rc;
 
 use crate::scenario::file;
+use crate::scenario::imported_trace::encoding::decoded;
 use crate::scenario::imported_trace::formats::{self, Input, Rule};
 use crate::scenario::imported_trace::limits::TRACE_BYTES_MAX;
 use crate::scenario::imported_trace::order::Placing;
@@ -35,11 +36,16 @@ pub struct Source {
 impl Source {
     /// The content of a file; `None` for a scenario file or a link, or if the file is no text.
     pub fn of(name: &str, bytes: &[u8]) -> Option<Source> {
-        let text = std::str::from_utf8(bytes).ok()?;
+        let mut text = decoded(bytes)?;
+        // Of a file that is too long only the beginning is here, which must not pass for the whole.
+        if bytes.len() > TRACE_BYTES_MAX && text.len() < bytes.len() {
+            let blanks = " ".repeat(bytes.len() - text.len());
+            text.to_mut().push_str(&blanks);
+        }
         let content = text.trim_start_matches('\u{feff}').trim();
         let is_json = content.starts_with(['{', '[']);
         // A link has a single line.
-        let is_text = content.contains('\n') && !content.contains('\0');
+        let is_text = content.contains('\n');
         let may_be = if is_json { !file::is_scenario(content) } else { is_text };
         let source = || Source {
             name: name.to_string(),

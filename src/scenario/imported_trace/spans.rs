@@ -19,10 +19,11 @@ pub struct Span {
     pub id: String,
     pub service: String,
     pub name: String,
-    /// The span that waits for this one.
     pub parent: Option<String>,
-    /// Other spans that led to this one, but don't wait for it.
-    pub follows: Vec<String>,
+    /// The span consumes a message, so that its parent does not wait for it.
+    pub is_consumer: bool,
+    /// Other spans that led to this one, but don't wait for it: the trace and identifier of each.
+    pub follows: Vec<(String, String)>,
     /// In ns since 1970.
     pub start: u64,
     pub end: u64,
@@ -34,7 +35,7 @@ pub struct Span {
 /// Makes a trace of the spans of one distributed trace, or of all of them.
 pub fn trace(
     spans: Vec<Span>,
-    left_out: LeftOut,
+    mut left_out: LeftOut,
     part: Option<&str>,
     placing: Placing,
 ) -> Result<Trace, TraceError> {
@@ -54,7 +55,7 @@ pub fn trace(
     let wanted = position.checked_sub(1).map(|nth| traces[nth].clone());
     let is_wanted = |span: &Span| wanted.as_ref().is_none_or(|wanted| span.trace == *wanted);
     let spans: Vec<Span> = spans.into_iter().filter(is_wanted).collect();
-    let (hosts, events) = events(spans)?;
+    let (hosts, events) = events(spans, &mut left_out)?;
     let (trace, _) = placed(hosts, events, Order::Named, placing);
     let parts = if parts.len() > 2 { parts } else { Vec::new() };
     let part = if parts.is_empty() { 0 } else { position };
@@ -90,7 +91,10 @@ struct Moment {
 }
 
 /// The events of all spans: the beginning of each, and the end where something waits for it.
-fn events(spans: Vec<Span>) -> Result<(Vec<String>, Vec<Unplaced>), TraceError> {
+fn events(
+    spans: Vec<Span>,
+    left_out: &mut LeftOut,
+) -> Result<(Vec<String>, Vec<Unplaced>), TraceError> {
     let mut names = Names::default();
     let hosts: Vec<u32> = spans.iter().map(|span| names.number(&span.service)).collect();
     if names.len() > HOSTS_MAX {
@@ -98,13 +102,14 @@ fn events(spans: Vec<Span>) -> Result<(Vec<String>, Vec<Unplaced>), TraceError> 
     }
     let by_id: BTreeMap<(&str, &str), usize> =
         spans.iter().enumerate().map(|(at, span)| ((&*span.trace, &*span.id), at)).collect();
-    let find = |of: &Span, id: &str| by_id.get(&(&*of.trace, id)).copied();
+    let find = |trace: &str, id: &str| by_id.get(&(trace, id)).copied();
     let parents: Vec<Option<usize>> =
-        spans.iter().map(|span| find(span, span.parent.as_deref()?)).collect();
+        spans.iter().map(|span| find(&span.trace, span.parent.as_deref()?)).collect();
+    count_orphans(&spans, &parents, left_out);
     let mut has_end = vec![false; spans.len()];
     for (at, parent) in parents.iter().enumerate() {
         let Some(parent) = parent.filter(|parent| hosts[*parent] != hosts[at]) else { continue };
-        if spans[at].end <= spans[parent].end {
+        if waits_for(&spans[parent], &spans[at]) {
             (has_end[at], has_end[parent]) = (true, true);
         }
     }
@@ -128,12 +133,14 @@ fn events(spans: Vec<Span>) -> Result<(Vec<String>, Vec<Unplaced>), TraceError> 
         .collect();
     for (at, span) in spans.iter().enumerate() {
         let (start, end) = place[at];
-        let follows = span.follows.iter().filter_map(|id| find(span, id));
+        let follows = span.follows.iter().filter_map(|(trace, id)| find(trace, id));
         let causes = parents[at].into_iter().chain(follows).filter(|cause| *cause != at);
-        events[start as usize].causes = causes.map(|cause| place[cause].0).collect();
+        let mut causes: Vec<u32> = causes.map(|cause| place[cause].0).collect();
+        // A consumer often links to its own parent.
+        causes.dedup();
+        events[start as usize].causes = causes;
         end.into_iter().for_each(|end| events[end as usize].causes.push(start));
-        // A parent that ends later has waited.
-        let waits = parents[at].filter(|parent| span.end <= spans[*parent].end && *parent != at);
+        let waits = parents[at].filter(|parent| waits_for(&spans[*parent], span) && *parent != at);
         if let Some(parent) = waits.and_then(|parent| place[parent].1) {
             events[parent as usize].causes.push(end.unwrap_or(start));
         }
@@ -143,6 +150,21 @@ fn events(spans: Vec<Span>) -> Result<(Vec<String>, Vec<Unplaced>), TraceError> 
     }
     let hosts = (0..names.len()).map(|host| names.name(host as u32).to_string()).collect();
     Ok((hosts, events))
+}
+
+/// A parent that ends later has waited, unless it has only sent a message.
+fn waits_for(parent: &Span, child: &Span) -> bool {
+    !child.is_consumer && child.end <= parent.end
+}
+
+/// Counts the spans whose parent was not found. Some programs write zeros where there is none.
+fn count_orphans(spans: &[Span], parents: &[Option<usize>], left_out: &mut LeftOut) {
+    for (span, found) in spans.iter().zip(parents) {
+        if found.is_none() && span.parent.as_ref().is_some_and(|id| id.contains(|c| c != '0')) {
+            left_out.orphans += 1;
+            left_out.first_orphan.get_or_insert_with(|| (span.service.clone(), span.name.clone()));
+        }
+    }
 }
 
 fn told(span: &Span, moment: &Moment, has_end: bool) -> Unplaced {

@@ -122,16 +122,26 @@ impl Reader<'_> {
         Some(is)
     }
 
-    /// `+02:00` or `Z`: whether the time zone is ahead of UTC, and by how many seconds.
+    /// `+02:00`, `+0200` or `Z`: whether the time zone is ahead of UTC, and by how many seconds.
     fn zone(&mut self) -> Option<(bool, u64)> {
         if self.sign(b"Z").is_some() {
             return Some((true, 0));
         }
         let mut inner = Reader { bytes: self.bytes };
+        let is_apart = inner.sign(b" ").is_some();
         let is_ahead = inner.sign(b"+-")? == b'+';
-        let hours = inner.number(2..=2)?;
-        inner.sign(b":")?;
-        let seconds = hours * 3_600 + inner.number(2..=2)? * 60;
+        let (hours, minutes) = match inner.number(4..=4) {
+            Some(both) if both <= 1_400 && matches!(both % 100, 0 | 30 | 45) => {
+                (both / 100, both % 100)
+            }
+            Some(_) => return None,
+            None => (inner.number(2..=2)?, inner.sign(b":").and_then(|_| inner.number(2..=2))?),
+        };
+        // A number behind a blank may begin the text of the event.
+        if is_apart && !matches!(inner.bytes, [] | [b']' | b'"', ..]) {
+            return None;
+        }
+        let seconds = hours * 3_600 + minutes * 60;
         self.bytes = inner.bytes;
         Some((is_ahead, seconds))
     }
@@ -176,6 +186,9 @@ fn date_and_time(bytes: &[u8]) -> Option<(u64, usize)> {
     };
     let time = days * 86_400 + hours * 3_600 + minutes * 60 + seconds;
     let time = match reader.zone() {
+        // A time of day stays one.
+        Some((true, ahead)) if days == 0 => (time + 86_400 - ahead % 86_400) % 86_400,
+        Some((false, behind)) if days == 0 => (time + behind) % 86_400,
         Some((true, ahead)) => time.saturating_sub(ahead),
         Some((false, behind)) => time + behind,
         None => time,

@@ -112,10 +112,11 @@ impl Machine<'_> {
             ExprKind::Remembered(index) => {
                 self.cluster.map_or(Value::None, |cluster| cluster.remembered(*index))
             }
-            ExprKind::Answers => match self.cluster {
-                Some(cluster) => cluster.answers(),
-                None => return Err(only_properties(range)),
-            },
+            ExprKind::Answers => {
+                let answers = self.cluster.ok_or_else(|| only_properties(range))?.answers();
+                self.work(range, answers.count())?;
+                answers
+            }
             _ => Value::None,
         };
         self.check(range, &value)?;
@@ -185,9 +186,12 @@ impl Machine<'_> {
             (Value::Map(_), Some(part @ (Part::Size | Part::Keys | Part::Values))) => {
                 self.part(range, &of, part)
             }
-            (Value::Map(_), _) => {
-                Ok(of.get(&Value::Text(known.name.clone())).cloned().unwrap_or_default())
-            }
+            (Value::Map(_), part) => match of.get(&Value::Text(known.name.clone())) {
+                None if !known.is_key && part.is_some_and(|part| !part.is_of_nodes()) => {
+                    Err(keys_or_values(range, &known.name))
+                }
+                found => Ok(found.cloned().unwrap_or_default()),
+            },
             (_, Some(part)) if !part.is_of_nodes() => self.part(range, &of, part),
             _ => {
                 let (en, zh) = kind_of(&of);
@@ -232,6 +236,14 @@ impl Machine<'_> {
             }
         }
     }
+}
+
+fn keys_or_values(range: TextRange, part: &str) -> ScriptError {
+    ScriptError::new(
+        range,
+        format!("this is a map: write .values.{part} or .keys.{part}"),
+        format!("这里是映射：请写 .values.{part} 或 .keys.{part}"),
+    )
 }
 
 fn only_properties(range: TextRange) -> ScriptError {

@@ -6,6 +6,8 @@ use crate::script::value::{Item, NESTING_MAX, SIZE_MAX, Value};
 
 /// The number of values that the variables of a node can always hold.
 const NODE_SIZE_MIN: u32 = 250;
+/// The largest output of all nodes together, counted in values.
+const OUTPUT_MAX: u32 = 4_000_000;
 
 impl Machine<'_> {
     /// Counts steps of work.
@@ -22,6 +24,19 @@ impl Machine<'_> {
                 Err(ScriptError::new(range, en, zh))
             }
         }
+    }
+
+    /// Counts output: a run keeps every message, note and event, so that they must have an end.
+    pub(super) fn put_out(&mut self, range: TextRange, size: u32) -> Computed<()> {
+        self.output = self.output.saturating_add(size);
+        if self.output <= OUTPUT_MAX / self.program.nodes.len().max(1) as u32 {
+            return Ok(());
+        }
+        Err(ScriptError::new(
+            range,
+            "this node has made more messages, notes and timers than a run can keep",
+            "这个节点产生的消息、备注和定时器太多，一次运行存不下",
+        ))
     }
 
     /// Refuses a value that has become too large.

@@ -10,7 +10,7 @@ mod statements;
 
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::program::{Body, Formula, Program, Storage};
-use crate::script::value::{Node, Value};
+use crate::script::value::{Node, Value, shortened};
 
 /// The largest number of steps of a reaction.
 pub const REACTION_STEPS_MAX: u32 = 10_000;
@@ -92,6 +92,17 @@ pub struct Ran {
     pub value: Option<Value>,
 }
 
+/// The circumstances in which a node reacts.
+#[derive(Clone, Copy, Debug)]
+pub struct Circumstances {
+    pub clock_ms: i64,
+    /// Whether the node is a client of a register and has a read to answer.
+    pub is_reading: bool,
+    /// The output of the node since its start: what a run has to keep of it, counted in values.
+    pub output: u32,
+    pub is_traced: bool,
+}
+
 /// What came of a reaction.
 #[derive(Clone, Debug, Default)]
 pub struct Outcome {
@@ -99,6 +110,8 @@ pub struct Outcome {
     pub effects: Vec<Effect>,
     pub error: Option<ScriptError>,
     pub steps: u32,
+    /// The output of the node since its start, with that of this reaction.
+    pub output: u32,
     /// Empty if the reaction was not traced.
     pub ran: Vec<Ran>,
 }
@@ -120,18 +133,19 @@ pub trait ClusterView {
 pub fn react(
     program: &Program,
     me: Node,
-    clock_ms: i64,
     memory: &mut Vec<Value>,
     trigger: Trigger,
-    is_traced: bool,
+    Circumstances { clock_ms, is_reading, output, is_traced }: Circumstances,
 ) -> Outcome {
     let mut machine = Machine::new(program, memory, REACTION_STEPS_MAX);
     (machine.me, machine.clock_ms) = (Some(me), clock_ms);
+    (machine.is_reading, machine.output) = (is_reading, output);
     machine.ran = is_traced.then(Vec::new);
     let result = machine.react(trigger);
     Outcome {
         error: result.err(),
         steps: REACTION_STEPS_MAX - machine.steps_left,
+        output: machine.output,
         effects: machine.effects,
         ran: machine.ran.unwrap_or_default(),
     }
@@ -186,7 +200,7 @@ pub fn evidence(program: &Program, formula: &Formula, cluster: &dyn ClusterView)
     let mut machine = Machine::new(program, &mut memory, PROPERTY_STEPS_MAX);
     machine.cluster = Some(cluster);
     machine.locals = vec![Value::None; usize::from(formula.locals)];
-    machine.evidence(&formula.value, false).unwrap_or_default().join(", ")
+    shortened(machine.evidence(&formula.value, false).unwrap_or_default().join(", "))
 }
 
 struct Machine<'a> {
@@ -194,6 +208,8 @@ struct Machine<'a> {
     me: Option<Node>,
     sender: Option<Node>,
     clock_ms: i64,
+    is_reading: bool,
+    output: u32,
     /// The variables of the node.
     memory: &'a mut Vec<Value>,
     /// The disk's record as it was last written; `None` while nothing on disk has changed.
@@ -219,6 +235,8 @@ impl<'a> Machine<'a> {
             me: None,
             sender: None,
             clock_ms: 0,
+            is_reading: false,
+            output: 0,
             memory,
             written: None,
             changed: None,

@@ -5,10 +5,7 @@ use std::sync::Arc;
 
 use crate::script::interpreter::kind_of;
 use crate::script::program::{Change, Operator};
-use crate::script::value::{Items, Value};
-
-/// The longest text that is put together, in bytes.
-const TEXT_BYTES_MAX: usize = 1_000;
+use crate::script::value::{Items, TEXT_BYTES_MAX, Value};
 
 type Said = [String; 2];
 

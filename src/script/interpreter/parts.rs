@@ -85,7 +85,7 @@ impl Machine<'_> {
     ) -> Computed<Value> {
         // What is missing has nothing in it.
         let items = if *of == Value::None { 0 } else { self.count_items(range, of)? };
-        self.work(range, items / 4)?;
+        self.work(range, items / 4 + argument.size() as usize / 8)?;
         let place = || (0..items).position(|place| of.item(place) == Some(&argument));
         match (part, &argument) {
             (Part::Has, _) => Ok(Value::Bool(place().is_some())),

@@ -5,13 +5,18 @@ use crate::script::interpreter::operators::change_at;
 use crate::script::interpreter::{
     Computed, Effect, MESSAGE_SIZE_MAX, Machine, OpenChoice, kind_of,
 };
-use crate::script::program::{Change, Expr, Place, Root, Span, Statement, StatementKind, Storage};
+use crate::script::program::{
+    Change, Expr, Place, Root, Span, Statement, StatementKind, Storage, TIMER_MS_MAX,
+};
 use crate::script::value::{Item, Node, Value};
 
-/// The longest duration of a timer, in ms.
-const TIMER_MS_MAX: i64 = 1_000_000;
 /// What a message costs, in steps.
 const SEND_STEPS: usize = 10;
+/// What a note or an answer costs besides its values, in steps.
+const TELL_STEPS: usize = 100;
+/// The output that a message or a timer counts as, and a note or an answer, besides their values.
+const EVENT_OUTPUT: u32 = 8;
+const TELL_OUTPUT: u32 = 40;
 
 /// How a block ended.
 pub enum Flow {
@@ -70,6 +75,7 @@ impl Machine<'_> {
             StatementKind::Note(value) => {
                 let value = self.eval(value)?;
                 self.trace(range, None);
+                self.count_told(range, &value)?;
                 self.effects.push(Effect::Note(value));
             }
             StatementKind::Start(timer, span) => {
@@ -78,7 +84,7 @@ impl Machine<'_> {
                     Some(Span { min, max }) => {
                         let min_ms = self.duration(min)?;
                         let max_ms = max.as_ref().map(|max| self.duration(max)).transpose()?;
-                        self.start(*timer, min_ms, max_ms);
+                        self.start(range, *timer, min_ms, max_ms)?;
                     }
                     None => self.start_timer(*timer)?,
                 }
@@ -99,10 +105,16 @@ impl Machine<'_> {
         Ok(Flow::Through)
     }
 
-    /// A register holds a number, so its clients are told one.
-    fn check_answer(&self, range: TextRange, value: &Value) -> Computed<()> {
-        let is_client = self.me.is_some_and(|me| self.program.role(me.id).is_client());
-        if !is_client || matches!(value, Value::None | Value::Number(_)) {
+    /// Counts what a note or an answer costs.
+    fn count_told(&mut self, range: TextRange, value: &Value) -> Computed<()> {
+        self.work(range, TELL_STEPS + value.size() as usize)?;
+        self.put_out(range, TELL_OUTPUT + value.size())
+    }
+
+    /// Counts and checks an answer: a register holds a number, so a read finds one.
+    fn check_answer(&mut self, range: TextRange, value: &Value) -> Computed<()> {
+        self.count_told(range, value)?;
+        if !self.is_reading || matches!(value, Value::None | Value::Number(_)) {
             return Ok(());
         }
         let (en, zh) = kind_of(value);
@@ -150,7 +162,8 @@ impl Machine<'_> {
     ) -> Computed<()> {
         let values: Vec<Value> =
             arguments.iter().map(|value| self.eval(value)).collect::<Computed<_>>()?;
-        if values.iter().map(Item::size).fold(0, u32::saturating_add) > MESSAGE_SIZE_MAX {
+        let size = values.iter().map(Item::size).fold(0, u32::saturating_add);
+        if size > MESSAGE_SIZE_MAX {
             return Err(ScriptError::new(
                 range,
                 format!("this message carries more than {MESSAGE_SIZE_MAX} values"),
@@ -170,9 +183,13 @@ impl Machine<'_> {
                 }
             },
         };
+        // The receivers share what is in lists, sets and maps.
+        self.work(range, size as usize / 8)?;
+        self.put_out(range, size)?;
         self.save(false);
         for to in receivers {
             self.work(range, SEND_STEPS)?;
+            self.put_out(range, EVENT_OUTPUT + values.len() as u32)?;
             self.effects.push(Effect::Send { to, message, values: values.clone() });
         }
         Ok(())
@@ -211,13 +228,20 @@ impl Machine<'_> {
             }
             None => None,
         };
-        self.start(index, min_ms, max_ms);
-        Ok(())
+        self.start(span.min.value.range, index, min_ms, max_ms)
     }
 
-    fn start(&mut self, timer: u16, min_ms: u64, max_ms: Option<u64>) {
+    fn start(
+        &mut self,
+        range: TextRange,
+        timer: u16,
+        min_ms: u64,
+        max_ms: Option<u64>,
+    ) -> Computed<()> {
+        self.put_out(range, EVENT_OUTPUT)?;
         let max_ms = max_ms.unwrap_or(min_ms).max(min_ms);
         self.effects.push(Effect::Start { timer, min_ms, max_ms });
+        Ok(())
     }
 
     fn duration(&mut self, expr: &Expr) -> Computed<u64> {

@@ -149,6 +149,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
                 timers.push(Timer {
                     name: timer.name.text.to_string(),
                     repeats: timer.repeats,
+                    longest_ms: 0,
                     span: Span { min, max: None },
                     body: Body::default(),
                 });
@@ -252,8 +253,10 @@ impl<'a, E: Complaint> Resolver<'a, E> {
                 let max = timer.span.max.as_ref();
                 let max = max.map(|max| self.formula(Place::Node, max)).transpose()?;
                 let body = self.body(Place::Reaction, &[], None, &timer.body)?;
-                let timers = &mut self.program.roles[role].timers;
-                if let Some(known) = timers.iter_mut().find(|t| t.name == timer.name.text) {
+                let role = &mut self.program.roles[role];
+                if let Some(index) = role.timers.iter().position(|t| t.name == timer.name.text) {
+                    role.record_duration(index, &max.as_ref().unwrap_or(&min).value);
+                    let known = &mut role.timers[index];
                     (known.span, known.body) = (Span { min, max }, body);
                 }
             }

@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 use crate::script::Compute;
 use crate::script::error::{Complaint, TextRange};
+use crate::script::lexer::BYTE_ORDER_MARK;
 use crate::script::parts::{Part, Takes};
 use crate::script::program::{Formula, Member, Program, Role};
 use crate::script::tree::{Declaration, Expr, Name};
@@ -85,7 +86,7 @@ struct Resolver<'a, E> {
 
 impl<'a, E: Complaint> Resolver<'a, E> {
     fn new(text: &str, compute: Compute) -> Resolver<'a, E> {
-        let first = text.lines().next().unwrap_or_default();
+        let first = text.trim_start_matches(BYTE_ORDER_MARK).lines().next().unwrap_or_default();
         let title = first.trim_start().strip_prefix("//").unwrap_or_default().trim().to_string();
         Resolver {
             compute,
@@ -161,7 +162,11 @@ impl<'a, E: Complaint> Resolver<'a, E> {
             return known as u16;
         }
         let part = Part::named(name.text).filter(|(_, takes)| *takes == Takes::Nothing);
-        members.push(Member { name: Arc::from(name.text), part: part.map(|(part, _)| part) });
+        members.push(Member {
+            name: Arc::from(name.text),
+            part: part.map(|(part, _)| part),
+            is_key: false,
+        });
         self.member_places.push(name.range);
         members.len() as u16 - 1
     }
@@ -193,6 +198,9 @@ impl<'a, E: Complaint> Resolver<'a, E> {
     /// Finds names behind a dot that nothing in the script has.
     fn finish(mut self) -> Result<Program, E> {
         self.check_sent()?;
+        for member in &mut self.program.members {
+            member.is_key = self.keys.contains(&&*member.name);
+        }
         let (roles, members) = (&mut self.program.roles, &self.program.members);
         for role in roles.iter_mut() {
             let of = members.iter().map(|member| variable(role, &member.name));
@@ -200,7 +208,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
         }
         for (index, member) in members.iter().enumerate() {
             let is_variable = roles.iter().any(|role| role.variable_of[index].is_some());
-            if is_variable || member.part.is_some() || self.keys.contains(&&*member.name) {
+            if is_variable || member.part.is_some() || member.is_key {
                 continue;
             }
             let place = self.member_places[index];

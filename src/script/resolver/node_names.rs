@@ -3,11 +3,10 @@
 /// The letters of each kind of node, in the order of `names`. `None` for a kind whose every short
 /// name is taken.
 pub fn letters(names: &[&str]) -> Vec<Option<String>> {
-    let mut order: Vec<usize> = (0..names.len()).collect();
     // Names of one or two letters leave nothing to choose from.
-    order.sort_by_key(|index| names[*index].len().min(3));
+    let of_length = |length| (0..names.len()).filter(move |at| names[*at].len().min(3) == length);
     let mut letters: Vec<Option<String>> = vec![None; names.len()];
-    for index in order {
+    for index in (0..4).flat_map(of_length) {
         let free = candidates(names[index])
             .into_iter()
             .find(|candidate| !letters.iter().flatten().any(|taken| taken == candidate));

@@ -83,7 +83,12 @@ impl<'a, E: Complaint> Resolver<'a, E> {
             Written::Note(value) => StatementKind::Note(self.expr(value)?),
             Written::Start { timer, span } => {
                 let span = span.as_ref().map(|span| self.span(span)).transpose()?;
-                StatementKind::Start(self.timer(*timer)?, span)
+                let timer = self.timer(*timer)?;
+                if let (Some(role), Some(Span { min, max })) = (self.role, &span) {
+                    let longest = max.as_ref().unwrap_or(min);
+                    self.program.roles[role].record_duration(timer.into(), longest);
+                }
+                StatementKind::Start(timer, span)
             }
             Written::Stop(timer) => StatementKind::Stop(self.timer(*timer)?),
             Written::Either(branches) => self.either(range, branches, may_choose)?,

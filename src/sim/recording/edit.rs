@@ -1,12 +1,10 @@
 //! Edits of a recorded run. Nothing before the first difference between the scripts changes, so the
 //! run continues from the last snapshot before it.
 
-use crate::sim::protocol::{NodeId, Protocol};
+use crate::sim::protocol::Protocol;
 use crate::sim::recording::run::Run;
 use crate::sim::scheduler::SimulationConfig;
 use crate::sim::time::Time;
-
-type Request<P> = (Time, NodeId, <P as Protocol>::Request);
 
 impl<P: Protocol> Run<P> {
     /// Replaces the setup. Of the events simulated so far those stay that [`Run::in_common_with`]
@@ -20,7 +18,6 @@ impl<P: Protocol> Run<P> {
         if self.latest.now() >= first_difference(&self.setup, &setup) {
             self.go_back(kept);
         }
-        self.expect_requests_of(&setup);
         self.setup = setup;
         self.finished = false;
         self.reset_cursor();
@@ -44,18 +41,6 @@ impl<P: Protocol> Run<P> {
         self.latest = self.snapshots.latest(applied).1.clone();
         self.observer = self.observers.latest(applied).1.clone();
         self.trace.truncate(applied, &self.latest);
-    }
-
-    /// Worlds know which requests are still to come; no snapshot here has made one that differs.
-    fn expect_requests_of(&mut self, setup: &SimulationConfig<P>) {
-        let (old, new) = (&self.setup.requests, &setup.requests);
-        let same = common(old, new);
-        let named = |(_, node, request): &Request<P>| (*node, request.clone());
-        let gone: Vec<(NodeId, P::Request)> = old[same..].iter().map(named).collect();
-        for sim in self.snapshots.iter_mut().chain([&mut self.latest]) {
-            gone.iter().for_each(|request| sim.world.remove_upcoming(request));
-            sim.world.add_upcoming(new[same..].iter().map(named));
-        }
     }
 }
 

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use crate::sim::event::{Event, EventCategory};
-use crate::sim::protocol::{Goal, Protocol};
+use crate::sim::protocol::{Effect, Goal, Protocol};
 use crate::sim::recording::spaced::Spaced;
 use crate::sim::recording::trace::Trace;
 use crate::sim::scheduler::{Simulation, SimulationConfig};
@@ -130,6 +130,7 @@ impl<P: Protocol> Run<P> {
     fn record(&mut self, event: Event<P>) {
         let index = self.event_count();
         let (time, category, node) = (event.time, event.kind.category(), event.kind.node());
+        let answers = event.effects.iter().any(|effect| matches!(effect, Effect::Reply(_)));
         self.trace.push(event);
         if matches!(category, EventCategory::Cut | EventCategory::Heal) {
             self.trace.set_isolated(&isolated_nodes(&self.latest.world));
@@ -146,7 +147,8 @@ impl<P: Protocol> Run<P> {
         self.setup.protocol.observe(&mut self.observer, &view, &mut findings);
         self.trace.observations.extend(findings.into_iter().map(|finding| (index, finding)));
         let goal = self.setup.protocol.goal(&self.observer, &self.latest.world);
-        if self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
+        let waits_anew = answers && goal == Goal::Possible;
+        if waits_anew || self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
             self.trace.goals.push((index, time, goal));
         }
         let applied = index + 1;

@@ -50,8 +50,4 @@ impl<T> Spaced<T> {
             self.spacing *= 2;
         }
     }
-
-    pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut T> {
-        self.items.iter_mut().map(|(_, item)| item)
-    }
 }

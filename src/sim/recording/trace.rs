@@ -105,7 +105,8 @@ pub struct Trace<P: Protocol> {
     pub observations: Vec<(u32, Observation<P::Finding>)>,
     /// Notes of the protocol, each with its event.
     pub notes: Vec<(u32, P::Note)>,
-    /// Changes of the liveness goal: event, time and new state.
+    /// Changes of the liveness goal: event, time and new state. An answer is progress, so the wait
+    /// for the goal begins anew with each.
     pub goals: Vec<(u32, Time, Goal)>,
     /// Periods of crashes, pauses and isolation: few.
     pub intervals: Vec<Interval>,

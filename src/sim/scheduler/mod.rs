@@ -84,10 +84,9 @@ pub struct Simulation<P: Protocol> {
 
 impl<P: Protocol> Simulation<P> {
     pub fn new(setup: &SimulationConfig<P>) -> Simulation<P> {
-        let requests = setup.requests.iter().map(|(_, node, request)| (*node, request.clone()));
-        let (world, started) = World::new(&setup.protocol, requests, FaultBudget::UNLIMITED);
+        let (world, started) = World::new(&setup.protocol, [], FaultBudget::UNLIMITED);
         Simulation {
-            world: world.without_messages(),
+            world: world.for_timed_run(),
             now: Time::ZERO,
             flights: LiteMap::new(),
             runtimes: vec![NodeRuntime::default(); started.len()],

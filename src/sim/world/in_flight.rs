@@ -11,9 +11,10 @@ use crate::sim::world::action::{Action, Envelope};
 pub(super) type InFlight<P> = LiteMap<Envelope<P>, u32>;
 
 impl<P: Protocol> World<P> {
-    /// The world as a timed run has it: its scheduler keeps the messages.
-    pub fn without_messages(self) -> World<P> {
-        World { in_flight: LiteMap::new(), ..self }
+    /// The world as a timed run has it: its scheduler keeps the messages, and its script the
+    /// requests to come.
+    pub fn for_timed_run(self) -> World<P> {
+        World { in_flight: LiteMap::new(), upcoming: LiteMap::new(), ..self }
     }
 
     /// Removes the message that the action delivers or drops, and adds the copy that it makes.

@@ -19,6 +19,12 @@ use crate::sim::world::action::{Action, Envelope, FaultBudget, consume};
 use crate::sim::world::in_flight::InFlight;
 use crate::sim::world::network::Link;
 
+/// Requests that were made, sorted. Copies of a world share such blocks, because the recording of a
+/// long run keeps many copies.
+type AskedBlock<P> = LiteMap<(NodeId, <P as Protocol>::Request), ()>;
+
+const REQUESTS_PER_BLOCK: usize = 64;
+
 /// A timer that is running.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ArmedTimer<P: Protocol> {
@@ -84,9 +90,9 @@ pub struct World<P: Protocol> {
     /// Empty in a timed run: its scheduler has them, with their times.
     pub(super) in_flight: InFlight<P>,
     pub(super) cuts: LiteMap<Link, ()>,
-    /// Requests that are still to come.
+    /// Requests that are still to come. Empty in a timed run: its script has them.
     pub(super) upcoming: LiteMap<(NodeId, P::Request), u32>,
-    asked: LiteMap<(NodeId, P::Request), ()>,
+    pub(super) asked: Vec<Arc<AskedBlock<P>>>,
     pub(super) budget: FaultBudget,
 }
 
@@ -115,10 +121,12 @@ impl<P: Protocol> World<P> {
             in_flight: LiteMap::new(),
             cuts: LiteMap::new(),
             upcoming: LiteMap::new(),
-            asked: LiteMap::new(),
+            asked: Vec::new(),
             budget,
         };
-        world.add_upcoming(requests);
+        for request in requests {
+            *world.upcoming.entry(request).or_insert(0) += 1;
+        }
         let mut started = Vec::new();
         for id in (0..protocol.nodes()).map(NodeId) {
             let effects = world.start(protocol, id);
@@ -152,7 +160,7 @@ impl<P: Protocol> World<P> {
         self.nodes.len() * size_of::<Arc<Node<P>>>()
             + size_of::<Node<P>>()
             + self.in_flight.len() * size_of::<(Envelope<P>, u32)>()
-            + (self.upcoming.len() + self.asked.len()) * size_of::<(NodeId, P::Request)>()
+            + self.upcoming.len() * size_of::<(NodeId, P::Request)>()
             + self.cuts.len() * size_of::<Link>()
     }
 
@@ -166,7 +174,7 @@ impl<P: Protocol> World<P> {
 
     /// Every request made so far, including those that found their node down.
     pub fn asked(&self) -> impl Iterator<Item = (NodeId, &P::Request)> {
-        self.asked.keys().map(|(node, request)| (*node, request))
+        self.asked.iter().flat_map(|block| block.keys()).map(|(node, request)| (*node, request))
     }
 
     /// Takes an enabled action and returns its effects in order. Effects behind a forced write are
@@ -278,30 +286,17 @@ impl<P: Protocol> World<P> {
         Arc::make_mut(&mut self.nodes[id.index()])
     }
 
-    /// Adds requests that are still to come.
-    pub(super) fn add_upcoming(
-        &mut self,
-        requests: impl IntoIterator<Item = (NodeId, P::Request)>,
-    ) {
-        for request in requests {
-            *self.upcoming.entry(request).or_insert(0) += 1;
-        }
-    }
-
-    /// Removes a request from those that are still to come.
-    pub(super) fn remove_upcoming(&mut self, request: &(NodeId, P::Request)) {
-        if let Some(count) = self.upcoming.get_mut(request) {
-            *count -= 1;
-            if *count == 0 {
-                self.upcoming.remove(request);
-            }
-        }
-    }
-
     fn record_request(&mut self, node: NodeId, request: &P::Request) {
         let key = (node, request.clone());
-        self.remove_upcoming(&key);
-        self.asked.insert(key, ());
+        if let Some(count) = self.upcoming.remove(&key).filter(|count| *count > 1) {
+            self.upcoming.insert(key.clone(), count - 1);
+        }
+        if self.asked.last().is_none_or(|block| block.len() == REQUESTS_PER_BLOCK) {
+            self.asked.push(Arc::default());
+        }
+        if let Some(block) = self.asked.last_mut() {
+            Arc::make_mut(block).insert(key, ());
+        }
     }
 
     fn crash(&mut self, id: NodeId, torn: bool) {

@@ -27,7 +27,9 @@ impl<P: Protocol> World<P> {
         let mut moved = self.without_nodes();
         let at = |(node, request): &(NodeId, P::Request)| (place(*node), request.clone());
         moved.cuts = self.cuts.keys().map(|(from, to)| ((place(*from), place(*to)), ())).collect();
-        moved.asked = self.asked.keys().map(|asked| (at(asked), ())).collect();
+        for block in &mut moved.asked {
+            *block = Arc::new(block.keys().map(|asked| (at(asked), ())).collect());
+        }
         moved.upcoming = self.upcoming.iter().map(|(next, count)| (at(next), *count)).collect();
         moved
     }

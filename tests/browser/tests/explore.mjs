@@ -276,7 +276,7 @@ export default [
     async run(tab) {
       await dialog(tab, "paxos.forget");
       await tab.click(`${DIALOG} >> role=button|When did it become inevitable?`);
-      await tab.until("a sentence", () => /From .* ms on every one of 40/.test(document.querySelector(".futures").innerText));
+      await tab.until("a sentence", () => /From .* ms on every one of 40.*The search confirms it/.test(document.querySelector(".futures").innerText));
       await tab.press("Escape");
       assert.ok((await tab.count(".scrubber .chances title")) > 10);
     },

@@ -8,6 +8,19 @@ const scrolled = () => document.scrollingElement.scrollTop;
 
 export default [
   {
+    name: "phone: at the end of a story the next one is in view",
+    tab: PHONE,
+    async run(tab) {
+      await open(tab, "backup.github", "?ui=story&lang=zh");
+      await tab.find(".told-note .nav");
+      await tab.press("End");
+      await tab.until("the link above the transport", () => {
+        const box = (part) => document.querySelector(part)?.getBoundingClientRect();
+        return box(".ended a")?.bottom <= box("footer.transport").top;
+      });
+    },
+  },
+  {
     name: "phone: a story opens at its picture, and an experiment plays in view",
     tab: PHONE,
     async run(tab) {

@@ -190,6 +190,19 @@ export default [
     },
   },
   {
+    name: "script: a search in which clocks stood still says so, and has no tick",
+    async run(tab) {
+      await open(tab, "own.late");
+      const { link } = await state(tab);
+      await write(tab, "{ log.push(token) }", "{ note clock; if token >= log.last { log.push(token) } }");
+      await rerun(tab, link);
+      await tab.click(button("Search every schedule"));
+      await tab.find("role=link|~Next: Exercise 4");
+      assert.match(await tab.text(".search-box"), /^[^✓]*Clocks stood still/);
+      assert.match(await tab.text(".exercise .solved"), /^Accepted, but not proved/);
+    },
+  },
+  {
     name: "script: a link holds it, and undo takes it back",
     async run(tab) {
       await open(tab, FIRST);

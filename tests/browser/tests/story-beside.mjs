@@ -13,6 +13,29 @@ const isInView = (id) => {
 
 export default [
   {
+    name: "beside a story: a switched rule says what holds now, and the experiment and the promise stay",
+    async run(tab) {
+      await open(tab, "paxos.first?q2=all", STORY);
+      await tab.find(".put-aside");
+      assert.doesNotMatch(await tab.text(".law"), /majority/);
+      assert.equal(await tab.count(".beside-note .experiment button"), 1);
+      assert.equal(await tab.count(".beside-note .inv"), 1);
+    },
+  },
+  {
+    name: "story: on a tablet the button over the picture covers no node",
+    tab: { width: 768, height: 1024 },
+    async run(tab) {
+      await open(tab, "raft.first", STORY);
+      await tab.find(".logs");
+      await tab.until("nodes below the button", () => {
+        const { bottom } = document.querySelector(".pictures > .corner").getBoundingClientRect();
+        const nodes = [...document.querySelectorAll(".cluster circle.body")];
+        return nodes.length > 0 && nodes.every((body) => body.getBoundingClientRect().top >= bottom);
+      });
+    },
+  },
+  {
     name: "story: Space goes on after a node was clicked, and presses one that was reached by keyboard",
     async run(tab) {
       await open(tab, "paxos.crash", STORY);

@@ -1,6 +1,11 @@
 //! Protocols of one's own on the command line: files that end with `.sb`.
 
-use crate::cli::commands::{printed, refused};
+use std::fs;
+use std::path::Path;
+
+use splitbrain::script::LANGUAGE_VERSION;
+
+use crate::cli::commands::{printed, refused, splitbrain};
 
 const RING: &str = "examples/scripts/ring.sb";
 
@@ -8,7 +13,7 @@ const RING: &str = "examples/scripts/ring.sb";
 fn a_script_is_run_searched_and_linked_like_a_scenario() {
     let run = printed(&["run", RING, "--until", "100"], "");
     assert!(run.contains("→ N2 #1 Token [1, N1]"), "{run}");
-    let text = std::fs::read_to_string(RING).expect("a script");
+    let text = fs::read_to_string(RING).expect("a script");
     assert_eq!(printed(&["run", "-", "--until", "100"], &text), run);
     let link = printed(&["link", "encode", RING], "");
     assert_eq!(printed(&["run", link.trim(), "--until", "100"], ""), run);
@@ -25,4 +30,113 @@ fn an_error_has_its_file_and_its_place() {
         "standard input:2:14: there is no variable \"x\": \"let x = …\" makes one"
     );
     assert!(refused(&["run", "nowhere.sb"], "").starts_with("nowhere.sb: "));
+}
+
+/// Whether a script passes `check` with at most 1,000 states, and what is printed.
+fn checked(name: &str, text: &str) -> (bool, String) {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    fs::write(&path, text).expect("written");
+    let output = splitbrain(&["check", &path.to_string_lossy(), "--limit", "1000"], "");
+    (output.status.success(), String::from_utf8(output.stdout).expect("text"))
+}
+
+#[test]
+fn a_search_that_stops_at_its_limit_is_no_pass() {
+    let text = "node A * 4 { let n = 0\n every t(100) { n += 1 } }\n\
+                always \"small\": A[0].n < 90\nsearch timer=100";
+    let (passes, told) = checked("limit.sb", text);
+    assert!(!passes && told.contains("limit.sb:3: small\n    undecided"), "{told}");
+    assert!(checked("limit.sb", &text.replace("timer=100", "timer=2")).0);
+}
+
+#[test]
+fn a_search_says_that_clocks_stood_still() {
+    for (first, condition, is_said) in
+        [("clock", "true", true), ("0", "A.clock < 900", true), ("0", "true", false)]
+    {
+        let text =
+            format!("node A {{ on start {{ note {first} }} }}\nalways \"x\": {condition}\nsearch");
+        for told in [printed(&["explore", "-"], &text), checked("clock.sb", &text).1] {
+            assert_eq!(told.contains("clocks stood still"), is_said, "{text}: {told}");
+        }
+    }
+    assert!(
+        printed(&["explore", "lock", "--budget", "", "--limit", "10"], "").contains("stood still")
+    );
+}
+
+#[test]
+fn the_goal_that_is_missed_is_blamed() {
+    for missed in ["false", "answers.size == 1"] {
+        let text = format!("node A {{ }}\neventually \"yes\": true\neventually \"no\": {missed}");
+        let (passes, told) = checked("goals.sb", &text);
+        assert!(!passes && told.contains("goals.sb:3: no\n    not true at the end"), "{told}");
+    }
+}
+
+#[test]
+fn a_request_comes_as_late_as_a_violation_needs_it_or_the_steps_are_listed() {
+    let text = "node A { let bad = false, short = false\n on start { start long }\n\
+                on request { start quick; short = true }\n timer quick(10) { short = false }\n\
+                timer long(100) { bad = short } }\nask A\nalways \"ok\": !A.bad\nsearch timer=3";
+    let (_, told) = checked("late.sb", text);
+    assert!(told.contains("2 steps in another schedule: splitbrain run"), "{told}");
+    let never = "node A { let n = 0, bad = false\n every quick(10) { n += 1 }\n\
+                 every long(100) { bad = n == 1 } }\nalways \"ok\": !A.bad\nsearch timer=2";
+    let (_, told) = checked("late.sb", never);
+    assert!(told.contains("was found: A timer quick; A timer long"), "{told}");
+}
+
+/// Each example with a change, and the steps in which the search that it asks for breaks it.
+const VERDICTS: &[(&str, (&str, &str), Option<u32>)] = &[
+    ("clocks", ("", ""), None),
+    ("queue", ("", ""), Some(15)),
+    ("queue", ("once = false", "once = true"), None),
+    ("raft", ("", ""), None),
+    ("register", (", C2 read at 60, C1 write 2 at 70, C2 read at 130", "\nsearch"), None),
+    ("ring", ("", ""), Some(3)),
+    ("ring", ("numbered = false", "numbered = true"), None),
+    ("saga", ("", ""), Some(11)),
+    ("saga", ("remembers = false", "remembers = true"), None),
+    ("snapshot", ("", ""), None),
+    ("snapshot", ("ordered = true", "ordered = false"), Some(8)),
+];
+
+#[test]
+fn examples_hold_and_break_in_the_search_that_they_ask_for() {
+    for (name, (old, new), steps) in VERDICTS {
+        let text = fs::read_to_string(format!("examples/scripts/{name}.sb")).expect(name);
+        assert!(text.contains(old), "{name} has no {old}");
+        let told = printed(&["explore", "-"], &text.replacen(old, new, 1));
+        let is_right = match steps {
+            Some(steps) => told.ends_with(&format!(" in {steps} steps\n")),
+            None => told.contains("holds The script runs") && !told.contains("violated"),
+        };
+        assert!(is_right, "{name} with {new}: {told}");
+    }
+}
+
+/// A run that changes while its script does not needs a new [`LANGUAGE_VERSION`].
+#[test]
+fn examples_have_their_golden_runs() {
+    assert!(printed(&["--version"], "").contains(&format!("language {LANGUAGE_VERSION}")));
+    for file in fs::read_dir("examples/scripts").expect("the examples") {
+        let script = file.expect("a file").path();
+        let name = script.file_stem().expect("a name").to_string_lossy();
+        assert!(VERDICTS.iter().any(|(known, ..)| *known == name), "{name} has no verdict");
+        let run = printed(&["run", &script.to_string_lossy()], "");
+        let golden = format!("tests/golden/scripts/{name}.txt");
+        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
+            fs::write(&golden, &run).expect("written");
+        }
+        assert_eq!(fs::read_to_string(&golden).expect(&golden), run, "UPDATE=1 writes it anew");
+    }
+}
+
+#[test]
+fn of_a_storm_of_messages_only_a_sample_is_drawn() {
+    let text = "node A * 40 { on start { send M() to nodes }\n on M() { send M() to nodes } }";
+    let picture = printed(&["render", "-", "--at", "3", "--view", "cluster"], text);
+    // 1,600 are in flight, and each that is drawn has two groups.
+    assert!((1_600..2_000).contains(&picture.matches("<g").count()));
 }

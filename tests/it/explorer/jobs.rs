@@ -2,16 +2,23 @@
 //! random futures, challenges.
 
 use std::cell::Cell;
+use std::collections::HashSet;
 
 use splitbrain::catalog::{self, PROTOCOLS};
+use splitbrain::explorer::model::Model;
+use splitbrain::explorer::protocol_model::ProtocolModel;
+use splitbrain::explorer::protocol_search::escape::find_escape;
 use splitbrain::presentation::player::Player;
 use splitbrain::presentation::search_job::{
-    Budget, Job, JobRequest, Limits, Outcome, Report, SearchTask, Share,
+    Budget, Escape, Job, JobRequest, Limits, Outcome, Report, SearchTask, Share,
 };
+use splitbrain::presentation::violation_search::{self, SearchScope};
+use splitbrain::protocols::paxos::Paxos;
 use splitbrain::scenario::challenge::{Challenge, ChallengeStatus, judge};
 use splitbrain::scenario::gallery::Entry;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::Scenario;
+use splitbrain::sim::protocol::Configured;
 
 use crate::support::runs::{finished, open, valid, violated_in};
 
@@ -126,7 +133,53 @@ fn futures_of_a_broken_run_come_to_break_for_sure() {
     assert_eq!((&report.outcome, report.shares.len()), (&Outcome::Counted, 4));
     let Share { broken: first, of, .. } = report.shares[0];
     assert!(of == 20 && first < 20, "{:?}", report.shares);
-    assert_eq!(report.shares[3], Share { event: broken + 1, broken: 20, of: 20 });
+    assert_eq!(
+        report.shares[3],
+        Share { event: broken + 1, broken: 20, of: 20, escape: Escape::Impossible }
+    );
+}
+
+/// Whether some schedule ends without a violation, by the plain transition relation.
+fn has_escape(model: &ProtocolModel<Paxos>) -> bool {
+    let (mut waiting, mut seen) = (model.initial(), HashSet::new());
+    while let Some(state) = waiting.pop() {
+        if state.broken == 0 && seen.insert(state.clone()) {
+            let mut actions = Vec::new();
+            model.actions(&state, &mut actions);
+            if actions.is_empty() {
+                return true;
+            }
+            waiting.extend(actions.iter().filter_map(|action| model.next(&state, action)));
+        }
+    }
+    false
+}
+
+#[test]
+fn a_violation_is_inevitable_where_no_schedule_escapes_it() {
+    let scenario = open("paxos?n=2&adopt=ignore&q=0-0-blue.30-1-green");
+    let violations = finished(&scenario).violations(splitbrain::lang::Lang::En);
+    let broken = violations.iter().map(|violation| violation.event).min().expect("a violation");
+    let model = |events, budget| {
+        let scope =
+            SearchScope { events, budget: Budget::parse(budget).expect(budget), wanted: None };
+        violation_search::model(&scenario, Paxos::from_params, scope).expect("a model")
+    };
+    let mut found = Vec::new();
+    for budget in ["crash=0", "lose=1"] {
+        for events in broken - 10..=broken {
+            let escape = find_escape(model(events, budget), u64::MAX);
+            let expected = if has_escape(&model(events, budget)) {
+                Escape::Exists
+            } else {
+                Escape::Impossible
+            };
+            assert_eq!(escape, expected, "{budget}, after {events} events");
+            found.push(escape);
+        }
+    }
+    assert!(found.contains(&Escape::Exists) && found.contains(&Escape::Impossible), "{found:?}");
+    assert_eq!(find_escape(model(0, "crash=0"), 10), Escape::Unknown);
 }
 
 #[test]

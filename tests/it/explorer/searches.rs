@@ -20,6 +20,14 @@ fn hunted(payload: &str, budget: &str) -> Box<dyn ViolationSearch> {
     hunted_from(payload, budget, 0, u64::MAX)
 }
 
+/// The number of events of the scenario's own run that go before a search.
+fn events_before(payload: &str, from_ms: u64) -> u32 {
+    match from_ms {
+        0 => 0,
+        ms => finished(&open(payload)).events_until(Time::from_ms(ms)),
+    }
+}
+
 /// Hunts on from after so many milliseconds of the scenario's own run.
 fn hunted_from(
     payload: &str,
@@ -29,10 +37,7 @@ fn hunted_from(
 ) -> Box<dyn ViolationSearch> {
     let scenario = open(payload);
     let budget = Budget::parse(budget).expect(budget);
-    let events = match from_ms {
-        0 => 0,
-        ms => finished(&scenario).events_until(Time::from_ms(ms)),
-    };
+    let events = events_before(payload, from_ms);
     let settings = Settings {
         symmetry: true,
         relevant_only: true,
@@ -96,6 +101,17 @@ fn table() -> Vec<Row> {
         }
     };
     lines.map(read).collect()
+}
+
+/// The whole length of the run that is found for a broken rule: the events before the search, and
+/// the steps of its row, which [`complaint`] holds the search to.
+pub fn whole_length(protocol: &str, setting: &str) -> u64 {
+    let is_wanted = |row: &Row| {
+        let mut parts = row.payload.split(['?', '&']);
+        parts.next() == Some(protocol) && parts.any(|part| part == setting)
+    };
+    let length = |row: Row| u64::from(events_before(&row.payload, row.from_ms)) + row.steps as u64;
+    table().into_iter().filter(is_wanted).map(length).min().expect(setting)
 }
 
 /// Hunts, and plays the link of what was found: what is not as the table says.
@@ -270,6 +286,13 @@ fn assert_unbroken(rows: Vec<(&str, &str)>) {
 #[test]
 fn intact_protocols_are_exhausted() {
     assert_unbroken(unbroken());
+}
+
+/// No lease runs out in a search, so this one begins when a server has left and joined again.
+#[test]
+fn a_chain_that_has_changed_survives_every_crash() {
+    let link = "chain?net=f10000&until=900&q=500-0-wx1.546-1-rx&f=10c2.200r2";
+    assert_eq!(hunted_from(link, "crash=1", 479, 100_000).status(), SearchStatus::Exhausted);
 }
 
 #[test]

@@ -35,9 +35,21 @@ fn action(chance: &mut Chance, number: usize) -> Action {
     }
 }
 
+fn read_or_write(chance: &mut Chance, _: usize) -> Action {
+    let value = Some(chance.between(1, 6) as i64);
+    if chance.one_in(2) { Action::Write(value) } else { Action::Read(None) }
+}
+
+fn addition_first(chance: &mut Chance, number: usize) -> Action {
+    if number == 0 { Action::Update(Update::Add(1), None) } else { action(chance, number) }
+}
+
 /// Lets clients ask one copy, which is wrong now and then. Returns the history, and the operation
 /// whose answer the watcher could not explain.
-fn run(chance: &mut Chance, first: Option<Action>) -> (Vec<Operation>, Option<usize>) {
+fn run(
+    chance: &mut Chance,
+    action: fn(&mut Chance, usize) -> Action,
+) -> (Vec<Operation>, Option<usize>) {
     let (mut operations, mut watched) = (Vec::<Operation>::new(), WatchedClients::default());
     let (mut copy, mut found_broken): (Value, Option<usize>) = (None, None);
     let client = |name| Client { session: Session::default(), open: None, found: None, name };
@@ -46,8 +58,7 @@ fn run(chance: &mut Chance, first: Option<Action>) -> (Vec<Operation>, Option<us
         let id = chance.between(0, 2) as usize;
         let client = &mut clients[id];
         let Some(at) = client.open else {
-            let new = first.filter(|_| operations.is_empty());
-            let action = new.unwrap_or_else(|| action(chance, operations.len()));
+            let action = action(chance, operations.len());
             client.session.begin(Access { key: KEY, action });
             client.open = Some(operations.len());
             client.found = chance.one_in(2).then(|| apply(&mut copy, action));
@@ -93,32 +104,27 @@ fn searched(operations: &[Operation]) -> Option<usize> {
 
 #[test]
 fn numbers_break_where_the_general_search_says() {
-    let add = Action::Update(Update::Add(1), None);
     let mut holding = 0;
     for seed in histories(20_000) {
-        let (operations, found) = run(&mut Chance::new(seed), Some(add));
+        let (operations, found) = run(&mut Chance::new(seed), addition_first);
         assert_eq!(found, searched(&operations), "seed {seed}: {operations:#?}");
         holding += u64::from(found.is_none());
     }
     assert!((5_000..50_000).contains(&holding), "{holding} are linearizable");
 }
 
-/// What is open when the first number is added to is not judged.
+/// Also what is open at the first update, or when a value is first written again, is judged.
 #[test]
-fn a_register_that_becomes_a_number_is_never_blamed_for_nothing() {
-    let (mut same, mut broken) = (0, 0);
-    for seed in histories(20_000) {
-        let (operations, found) = run(&mut Chance::new(seed), None);
-        let searched = searched(&operations);
-        let place = |at: Option<usize>| match at.map(|at| operations[at].outcome) {
-            Some(Outcome::Ok(place)) => place,
-            _ => u32::MAX,
-        };
-        assert!(place(found) >= place(searched), "seed {seed}: {operations:#?}");
-        broken += u32::from(searched.is_some());
-        same += u32::from(searched.is_some() && found == searched);
+fn a_register_that_becomes_a_number_breaks_where_the_general_search_says() {
+    for action in [action, read_or_write] {
+        let mut broken = 0;
+        for seed in histories(20_000) {
+            let (operations, found) = run(&mut Chance::new(seed), action);
+            assert_eq!(found, searched(&operations), "seed {seed}: {operations:#?}");
+            broken += u32::from(found.is_some());
+        }
+        assert!(broken > 1_000, "{broken} are not linearizable");
     }
-    assert!(same > broken / 10 * 9, "{same} of {broken} found at once");
 }
 
 /// Whether some choice of writes for the reads from `next` on makes the history hold at a level, by
@@ -206,8 +212,7 @@ fn halves(operations: &[Operation], has_foresight: bool) -> (Vec<Operation>, Vec
 fn sessions_of_numbers_break_where_their_definitions_say() {
     let (mut decided, mut broken_count) = (0, 0);
     for seed in histories(1_500) {
-        let (operations, _) =
-            run(&mut Chance::new(seed), Some(Action::Update(Update::Add(1), None)));
+        let (operations, _) = run(&mut Chance::new(seed), addition_first);
         let operations = &operations[..operations.len().min(7)];
         let verdicts = judge(operations, &BTreeMap::new());
         for level in &Level::ALL[2..] {

@@ -4,6 +4,7 @@
 mod cycles;
 mod definition;
 mod generate;
+mod hermitage;
 
 use std::collections::BTreeMap;
 use std::fs;

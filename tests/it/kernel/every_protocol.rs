@@ -65,7 +65,7 @@ pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) ->
     let in_flight =
         world.in_flight().flat_map(|(envelope, count)| (0..count).map(move |_| envelope));
     assert_eq!(in_flight.collect::<Vec<_>>(), flying, "{case}");
-    assert_eq!(world.without_messages(), *simulation.world(), "{case}");
+    assert_eq!(world.for_timed_run(), *simulation.world(), "{case}");
     path
 }
 

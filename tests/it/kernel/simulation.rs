@@ -1,6 +1,9 @@
 //! What the kernel promises, on a protocol made for it and generated scenarios.
 
 use splitbrain::presentation::run_text;
+use splitbrain::protocols::paxos::Paxos;
+use splitbrain::scenario::gallery::build::requests;
+use splitbrain::scenario::registry;
 use splitbrain::sim::event::{Event, EventCategory, EventKind, LossReason};
 use splitbrain::sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain::sim::protocol::{NodeId, Protocol};
@@ -14,6 +17,7 @@ use splitbrain::sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
 use crate::kernel::every_protocol::{assert_faults_change_nothing_before_them, assert_included};
 use crate::support::beacon::Beacon;
 use crate::support::chance::Chance;
+use crate::support::runs::open;
 
 fn word(text: &str) -> RequestText {
     RequestText::new(text).expect("a fitting word")
@@ -346,4 +350,17 @@ fn healing_everything_leaves_no_fault_behind() {
         });
         assert_eq!(lost.count(), 0, "seed {seed}");
     }
+}
+
+#[test]
+fn every_moment_knows_all_requests_before_it() {
+    let mut scenario = open("paxos?p=1&until=300");
+    scenario.requests = (0..200).flat_map(|ms| requests(&[(ms, 0, &format!("v{ms}"))])).collect();
+    let run = Run::new(registry::setup::<Paxos>(&scenario).expect("well-formed")).finish();
+    let mut asked = 0;
+    for (event, applied) in run.trace().events.iter().zip(1..) {
+        asked += usize::from(event.category == EventCategory::Request);
+        assert_eq!(run.with_state_at(applied, |sim, _| sim.world().asked().count()), asked);
+    }
+    assert_eq!(asked, 200);
 }

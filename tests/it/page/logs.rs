@@ -76,3 +76,13 @@ fn of_long_logs_the_last_entries_are_shown() {
         }
     }
 }
+
+#[test]
+fn the_picture_shows_who_voted_for_whom() {
+    let player = finished(&open("raft.figure8"));
+    let time = Time::from_ms(500);
+    let picture = player.picture(Moment { applied: player.events_until(time), time });
+    let votes = picture.nodes[2..].iter().map(|node| Some(node.badge.as_ref()?.voted_for?.0));
+    // S1, which is node 2, leads term 3, and S5 is down.
+    assert_eq!(votes.collect::<Vec<_>>(), [None, Some(2), Some(2), Some(2), None]);
+}

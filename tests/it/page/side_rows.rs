@@ -1,7 +1,7 @@
 //! Compared sides as rows: what an operation costs in peace, who had to wait, and which promises
 //! hold, in the story that compares ways to replicate.
 
-use splitbrain::presentation::lanes::verdict::JudgedLanes;
+use splitbrain::presentation::lanes::verdict::{JudgedLanes, Standing};
 use splitbrain::presentation::player::{Moment, Player};
 use splitbrain::presentation::side_row::SideRow;
 use splitbrain::presentation::side_row::price::{Price, Prices, in_peace, measure};
@@ -65,7 +65,7 @@ fn told(story: &Scenario) -> Vec<Told> {
         let wait = |client: &NodeId| row.longest_us(&judged.lanes, *client, at.time) / 1_000;
         Told {
             protocol: side.protocol,
-            holding: rungs(&judged, at).into_iter().filter(|holds| *holds).count(),
+            holding: rungs(&judged, at).into_iter().filter(|it| *it == Standing::Holds).count(),
             summary: summary(&row, &judged, player.cluster(), at),
             longest_ms: row.clients.iter().map(wait).collect(),
             leaders: row.in_charge.len(),
@@ -104,7 +104,23 @@ fn nothing_is_said_before_somebody_was_answered() {
         let at = Moment { applied: player.events_until(time), time };
         let judged = JudgedLanes::new(player.lanes(), player.clients());
         let row = SideRow::new(player, prices(&side.part.scenario));
-        assert_eq!(rungs(&judged, at), [false; 5]);
+        assert_eq!(rungs(&judged, at), [Standing::Unasked; 5]);
         assert!(summary(&row, &judged, player.cluster(), at).headline.is_empty());
+    }
+}
+
+#[test]
+fn no_sentence_is_made_of_what_is_not_known() {
+    let slow = told(&open("chain?beside=register&net=f60000&until=900&q=5-0-wx1.300-1-rx"));
+    assert!(slow[0].longest_ms[1] == 600 && slow[0].summary.sentence.is_empty());
+    let link = "raft.counter?beside=vr&until=600&q=5-2-timeout.60-0-ax1.240-3-timeout.500-0-rx";
+    let twice = &told(&open(link))[0].summary.sentence.en;
+    assert_eq!(twice, "No order of all operations explains what C1 was told");
+}
+
+#[test]
+fn servers_that_never_hold_a_value_have_their_lanes() {
+    for side in finished_sides(&open("raft?beside=register.vr&until=600&q=5-0-wx1&f=1c2.1c3")) {
+        assert_eq!(SideRow::new(&*side.player, None).servers, [2, 3, 4].map(NodeId));
     }
 }

@@ -9,7 +9,7 @@ use splitbrain::sim::time::Time;
 use splitbrain::sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
 
 use super::primary_backup::count_changes;
-use crate::support::runs::{finished, open, set};
+use crate::support::runs::{finished, open, set, violated_in};
 
 /// Van Renesse and Schneider, section 5.1: a message takes 1 ms, a query 5 ms, and an update 50 ms,
 /// of which the part that other servers repeat takes 20 ms.
@@ -21,7 +21,7 @@ const ASKED_MS: u64 = 100;
 
 /// The time in ms that one request takes. What each server repeats is its forced write; the rest of
 /// the work is added to the client's message.
-fn latency_ms(protocol: &str, servers: u16, word: &str) -> u64 {
+pub fn latency_ms(protocol: &str, servers: u16, word: &str) -> u64 {
     let work_us = if word == "rx" { QUERY_US } else { UPDATE_US - DIFFERENCE_US };
     let mut network = Network { default: LinkConfig::fixed(MESSAGE_US), ..Network::default() };
     for server in 1..=servers {
@@ -57,4 +57,17 @@ fn latencies_are_those_of_the_paper() {
 fn failing_servers_lose_nothing_and_every_operation_ends() {
     let changes = count_changes("chain", "reads", ["tail", "ask"], "behind the tail");
     assert!(changes > 200, "only {changes} servers have joined");
+}
+
+/// S1 has joined behind S3. Then S3 restarts, without any update on its disk or with an old chain
+/// on its way.
+#[test]
+fn a_server_that_was_the_tail_once_is_not_the_tail_after_a_restart() {
+    for script in [
+        "q=500-0-wx1.546-1-rx&f=10c2.200r2.490c4.510r4",
+        "q=5-0-wx1.500-0-wx2.533-1-rx&f=60c2.142l5-4-2-364000.200r2.490c4.510r4",
+    ] {
+        let player = finished(&open(&format!("chain?net=f10000&until=900&{script}")));
+        assert_eq!(violated_in(&*player), [""; 0], "{script}");
+    }
 }

@@ -7,8 +7,12 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::Instant;
 
+use splitbrain::judge::operation::{Action, Update};
+use splitbrain::judge::verdict::Level;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::player::{Moment, Verdict};
+use splitbrain::presentation::lanes::Clients;
+use splitbrain::presentation::lanes::verdict::{JudgedLanes, Standing};
+use splitbrain::presentation::player::{Moment, Player, Verdict};
 use splitbrain::scenario::gallery::build::{faults, requests};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::fault::Fault;
@@ -16,7 +20,7 @@ use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
 
 use crate::support::chance::Chance;
-use crate::support::runs::{finished, link_of, open, set, violated_in};
+use crate::support::runs::{finished, link_of, number, open, set, violated_in};
 use crate::support::slow;
 
 const PROGRESS: &str = "Progress";
@@ -38,13 +42,22 @@ fn scenario(protocol: &str, seed: u64) -> Scenario {
         scenario.network.default.loss_ppm = 50_000;
         scenario.network.default.duplication_ppm = 50_000;
     }
-    let mut at = 5;
+    // Half of the schedules keep to reads and writes, which the observer judges in another way.
+    let (mut at, mut written, has_updates) = (5, 0, chance.one_in(2));
     let asked: Vec<(u64, u16, String)> = (1..=12)
         .map(|value| {
             at += chance.between(0, 120);
             // Without a no-op reads wait for somebody to write, so the last word is a write.
-            let writes = value == 12 || chance.one_in(2);
-            let word = if writes { format!("wx{value}") } else { String::from("rx") };
+            let last_kind = if has_updates { 3 } else { 1 };
+            let word = match if value == 12 { 0 } else { chance.between(0, last_kind) } {
+                0 => {
+                    written = value * 100;
+                    format!("wx{written}")
+                }
+                1 => String::from("rx"),
+                2 => format!("ax{value}"),
+                _ => format!("cx{written}to{}", value * 100),
+            };
             let client = if value == 12 { 0 } else { chance.node(clients).0 };
             (at, client, word)
         })
@@ -140,13 +153,26 @@ fn play(protocol: &str, seed: u64, words: &str) -> u64 {
     let broken = violated_in(&*player);
     let is_safe = broken.iter().all(|property| *property == PROGRESS);
     assert!(is_safe, "{broken:?}: {}", link_of(&scenario));
-    let end = Moment { applied: player.event_count(), time: scenario.until };
-    let goal = player.properties(end, Lang::En).pop().expect("a goal");
-    if goal.verdict != Verdict::Holds {
-        let link = link_of(&scenario);
-        assert!(link.contains("noop=off"), "somebody still waits in {link}");
+    if somebody_waits(&*player) && !link_of(&scenario).contains("noop=off") {
+        assert_only_slow(&scenario, &*player);
     }
     if seed < USUAL { player.timeline().matches(words).count() as u64 } else { 0 }
+}
+
+fn somebody_waits(player: &dyn Player) -> bool {
+    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
+    player.properties(end, Lang::En).pop().expect("a goal").verdict != Verdict::Holds
+}
+
+/// Once in many thousand schedules votes are split again and again, and clients have operations left
+/// at the end. Somebody has to be answered by then all the same, and everybody in twice the time.
+fn assert_only_slow(scenario: &Scenario, player: &dyn Player) {
+    let link = link_of(scenario);
+    let mut answers = player.lanes().operations.iter().filter_map(|one| one.answered());
+    assert!(answers.any(|at| at.time > Time::from_ms(HEALED_MS)), "nobody is answered in {link}");
+    let longer = Scenario { until: Time::from_ms(2 * END_MS - HEALED_MS), ..scenario.clone() };
+    assert!(!somebody_waits(&*finished(&longer)), "somebody still waits in {link}");
+    println!("{}: slow with seed {}", scenario.protocol, scenario.seed);
 }
 
 /// Plays schedules on all processors.
@@ -182,4 +208,44 @@ fn multi_paxos_keeps_its_promises_and_answers() {
 #[test]
 fn viewstamped_replication_keeps_its_promises_and_answers() {
     play_all("vr", "* has recovered", USUAL / 4);
+}
+
+/// What the clients of a protocol see under a script that all three can bear: that of Viewstamped
+/// Replication, in which only a minority crashes.
+fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Standing) {
+    let script = scenario("vr", seed);
+    let sizes = ["clients", "n"].map(|key| (key, number(&script, key).to_string()));
+    let Scenario { until, network, requests, faults, .. } = script;
+    let mut scenario = Scenario { seed, until, network, requests, faults, ..open(protocol) };
+    sizes.iter().for_each(|(key, size)| set(&mut scenario, key, size));
+    set(&mut scenario, "sessions", sessions);
+    let player = finished(&scenario);
+    let judged = JudgedLanes::new(player.lanes(), Clients::Nodes);
+    let standing = judged.verdicts.at(Level::Linearizable, player.event_count());
+    (judged, standing)
+}
+
+#[test]
+fn the_three_siblings_get_one_verdict_on_the_same_scripts() {
+    for protocol in ["raft", "multipaxos", "vr"] {
+        let (mut added, mut swapped, mut refused) = (0, 0, 0);
+        for seed in 0..40 {
+            let (judged, standing) = judged(protocol, seed, "on");
+            assert_eq!(standing, Standing::Holds, "{protocol}, seed {seed}");
+            let answered = judged.lanes.operations.iter().filter(|one| one.answered().is_some());
+            assert_eq!(answered.clone().count(), 12, "{protocol}, seed {seed}");
+            for action in answered.map(|one| one.access.action) {
+                match action {
+                    Action::Update(Update::Add(_), _) => added += 1,
+                    Action::Update(..) if action.changes() => swapped += 1,
+                    Action::Update(..) => refused += 1,
+                    _ => {}
+                }
+            }
+        }
+        assert!(added.min(swapped).min(refused) >= 10, "{protocol}: {added}, {swapped}, {refused}");
+        // The scripts are hard enough for the judge to notice a command that counts twice.
+        let is_broken = |seed| matches!(judged(protocol, seed, "off").1, Standing::Broken(_));
+        assert!((0..40).any(is_broken), "{protocol}");
+    }
 }

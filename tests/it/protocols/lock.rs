@@ -2,12 +2,14 @@
 //! clocks, whatever happens, and the rest does not either while clocks nearly agree.
 
 use splitbrain::presentation::player::Moment;
+use splitbrain::scenario::gallery::build::faults;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::fault::{Fault, TimedFault};
+use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
 
 use crate::support::generate::{Plan, by_the_paper, scenario};
-use crate::support::runs::{assert_violates_nothing, finished, info, link_of, set, violated};
+use crate::support::runs::{assert_violates_nothing, finished, info, link_of, open, set, violated};
 
 const ONE_BELIEVER: &str = "One believer";
 const NO_STALE_WRITE: &str = "No stale write";
@@ -97,4 +99,16 @@ fn broken_rules_are_noticed() {
         });
         assert!(is_noticed, "{rules:?} never break {property}");
     }
+}
+
+#[test]
+fn a_clock_that_jumps_moves_the_end_of_what_a_client_believes() {
+    let ends_us = |by_us| {
+        let mut scenario = open("lock?ttl=1000&work=2000&renew=off&q=100-0-a&until=1500");
+        scenario.faults = faults(&[(500, Fault::JumpClock { node: NodeId(0), by_us })]);
+        let player = finished(&scenario);
+        let believed = player.lanes().held.iter().filter(|span| span.holding.is_belief);
+        believed.filter_map(|span| span.end()).max().expect("a lease").us()
+    };
+    assert_eq!(ends_us(100_000) - ends_us(300_000), 200_000);
 }

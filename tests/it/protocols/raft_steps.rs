@@ -1,13 +1,9 @@
 //! Raft message by message, held against published tables: one state, one message, the state after.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use serde_json::Value as Json;
-use splitbrain::judge::operation::{Action, Operation, Outcome};
-use splitbrain::judge::search;
-use splitbrain::judge::verdict::Verdict;
 use splitbrain::protocols::raft::{
     AppendEntries, AppendResult, Campaign, Content, Entry, Leader, Log, Machine, Message, Position,
     Raft, Record, ReplicatedLog, Role, Server, ServerId, Snapshot, State, Timer,
@@ -22,11 +18,11 @@ pub fn read(file: &str) -> Json {
     serde_json::from_str(&text).expect(file)
 }
 
-fn list<'a>(json: &'a Json, field: &str) -> &'a Vec<Json> {
+pub fn list<'a>(json: &'a Json, field: &str) -> &'a Vec<Json> {
     json[field].as_array().expect(field)
 }
 
-fn number(json: &Json) -> u32 {
+pub fn number(json: &Json) -> u32 {
     json.as_u64().expect("a number") as u32
 }
 
@@ -301,35 +297,4 @@ fn an_old_snapshot_leaves_the_log_as_it_is() {
         let server = follower.server();
         assert_eq!((terms_of(&server.log), server.commit), (vec![1, 1, 1], index));
     }
-}
-
-/// What clients of a replicated log may see, as far as they read and write.
-#[test]
-fn histories_of_clients_have_their_verdicts() {
-    let file = read("clients.json");
-    let does = |operation: &Json| match operation["op"].as_str() {
-        Some("read") => Some(Action::Read(operation["answer"].as_i64())),
-        Some("write") => Some(Action::Write(operation["arg"].as_i64())),
-        _ => None,
-    };
-    let mut judged = 0;
-    for history in list(&file, "histories") {
-        let read = |operation: &Json| {
-            let answered = operation["to"].as_u64();
-            Some(Operation {
-                session: number(&operation["client"]),
-                key: 0,
-                action: does(operation)?,
-                asked: number(&operation["from"]),
-                outcome: answered.map_or(Outcome::Unknown, |at| Outcome::Ok(at as u32)),
-            })
-        };
-        let operations = list(history, "operations").iter().map(read);
-        let Some(operations) = operations.collect::<Option<Vec<_>>>() else { continue };
-        let initial = BTreeMap::from([(0, history["initially"].as_i64())]);
-        let holds = search::linearizable(&operations, &initial) == Verdict::Holds;
-        assert_eq!(Some(holds), history["linearizable"].as_bool(), "{history}");
-        judged += 1;
-    }
-    assert_eq!(judged, 5);
 }

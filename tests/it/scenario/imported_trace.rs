@@ -134,7 +134,7 @@ fn a_wrong_log_says_line_and_reason() {
         ),
         (
             "one\ntwo\n",
-            "no event is found in this text. An event is one line of text and one line with host and vector clock, such as n1 {\"n1\": 1}; for any other form, write an expression into the first line, such as (?<host>\\S+) (?<event>.*)",
+            "no event of a known form is found in this text. An event is one line of text and one line with host and vector clock, such as n1 {\"n1\": 1}; for any other form, write an expression into the first line, such as (?<host>\\S+) (?<event>.*)",
         ),
         (
             "(?<event>(x*)*(x*)*y)(?<host>)(?<clock>)\n\nxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\n",

@@ -16,16 +16,16 @@ fn sample(name: &str) -> Source {
     Source::of(name, &fs::read(path).expect("a sample")).expect("a trace")
 }
 
-fn read(source: &Source) -> Trace {
+pub fn read(source: &Source) -> Trace {
     source.read().unwrap_or_else(|error| panic!("{}: {error}", source.name))
 }
 
-fn text(text: &str) -> Source {
+pub fn text(text: &str) -> Source {
     Source::of("a.log", text.as_bytes()).expect("a trace")
 }
 
 /// The messages as `sender: text -> receiver: text`.
-fn messages(trace: &Trace) -> Vec<String> {
+pub fn messages(trace: &Trace) -> Vec<String> {
     let told = |event: u32| {
         let event = &trace.events[event as usize];
         format!("{}: {}", trace.hosts[usize::from(event.host)], event.text)

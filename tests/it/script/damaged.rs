@@ -8,7 +8,8 @@ use splitbrain::script::lexer;
 
 use crate::support::chance::Chance;
 
-/// So many damaged scripts are tried, and more for as long as `FUZZ_SECONDS` says.
+/// So many damaged scripts are tried at least. `DAMAGED_SCRIPTS` asks for more by their number, and
+/// `FUZZ_SECONDS` by their time.
 const DAMAGED_MIN: u64 = 2_000;
 const EVENTS_MAX: u32 = 200;
 
@@ -42,7 +43,9 @@ fn damaged_scripts_are_refused_or_run() {
     let (mut read, mut refused) = (0, 0);
     let seconds = std::env::var("FUZZ_SECONDS").ok().and_then(|seconds| seconds.parse().ok());
     let end = Instant::now() + Duration::from_secs(seconds.unwrap_or(0));
-    for seed in (0..).take_while(|seed| *seed < DAMAGED_MIN || Instant::now() < end) {
+    let wanted = std::env::var("DAMAGED_SCRIPTS").ok().and_then(|count| count.parse().ok());
+    let count = DAMAGED_MIN.max(wanted.unwrap_or(0));
+    for seed in (0..).take_while(|seed| *seed < count || Instant::now() < end) {
         let mut chance = Chance::new(seed);
         let text = damaged(&mut chance, &scripts[seed as usize % scripts.len()]);
         // Every part of the text has a colour but the space between.

@@ -26,6 +26,10 @@ fn values_are_what_the_reference_says() {
     const VALUES: &[(&str, &str)] = &[
         ("7 / 2 * 2 + 7 % 2", "7"),
         ("-7 / 2", "-4"),
+        ("-7 % 2", "1"),
+        ("[1].indexOf(3)", "none"),
+        ("{max: 3}.max", "3"),
+        ("{a: 3}.values.min", "3"),
         ("none ?? 3", "3"),
         ("false ?? 3", "false"),
         ("0 && \"zero holds\"", "zero holds"),
@@ -173,4 +177,81 @@ fn requests_stay_until_the_script_asks_for_others() {
     let same = own_scripts::with_text(&first, &format!("{}\n", text("one"))).expect("a script");
     assert!(same.requests.is_empty());
     assert!(own_scripts::with_text(&first, "node").is_err());
+}
+
+/// What is said of all that breaks in the run of a script.
+fn broken(text: &str) -> String {
+    let violations = finished(&scenario(text)).violations(Lang::En);
+    violations.into_iter().map(|violation| violation.text + ".").collect()
+}
+
+#[test]
+fn what_a_run_keeps_and_shows_has_an_end() {
+    let many = "node A * 40 { on start { for x in nodes { for y in nodes { note 1 } } } }";
+    assert!(broken(many).contains("too many steps"));
+    assert!(broken(&many.replace("note", "answer")).contains("too many steps"));
+    let big = "const a = [1, 1, 1, 1, 1, 1, 1, 1, 1], b = [a, a, a, a, a, a, a, a, a]\n\
+               const c = [b, b, b, b, b, b, b, b, b]\nnode B * 39 { }\n";
+    for does in ["note c", "answer c", "send M(c) to me"] {
+        let text = format!("{big}node A {{ on M(x) {{ }}\n every t(1) {{ {does} }} }}");
+        assert!(broken(&text).contains("than a run can keep"), "{does}");
+    }
+    let shown = notes(&format!("{big}node A {{ on start {{ note c }} }}")).remove(0);
+    assert!(shown.len() < 1_010 && shown.ends_with('…'), "{shown}");
+}
+
+#[test]
+fn a_run_is_long_enough_for_its_requests_and_timers() {
+    let text = |timer: &str, start: &str, at_ms: u64| {
+        format!(
+            "const long = 500\nnode A {{ let done = false\n timer t({timer}) {{ done = true }}\n\
+             on request {{ start {start} }} }}\nask A at {at_ms}\neventually \"done\": A.done"
+        )
+    };
+    let short = scenario(&text("10", "t", 0));
+    assert_eq!(short.until, Time::from_ms(400));
+    for (text, until_ms) in [
+        (text("10", "t", 500), 910),
+        (text("200", "t", 300), 900),
+        (text("1000..5000", "t", 0), 5_400),
+        (text("10", "t(2 * long)", 0), 1_400),
+    ] {
+        assert_eq!(scenario(&text).until, Time::from_ms(until_ms), "{text}");
+        assert_eq!(own_scripts::with_text(&short, &text), Ok(scenario(&text)));
+        assert_eq!(broken(&text), "", "{text}");
+    }
+}
+
+#[test]
+fn properties_mean_what_the_reference_says() {
+    let node = "node A { let n = 0\n on request { n = 5 } }\nask A at 5\n";
+    for (properties, expected) in [
+        ("remember most = 0: max(most, A.n)\nalways \"small\": most <= 1", Some("")),
+        ("remember before = 0: A.n\nalways \"small steps\": A.n - before <= 1", Some("before = 5")),
+        ("remember before = 0: A.n\nalways \"grows\": A.n >= before", None),
+        ("final \"stays\": A.n == 5", Some("first false, then true")),
+        ("final \"stays\": A.n == 0 || none", None),
+        ("remember was = none: was ?? A.n\nalways \"stays\": was == none || A.n == was", Some("")),
+        ("eventually \"x\": 1 / (A.n - 5) == 1", Some("division by zero")),
+        ("always \"small\": {a: A.n}.max <= 1", Some("write .values.max or .keys.max")),
+    ] {
+        let told = broken(&format!("{node}{properties}"));
+        assert_eq!(told.is_empty(), expected.is_none(), "{properties}: {told}");
+        assert!(told.contains(expected.unwrap_or_default()), "{properties}: {told}");
+    }
+}
+
+#[test]
+fn any_answer_ends_a_write_but_a_read_finds_a_number() {
+    let text = "node C { let x = none\n on write(v) { x = v; answer \"ok\" }\n\
+                on read { answer x } }\nask C write 3, C read at 40";
+    assert_eq!(broken(text), "");
+    assert!(broken(&text.replace("answer x", "answer \"x\"")).contains("a number or none"));
+}
+
+#[test]
+fn a_script_may_begin_with_a_byte_order_mark() {
+    assert!(own_scripts::is_script("\u{feff}node A { }"));
+    let player = finished(&scenario("\u{feff}// Title\nnode A { }"));
+    assert_eq!(player.cluster().protocol.en, "Title");
 }

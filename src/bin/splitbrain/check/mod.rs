@@ -24,6 +24,7 @@ use splitbrain::presentation::player::ViolationView;
 use splitbrain::sim::time::Time;
 
 use self::report::{Checked, Problem, annotation, junit};
+use super::explore::CLOCKS_STOOD_STILL;
 use super::foreign::SCRIPT_ENDING;
 use super::{Stop, finish, parse_until, read_scenario, said};
 
@@ -61,11 +62,17 @@ pub fn check(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
 fn checked(arguments: &[&str], out: &mut impl Write) -> Result<Vec<Checked>, Stop> {
     let (mut files, mut report) = (Vec::new(), None);
     let mut annotates = std::env::var("GITHUB_ACTIONS").is_ok_and(|value| value == "true");
+    let mut states_max = script::STATES_MAX;
     let mut arguments = arguments.iter();
     while let Some(argument) = arguments.next() {
         match *argument {
             "--junit" => {
                 report = Some(*arguments.next().ok_or_else(|| said("--junit wants a file"))?);
+            }
+            "--limit" => {
+                let number = arguments.next().and_then(|text| text.parse::<u32>().ok());
+                let number = number.filter(|number| *number > 0).map(u64::from);
+                states_max = number.ok_or_else(|| said("--limit wants a number from 1"))?;
             }
             "--github" => annotates = true,
             option if option.starts_with("--") => {
@@ -81,7 +88,12 @@ fn checked(arguments: &[&str], out: &mut impl Write) -> Result<Vec<Checked>, Sto
     for file in files {
         let text = fs::read_to_string(file).map_err(|error| said(format!("{file}: {error}")))?;
         let runs = match file.ends_with(SCRIPT_ENDING) {
-            true => script::check(file, &text),
+            true => {
+                if script::searches_with_clocks(&text) {
+                    writeln!(out, "{file}: {CLOCKS_STOOD_STILL}")?;
+                }
+                script::check(file, &text, states_max)
+            }
             false => listed(&text).map(|(line, text)| check_line(file, line, text)).collect(),
         };
         for run in runs {

@@ -20,17 +20,29 @@ use super::report::{Checked, Problem};
 use super::sentence;
 
 /// The limits of a search. Within them its result is the same on every machine.
-const STATES_MAX: u64 = 1_000_000;
+pub const STATES_MAX: u64 = 1_000_000;
 const BYTES_MAX: u64 = 2048 << 20;
 
-/// What a search of every schedule has found.
-struct Found {
-    property: &'static str,
-    text: String,
+/// What has come of a search of every schedule.
+enum Searched {
+    Holds,
+    Broken {
+        property: &'static str,
+        text: String,
+    },
+    /// It has reached a limit and found nothing so far.
+    Unfinished {
+        text: String,
+    },
+}
+
+/// Whether a script is searched although it looks at clocks.
+pub fn searches_with_clocks(text: &str) -> bool {
+    own_scripts::budget(text).is_some() && own_scripts::uses_clocks(text)
 }
 
 /// Checks the properties of the script in a file.
-pub fn check(file: &str, text: &str) -> Vec<Checked> {
+pub fn check(file: &str, text: &str, states_max: u64) -> Vec<Checked> {
     let failed = |line: usize, text: String| {
         let (name, problem) = (String::from("the script"), Some(Problem { was_run: false, text }));
         vec![Checked { file: file.to_string(), line, name, is_property: true, problem }]
@@ -42,9 +54,10 @@ pub fn check(file: &str, text: &str) -> Vec<Checked> {
     let lines = own_scripts::property_lines(text);
     let judged = catalog::validate(scenario).map_err(|error| error.to_string());
     let judged = judged.and_then(|scenario| {
-        let found =
-            own_scripts::budget(text).map(|budget| search(&scenario, &budget)).transpose()?;
-        Ok((finish(&scenario).map_err(sentence)?, found.flatten(), scenario.until))
+        let found = own_scripts::budget(text)
+            .map(|budget| search(&scenario, &budget, states_max))
+            .transpose()?;
+        Ok((finish(&scenario).map_err(sentence)?, found, scenario.until))
     });
     let (sides, found, until) = match judged {
         Ok(judged) => judged,
@@ -62,7 +75,7 @@ pub fn check(file: &str, text: &str) -> Vec<Checked> {
 
 /// A script without `eventually` has no goal, which can't be missed.
 fn has_meaning(lines: &PropertyLines, player: &dyn Player, view: &PropertyView) -> bool {
-    lines.goal.is_some() || view.index + 1 < player.cluster().properties.len()
+    !lines.goals.is_empty() || view.index + 1 < player.cluster().properties.len()
 }
 
 fn check_property(
@@ -70,38 +83,47 @@ fn check_property(
     lines: &PropertyLines,
     player: &dyn Player,
     view: &PropertyView,
-    found: Option<&Found>,
+    found: Option<&Searched>,
 ) -> Checked {
     let property = player.cluster().properties[view.index].property;
     let is_goal = view.index + 1 == player.cluster().properties.len();
-    let named = lines.named.iter().find(|(name, _)| name == property.name);
-    let line = if is_goal { lines.goal } else { named.map(|(_, line)| *line) };
-    let line = line.unwrap_or(1) as usize;
     let broken = view.violation.as_ref();
-    let text = match (broken, view.verdict) {
-        (Some(broken), _) => Some(format!("broken at {} ms: {}", broken.at, broken.text)),
-        (None, Verdict::Holds) => {
-            found.filter(|found| found.property == property.name).map(|found| found.text.clone())
-        }
-        _ => Some(String::from("not reached at the end of the run")),
+    let mut meant: Vec<&(String, u32)> = match is_goal {
+        true => lines.missed_goals(broken.map_or(&view.text, |broken| &broken.text)).collect(),
+        false => lines.named.iter().filter(|(name, _)| name == property.name).take(1).collect(),
     };
-    Checked {
-        file: file.to_string(),
-        line,
-        name: property.name.to_string(),
-        is_property: true,
-        problem: text.map(|text| Problem { was_run: true, text }),
+    if is_goal && meant.is_empty() {
+        meant.extend(&lines.goals);
     }
+    let line = meant.first().map_or(1, |(_, line)| *line as usize);
+    let names: Vec<&str> = meant.iter().map(|(name, _)| name.as_str()).collect();
+    let name = if is_goal { names.join("; ") } else { property.name.to_string() };
+    let failed = |text: String| Some(Problem { was_run: true, text });
+    let problem = match (broken, view.verdict, found) {
+        (Some(broken), ..) => failed(format!("broken at {} ms: {}", broken.at, broken.text)),
+        (None, Verdict::Holds, _) if is_goal => None,
+        (None, Verdict::Holds, Some(Searched::Broken { property, text })) if *property == name => {
+            failed(text.clone())
+        }
+        (None, Verdict::Holds, Some(Searched::Unfinished { text })) => {
+            Some(Problem { was_run: false, text: text.clone() })
+        }
+        (None, Verdict::Holds, _) => None,
+        _ => {
+            failed(format!("not true at the end of the run, at {} ms", player.progress().simulated))
+        }
+    };
+    Checked { file: file.to_string(), line, name, is_property: true, problem }
 }
 
 /// Searches every schedule that the budget allows, up to the first violation.
-fn search(scenario: &ValidScenario, budget: &str) -> Result<Option<Found>, String> {
+fn search(scenario: &ValidScenario, budget: &str, states_max: u64) -> Result<Searched, String> {
     let scope = SearchScope { events: 0, budget: Budget::parse(budget)?, wanted: None };
     let settings = Settings {
         symmetry: true,
         relevant_only: true,
         stop_at_violation: true,
-        states_max: STATES_MAX,
+        states_max,
         bytes_max: BYTES_MAX,
         ..Settings::default()
     };
@@ -112,7 +134,17 @@ fn search(scenario: &ValidScenario, budget: &str) -> Result<Option<Found>, Strin
         search.advance(BLOCK, threads);
     }
     let Some(finding) = search.findings().into_iter().find(Finding::is_violation) else {
-        return Ok(None);
+        let limit = match search.status() {
+            SearchStatus::Exhausted => return Ok(Searched::Holds),
+            SearchStatus::StoppedAtMemory => "memory",
+            _ => "states (--limit)",
+        };
+        let text = format!(
+            "undecided: nothing was found in {} states, but the search stopped at its limit of \
+             {limit}; allow less behind \"search\"",
+            search.counts().distinct
+        );
+        return Ok(Searched::Unfinished { text });
     };
     let steps = finding.run.as_ref().map_or(0, Vec::len);
     let mut text = format!("broken after {steps} steps in another schedule");
@@ -122,6 +154,9 @@ fn search(scenario: &ValidScenario, budget: &str) -> Result<Option<Found>, Strin
     });
     if let Some(run) = run {
         text.push_str(&format!(": splitbrain run '{run}'"));
+    } else {
+        text.push_str(", for which no run at the pace of the timers was found: ");
+        text.push_str(&finding.run.unwrap_or_default().join("; "));
     }
-    Ok(Some(Found { property: finding.property, text }))
+    Ok(Searched::Broken { property: finding.property, text })
 }

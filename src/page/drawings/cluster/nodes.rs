@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::page::drawings::cluster::Pressed;
-use crate::page::drawings::svg::{at, is_press, line, px, screen, text, value_class};
+use crate::page::drawings::svg::{at, head, is_press, line, px, screen, text, value_class};
 use crate::presentation::layout::Point;
 use crate::presentation::layout::cluster::{
     Badge, CaptionLine, CaptionStyle, NodeDrawing, NodeScene,
@@ -100,7 +100,7 @@ fn node(props: &NodesProps, drawing: &NodeDrawing, name: &str) -> Html {
             </g>
             { trouble(map, drawing) }
             if let Some(shown) = &drawing.badge {
-                { badge(map, shown) }
+                { badge(map, drawing.at, shown) }
             }
             { for drawing.lines.iter().map(caption) }
         </g>
@@ -138,11 +138,11 @@ fn face(map: &ClusterMap, drawing: &NodeDrawing, name: &str, selected: bool) -> 
     }
 }
 
-fn badge(map: &ClusterMap, badge: &Badge) -> Html {
+fn badge(map: &ClusterMap, node: Point, badge: &Badge) -> Html {
     let rect = &badge.rect;
     let font = map.badge_px();
     html! {
-        <g class={classes!("badge", badge.fresh.then_some("fresh"))}>
+        <g class={classes!("badge", badge.fresh.then_some("fresh"), badge.colour)}>
             if !badge.meaning.is_empty() {
                 <title>{ &badge.meaning }</title>
             }
@@ -156,6 +156,9 @@ fn badge(map: &ClusterMap, badge: &Badge) -> Html {
             >
                 { &badge.text }
             </text>
+            if let Some(tip) = badge.vote {
+                <path d={head(node, tip, map.radius * 0.45)} />
+            }
         </g>
     }
 }

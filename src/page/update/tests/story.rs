@@ -218,6 +218,10 @@ fn a_broken_promise_stops_play_once() {
     assert!(!model.playing);
     update(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
     assert_eq!(run(&model).playhead, violation.steps[0].moment);
+    for _ in &violation.steps {
+        update(&mut model, Msg::Story(StoryMsg::WentOn));
+    }
+    assert_eq!(model.story.violation, ViolationStage::Shown);
     update(&mut model, Msg::Story(StoryMsg::WentOn));
     for _ in 0..20 {
         play_to_stop(&mut model);

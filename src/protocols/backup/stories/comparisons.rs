@@ -1,7 +1,7 @@
 //! The same partition under several ways to replicate.
 
 use crate::lang::StaticText;
-use crate::protocols::backup::stories::{C1, C2, S1, entry, params, plain, set};
+use crate::protocols::backup::stories::{C1, C2, S1, S2, entry, params, plain, set};
 use crate::protocols::register_clients::LINEARIZABLE;
 use crate::scenario::comparison::Variant;
 use crate::scenario::gallery::build::{faults, partition, requests, story};
@@ -50,13 +50,15 @@ fn one_partition() -> Scenario {
             (130, C2, "rx"),
             (160, C1, "ry"),
             (210, C2, "wy1"),
+            // Raft’s larger side elects a leader about when the other ways replace theirs.
+            (335, S2, "timeout"),
             (440, C1, "ry"),
             (480, C1, "wx2"),
             (640, C1, "rx"),
             (690, C2, "rx"),
         ]),
         faults: faults(&[(200, partition(&[C1, S1])), (560, Fault::HealCuts)]),
-        until: Time::from_ms(800),
+        until: Time::from_ms(820),
         story: story(
             ("One partition, five ways to replicate", "一次网络分区，五种复制方式"),
             (

@@ -191,13 +191,10 @@ impl PrimaryBackup {
 }
 
 fn term_badge(term: u16) -> NodeBadge {
-    NodeBadge {
-        text: LocalizedText::same(term),
-        meaning: LocalizedText::new(
-            format!("primary in term {term}"),
-            format!("任期 {term} 的主节点"),
-        ),
-    }
+    NodeBadge::explained(
+        LocalizedText::same(term),
+        LocalizedText::new(format!("primary in term {term}"), format!("任期 {term} 的主节点")),
+    )
 }
 
 fn monitor_caption(monitor: &Monitor) -> Option<Caption> {

@@ -6,7 +6,7 @@ use crate::presentation::player::PropertyText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use crate::protocols::backup::{Acknowledge, DURABLE, Finding, Note, ONE_PRIMARY, PREFIX};
 use crate::protocols::register_clients::key_name;
-use crate::protocols::register_clients::view::{SAME_VALUE_TWICE, value_zh};
+use crate::protocols::register_clients::view::{DISKS_AND_LEASES, LIMITS_OF_JUDGING, value_zh};
 
 pub const PROTOCOL: StaticText = StaticText::new("Primary–backup replication", "主备复制");
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
@@ -63,7 +63,7 @@ pub const STATE_LABELS: &[StaticText] = &[
     StaticText::new("nothing", "空"),
 ];
 
-pub const CAVEATS: [StaticText; 6] = [
+pub const CAVEATS: [StaticText; 7] = [
     StaticText::new(
         "In the papers the monitor never fails. Here you can crash it: nobody renews the lease then, and soon nobody answers.",
         "论文中的监视器从不出故障。这里可以让它崩溃：此后没有人续租，很快就没有人答复。",
@@ -80,7 +80,8 @@ pub const CAVEATS: [StaticText; 6] = [
         "The primary sends its whole log each time. Real systems send what is missing.",
         "主节点每次发送整份日志。真实系统只发送缺少的部分。",
     ),
-    SAME_VALUE_TWICE,
+    DISKS_AND_LEASES,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

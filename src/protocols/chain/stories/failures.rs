@@ -57,17 +57,17 @@ fn middle() -> Scenario {
                     "管理者 M 收不到 S2 的消息，认为它已经失效。现在链是 S1、S3。",
                 ),
                 (
-                    248,
+                    249,
                     "M tells S3 first. S3 says how far it is: it has one write.",
                     "M 先通知 S3。S3 报告自己的进度：它有一次写入。",
                 ),
                 (
-                    272,
+                    274,
                     "Then M tells S1. S1 has kept y = 1, because nobody had acknowledged it, and sends it to S3.",
                     "然后 M 通知 S1。y = 1 还没有得到确认，所以 S1 保留着它，现在补发给 S3。",
                 ),
                 (
-                    298,
+                    300,
                     "S3 has y = 1 and tells C1. Nothing is lost.",
                     "S3 有了 y = 1，并告诉 C1。什么也没有丢。",
                 ),
@@ -124,7 +124,7 @@ fn slow() -> Scenario {
                     "所有服务器都有 x = 1。随后链尾 S3 停顿了一会儿，但它没有失效。",
                 ),
                 (
-                    154,
+                    155,
                     "M hears nothing from S3 and takes it out of the chain. S2 is the tail now.",
                     "M 收不到 S3 的消息，把它移出了链。现在 S2 是链尾。",
                 ),

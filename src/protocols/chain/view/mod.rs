@@ -188,7 +188,7 @@ fn place_badge(server: &Server) -> Option<NodeBadge> {
         (false, false) => return None,
     };
     let text = LocalizedText::new(text.0, text.1);
-    Some(NodeBadge { text, meaning: LocalizedText::new(meaning.0, meaning.1) })
+    Some(NodeBadge::explained(text, LocalizedText::new(meaning.0, meaning.1)))
 }
 
 /// The values that a server has. Behind one that may not be committed stands a question mark.

@@ -6,7 +6,7 @@ use crate::presentation::player::PropertyText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use crate::protocols::chain::{DURABLE, Finding, Note, PROPAGATION};
 use crate::protocols::register_clients::key_name;
-use crate::protocols::register_clients::view::{SAME_VALUE_TWICE, value_zh};
+use crate::protocols::register_clients::view::{DISKS_AND_LEASES, LIMITS_OF_JUDGING, value_zh};
 
 pub const MANNER: Manner = Manner {
     name: StaticText::new("Chain", "链式复制"),
@@ -60,7 +60,7 @@ pub const STATE_LABELS: &[StaticText] = &[
     StaticText::new("nothing", "空"),
 ];
 
-pub const CAVEATS: [StaticText; 6] = [
+pub const CAVEATS: [StaticText; 7] = [
     StaticText::new(
         "In the paper the master never fails. Here you can crash it: nobody renews leases then, and soon nobody answers reads.",
         "论文中的管理者从不出故障。这里可以让它崩溃：此后没有人续租，很快就没有人答复读取。",
@@ -77,7 +77,8 @@ pub const CAVEATS: [StaticText; 6] = [
         "Two neighbours that can’t reach each other stop the chain as long as the master reaches both.",
         "只要管理者能联系到两个相邻的服务器，它们之间断开就会让链停下来。",
     ),
-    SAME_VALUE_TWICE,
+    DISKS_AND_LEASES,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

@@ -259,7 +259,7 @@ impl ProtocolView for HashRing {
 
 fn keys_badge(keys: impl std::fmt::Display) -> NodeBadge {
     let meaning = LocalizedText::new(format!("{keys} keys"), format!("{keys} 个键"));
-    NodeBadge { text: LocalizedText::same(keys), meaning }
+    NodeBadge::explained(LocalizedText::same(keys), meaning)
 }
 
 fn names(list: &[NodeId]) -> String {

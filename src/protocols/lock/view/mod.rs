@@ -136,13 +136,7 @@ impl ProtocolView for DistributedLock {
     }
 
     fn note(&self, note: &Note) -> LocalizedText {
-        let en = match note {
-            Note::Refuses { token, highest } => {
-                format!("refuses {token}, for it has seen {highest}")
-            }
-            _ => note.to_string(),
-        };
-        LocalizedText { en, zh: words::note_zh(*note) }
+        LocalizedText { en: words::note_en(*note), zh: words::note_zh(*note) }
     }
 
     fn finding(&self, finding: &Finding) -> LocalizedText {
@@ -198,7 +192,7 @@ fn token_badge(token: Token) -> NodeBadge {
         format!("believes that it has the lock, with token {token}"),
         format!("认为自己持有锁，令牌为 {token}"),
     );
-    NodeBadge { text: LocalizedText::same(token), meaning }
+    NodeBadge::explained(LocalizedText::same(token), meaning)
 }
 
 /// What a client wants to write, and whether it waits for the lock.

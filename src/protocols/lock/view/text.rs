@@ -105,9 +105,9 @@ pub fn forms() -> Vec<RequestForm> {
 pub fn note_zh(note: Note) -> String {
     match note {
         Note::Gets(token) => format!("得到锁，令牌 {token}"),
-        Note::TooLate(token) => format!("得知 {token} 时租约已经结束"),
-        Note::FindsTime(token) => format!("查看租约，{token} 仍然有效"),
-        Note::FindsNoTime(token) => format!("查看租约，{token} 已经结束，重新开始"),
+        Note::TooLate(token) => format!("得知令牌 {token} 时租约已经结束"),
+        Note::FindsTime(token) => format!("查看租约，令牌 {token} 仍然有效"),
+        Note::FindsNoTime(token) => format!("查看租约，令牌 {token} 已经过期，重新开始"),
         Note::GivesUp => String::from("没有得到多数派，稍后再试"),
         Note::Gives(client, token) => format!("把锁给 C{}，令牌 {token}", client.0 + 1),
         Note::Ends(client, token) => format!("结束 C{} 的租约，令牌 {token}", client.0 + 1),
@@ -115,7 +115,7 @@ pub fn note_zh(note: Note) -> String {
             format!("结束 C{} 的租约，令牌 {token}，并保持关闭", client.0 + 1)
         }
         Note::Stores(value, token) => format!("保存 {value}，令牌 {token}"),
-        Note::Refuses { token, highest } => format!("拒绝 {token}，因为已见过 {highest}"),
+        Note::Refuses { token, highest } => format!("拒绝令牌 {token}，因为已见过 {highest}"),
     }
 }
 
@@ -324,6 +324,28 @@ mod tests {
             let offered = values.iter().any(|(value, _)| *value == spec.default);
             assert!(values.is_empty() || offered, "{}", spec.key);
             assert!(values.iter().all(|(value, _)| spec.check(value).is_ok()), "{}", spec.key);
+        }
+    }
+}
+
+/// A note as part of a sentence; the text of a run says the same more briefly.
+pub fn note_en(note: Note) -> String {
+    match note {
+        Note::Gets(token) => format!("has the lock with token {token}"),
+        Note::TooLate(token) => format!("hears of token {token} when its lease is over"),
+        Note::FindsTime(token) => format!("finds token {token} still valid"),
+        Note::FindsNoTime(token) => format!("finds token {token} expired and begins again"),
+        Note::GivesUp => String::from("has no majority and tries again later"),
+        Note::Gives(client, token) => {
+            format!("gives C{} the lock with token {token}", client.0 + 1)
+        }
+        Note::Ends(client, token) => format!("ends the lease of C{} (token {token})", client.0 + 1),
+        Note::Closes(client, token) => {
+            format!("ends the lease of C{} (token {token}) and stays closed", client.0 + 1)
+        }
+        Note::Stores(value, token) => format!("stores “{value}” with token {token}"),
+        Note::Refuses { token, highest } => {
+            format!("refuses token {token}, for it has seen {highest}")
         }
     }
 }

@@ -17,6 +17,7 @@ use crate::protocols::multi_paxos::{
 use crate::protocols::register_clients::view as clients;
 use crate::protocols::replicated_log::view as shared;
 use crate::protocols::replicated_log::view::logs::{self, Row};
+use crate::sim::fingerprint;
 use crate::sim::protocol::{Goal, NodeId};
 use crate::sim::world_view::WorldView;
 
@@ -92,6 +93,12 @@ impl ProtocolView for MultiPaxos {
                 "持有编号的领导者和多数派",
             ),
         })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        let ballot = matches!(server.role, Role::Leader(_)).then_some(server.promised);
+        Some(fingerprint::of(&(ballot, &server.machine.values)))
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {

@@ -4,7 +4,7 @@ use crate::lang::StaticText;
 use crate::presentation::player::PropertyText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use crate::protocols::multi_paxos::{AGREEMENT, Finding, INTEGRITY, Note};
-use crate::protocols::register_clients::view::SAME_VALUE_TWICE;
+use crate::protocols::register_clients::view::LIMITS_OF_JUDGING;
 use crate::protocols::replicated_log::view::{
     self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words,
 };
@@ -68,7 +68,7 @@ pub const CAVEATS: [StaticText; 6] = [
         "Leaders are found by heartbeats and random time-outs. The papers leave that open.",
         "领导者由心跳和随机超时产生，论文没有规定具体做法。",
     ),
-    SAME_VALUE_TWICE,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

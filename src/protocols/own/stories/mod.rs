@@ -5,20 +5,17 @@ mod gallery;
 
 use crate::lang::{LocalizedText, StaticText};
 pub use crate::protocols::own::program::MISTAKES;
-use crate::protocols::own::program::parse;
+use crate::protocols::own::program::{parse, read};
 use crate::protocols::own::{OwnProtocol, PLAIN, TEXT};
 use crate::scenario::gallery::{Entry, Gallery, Topic, build};
 use crate::scenario::scenario::{Scenario, TimedRequest};
 use crate::script::error::{ScriptError, position};
-pub use crate::script::is_script;
 use crate::script::program::{Exercise, Program, Property, PropertyKind};
+pub use crate::script::{LANGUAGE_VERSION, is_script};
 use crate::sim::protocol::{Configured, NodeId};
 use crate::sim::request_text::RequestText;
 use crate::sim::sort::sort_by_number;
 use crate::sim::time::Time;
-
-/// How long a script runs if nothing else is said.
-const UNTIL_MS: u64 = 400;
 
 impl Gallery for OwnProtocol {
     const ID: &'static str = "own";
@@ -59,14 +56,15 @@ impl Gallery for OwnProtocol {
 
     fn plain() -> Scenario {
         // A test reads this script.
-        scenario(PLAIN).unwrap_or_else(|_| build::plain(Self::ID, UNTIL_MS, &[]))
+        scenario(PLAIN).unwrap_or_else(|_| build::plain(Self::ID, Program::default().run_ms(), &[]))
     }
 }
 
 /// The scenario of a script, with the requests that it asks for.
 pub fn scenario(text: &str) -> Result<Scenario, ScriptError> {
-    let requests = requests(&parse(text)?);
-    let mut scenario = build::plain(OwnProtocol::ID, UNTIL_MS, &[]);
+    let program = parse(text)?;
+    let requests = requests(&program);
+    let mut scenario = build::plain(OwnProtocol::ID, program.run_ms(), &[]);
     build::set(&mut scenario, OwnProtocol::PARAMS, TEXT, text);
     Ok(Scenario { requests, ..scenario })
 }
@@ -79,13 +77,20 @@ fn replace(scenario: &mut Scenario, old: &str, new: &str) {
     }
 }
 
-/// The scenario after a change of its script. Its requests stay until the script asks for others.
+/// The scenario after a change of its script. Its requests stay until the script asks for others,
+/// and its duration until the script needs another. A duration set by hand is never shortened.
 pub fn with_text(scenario: &Scenario, text: &str) -> Result<Scenario, ScriptError> {
-    let asked = requests(&parse(text)?);
+    let new = parse(text)?;
     let mut changed = scenario.clone();
-    let old = parse(self::text(scenario)).map(|old| requests(&old));
-    if old.is_ok_and(|old| old != asked) {
-        changed.requests = asked;
+    if let Ok(old) = parse(self::text(scenario)) {
+        let asked = requests(&new);
+        if requests(&old) != asked {
+            changed.requests = asked;
+        }
+        let (before, until) = (Time::from_ms(old.run_ms()), Time::from_ms(new.run_ms()));
+        if until != before && (scenario.until == before || scenario.until < until) {
+            changed.until = until;
+        }
     }
     build::set(&mut changed, OwnProtocol::PARAMS, TEXT, text);
     Ok(changed)
@@ -112,18 +117,37 @@ pub fn exercise(text: &str) -> Option<[LocalizedText; 2]> {
 pub struct PropertyLines {
     /// The names of `always` and `final`, each with its line.
     pub named: Vec<(String, u32)>,
-    /// The line of the first `eventually`.
-    pub goal: Option<u32>,
+    /// The same of every `eventually`.
+    pub goals: Vec<(String, u32)>,
+}
+
+impl PropertyLines {
+    /// The goals that a verdict with this text is about: the only one, or those that it quotes.
+    pub fn missed_goals(&self, verdict: &str) -> impl Iterator<Item = &(String, u32)> {
+        let is_only = self.goals.len() == 1;
+        self.goals.iter().filter(move |(name, _)| is_only || verdict.contains(&format!("“{name}”")))
+    }
 }
 
 pub fn property_lines(text: &str) -> PropertyLines {
     let properties = parse(text).map(|program| program.properties).unwrap_or_default();
-    let line = |one: &Property| position(text, one.range.start).line;
-    let is_goal = |one: &&Property| one.kind == PropertyKind::Eventually;
-    PropertyLines {
-        named: properties.iter().map(|one| (one.name.clone(), line(one))).collect(),
-        goal: properties.iter().find(is_goal).map(line),
+    let mut lines = PropertyLines { named: Vec::new(), goals: Vec::new() };
+    for Property { kind, name, range, .. } in properties {
+        let list =
+            if kind == PropertyKind::Eventually { &mut lines.goals } else { &mut lines.named };
+        list.push((name, position(text, range.start).line));
     }
+    lines
+}
+
+/// Whether the script looks at clocks, which stand still in a search.
+pub fn uses_clocks(text: &str) -> bool {
+    read(text).is_ok_and(|program| program.script.uses_clocks())
+}
+
+/// The script of a scenario; `None` if it is of another protocol.
+pub fn script_of(scenario: &Scenario) -> Option<&str> {
+    (scenario.protocol == OwnProtocol::ID).then(|| text(scenario))
 }
 
 /// What the script wants a search of every schedule to allow, such as `crash=1,timer=2`.

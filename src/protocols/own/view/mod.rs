@@ -11,7 +11,7 @@ use crate::presentation::player::{
 };
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, NodeAppearance, ProtocolView, along};
 use crate::presentation::request_form::RequestForm;
-use crate::protocols::own::{Finding, Message, Note, OwnProtocol, SCRIPT_RUNS, State};
+use crate::protocols::own::{Finding, Message, Note, OwnProtocol, SCRIPT_RUNS, State, goals};
 use crate::protocols::register_clients::PROGRESS;
 use crate::protocols::register_clients::view as clients;
 use crate::script::interpreter;
@@ -28,8 +28,8 @@ const COLUMNS_MAX: usize = 4;
 
 const UNTITLED: StaticText = StaticText::new("A protocol of your own", "你自己的协议");
 const NO_TIME_IN_SEARCHES: StaticText = StaticText::new(
-    "The search for a run that breaks it knows no real time: timers of different nodes end in any order.",
-    "查找反例时没有真实时间：不同节点的定时器可以按任意顺序结束。",
+    "The search for a run that breaks it knows no real time: clocks stand still, and timers of different nodes end in any order.",
+    "查找反例时没有真实时间：时钟不走，不同节点的定时器可以按任意顺序结束。",
 );
 const RUNS_TEXT: StaticText = StaticText::new(
     "The script runs — no reaction and no property goes wrong",
@@ -72,7 +72,7 @@ impl ProtocolView for OwnProtocol {
             properties,
             protocol: if title.is_empty() { UNTITLED } else { StaticText::same(title) },
             caveats: if is_judged {
-                vec![NO_TIME_IN_SEARCHES, clients::SAME_VALUE_TWICE, NODES_ONLY_STOP]
+                vec![NO_TIME_IN_SEARCHES, clients::LIMITS_OF_JUDGING, NODES_ONLY_STOP]
             } else {
                 vec![NO_TIME_IN_SEARCHES, NODES_ONLY_STOP]
             },
@@ -134,7 +134,7 @@ impl ProtocolView for OwnProtocol {
         LocalizedText { en: finding.to_string(), zh: finding.zh() }
     }
 
-    fn goal_text(&self, _: &dyn WorldView<OwnProtocol>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<OwnProtocol>, goal: Goal) -> LocalizedText {
         let (en, zh) = match goal {
             Goal::Idle => ("nothing is wanted yet", "尚无目标"),
             Goal::Reached => ("it is reached", "已达到"),
@@ -144,7 +144,14 @@ impl ProtocolView for OwnProtocol {
                 "有节点停机或链路断开，尚未达到",
             ),
         };
-        LocalizedText::new(en, zh)
+        let missed = goals::missed(&self.program, world);
+        if missed.is_empty() || matches!(goal, Goal::Idle | Goal::Reached) {
+            return LocalizedText::new(en, zh);
+        }
+        LocalizedText {
+            en: format!("{en}: “{}”", missed.join("” or “")),
+            zh: format!("{zh}：“{}”", missed.join("”或“")),
+        }
     }
 
     fn steps_taken(&self) -> u64 {

@@ -196,8 +196,14 @@ impl ProtocolView for Paxos {
                 Some(reach) => {
                     let majority = self.majority();
                     (
-                        format!("a majority is {majority} acceptors, a proposer reaches {reach}"),
-                        format!("多数派需要 {majority} 个接受者，提议者只能联系到 {reach} 个"),
+                        format!(
+                            "a majority is {majority} acceptors, but a proposer reaches {reach}, \
+                             so no majority can choose its value"
+                        ),
+                        format!(
+                            "多数派需要 {majority} 个接受者，提议者只能联系到 {reach} 个，\
+                             所以没有多数派能选定它的值"
+                        ),
                     )
                 }
                 None => (
@@ -262,10 +268,9 @@ impl Paxos {
             Phase::Accepting { .. } => Outline::Double,
             Phase::Idle | Phase::BackingOff => Outline::Plain,
         };
-        let badge = proposer.ballot().map(|ballot| NodeBadge {
-            text: LocalizedText::same(ballot),
-            meaning: round_of(ballot),
-        });
+        let badge = proposer
+            .ballot()
+            .map(|ballot| NodeBadge::explained(LocalizedText::same(ballot), round_of(ballot)));
         let says = |en: &str, zh: &str, value: &str| {
             let text = LocalizedText::new(format!("{en} “{value}”"), format!("{zh} “{value}”"));
             Some(Caption { text, chip: false })
@@ -297,7 +302,7 @@ fn promised(ballot: Ballot) -> NodeBadge {
         format!("has promised to refuse what comes before {en}"),
         format!("已承诺拒绝早于{zh}的提案"),
     );
-    NodeBadge { text: LocalizedText::same(ballot), meaning }
+    NodeBadge::explained(LocalizedText::same(ballot), meaning)
 }
 
 fn value_chip(proposal: Proposal) -> Caption {

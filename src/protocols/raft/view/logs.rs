@@ -75,7 +75,7 @@ fn server_log(
     let entries = entries.map(|(entry, index)| LogEntry {
         term: entry.term,
         command: entry.to_string(),
-        is_on_disk: disk.starts_with(&whole.up_to(index)),
+        is_on_disk: disk.starts_with(whole.up_to(index)),
         is_committed: committed.get((index - folded - 1) as usize) == Some(&entry),
     });
     ServerLog {

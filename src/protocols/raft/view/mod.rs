@@ -12,16 +12,17 @@ use crate::presentation::lanes::{Clients, Holding};
 use crate::presentation::logs::Logs;
 use crate::presentation::manner::Manner;
 use crate::presentation::player::{
-    Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
+    Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
 };
 use crate::presentation::protocol_view::{NodeAppearance, ProtocolView};
 use crate::protocols::raft::view::text as words;
 use crate::protocols::raft::{
-    AppendResult, Campaign, Entries, Finding, Message, Note, Position, Raft, Record, Refusal, Role,
-    Server, State,
+    AppendResult, Campaign, Entries, Finding, Message, Note, Position, Raft, Record, Refusal,
+    ReplicatedLog, Role, Server, State,
 };
 use crate::protocols::register_clients::view as clients;
 use crate::protocols::replicated_log::view as shared;
+use crate::sim::fingerprint;
 use crate::sim::protocol::{Goal, NodeId};
 use crate::sim::world_view::WorldView;
 
@@ -92,7 +93,7 @@ impl ProtocolView for Raft {
         }
     }
 
-    fn look(&self, _: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {
+    fn look(&self, me: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {
         shared::look(state, |server| {
             let ring = match server.role {
                 Role::Follower => Outline::Plain,
@@ -100,7 +101,13 @@ impl ProtocolView for Raft {
                 Role::Leader(_) => Outline::Double,
             };
             let term = server.term;
-            let badge = shared::badge(term, format!("term {term}"), format!("任期 {term}"));
+            let (en, zh) = match server.voted_for {
+                Some(id) => (format!(", voted for {id}"), format!("，投票给了 {id}")),
+                None => Default::default(),
+            };
+            let badge = shared::badge(term, format!("term {term}{en}"), format!("任期 {term}{zh}"));
+            let voted_for = server.voted_for.map(|id| self.node_of(id)).filter(|node| *node != me);
+            let badge = badge.map(|badge| NodeBadge { voted_for, ..badge });
             NodeAppearance { ring, badge, caption: caption(server) }
         })
     }
@@ -118,6 +125,12 @@ impl ProtocolView for Raft {
             name: StaticText::same("Raft"),
             order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
         })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        let term = matches!(server.role, Role::Leader(_)).then_some(server.term);
+        Some(fingerprint::of(&(term, &server.machine.values)))
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
@@ -146,7 +159,7 @@ impl ProtocolView for Raft {
             }
             // It may have voted in that term, and be asked once more whether it would.
             Note::RefusesVote(Refusal::TermHasBegun(term)) => {
-                format!("has no vote to give: term {term} has begun")
+                format!("says no: term {term} has begun already")
             }
             _ => note.to_string(),
         };

@@ -8,7 +8,7 @@ use crate::protocols::raft::{
     COMPLETENESS, DURABLE, Entries, Finding, HONEST, LOG_MATCHING, Members, Note, ONE_LEADER,
     Position, Refusal, Servers,
 };
-use crate::protocols::register_clients::view::SAME_VALUE_TWICE;
+use crate::protocols::register_clients::view::LIMITS_OF_JUDGING;
 use crate::protocols::replicated_log::view::{
     self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words,
 };
@@ -106,7 +106,7 @@ pub const CAVEATS: [StaticText; 7] = [
         "A configuration counts from when it is in the log. In etcd it counts from when it is committed, which takes other rules.",
         "配置从写入日志时起生效。在 etcd 中，它从提交时起生效，那需要另一套规则。",
     ),
-    SAME_VALUE_TWICE,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

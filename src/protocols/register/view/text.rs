@@ -2,7 +2,7 @@
 
 use crate::lang::StaticText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords, QUORUM_VALUES};
-use crate::protocols::register_clients::view::SAME_VALUE_TWICE;
+use crate::protocols::register_clients::view::LIMITS_OF_JUDGING;
 
 pub const PROTOCOL: StaticText = StaticText::new("Quorum register", "法定人数寄存器");
 pub const REPLICA: StaticText = StaticText::new("replica", "副本");
@@ -35,7 +35,7 @@ pub const CAVEATS: [StaticText; 4] = [
         "A client that was restarted begins a new session, and does not know what it was doing.",
         "重启后的客户端开始新的会话，不知道之前在做什么。",
     ),
-    SAME_VALUE_TWICE,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

@@ -18,10 +18,16 @@ use crate::sim::protocol::Goal;
 
 pub const CLIENT: StaticText = StaticText::new("client", "客户端");
 
+/// The caveat of protocols in which one node watches the servers and gives them leases.
+pub const DISKS_AND_LEASES: StaticText = StaticText::new(
+    "A server that returns with an empty disk before it is missed does not know what it has lost, and may answer wrongly. Where a round trip takes longer than a lease, no read is answered.",
+    "如果服务器在被发现故障之前就带着空磁盘回来，它不知道自己丢了数据，可能给出错误的答复。如果一次往返比租约还长，读取就得不到答复。",
+);
+
 /// The caveat of every protocol whose clients are judged by the values that they write.
-pub const SAME_VALUE_TWICE: StaticText = StaticText::new(
-    "Two writes of the same value can’t be told apart: that register is not judged from then on.",
-    "写入两次相同的值无法区分：此后不再评判这个寄存器。",
+pub const LIMITS_OF_JUDGING: StaticText = StaticText::new(
+    "Once a value is written twice or changed, a register is judged as long as at most 10,000 orders are possible. “Fresh” is about registers that are only read and written.",
+    "同一个值被写入两次或被修改之后，只有可能的顺序不超过 10000 种时才继续评判该寄存器。“新鲜”只针对仅有读和写的寄存器。",
 );
 
 pub const PROPERTIES: [PropertyText; 3] = [

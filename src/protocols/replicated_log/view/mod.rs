@@ -7,6 +7,7 @@ use crate::judge::operation::Action;
 use crate::judge::session::Session;
 use crate::lang::StaticText;
 use crate::presentation::lanes::Holding;
+use crate::presentation::logs::term_class;
 use crate::presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     PropertyText, Unit,
@@ -182,7 +183,8 @@ pub fn session<S>(state: &Node<S>) -> Option<&Session> {
 
 /// The number of a server's term, ballot or view, with its meaning.
 pub fn badge(number: u32, en: String, zh: String) -> Option<NodeBadge> {
-    Some(NodeBadge { text: LocalizedText::same(number), meaning: LocalizedText::new(en, zh) })
+    let badge = NodeBadge::explained(LocalizedText::same(number), LocalizedText::new(en, zh));
+    Some(NodeBadge { colour: Some(term_class(number)), ..badge })
 }
 
 /// A leader leads as far as it knows; another server holds what its state machine has.

@@ -17,6 +17,7 @@ use crate::protocols::viewstamped::{
     Command, Finding, Log, Message, Node, Note, Record, ReplicatedLog, ServerId, State, Status,
     Viewstamped,
 };
+use crate::sim::fingerprint;
 use crate::sim::protocol::{Goal, NodeId};
 use crate::sim::world_view::WorldView;
 
@@ -99,6 +100,12 @@ impl ProtocolView for Viewstamped {
             name: StaticText::same("Viewstamped Replication"),
             order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
         })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let replica = state.server()?;
+        let view = replica.is_primary(self).then_some(replica.view);
+        Some(fingerprint::of(&(view, &replica.machine.values)))
     }
 
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {

@@ -3,7 +3,7 @@
 use crate::lang::StaticText;
 use crate::presentation::player::PropertyText;
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
-use crate::protocols::register_clients::view::SAME_VALUE_TWICE;
+use crate::protocols::register_clients::view::LIMITS_OF_JUDGING;
 use crate::protocols::replicated_log::view::{
     self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words,
 };
@@ -69,7 +69,7 @@ pub const CAVEATS: [StaticText; 5] = [
         "恢复用的一次性编号来自磁盘上的计数器，这是论文提到的做法之一。",
     ),
     StaticText::new("Reads go through the log like writes.", "读操作像写操作一样经过日志。"),
-    SAME_VALUE_TWICE,
+    LIMITS_OF_JUDGING,
     NODES_ONLY_STOP,
 ];
 

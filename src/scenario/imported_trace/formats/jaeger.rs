@@ -36,8 +36,13 @@ fn span(json: &TextJson, trace: &TextJson, text: &str, lines: &Lines) -> Span {
     let process = json.get("process").or_else(|| trace.get("processes")?.get(string("processID")));
     let service = process.and_then(|process| process.get("serviceName")?.text());
     let references = json.get("references").map_or(&[][..], TextJson::list).iter();
-    let (waiting, following): (Vec<&TextJson>, Vec<&TextJson>) =
-        references.partition(|of| of.get("refType").and_then(TextJson::text) == Some("CHILD_OF"));
+    let trace_of = |reference: &TextJson| {
+        reference.get("traceID").and_then(TextJson::text).unwrap_or(string("traceID")).to_string()
+    };
+    let (waiting, following): (Vec<&TextJson>, Vec<&TextJson>) = references.partition(|of| {
+        of.get("refType").and_then(TextJson::text) == Some("CHILD_OF")
+            && trace_of(of) == string("traceID")
+    });
     let id_of = |reference: &&TextJson| Some(reference.get("spanID")?.text()?.to_string());
     let parent = waiting.iter().find_map(id_of);
     let older = json.get("parentSpanID").and_then(TextJson::text).filter(|id| !id.is_empty());
@@ -50,7 +55,8 @@ fn span(json: &TextJson, trace: &TextJson, text: &str, lines: &Lines) -> Span {
         service: service.unwrap_or("unknown").to_string(),
         name: string("operationName").to_string(),
         parent: parent.or_else(|| older.map(str::to_string)),
-        follows: following.iter().filter_map(id_of).collect(),
+        is_consumer: fields.iter().any(|(key, value)| key == "span.kind" && value == "consumer"),
+        follows: following.iter().filter_map(|of| Some((trace_of(of), id_of(of)?))).collect(),
         start,
         end: start.saturating_add(ns("duration")),
         has_failed: fields.iter().any(|(key, value)| key == "error" && value == "true"),

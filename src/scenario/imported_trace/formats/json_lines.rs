@@ -1,9 +1,13 @@
-//! Reads logs in which every line is a JSON object: with vector clocks, or at least with a host.
+//! Reads logs in which every line is a JSON object: with a host and perhaps a vector clock, or at
+//! least with a message.
+
+use std::borrow::Cow;
 
 use crate::scenario::imported_trace::clock_text::{self, Counts};
 use crate::scenario::imported_trace::clocks::{self, Log, Logged};
-use crate::scenario::imported_trace::formats::{Input, json_error};
-use crate::scenario::imported_trace::limits::EVENTS_MAX;
+use crate::scenario::imported_trace::formats::listed_clocks::{self, ListedClock};
+use crate::scenario::imported_trace::formats::{Input, ONLY_HOST, is_list, json_error};
+use crate::scenario::imported_trace::limits::{EVENTS_MAX, HOSTS_MAX};
 use crate::scenario::imported_trace::names::Names;
 use crate::scenario::imported_trace::problem::{Problem, TraceError};
 use crate::scenario::imported_trace::stamp;
@@ -11,7 +15,7 @@ use crate::scenario::imported_trace::text_json::{self, TextJson};
 use crate::scenario::imported_trace::trace::Trace;
 
 /// The usual names of fields, the most telling first.
-const HOSTS: [&str; 12] = [
+const HOSTS: [&str; 13] = [
     "host",
     "node",
     "hostname",
@@ -24,7 +28,10 @@ const HOSTS: [&str; 12] = [
     "replica",
     "actor",
     "pid",
+    "host.name",
 ];
+const SERVICES: [&str; 2] = ["service", "service.name"];
+const MESSAGES: [&str; 2] = ["message", "msg"];
 const CLOCKS: [&str; 6] = ["clock", "vc", "vclock", "vectorclock", "vector_clock", "vcstring"];
 const TEXTS: [&str; 8] = ["message", "msg", "event", "text", "action", "name", "op", "type"];
 const TIMES: [&str; 5] = ["time", "timestamp", "@timestamp", "ts", "datetime"];
@@ -35,39 +42,47 @@ const DEPTH: usize = 3;
 /// A text as short as this is completed with the other fields.
 const SHORT: usize = 2;
 
-/// Whether most of the first lines are objects, and one of them has a host; or whether the text is
-/// a list of such objects.
+/// Whether most of the first lines are objects, with a host or with messages; or whether the text
+/// is a list of objects with hosts.
 pub fn looks(text: &str) -> bool {
-    let has_host =
-        |json: &TextJson| find(json, &HOSTS).is_some_and(|(_, host)| host.plain().is_some());
+    let has_host = |json: &TextJson| host(json).is_some();
     if is_list(text) {
         let list = text_json::parse(text);
         return list.is_ok_and(|json| json.list().iter().take(LINES_LOOKED_AT).any(has_host));
     }
-    let lines = text.lines().filter(|line| !line.trim().is_empty()).take(LINES_LOOKED_AT);
-    let read: Vec<Option<TextJson>> = lines.map(|line| text_json::parse(line).ok()).collect();
-    let objects = read.iter().flatten().filter(|json| !json.fields().is_empty());
-    objects.clone().count() * 2 >= read.len() && objects.clone().any(has_host)
+    let objects = first_objects(text);
+    objects.iter().any(has_host) || is_of_one_program(&objects)
 }
 
-fn is_list(text: &str) -> bool {
-    text.trim_start().starts_with('[')
+/// The objects in the first lines; none if most of these lines are something else.
+fn first_objects(text: &str) -> Vec<TextJson<'_>> {
+    let lines = text.lines().filter(|line| !line.trim().is_empty()).take(LINES_LOOKED_AT);
+    let read = lines.clone().filter_map(|line| text_json::parse(line).ok());
+    let objects: Vec<TextJson> = read.filter(|json| !json.fields().is_empty()).collect();
+    if objects.len() * 2 >= lines.count() { objects } else { Vec::new() }
+}
+
+/// Whether several objects have a message, and none has a host or a clock.
+fn is_of_one_program(objects: &[TextJson]) -> bool {
+    objects.iter().filter(|json| find(json, &MESSAGES).is_some()).count() > 1
+        && objects.iter().all(|json| host(json).is_none() && find(json, &CLOCKS).is_none())
 }
 
 pub fn read(input: &Input) -> Result<Trace, TraceError> {
-    let mut log = Log::default();
+    let (mut log, mut listed) = (Log::default(), Vec::new());
     if is_list(input.text) {
         let json = text_json::parse(input.text).map_err(|fault| json_error(input.text, fault))?;
         // Objects in a list have no lines of their own.
         if json.list().len() > EVENTS_MAX {
             return Err(TraceError::whole(Problem::TooManyEvents { max: EVENTS_MAX }));
         }
-        json.list().iter().for_each(|json| take(&mut log, json, 0));
+        json.list().iter().for_each(|json| take(&mut log, &mut listed, json, 0, None));
     } else {
+        let lane = is_of_one_program(&first_objects(input.text)).then_some(ONLY_HOST);
         let lines = input.text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty());
         for (line, nth) in lines {
             match text_json::parse(line) {
-                Ok(json) => take(&mut log, &json, nth),
+                Ok(json) => take(&mut log, &mut listed, &json, nth, lane),
                 Err(fault) => log.left_out.add(TraceError::at(nth, Problem::Json(fault))),
             }
             if log.events.len() > EVENTS_MAX {
@@ -75,21 +90,75 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
             }
         }
     }
+    let unread = listed_clocks::assign(&mut log, &listed);
     log.is_without_clocks = log.events.iter().all(|event| event.clock.is_empty());
-    clocks::trace(log, input.placing)
+    if !log.is_without_clocks {
+        return clocks::trace(log, input.placing);
+    }
+    separate_services(&mut log);
+    let mut trace = clocks::trace(log, input.placing)?;
+    unread.into_iter().for_each(|error| trace.left_out.add(error));
+    Ok(trace)
 }
 
-/// Adds an event, unless the object has no host.
-fn take(log: &mut Log, json: &TextJson, line: usize) {
-    match event(json, line, &mut log.names) {
-        Some(event) => log.events.push(event),
-        None => log.left_out.add_lines(line, 1),
+/// Gives each service a lane, if several share a host and there are lanes enough.
+fn separate_services(log: &mut Log) {
+    let mut hosts = Names::default();
+    let mut lanes = Names::default();
+    let mut of_services = Names::default();
+    let mut numbers = Vec::with_capacity(log.events.len());
+    for event in &log.events {
+        let host = log.names.name(event.host);
+        let service = event.fields.iter().find(|(path, _)| SERVICES.contains(&path.as_str()));
+        let Some((_, service)) = service else {
+            numbers.push(lanes.number(host));
+            continue;
+        };
+        let lane = format!("{service}@{host}");
+        hosts.number(host);
+        of_services.number(&lane);
+        numbers.push(lanes.number(&lane));
+    }
+    if of_services.len() > hosts.len() && lanes.len() <= HOSTS_MAX {
+        log.events.iter_mut().zip(numbers).for_each(|(event, lane)| event.host = lane);
+        log.names = lanes;
     }
 }
 
-fn event(json: &TextJson, line: usize, names: &mut Names) -> Option<Logged> {
-    let (host_at, host) = find(json, &HOSTS)?;
-    let host = host.plain()?;
+/// Adds an event. An object without a host goes to `lane`, or is left out.
+fn take(
+    log: &mut Log,
+    listed: &mut Vec<ListedClock>,
+    json: &TextJson,
+    line: usize,
+    lane: Option<&str>,
+) {
+    let Some(event) = event(json, line, lane, &mut log.names) else {
+        return log.left_out.add_lines(line, 1);
+    };
+    if event.clock.is_empty()
+        && let Some((path, TextJson::List(counts))) = find(json, &CLOCKS)
+        && let Some(counts) = counts.iter().map(TextJson::whole).collect()
+    {
+        listed.push(ListedClock { event: log.events.len(), path, counts });
+    }
+    log.events.push(event);
+}
+
+/// The host with its path. In the Elastic Common Schema it is an object with a name.
+fn host<'a>(json: &'a TextJson) -> Option<(String, Cow<'a, str>)> {
+    let named = |names: &[&str]| {
+        let (path, found) = find(json, names)?;
+        match ["name", "hostname"].into_iter().find_map(|key| Some((key, found.get(key)?))) {
+            Some((key, name)) => Some((below(&path, key), name.plain()?)),
+            None => Some((path, found.plain()?)),
+        }
+    };
+    named(&HOSTS).or_else(|| HOSTS.chunks(1).find_map(named))
+}
+
+fn event(json: &TextJson, line: usize, lane: Option<&str>, names: &mut Names) -> Option<Logged> {
+    let (host_at, host) = host(json).or_else(|| Some((String::new(), Cow::Borrowed(lane?))))?;
     let clock = clock(json, &host, names);
     let (text_at, text) = find(json, &TEXTS).unzip();
     let text = text.and_then(TextJson::plain).unwrap_or_default();

@@ -6,6 +6,7 @@ mod executions;
 mod itf;
 mod jaeger;
 mod json_lines;
+mod listed_clocks;
 mod otlp;
 mod own_events;
 mod ruled_log;
@@ -16,9 +17,12 @@ mod zipkin;
 use crate::scenario::imported_trace::left_out::LeftOut;
 use crate::scenario::imported_trace::order::Placing;
 use crate::scenario::imported_trace::origin::Origin;
-use crate::scenario::imported_trace::problem::{Problem, TraceError};
+use crate::scenario::imported_trace::problem::{Problem, TraceError, is_of_clients};
 use crate::scenario::imported_trace::text_json::{self, JsonFault, Lines, TextJson, Wanted};
 use crate::scenario::imported_trace::trace::Trace;
+
+/// The lane of a log that names no hosts.
+const ONLY_HOST: &str = "log";
 
 /// The expressions by which a log is read, as ShiViz has them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -79,18 +83,32 @@ pub fn read(input: &Input, origin: Option<Origin>) -> Result<Trace, TraceError> 
     Ok(Trace { origin: format.origin, ..trace })
 }
 
+/// Whether a text begins as a JSON list of objects or texts does. The lines of many logs begin with
+/// a bracket, too.
+fn is_list(text: &str) -> bool {
+    let inside = text.trim_start_matches(|c: char| c == '[' || c.is_whitespace());
+    text.trim_start().starts_with('[') && (inside.is_empty() || inside.starts_with(['{', '"']))
+}
+
 /// Why a text has no known format.
 fn unknown(text: &str) -> TraceError {
-    if !text.trim_start().starts_with(['{', '[']) {
+    if !text.trim_start().starts_with('{') && !is_list(text) && text_json::parse(text).is_err() {
         return TraceError::whole(Problem::NothingFound);
     }
-    match text_json::next(text, &mut 0) {
+    let mut end = 0;
+    match text_json::next(text, &mut end) {
         Err(fault) => json_error(text, fault),
         Ok(json) => {
             let json = json.unwrap_or(TextJson::Null);
             let object = json.list().first().unwrap_or(&json);
             let fields = object.fields().iter().take(5).map(|(name, _)| name.to_string());
-            TraceError::whole(Problem::UnknownJson { fields: fields.collect() })
+            let fields: Vec<String> = fields.collect();
+            // An expression can read a log that has a value in each line.
+            let is_log = !text[..end].trim().contains('\n') && !text[end..].trim().is_empty();
+            TraceError::whole(match is_log && !is_of_clients(&fields) {
+                true => Problem::NothingFound,
+                false => Problem::UnknownJson { fields },
+            })
         }
     }
 }

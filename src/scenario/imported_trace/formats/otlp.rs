@@ -57,8 +57,10 @@ fn span(json: &TextJson, service: &str, text: &str, lines: &Lines) -> Span {
     let parent = Some(string("parentSpanId").to_string()).filter(|id| !id.is_empty());
     let is_consumer = is(json.get("kind"), &CONSUMER);
     let links = json.get("links").map_or(&[][..], TextJson::list).iter();
-    let links = links.filter_map(|link| link.get("spanId")?.text()).map(str::to_string);
-    let (parent, first) = if is_consumer { (None, parent) } else { (parent, None) };
+    let links = links.filter_map(|link| {
+        let trace = link.get("traceId").and_then(TextJson::text).unwrap_or(string("traceId"));
+        Some((trace.to_string(), link.get("spanId")?.text()?.to_string()))
+    });
     let attributes = json.get("attributes").map_or(&[][..], TextJson::list).iter();
     let id = string("spanId");
     Span {
@@ -67,7 +69,8 @@ fn span(json: &TextJson, service: &str, text: &str, lines: &Lines) -> Span {
         service: service.to_string(),
         name: string("name").to_string(),
         parent,
-        follows: first.into_iter().chain(links).collect(),
+        is_consumer,
+        follows: links.collect(),
         start: time("startTimeUnixNano"),
         end: time("endTimeUnixNano"),
         has_failed: is(json.get("status").and_then(|status| status.get("code")), &ERROR),

@@ -5,7 +5,7 @@
 use crate::scenario::imported_trace::clock_text;
 use crate::scenario::imported_trace::clocks::{self, Log, Logged};
 use crate::scenario::imported_trace::formats::executions::{Execution, Executions, line_number};
-use crate::scenario::imported_trace::formats::{Input, Rule};
+use crate::scenario::imported_trace::formats::{Input, ONLY_HOST, Rule};
 use crate::scenario::imported_trace::limits::EVENTS_MAX;
 use crate::scenario::imported_trace::names::Names;
 use crate::scenario::imported_trace::pattern::{Found, Pattern, StepBudget, TooSlow};
@@ -14,8 +14,6 @@ use crate::scenario::imported_trace::stamp;
 use crate::scenario::imported_trace::trace::Trace;
 
 const GROUPS: [&str; 3] = ["event", "host", "clock"];
-/// The lane of a log whose expression names no hosts.
-const ONLY_HOST: &str = "log";
 /// Groups that usually hold the log's own time.
 const TIMES: [&str; 5] = ["timestamp", "time", "date", "datetime", "ts"];
 

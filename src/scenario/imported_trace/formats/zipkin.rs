@@ -55,11 +55,6 @@ fn span(json: &TextJson, text: &str, lines: &Lines) -> Shared {
     let us = |name: &str| json.get(name).and_then(TextJson::whole).unwrap_or_default();
     let service = json.get("localEndpoint").and_then(|end| end.get("serviceName")?.text());
     let parent = Some(string("parentId").to_string()).filter(|id| !id.is_empty());
-    // Nobody waits for a consumer of messages.
-    let (parent, follows) = match string("kind") {
-        "CONSUMER" => (None, parent),
-        _ => (parent, None),
-    };
     let start = us("timestamp").saturating_mul(1_000);
     let fields = json.get("tags").map(TextJson::flat).unwrap_or_default();
     let span = Span {
@@ -68,7 +63,8 @@ fn span(json: &TextJson, text: &str, lines: &Lines) -> Shared {
         service: service.unwrap_or("unknown").to_string(),
         name: string("name").to_string(),
         parent,
-        follows: follows.into_iter().collect(),
+        is_consumer: string("kind") == "CONSUMER",
+        follows: Vec::new(),
         start,
         end: start.saturating_add(us("duration").saturating_mul(1_000)),
         has_failed: fields.iter().any(|(key, _)| key == "error"),
