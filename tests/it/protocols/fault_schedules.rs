@@ -27,6 +27,9 @@ const PROGRESS: &str = "Progress";
 const HEALED_MS: u64 = 1_400;
 /// A few election time-outs, and the time for what clients still want.
 const END_MS: u64 = HEALED_MS + 1_600;
+/// Time-outs are random, so votes may be split again and again. One in so many schedules may end
+/// late for that reason, and none of the usual ones.
+const LATE_ONE_IN: u64 = 10_000;
 /// Among so many schedules leaders change and servers recover.
 const USUAL: u64 = 400;
 
@@ -146,15 +149,16 @@ fn outage(chance: &mut Chance, clients: u16, servers: u16, can_crash: u16) -> (F
 }
 
 /// Plays a schedule, and judges it. Returns how often the words stand in the time lines of the usual
-/// schedules.
-fn play(protocol: &str, seed: u64, words: &str) -> u64 {
+/// schedules. `late` counts those in which somebody still waits at the end.
+fn play(protocol: &str, seed: u64, words: &str, late: &AtomicU64) -> u64 {
     let scenario = scenario(protocol, seed);
     let player = finished(&scenario);
     let broken = violated_in(&*player);
     let is_safe = broken.iter().all(|property| *property == PROGRESS);
     assert!(is_safe, "{broken:?}: {}", link_of(&scenario));
     if somebody_waits(&*player) && !link_of(&scenario).contains("noop=off") {
-        assert_only_slow(&scenario, &*player);
+        assert_only_late(&scenario);
+        late.fetch_add(1, Ordering::Relaxed);
     }
     if seed < USUAL { player.timeline().matches(words).count() as u64 } else { 0 }
 }
@@ -164,25 +168,22 @@ fn somebody_waits(player: &dyn Player) -> bool {
     player.properties(end, Lang::En).pop().expect("a goal").verdict != Verdict::Holds
 }
 
-/// Once in many thousand schedules votes are split again and again, and clients have operations left
-/// at the end. Somebody has to be answered by then all the same, and everybody in twice the time.
-fn assert_only_slow(scenario: &Scenario, player: &dyn Player) {
+/// Everybody has to be answered in twice the time.
+fn assert_only_late(scenario: &Scenario) {
     let link = link_of(scenario);
-    let mut answers = player.lanes().operations.iter().filter_map(|one| one.answered());
-    assert!(answers.any(|at| at.time > Time::from_ms(HEALED_MS)), "nobody is answered in {link}");
     let longer = Scenario { until: Time::from_ms(2 * END_MS - HEALED_MS), ..scenario.clone() };
     assert!(!somebody_waits(&*finished(&longer)), "somebody still waits in {link}");
-    println!("{}: slow with seed {}", scenario.protocol, scenario.seed);
+    println!("late: {link}");
 }
 
 /// Plays schedules on all processors.
 fn play_all(protocol: &str, words: &str, least: u64) {
     let wanted = env::var("FAULT_SCHEDULES").ok().and_then(|count| count.parse().ok());
     let (count, began) = (wanted.unwrap_or(slow::cases(USUAL)), Instant::now());
-    let (next, found) = (AtomicU64::new(0), AtomicU64::new(0));
+    let [next, found, late] = [0; 3].map(AtomicU64::new);
     let go_on = || {
         while let Some(seed) = Some(next.fetch_add(1, Ordering::Relaxed)).filter(|it| *it < count) {
-            found.fetch_add(play(protocol, seed, words), Ordering::Relaxed);
+            found.fetch_add(play(protocol, seed, words, &late), Ordering::Relaxed);
         }
     };
     thread::scope(|scope| {
@@ -191,7 +192,8 @@ fn play_all(protocol: &str, words: &str, least: u64) {
         }
     });
     println!("{protocol}: {count} schedules of faults in {:.0} s", began.elapsed().as_secs_f64());
-    let found = found.into_inner();
+    let (found, late) = (found.into_inner(), late.into_inner());
+    assert!(late <= count / LATE_ONE_IN, "{protocol}: {late} schedules end late");
     assert!(found > least.min(count), "{protocol}: “{words}” only {found} times");
 }
 

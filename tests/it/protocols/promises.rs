@@ -108,8 +108,9 @@ fn broken_by(settings: &str) -> [Option<String>; SHOWN.len()] {
 fn table(rows: &[(Row, [Option<String>; SHOWN.len()])], lang: Lang) -> String {
     let names = SHOWN.map(|level| level_text(level).0.get(lang));
     let up = if lang == Lang::En { "../" } else { "../../" };
+    let corner = if lang == Lang::En { "protocol" } else { "协议" };
     let mut text =
-        format!("| | {} |\n| --- |{}\n", names.join(" | "), " --- |".repeat(SHOWN.len()));
+        format!("| {corner} | {} |\n| --- |{}\n", names.join(" | "), " --- |".repeat(SHOWN.len()));
     for ((_, en, zh, _), broken) in rows {
         let name = if lang == Lang::En { en } else { zh };
         let cells = broken.iter().map(|link| match link {
@@ -136,7 +137,7 @@ fn ticks_hold_in_every_run_and_crosses_have_one_that_breaks_them() {
     for (file, lang) in [("docs/replication.md", Lang::En), ("docs/zh/replication.md", Lang::Zh)] {
         let text = fs::read_to_string(file).expect("a readable file");
         let (before, rest) = text.split_once(HEADING).expect("the heading of the table");
-        let (intro, old) = rest.split_once("\n| | ").expect("the table");
+        let (intro, old) = rest.split_once("\n| ").expect("the table");
         let after =
             old.split_once("\n\n").map(|(_, after)| format!("\n{after}")).unwrap_or_default();
         let new = format!("{before}{HEADING}{intro}\n{}{after}", table(&rows, lang));

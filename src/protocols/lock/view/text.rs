@@ -311,23 +311,6 @@ pub fn param(key: &str) -> Option<ParamWords> {
     Some(words)
 }
 
-#[cfg(test)]
-mod tests {
-    use super::param;
-    use crate::protocols::lock::DistributedLock;
-    use crate::sim::protocol::Configured;
-
-    #[test]
-    fn every_parameter_has_words_for_each_of_its_values() {
-        for spec in DistributedLock::PARAMS {
-            let (_, _, values) = param(spec.key).expect("words");
-            let offered = values.iter().any(|(value, _)| *value == spec.default);
-            assert!(values.is_empty() || offered, "{}", spec.key);
-            assert!(values.iter().all(|(value, _)| spec.check(value).is_ok()), "{}", spec.key);
-        }
-    }
-}
-
 /// A note as part of a sentence; the text of a run says the same more briefly.
 pub fn note_en(note: Note) -> String {
     match note {
@@ -346,6 +329,23 @@ pub fn note_en(note: Note) -> String {
         Note::Stores(value, token) => format!("stores “{value}” with token {token}"),
         Note::Refuses { token, highest } => {
             format!("refuses token {token}, for it has seen {highest}")
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::param;
+    use crate::protocols::lock::DistributedLock;
+    use crate::sim::protocol::Configured;
+
+    #[test]
+    fn every_parameter_has_words_for_each_of_its_values() {
+        for spec in DistributedLock::PARAMS {
+            let (_, _, values) = param(spec.key).expect("words");
+            let offered = values.iter().any(|(value, _)| *value == spec.default);
+            assert!(values.is_empty() || offered, "{}", spec.key);
+            assert!(values.iter().all(|(value, _)| spec.check(value).is_ok()), "{}", spec.key);
         }
     }
 }
