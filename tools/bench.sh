@@ -74,3 +74,4 @@ bench_wasm a_run_of_a_million_events
 bench_wasm --skip a_run_of_a_million_events
 tools/build.sh
 node tests/browser/frames.mjs
+node tests/browser/script-costs.mjs

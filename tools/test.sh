@@ -88,6 +88,9 @@ tools/install.sh
 steps=("$@")
 if [ $# = 0 ]; then
     steps=(format lint native browser docs size)
+    # A whole run waits for the page, which is built from the start each time. Files for building
+    # the rest again faster would only take time.
+    export CARGO_INCREMENTAL=0
     if [ -n "${SLOW_TESTS:-}" ]; then steps+=(wasm); fi
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }

@@ -41,6 +41,9 @@ impl ClusterInfo {
 
     /// The value of a state row in Chinese; empty if there is no translation.
     pub fn state_value_zh(&self, value: &str) -> String {
+        if self.state_labels.is_empty() {
+            return String::new();
+        }
         let zh = self.state_labels.iter().find_map(|known| {
             let numbers = numbers_in(value, known.en)?;
             let mut parts = known.zh.split("{}");

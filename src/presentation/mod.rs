@@ -1,6 +1,7 @@
 //! Presentation: runs and scenarios as plain data for the page, with layout and text but without
 //! HTML.
 
+pub mod allowance;
 pub mod cluster_info;
 pub mod comparison;
 pub mod costs;

@@ -7,6 +7,9 @@ use crate::presentation::costs::LockView;
 use crate::sim::protocol::NodeId;
 use crate::sim::time::Time;
 
+/// More messages in flight than this are a crowd: they have no labels, and are drawn together.
+pub const CROWD: usize = 120;
+
 /// The cluster at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {

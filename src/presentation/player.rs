@@ -135,6 +135,11 @@ pub trait Player: Any {
         Vec::new()
     }
 
+    /// The steps that a script has taken so far, to simulate and to answer; 0 for other protocols.
+    fn steps_taken(&self) -> u64 {
+        0
+    }
+
     /// The hash of all events simulated so far.
     fn trace_hash(&self) -> u64;
     /// The run as text, for golden files and the command `run`.

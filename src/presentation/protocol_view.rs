@@ -153,11 +153,6 @@ pub trait ProtocolView: Protocol {
         LogMessage::Other
     }
 
-    /// The steps that the protocol has taken so far, if it is a script: simulation then pauses when
-    /// they become many, so that no script holds the page.
-    fn steps_taken(&self) -> u64 {
-        0
-    }
     /// The parts of a script that run while `react` lets a node react, in order.
     fn ran(&self, _react: &mut dyn FnMut()) -> Vec<RanPart> {
         Vec::new()

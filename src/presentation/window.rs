@@ -7,9 +7,13 @@ use crate::sim::event::EventCategory;
 use crate::sim::protocol::NodeId;
 use crate::sim::time::Time;
 
+/// The most messages that are drawn with head, label and a clickable area.
+pub const LABELLED_MAX: usize = 260;
+
 /// The part of a run that the space-time diagram shows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Window {
+    /// More than [`LABELLED_MAX`] need not have labels.
     pub messages: Vec<MessageView>,
     pub marks: Vec<Mark>,
     pub bands: Vec<Band>,

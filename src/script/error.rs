@@ -138,6 +138,20 @@ pub struct Position {
     pub column: u32,
 }
 
+/// Where the lines of a text begin, for finding those of many bytes.
+pub struct LineStarts(Vec<u32>);
+
+impl LineStarts {
+    pub fn of(text: &str) -> LineStarts {
+        LineStarts(text.match_indices('\n').map(|(end, _)| end as u32 + 1).collect())
+    }
+
+    /// The number of lines before the one with this byte.
+    pub fn index(&self, byte: u32) -> u32 {
+        self.0.partition_point(|start| *start <= byte) as u32
+    }
+}
+
 /// The line and column of a byte.
 pub fn position(text: &str, byte: u32) -> Position {
     let mut end = (byte as usize).min(text.len());

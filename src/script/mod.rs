@@ -4,6 +4,7 @@
 //!
 //! This layer knows nothing of the simulator. `crate::protocols::own` makes a protocol of a script.
 
+pub mod display;
 mod durations;
 pub mod error;
 pub mod interpreter;
@@ -17,11 +18,12 @@ mod tree;
 pub mod value;
 
 use crate::script::error::{Complaint, ScriptError, Unreadable};
+pub use crate::script::parser::LINES_MAX;
 use crate::script::program::{Formula, Program};
 use crate::script::value::Value;
 
 /// The version of the language. A script that meant something else before gets a new number.
-pub const LANGUAGE_VERSION: u32 = 2;
+pub const LANGUAGE_VERSION: u32 = 3;
 
 /// Whether a text is a script and nothing else: it declares a node.
 pub fn is_script(text: &str) -> bool {
@@ -32,7 +34,7 @@ pub fn is_script(text: &str) -> bool {
 }
 
 /// Computes what is known before a script runs, such as a `const`: [`interpreter::constant`].
-pub type Compute = fn(&Program, &Formula) -> Result<Value, ScriptError>;
+pub type Compute = fn(&Program, &Formula, &mut u32) -> Result<Value, ScriptError>;
 
 /// Reads a script: parses it, looks up its names, and checks what can be checked without running.
 pub fn read(text: &str) -> Result<Program, ScriptError> {

@@ -2,6 +2,9 @@
 
 use crate::script::error::{Complaint, ScriptError, TextRange};
 
+/// The number of pairs of letters that are compared to find a similar name.
+const COMPARED_MAX: usize = 200_000;
+
 /// The error of an unknown name, with the known one that is most like it.
 pub fn unknown(name: &str, range: TextRange, known: &[&str]) -> ScriptError {
     match similar(name, known) {
@@ -22,7 +25,9 @@ pub fn unknown(name: &str, range: TextRange, known: &[&str]) -> ScriptError {
 /// The known name that differs by the case of its letters or by few of them, in a long name by two.
 pub fn similar<'b>(name: &str, known: &[&'b str]) -> Option<&'b str> {
     let letters_max = (name.len() / 3).min(2);
-    let near = known.iter().map(|known| (distance(name, known), *known));
+    let near = known.iter().filter(|known| known.len().abs_diff(name.len()) <= letters_max);
+    let near = near.take(COMPARED_MAX / name.len().max(1).pow(2));
+    let near = near.map(|known| (distance(name, known), *known));
     near.filter(|(letters, _)| *letters <= letters_max).min().map(|(_, known)| known)
 }
 

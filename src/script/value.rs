@@ -2,7 +2,6 @@
 //! their storage, and a change never shows in another copy.
 
 use std::cmp::Ordering;
-use std::fmt::{self, Display, Write};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -11,9 +10,9 @@ pub const SIZE_MAX: u32 = 10_000;
 /// How deep lists, sets and maps may stand in each other.
 pub const NESTING_MAX: u8 = 32;
 
+/// The weight of a list, set or map without its items.
+const EMPTY_WEIGHT: u32 = 5;
 const NAME_BYTES: usize = 5;
-/// Of a longer list only so many items are shown.
-const SHOWN_MAX: usize = 40;
 /// The longest text that is put together, and the most that is shown of a value, in bytes.
 pub const TEXT_BYTES_MAX: usize = 1_000;
 
@@ -66,6 +65,8 @@ pub struct Items<T> {
     pub list: Vec<T>,
     /// The number of values in it, all the way down.
     size: u32,
+    breadth: u32,
+    weight: u32,
     nesting: u8,
     /// A hash of the items, so that a state is recognised without a look at all that is in it.
     digest: u64,
@@ -74,6 +75,10 @@ pub struct Items<T> {
 /// What a list, set or map consists of.
 pub trait Item: Hash + Ord {
     fn size(&self) -> u32;
+    /// The size without what is inside of a list, set or map: hashing an item looks at no more.
+    fn flat_size(&self) -> u32;
+    /// The memory that it takes, in numbers that would take as much.
+    fn weight(&self) -> u32;
     fn nesting(&self) -> u8;
 }
 
@@ -83,6 +88,19 @@ impl Item for Value {
             Value::Text(text) => 1 + text.len() as u32 / 16,
             Value::List(items) | Value::Set(items) => items.size,
             Value::Map(items) => items.size,
+            _ => 1,
+        }
+    }
+
+    fn flat_size(&self) -> u32 {
+        if self.has_items() { 1 } else { self.size() }
+    }
+
+    fn weight(&self) -> u32 {
+        match self {
+            Value::Text(_) => 1 + self.size(),
+            Value::List(items) | Value::Set(items) => items.weight,
+            Value::Map(items) => items.weight,
             _ => 1,
         }
     }
@@ -101,21 +119,45 @@ impl Item for (Value, Value) {
         self.0.size().saturating_add(self.1.size())
     }
 
+    fn flat_size(&self) -> u32 {
+        self.0.flat_size() + self.1.flat_size() - 1
+    }
+
+    fn weight(&self) -> u32 {
+        self.0.weight().saturating_add(self.1.weight())
+    }
+
     fn nesting(&self) -> u8 {
         self.0.nesting().max(self.1.nesting())
     }
 }
 
 impl<T: Item> Items<T> {
-    pub fn new(list: Vec<T>) -> Items<T> {
-        let size = list.iter().map(Item::size).fold(1, u32::saturating_add);
-        let nesting = list.iter().map(Item::nesting).max().unwrap_or(0).saturating_add(1);
+    pub fn new(mut list: Vec<T>) -> Items<T> {
+        list.shrink_to_fit();
+        let (mut size, mut breadth, mut weight, mut nesting) = (1_u32, 0_u32, EMPTY_WEIGHT, 0);
         let mut digest = Digest::default();
         for item in &list {
+            size = size.saturating_add(item.size());
+            breadth = breadth.saturating_add(item.flat_size());
+            weight = weight.saturating_add(item.weight());
+            nesting = item.nesting().max(nesting);
             item.hash(&mut digest);
         }
-        Items { list, size, nesting, digest: digest.finish() }
+        Items {
+            list,
+            size,
+            breadth,
+            weight,
+            nesting: nesting.saturating_add(1),
+            digest: digest.finish(),
+        }
     }
+}
+
+/// The sizes of several values together.
+pub fn total_size(values: &[Value]) -> u32 {
+    values.iter().map(Item::size).fold(0, u32::saturating_add)
 }
 
 impl Value {
@@ -134,6 +176,11 @@ impl Value {
             items.sort();
             items.dedup();
         }
+        Value::sorted_set(items)
+    }
+
+    /// `items` are sorted, and none is there twice.
+    pub fn sorted_set(items: Vec<Value>) -> Value {
         Value::Set(Arc::new(Items::new(items)))
     }
 
@@ -187,6 +234,15 @@ impl Value {
         match self {
             Value::List(items) | Value::Set(items) => items.list.len(),
             Value::Map(entries) => entries.list.len(),
+            _ => 0,
+        }
+    }
+
+    /// The flat sizes of all items together, which is the work of making the value anew.
+    pub fn breadth(&self) -> u32 {
+        match self {
+            Value::List(items) | Value::Set(items) => items.breadth,
+            Value::Map(entries) => entries.breadth,
             _ => 0,
         }
     }
@@ -312,59 +368,6 @@ impl Hasher for Digest {
     fn write_i64(&mut self, value: i64) {
         self.word(value as u64);
     }
-}
-
-impl Display for Node {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name())
-    }
-}
-
-impl Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let mut text = String::new();
-        write_value(&mut text, self)?;
-        f.write_str(&shortened(text))
-    }
-}
-
-/// The text, or its beginning with an ellipsis if it is too long to be shown.
-pub fn shortened(text: String) -> String {
-    match (TEXT_BYTES_MAX..text.len()).find_map(|end| text.get(..end)) {
-        Some(beginning) => format!("{beginning}…"),
-        None => text,
-    }
-}
-
-/// Writes a value, but not much more of it than is shown.
-fn write_value(out: &mut String, value: &Value) -> fmt::Result {
-    let (open, close) = match value {
-        Value::None => return out.write_str("none"),
-        Value::Bool(value) => return write!(out, "{value}"),
-        Value::Number(number) => return write!(out, "{number}"),
-        Value::Text(text) => return out.write_str(text),
-        Value::Node(node) => return out.write_str(node.name()),
-        Value::List(_) => ("[", "]"),
-        Value::Set(_) | Value::Map(_) => ("{", "}"),
-    };
-    out.push_str(open);
-    for (place, item) in (0..SHOWN_MAX).map_while(|place| value.item(place)).enumerate() {
-        if out.len() > TEXT_BYTES_MAX {
-            break;
-        }
-        if place > 0 {
-            out.push_str(", ");
-        }
-        write_value(out, item)?;
-        if let Value::Map(entries) = value {
-            out.push_str(": ");
-            write_value(out, &entries.list[place].1)?;
-        }
-    }
-    if value.count() > SHOWN_MAX {
-        write!(out, ", … {} more", value.count() - SHOWN_MAX)?;
-    }
-    out.write_str(close)
 }
 
 #[cfg(test)]

@@ -79,6 +79,28 @@ pub fn of(value: &impl Hash) -> u64 {
     fingerprint.finish()
 }
 
+/// The number of bytes that are hashed of a value: a measure of its size that is the same on every
+/// platform.
+pub fn hashed_bytes(value: &impl Hash) -> usize {
+    struct Count(usize);
+    impl Hasher for Count {
+        fn write(&mut self, bytes: &[u8]) {
+            self.0 += bytes.len();
+        }
+
+        fn write_usize(&mut self, _: usize) {
+            self.0 += size_of::<u64>();
+        }
+
+        fn finish(&self) -> u64 {
+            self.0 as u64
+        }
+    }
+    let mut count = Count(0);
+    value.hash(&mut count);
+    count.0
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,6 +1,7 @@
 //! The interface of a protocol: pure reactions to messages, timers and requests. Time, randomness,
 //! network, disk and choice are effects that a reaction returns.
 
+use std::any::Any;
 use std::fmt::{self, Debug, Display};
 use std::hash::Hash;
 
@@ -139,6 +140,16 @@ pub trait Protocol: StateValue {
         found: &mut Vec<Observation<Self::Finding>>,
     );
     fn goal(&self, seen: &Self::Observer, world: &dyn WorldView<Self>) -> Goal;
+
+    /// The steps that the protocol has taken so far, if it is a script. Nobody vouches for what a
+    /// script costs, so that is counted. Protocols in Rust leave this and the next method out.
+    fn steps_taken(&self) -> Option<u64> {
+        None
+    }
+    /// The number of values in a script's state, record, message, note or any other of its types.
+    fn values_in(&self, _part: &dyn Any) -> u32 {
+        0
+    }
 }
 
 /// A protocol that is made of parameters, as links and files name them.

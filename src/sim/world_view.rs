@@ -15,6 +15,15 @@ pub struct ObservedNode<'a, P: Protocol> {
     pub paused: bool,
 }
 
+/// A limit that ends a run before its time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum RunLimit {
+    /// Too many messages are in flight.
+    InFlight,
+    /// The recording of a script's run holds as much as it may.
+    Memory,
+}
+
 /// A read-only view of a world. The page's world stores values without their types; through this
 /// trait, an observer gets them with their types.
 pub trait WorldView<P: Protocol> {
@@ -33,9 +42,9 @@ pub trait WorldView<P: Protocol> {
     fn changed(&self) -> Range<u16> {
         0..self.node_count()
     }
-    /// Whether so many messages are in flight that the run ends here.
-    fn is_flooded(&self) -> bool {
-        false
+    /// The limit at which the run ends here, if it has reached one.
+    fn limit(&self) -> Option<RunLimit> {
+        None
     }
     /// Whether any client has made a request.
     fn has_asked(&self) -> bool;
@@ -93,7 +102,7 @@ impl<P: Protocol> WorldView<P> for World<P> {
 pub(super) struct WorldAfterEvent<'a, P: Protocol> {
     pub(super) world: &'a World<P>,
     pub(super) changed: Range<u16>,
-    pub(super) is_flooded: bool,
+    pub(super) limit: Option<RunLimit>,
     /// Reads the clock of a node.
     pub(super) clock_us: &'a dyn Fn(NodeId) -> u64,
 }
@@ -123,8 +132,8 @@ impl<P: Protocol> WorldView<P> for WorldAfterEvent<'_, P> {
         self.changed.clone()
     }
 
-    fn is_flooded(&self) -> bool {
-        self.is_flooded
+    fn limit(&self) -> Option<RunLimit> {
+        self.limit
     }
 
     fn has_asked(&self) -> bool {

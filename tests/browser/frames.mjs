@@ -1,11 +1,10 @@
 #!/usr/bin/env node
 // The page's share of `make bench`, in Chromium and in the size of a laptop's screen: how soon a page
 // opened for the first time does what it is told, what a frame costs while it plays 5, 7, 25 and 100
-// nodes at full speed, and how long a large hash ring or a hostile script holds it up.
+// nodes at full speed, and how long a large hash ring holds it up.
 import { BASE, serve } from "./server.mjs";
 import { launch } from "./tab.mjs";
-import { open, reach, state } from "./acts.mjs";
-import { HOSTILE } from "./hostile.mjs";
+import { open, reach } from "./acts.mjs";
 
 /** Of this many first visits, each in a profile of its own, the times in the middle are told. */
 const VISITS = 9;
@@ -73,7 +72,6 @@ for (const [size, scenario] of RINGS) {
     console.log(`  the longest that playing held the page up ${ms(await longest(tab))}`);
   });
 }
-for (const [name, script] of Object.entries(HOSTILE)) await inTab((tab) => hostile(tab, name, script));
 await browser.close();
 await server.close();
 
@@ -107,22 +105,6 @@ async function visits(what, query, payload) {
   console.log(
     `${what}, opened for the first time: drawn after ${middle(drawn)}, does what a key says after ${middle(told)}`,
   );
-}
-
-/** How long a script holds the page up, from when it is typed until some jumps in its run are done. */
-async function hostile(tab, name, script) {
-  await watchLongTasks(tab);
-  await open(tab, "own");
-  await tab.find("#script");
-  const { link } = await state(tab);
-  await longest(tab);
-  await tab.page.fill("#script", script);
-  await reach(tab, "its run", (now, link) => now.finished && now.link !== link, link);
-  for (const at of [25_000, 300_000, 100_000]) {
-    await tab.evaluate((at) => void setTimeout(() => window.splitbrain.seek(at)), at);
-    await tab.page.waitForTimeout(600);
-  }
-  console.log(`a script with ${name} held the page up for ${ms(await longest(tab))} at most`);
 }
 
 function watchLongTasks(tab) {

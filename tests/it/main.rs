@@ -118,6 +118,7 @@ mod script {
     mod damaged;
     mod errors;
     mod exercises;
+    mod hostile;
     mod runs;
     mod searches;
 }
@@ -134,6 +135,7 @@ mod support {
     pub mod beacon;
     pub mod chance;
     pub mod generate;
+    pub mod memory;
     pub mod protocol_files;
     pub mod raft_cluster;
     pub mod runs;

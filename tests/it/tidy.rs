@@ -286,6 +286,30 @@ fn files_begin_with_what_they_are() {
     report("files without a module comment", &wrong);
 }
 
+/// For a selector such as `a:has(b) *` or `a:has(b) li`, Chromium computes the styles of all such
+/// elements anew whenever an element comes or goes. That took a third of each frame.
+#[test]
+fn styles_after_has_name_a_class() {
+    let mut wrong = Vec::new();
+    for file in fs::read_dir(root().join("www/styles")).expect("the styles") {
+        let path = file.expect("a file").path();
+        let text = fs::read_to_string(&path).expect("a style sheet");
+        for line in text.lines().filter(|_| !path.ends_with("print.css")) {
+            let selector = line.split('{').next().unwrap_or_default();
+            let after = selector.split_once(":has(").and_then(|(_, rest)| rest.split_once(") "));
+            let words = after.map_or("", |(_, after)| after).split([' ', ',', '>', '(']);
+            let is_wide = |word: &str| {
+                word.starts_with(|first: char| first == '*' || first.is_alphabetic())
+                    || word == ":not"
+            };
+            if words.into_iter().any(is_wide) {
+                wrong.push(format!("{}: {selector}", path.display()));
+            }
+        }
+    }
+    report("selectors that make each frame slow", &wrong);
+}
+
 #[test]
 fn nothing_is_left_undone() {
     let mut wrong = Vec::new();

@@ -1,6 +1,6 @@
 //! Values with numbers: each different value is kept once.
 
-use std::hash::{Hash, Hasher};
+use std::hash::Hash;
 
 use crate::explorer::protocol_search::tables::mix;
 use crate::explorer::visited::Part;
@@ -25,19 +25,6 @@ pub const SURROUNDINGS: u8 = 2;
 pub const OBSERVER: u8 = 3;
 pub const STIMULUS: u8 = 4;
 
-/// Counts the bytes that are hashed.
-struct Size(usize);
-
-impl Hasher for Size {
-    fn write(&mut self, bytes: &[u8]) {
-        self.0 += bytes.len();
-    }
-
-    fn finish(&self) -> u64 {
-        self.0 as u64
-    }
-}
-
 /// Where to look next when another value has the same hash.
 fn next_key(key: u64) -> u64 {
     mix(key.wrapping_add(1)).max(1)
@@ -59,9 +46,7 @@ impl<T: Eq + Hash> Numbered<T> {
         }
         let number = self.values.len();
         self.numbers.insert(key, number as u64);
-        let mut size = Size(0);
-        value.hash(&mut size);
-        self.heap_bytes += size.0 * 2;
+        self.heap_bytes += fingerprint::hashed_bytes(&value) * 2;
         self.values.push(value);
         Ok(number as u32)
     }

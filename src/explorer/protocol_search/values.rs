@@ -18,6 +18,9 @@ use crate::sim::protocol::{NodeId, Protocol};
 use crate::sim::world::action::{Action, Envelope, FaultBudget};
 use crate::sim::world::{Node, World};
 
+/// The memory of one value of a script.
+const SCRIPT_VALUE_BYTES: u64 = 16;
+
 pub struct Values<P: Protocol> {
     pub model: ProtocolModel<P>,
     /// A world without nodes in which every fault may happen.
@@ -34,6 +37,8 @@ pub struct Values<P: Protocol> {
     /// Observers with the properties broken so far.
     pub observers: Numbered<(P::Observer, u64)>,
     pub relevance: Relevance,
+    /// The number of a script's values in all of these. Their hashes don't tell their sizes.
+    script_values: u64,
 }
 
 impl<P: Protocol> Values<P> {
@@ -50,6 +55,7 @@ impl<P: Protocol> Values<P> {
             surroundings: Numbered::new(),
             observers: Numbered::new(),
             relevance: Relevance::default(),
+            script_values: 0,
         }
     }
 
@@ -86,6 +92,7 @@ impl<P: Protocol> Values<P> {
             Ok(number) => number,
             Err(known) => return known,
         };
+        self.script_values += node.values(&self.model.protocol);
         let mut actions = Vec::new();
         self.unlimited.enabled_at(id, node, &mut actions);
         actions.sort();
@@ -118,6 +125,7 @@ impl<P: Protocol> Values<P> {
             Ok(number) => number,
             Err(known) => return known,
         };
+        self.script_values += u64::from(self.model.protocol.values_in(&envelope.message));
         let stimulus = self.stimulus(Action::Deliver(envelope.clone()));
         let (from, to) = (envelope.from.0, envelope.to.0);
         tables.messages.push(MessageRow { hash, from, to, stimulus });
@@ -158,6 +166,8 @@ impl<P: Protocol> Values<P> {
         let broken = value.1;
         match self.observers.add(hash, value) {
             Ok(number) => {
+                let (observer, _) = &self.observers.values[number as usize];
+                self.script_values += u64::from(self.model.protocol.values_in(observer));
                 tables.observers.push(ObserverRow { hash, broken });
                 number
             }
@@ -284,6 +294,7 @@ impl<P: Protocol> Complete for Values<P> {
             + self.stimuli.bytes()
             + self.surroundings.bytes()
             + self.observers.bytes()
+            + self.script_values * SCRIPT_VALUE_BYTES
     }
 }
 

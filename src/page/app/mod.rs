@@ -102,6 +102,7 @@ impl App {
         drop(model);
         store.0.work(|has_time| {
             self.sides.iter_mut().all(|(derived, _)| derived.ring.compare(has_time))
+                && !self.sides.iter().any(|(derived, _)| derived.lacks_rows())
                 && history.is_none_or(|page| page.borrow_mut().work(has_time))
         });
     }

@@ -131,6 +131,13 @@ impl DerivedState {
         }
     }
 
+    /// Whether the event list has more rows to come, in the next frames.
+    pub fn lacks_rows(&self) -> bool {
+        let LogPage { first, total, rows } = &*self.log;
+        let is_shown = self.run_key.is_some_and(|key| key.focused);
+        is_shown && (rows.len() as u32) < LOG_ROWS.min(total.saturating_sub(*first))
+    }
+
     fn refresh_run(&mut self, run: &Run, lang: Lang) {
         self.violations = Rc::new(run.player.borrow().violations(lang));
         let faults = &run.scenario.faults;

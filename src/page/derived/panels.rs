@@ -7,6 +7,7 @@ use crate::page::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey,
 use crate::page::drawings::spacetime::FaultMark;
 use crate::page::model::{Model, Run, Selection};
 use crate::page::strings::faults;
+use crate::presentation::allowance::Allowance;
 use crate::presentation::narration::causes::with_causes;
 use crate::presentation::player::{EventView, FaultOutcome, Moment};
 use crate::scenario::fault_table::FaultParts;
@@ -37,9 +38,8 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     }
     let third = LOG_ROWS / 3;
     let first = (at.applied / third).saturating_sub(1) * third;
-    if key.focused && derived.log_key != Some((key, first)) {
-        derived.refresh_log(run, model.lang, first);
-        derived.log_key = Some((key, first));
+    if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {
+        derived.refresh_log(run, model.lang, (key, first));
     }
     derived.refresh_costs(run, (key, at));
     if key.focused {
@@ -149,11 +149,18 @@ impl DerivedState {
         }
     }
 
-    fn refresh_log(&mut self, run: &Run, lang: Lang, first: u32) {
+    /// Adds rows to the event list, as many as one allowance is enough for.
+    fn refresh_log(&mut self, run: &Run, lang: Lang, (key, first): (RunKey, u32)) {
+        let is_same_run = self.log_key.replace((key, first)).is_some_and(|(of, _)| of == key);
+        let known = if is_same_run { &self.log.rows[..] } else { &[] };
         let player = run.player.borrow();
-        let last = run.events.min(first + LOG_ROWS);
-        let rows = (first..last).filter_map(|index| player.event(index, lang)).map(Rc::new);
-        self.log = Rc::new(LogPage { first, total: run.events, rows: rows.collect() });
+        let allowance = Allowance::of(&**player);
+        let row = |index: u32| match known.get(index.wrapping_sub(self.log.first) as usize) {
+            Some(row) => Some(row.clone()),
+            None => allowance.is_left().then(|| player.event(index, lang))?.map(Rc::new),
+        };
+        let rows = (first..run.events.min(first + LOG_ROWS)).map_while(row).collect();
+        self.log = Rc::new(LogPage { first, total: run.events, rows });
     }
 }
 

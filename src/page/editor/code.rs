@@ -7,7 +7,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::page::context::UiContext;
-use crate::page::controls::memo::memo_with_hooks;
+use crate::page::controls::memo::{memo, memo_with_hooks};
 use crate::page::editor::lines::{Line, Remarks, Violation, lines};
 use crate::page::editor::typing::Typing;
 use crate::page::editor::{EditorMsg, FIELD};
@@ -15,7 +15,7 @@ use crate::page::model::SharedPlayer;
 use crate::page::msg::{Msg, Point};
 use crate::page::strings::editor as words;
 use crate::presentation::player::RanPart;
-use crate::script::error::{ScriptError, position};
+use crate::script::error::{LineStarts, ScriptError, position};
 
 /// The ids of what is said of the field.
 const KEYS: &str = "script-keys";
@@ -23,6 +23,8 @@ const KEYS_AND_ERROR: &str = "script-error script-keys";
 /// So many events back something is looked for that ran, in so many events of the node.
 const EVENTS_BACK: usize = 16;
 const REPLAYED_MAX: usize = 3;
+/// So many lines are drawn anew together when one of them changes.
+const BLOCK_LINES: usize = 25;
 
 #[derive(PartialEq)]
 pub struct CodeProps {
@@ -87,8 +89,11 @@ fn use_code(props: &CodeProps) -> Html {
         ui.send.reform(|_: PointerEvent| Msg::Editor(EditorMsg::LinePointed { line: None }));
     let ran = step.as_ref().map(Step::ran).unwrap_or_default();
     let remarks = Remarks { ran: &ran, error: error.as_ref(), violations };
-    let lines = lines(script, &remarks);
-    let lines = lines.iter().enumerate().map(|(index, line)| drawn(index, line));
+    let mut lines = lines(script, &remarks).into_iter().enumerate();
+    let blocks = std::iter::from_fn(|| {
+        let block: Vec<(usize, Line)> = lines.by_ref().take(BLOCK_LINES).collect();
+        (!block.is_empty()).then(|| memo(draw_block, Block(block)))
+    });
     let field = html! {
         <div class="code" data-scroll="y">
             <div class="text">
@@ -104,7 +109,7 @@ fn use_code(props: &CodeProps) -> Html {
                     })}
                     onpointerleave={leave}
                 />
-                <div>{ for lines }</div>
+                <div>{ for blocks }</div>
             </div>
             <p id={KEYS} class="hidden">{ ui.t(words::KEYS) }</p>
             { told(ui, script, &ran) }
@@ -144,6 +149,14 @@ fn use_on_key(ui: &UiContext) -> Callback<KeyboardEvent> {
     })
 }
 
+/// Lines with their indices.
+#[derive(PartialEq)]
+struct Block(Vec<(usize, Line)>);
+
+fn draw_block(Block(lines): &Block) -> Html {
+    html! { <div>{ for lines.iter().map(|(index, line)| drawn(*index, line)) }</div> }
+}
+
 /// A line in colours, which is hidden from those who read the field.
 fn drawn(index: usize, line: &Line) -> Html {
     let class = classes!(
@@ -162,7 +175,7 @@ fn drawn(index: usize, line: &Line) -> Html {
     let number = if line.is_broken { "✗".to_string() } else { (index + 1).to_string() };
     let values = line.failure.clone().unwrap_or_else(|| line.values.join(" · "));
     html! {
-        <div key={index} {class}>
+        <div {class}>
             <span class="number" aria-hidden="true">{ number }</span>
             <code aria-hidden="true">{ for pieces }{ "\n" }</code>
             if !values.is_empty() {
@@ -202,8 +215,9 @@ fn told(ui: &UiContext, script: &str, ran: &[RanPart]) -> Html {
     if ran.is_empty() {
         return Html::default();
     }
+    let starts = LineStarts::of(script);
     let parts = ran.iter().map(|part| {
-        let line = words::at_line(position(script, part.range.0).line, ui.lang);
+        let line = words::at_line(starts.index(part.range.0) + 1, ui.lang);
         html! { <li>{ line }{ part.value.clone() }</li> }
     });
     html! { <ul class="hidden" aria-label={ui.t(words::RAN)}>{ for parts }</ul> }

@@ -1,11 +1,14 @@
 //! The lines of a script as the editor shows them: coloured, with what ran and what is wrong.
 
-use std::collections::BTreeMap;
-
 use crate::page::editor::scripts::SCRIPTS;
 use crate::presentation::player::RanPart;
+use crate::script::LINES_MAX;
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::lexer::{self, Colour};
+use crate::sim::sort::sort_by_number;
+
+/// The number of words that have a colour. It is several times what long scripts have.
+const COLOURED_MAX: usize = 1_500;
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Line {
@@ -45,29 +48,37 @@ pub struct Violation {
     pub text: String,
 }
 
-/// Cuts a script into lines.
+/// Cuts a script into lines. What follows the last line that it may have is one more.
 pub fn lines(script: &str, remarks: &Remarks) -> Vec<Line> {
     let Remarks { ran, error, violations } = *remarks;
-    // Of what ran several times, the last value is shown.
-    let ran: BTreeMap<(u32, u32), &RanPart> = ran.iter().map(|part| (part.range, part)).collect();
+    let mut ran: Vec<&RanPart> = ran.iter().collect();
+    sort_by_number(&mut ran, |part| u128::from(part.range.0) << 32 | u128::from(part.range.1));
+    let mut ran = ran.into_iter().peekable();
+    let mut coloured = 0;
     let mut colours = lexer::colours(script).into_iter().peekable();
     let mut start = 0;
     let mut lines = Vec::new();
-    for text in script.split('\n') {
+    for text in script.splitn(LINES_MAX + 1, '\n') {
         let end = start + text.len();
         let mut line = Line::default();
         let mut at = start;
         // No token goes on in the next line.
         while let Some((range, colour)) = colours.next_if(|(range, _)| range.end as usize <= end) {
             let is_wrong = error.is_some_and(|error| overlap(error.range, range));
+            coloured += usize::from(!class(colour).is_empty());
+            let has_room = coloured <= COLOURED_MAX;
+            // A mistake that goes on for long is marked at its beginning.
+            let begins = error.is_some_and(|error| error.range.start >= range.start);
+            coloured += usize::from(is_wrong);
             line.add(&script[at..range.start as usize], "", false);
-            line.add(range.of(script), class(colour), is_wrong);
+            let class = if has_room { class(colour) } else { "" };
+            line.add(range.of(script), class, is_wrong && (has_room || begins));
             at = range.end as usize;
         }
         line.add(&script[at..end], "", false);
         let begins_here = |byte: u32| (start..=end).contains(&(byte as usize));
         line.is_wrong = error.is_some_and(|error| begins_here(error.range.start));
-        for part in ran.values().filter(|part| begins_here(part.range.0)) {
+        while let Some(part) = ran.next_if(|part| begins_here(part.range.0)) {
             line.has_run = true;
             line.values.extend(part.value.clone());
         }
@@ -160,6 +171,17 @@ mod tests {
     }
 
     #[test]
+    fn a_huge_text_has_few_pieces_and_loses_nothing() {
+        let script = "1 a\n".repeat(8_000);
+        let error = ScriptError::new(TextRange::new(40, script.len()), "", "");
+        let lines = lines(&script, &Remarks { error: Some(&error), ..Remarks::default() });
+        let pieces = || lines.iter().flat_map(|line| &line.pieces);
+        assert!(lines.len() <= LINES_MAX + 1 && pieces().count() <= LINES_MAX + 2 * COLOURED_MAX);
+        let length: usize = pieces().map(|piece| piece.text.len()).sum();
+        assert_eq!(length + lines.len() - 1, script.len());
+    }
+
+    #[test]
     fn remarks_stand_at_their_lines() {
         let start = SCRIPT.find("let").unwrap();
         let error = ScriptError::new(TextRange::new(start, start + 3), "", "");
@@ -167,13 +189,13 @@ mod tests {
         let part = |value: &str| RanPart { range: (place, place + 4), value: Some(value.into()) };
         let broken = |property, text: &str| Violation { property, text: text.to_string() };
         let violations = [broken("all is well", "x = a"), broken("the script runs", "A: 2:9: no")];
-        let (ran, error) = (&[part("1"), part("2")][..], Some(&error));
+        let (ran, error) = (&[part("2")][..], Some(&error));
         let lines = lines(SCRIPT, &Remarks { ran, error, violations: &violations });
         let wrong: Vec<bool> = lines.iter().map(|line| line.is_wrong).collect();
         assert_eq!(wrong, [false, true, false, false]);
         let mistakes = lines[1].pieces.iter().filter(|piece| piece.is_wrong);
         assert_eq!(mistakes.map(|piece| piece.text.as_str()).collect::<Vec<_>>(), ["let"]);
-        assert_eq!(lines[1].values, ["2"], "of what ran twice the last value counts");
+        assert_eq!(lines[1].values, ["2"]);
         assert_eq!(lines[1].failure.as_deref(), Some("no"));
         assert!(lines[3].is_broken && lines[3].failure.is_none());
     }

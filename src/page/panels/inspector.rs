@@ -18,6 +18,8 @@ use crate::sim::time::Time;
 
 /// The number of nodes up to which all cards are open; with more only the selected one is.
 const OPEN_CARDS_MAX: usize = 9;
+/// The number of rows in a table of a node that is not selected.
+const ROWS_MAX: usize = 20;
 
 #[derive(PartialEq)]
 pub struct InspectorProps {
@@ -123,20 +125,20 @@ fn body(props: &CardProps) -> Html {
     let down = view.status == Status::Crashed;
     let all = props.selected;
     if props.imported {
-        return facts(ui, strings::STATE, &view.memory, false);
+        return facts(props, strings::STATE, &view.memory, false);
     }
     html! {
         <>
             if !down {
-                { facts(ui, strings::MEMORY, &view.memory, all) }
+                { facts(props, strings::MEMORY, &view.memory, all) }
             } else if all {
                 <p class="hint">{ ui.t(strings::MEMORY) }{ ": " }{ ui.t(strings::GONE) }</p>
             }
             if all || down || view.memory.is_empty() && !view.disk.is_empty() {
-                { facts(ui, strings::ON_DISK, &view.disk, true) }
+                { facts(props, strings::ON_DISK, &view.disk, true) }
             }
             if !view.unsynced.is_empty() {
-                { facts(ui, strings::UNSYNCED, &view.unsynced, true) }
+                { facts(props, strings::UNSYNCED, &view.unsynced, true) }
             }
             if all {
                 <p class="clock mono">
@@ -145,17 +147,19 @@ fn body(props: &CardProps) -> Html {
                 </p>
             }
             if all && !view.timers.is_empty() {
-                { facts(ui, strings::TIMERS, &view.timers, true) }
+                { facts(props, strings::TIMERS, &view.timers, true) }
             }
         </>
     }
 }
 
-fn facts(ui: &UiContext, caption: StaticText, facts: &[Fact], titled: bool) -> Html {
+fn facts(props: &CardProps, caption: StaticText, facts: &[Fact], titled: bool) -> Html {
+    let ui = &props.ui;
     if facts.is_empty() && !titled {
         return Html::default();
     }
-    let rows = facts.iter().map(|fact| {
+    let count = if props.selected { facts.len() } else { ROWS_MAX };
+    let rows = facts.iter().take(count).map(|fact| {
         let value = in_words(fact.value(ui.lang), ui.lang);
         let meaning = value.contains(['▪', '▫']).then(|| ui.t(strings::SQUARES));
         html! {
@@ -177,7 +181,9 @@ fn facts(ui: &UiContext, caption: StaticText, facts: &[Fact], titled: bool) -> H
             <caption class={classes!(hidden)}>{ ui.t(caption) }</caption>
             <tbody>
                 { for rows }
-                if facts.is_empty() {
+                if facts.len() > count {
+                    <tr><td class="none" colspan="2">{ ui.t(strings::MORE_ROWS) }</td></tr>
+                } else if facts.is_empty() {
                     <tr><td class="none">{ ui.t(strings::NOTHING) }</td></tr>
                 }
             </tbody>

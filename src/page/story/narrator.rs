@@ -26,14 +26,14 @@ use crate::presentation::player::{
 };
 use crate::scenario::comparison;
 use crate::scenario::gallery::{Entry, Lesson};
-use crate::scenario::scenario::Scenario;
+use crate::scenario::scenario::{self, Scenario};
 use crate::scenario::validate::ValidScenario;
 use crate::sim::params::ParamSpec;
 use crate::sim::protocol::{NodeId, PropertyKind};
 
 /// Runs to compare with are simulated for so many turns. A script's turn may have fewer events.
-const COMPARED_TURNS: u32 = 5;
-const EVENTS_PER_TURN: u32 = 4_000;
+const COMPARED_TURNS: u32 = 2;
+const EVENTS_PER_TURN: u32 = 10_000;
 /// Longer runs are not told: their notes stay where the author put them.
 const TOLD_EVENTS_MAX: u32 = 100_000;
 
@@ -274,7 +274,10 @@ fn tell(model: &Model, run: &Run, switched: &[&'static str]) -> (Narration, Sche
         let mut rules = run.cluster.params.iter().map(|param| param.spec);
         rules.any(|spec| switched.contains(&spec.key) && original.params.get(&spec) != spec.default)
     });
-    let original = original.and_then(|whole| played(&whole, model.side));
+    let original = original.map(|whole| played(&whole, model.side));
+    // If the author's run is too long to be compared with, nobody knows which notes are true.
+    let story = if matches!(original, Some(None)) { &scenario::Story::default() } else { story };
+    let original = original.flatten();
     let mended = mended(run.script()).and_then(|whole| played(&whole, model.side));
     let kept = kept_rules(model, run);
     let compared = Compared {

@@ -63,7 +63,7 @@ fn value_words(cluster: &ClusterInfo, parts: &FaultParts, key: &str) -> String {
             let names: Vec<String> = parts.nodes().map(|node| node_name(cluster, node)).collect();
             format!("{{{}}}", names.join(" "))
         }
-        Value::Nth | Value::RatePermille => number.to_string(),
+        Value::Nth | Value::RatePermille => (number as u64).to_string(),
         Value::DurationUs => Time(number as u64).to_string(),
         Value::ShiftUs => {
             let sign = if number < 0 { '−' } else { '+' };

@@ -161,6 +161,7 @@ words! {
     SQUARES: "▪ has answered, ▫ has not", "▪ 已答复，▫ 尚未答复";
     GONE: "lost in the crash", "崩溃中丢失";
     NOTHING: "nothing", "无";
+    MORE_ROWS: "… select the node to see all", "……选中节点可查看全部";
     // Properties.
     PROPERTIES: "Must always hold", "必须始终成立";
     SHOW: "show", "查看";

@@ -7,6 +7,8 @@ use crate::page::editor::scripts::SCRIPTS;
 use crate::page::editor::{EditorMsg, PointedLine};
 use crate::page::model::Model;
 use crate::page::msg::{Cmd, Msg};
+use crate::presentation::allowance::Allowance;
+use crate::script::error::LineStarts;
 
 /// So many events are looked through at once.
 const EVENTS_AT_ONCE: u32 = 16;
@@ -31,16 +33,15 @@ pub fn read(model: &mut Model) -> Vec<Cmd> {
     if model.pointed_line.generation != model.generation {
         return Vec::new();
     }
-    let script = (scripts.text)(&run.scenario);
+    let starts = LineStarts::of((scripts.text)(&run.scenario));
     let first = model.pointed_line.read;
     let end = run.events.min(EVENTS_MAX);
-    let last = end.min(first + EVENTS_AT_ONCE);
     let player = run.player.borrow();
-    let mut ran = Vec::new();
-    for event in first..last {
-        let line = |byte: u32| script.get(..byte as usize).map(|part| part.matches('\n').count());
-        let lines = player.ran(event).into_iter().filter_map(|part| line(part.range.0));
-        ran.extend(lines.map(|line| (line as u32, event)));
+    let allowance = Allowance::of(&**player);
+    let (mut ran, mut last) = (Vec::new(), first);
+    while last < end.min(first + EVENTS_AT_ONCE) && allowance.is_left() {
+        ran.extend(player.ran(last).iter().map(|part| (starts.index(part.range.0), last)));
+        last += 1;
     }
     drop(player);
     model.pointed_line.ran.extend(ran);

@@ -17,6 +17,7 @@ mod typed_world;
 pub mod value;
 mod view;
 
+use std::any::Any;
 use std::rc::Rc;
 
 use crate::judge::session::Session;
@@ -159,6 +160,14 @@ impl Protocol for DynProtocol {
     fn goal(&self, seen: &OrDefault, world: &dyn WorldView<DynProtocol>) -> Goal {
         self.view().goal(seen, world)
     }
+
+    fn steps_taken(&self) -> Option<u64> {
+        self.view().steps_taken()
+    }
+
+    fn values_in(&self, part: &dyn Any) -> u32 {
+        value::typed(part).map_or(0, |part| self.view().values_in(part))
+    }
 }
 
 impl ProtocolView for DynProtocol {
@@ -259,10 +268,6 @@ impl ProtocolView for DynProtocol {
 
     fn completion(&self, response: &Value<dyn DynDisplay>) -> Completion {
         self.view().completion(response)
-    }
-
-    fn steps_taken(&self) -> u64 {
-        self.view().steps_taken()
     }
 
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {

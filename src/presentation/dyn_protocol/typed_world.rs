@@ -7,7 +7,7 @@ use crate::presentation::dyn_protocol::value::Value;
 use crate::presentation::protocol_view::ProtocolView;
 use crate::sim::protocol::NodeId;
 use crate::sim::world::network::Link;
-use crate::sim::world_view::{ObservedNode, WorldView};
+use crate::sim::world_view::{ObservedNode, RunLimit, WorldView};
 
 pub(super) type World<'a> = &'a dyn WorldView<DynProtocol>;
 
@@ -54,8 +54,8 @@ impl<P: ProtocolView> WorldView<P> for TypedWorld<'_, P> {
         self.world.changed()
     }
 
-    fn is_flooded(&self) -> bool {
-        self.world.is_flooded()
+    fn limit(&self) -> Option<RunLimit> {
+        self.world.limit()
     }
 
     fn has_asked(&self) -> bool {

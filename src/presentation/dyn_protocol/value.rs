@@ -172,3 +172,12 @@ impl Hash for OrDefault {
         }
     }
 }
+
+/// The protocol's own value behind one of the types here; `None` for a default.
+pub(super) fn typed(erased: &dyn Any) -> Option<&dyn Any> {
+    if let Some(Value(value)) = erased.downcast_ref::<Value<dyn DynDisplay>>() {
+        return Some(value.as_any());
+    }
+    let value = erased.downcast_ref().or_else(|| erased.downcast_ref::<OrDefault>()?.0.as_ref())?;
+    Some(value.0.as_any())
+}

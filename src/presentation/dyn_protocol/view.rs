@@ -89,7 +89,8 @@ pub trait DynProtocolView: DynValue {
     fn holding_stamp(&self, state: &Any) -> Option<u64>;
     fn operation(&self, request: &Displayable) -> Operation;
     fn completion(&self, response: &Displayable) -> Completion;
-    fn steps_taken(&self) -> u64;
+    fn steps_taken(&self) -> Option<u64>;
+    fn values_in(&self, part: &dyn std::any::Any) -> u32;
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart>;
     fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)>;
     fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture>;
@@ -295,8 +296,12 @@ impl<P: ProtocolView> DynProtocolView for P {
         P::completion(self, response.get())
     }
 
-    fn steps_taken(&self) -> u64 {
+    fn steps_taken(&self) -> Option<u64> {
         P::steps_taken(self)
+    }
+
+    fn values_in(&self, part: &dyn std::any::Any) -> u32 {
+        P::values_in(self, part)
     }
 
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {

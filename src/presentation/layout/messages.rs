@@ -13,6 +13,9 @@ pub const GLYPH: f64 = 7.5;
 const BESIDE: f64 = 3.5;
 /// With more messages, labels are left out.
 const LABELS_MAX: usize = 40;
+/// Of more messages only a sample is placed: they hide each other, and would hold the page up.
+const PLACED_MAX: usize = 1_000;
+const SAMPLE: usize = 200;
 
 /// The drawing of a message.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,17 +29,23 @@ pub struct PlacedMessage {
 
 /// Places every message, and its label where there is room. `still` is for reduced motion: each
 /// message is an arrow from node to node with its glyph in the middle. One that is kept after its
-/// arrival has its glyph at the receiver.
+/// arrival has its glyph at the receiver. The selected message is part of every sample.
 pub fn place_messages(
     map: &ClusterMap,
     mut placer: LabelPlacer,
     picture: &Picture,
     still: bool,
+    selected: Option<u32>,
 ) -> Vec<PlacedMessage> {
     let mut queues = vec![0_u32; map.places.len()];
-    let mut messages = Vec::with_capacity(picture.flying.len());
+    let mut messages = Vec::new();
+    let count = picture.flying.len();
+    let stride = if count > PLACED_MAX { (count / SAMPLE) as u32 } else { 1 };
     let glyph = glyph_px(map, picture);
     for (index, flying) in picture.flying.iter().enumerate() {
+        if !flying.message.is_multiple_of(stride) && selected != Some(flying.message) {
+            continue;
+        }
         let queued = if flying.waiting {
             let queue = queues.get_mut(flying.to.index());
             queue.map_or(0.0, |queue| f64::from(std::mem::replace(queue, *queue + 1)))
@@ -51,7 +60,7 @@ pub fn place_messages(
         placer.reserve(Rect::around(at, glyph * 2.0 + 2.0, glyph * 2.0 + 2.0));
         messages.push(PlacedMessage { index, at, trail, label: None });
     }
-    if messages.len() <= LABELS_MAX && map.shows_names() {
+    if count <= LABELS_MAX && map.shows_names() {
         label(map, &mut placer, picture, &mut messages);
     }
     messages

@@ -1,5 +1,6 @@
 //! The events that gave nodes the values because of which a promise breaks.
 
+use crate::presentation::allowance::Allowance;
 use crate::presentation::player::{Moment, Player, ViolationView};
 use crate::sim::protocol::NodeId;
 
@@ -16,12 +17,15 @@ pub fn with_causes(player: &dyn Player, violation: &ViolationView) -> Vec<u32> {
         return violation.culprits.clone();
     }
     let mut causes = violation.culprits.clone();
+    let allowance = Allowance::of(player);
     for node in &player.cluster().nodes {
         let start = format!("{}.", node.name);
         let named = violation.text.split([' ', '(']).filter_map(|part| part.strip_prefix(&start));
-        let ends = |letter: char| !letter.is_alphanumeric() && letter != '_';
+        let ends = |letter: char| !letter.is_ascii_alphanumeric() && letter != '_';
         let labels = named.filter_map(|rest| rest.split(ends).next());
-        causes.extend(labels.filter_map(|label| last_change(player, node.id, label, violation)));
+        causes.extend(
+            labels.filter_map(|label| last_change(player, node.id, label, violation, &allowance)),
+        );
     }
     causes.sort_unstable();
     causes.dedup();
@@ -34,15 +38,17 @@ fn last_change(
     node: NodeId,
     label: &str,
     violation: &ViolationView,
+    allowance: &Allowance,
 ) -> Option<u32> {
     let value = |applied: u32| {
         let view = player.node(node, Moment { applied, time: violation.at });
         let mut facts = view.memory.into_iter().chain(view.disk);
         facts.find(|fact| fact.label == label).map(|fact| fact.value)
     };
-    let last = value(violation.event + 1)?;
+    let last = allowance.is_left().then(|| value(violation.event + 1))??;
     let events = (0..=violation.event).rev().take(LOOKED_AT_MAX);
     let own =
         events.filter(|event| player.outline(*event).is_some_and(|event| event.node == Some(node)));
-    own.take(LOOKED_UP_MAX).find(|event| value(*event).as_ref() != Some(&last))
+    let mut own = own.take(LOOKED_UP_MAX).take_while(|_| allowance.is_left());
+    own.find(|event| value(*event).as_ref() != Some(&last))
 }

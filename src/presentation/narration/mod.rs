@@ -15,6 +15,7 @@ pub use crate::presentation::narration::remarks::and_so_on;
 pub use crate::presentation::narration::violation::{ReasonStep, ViolationStory};
 
 use crate::lang::{Lang, LocalizedText};
+use crate::presentation::allowance::Allowance;
 use crate::presentation::narration::deed::KeptRule;
 use crate::presentation::narration::remarks::{Remark, remarks};
 use crate::presentation::player::{EventView, Moment, Player};
@@ -162,7 +163,12 @@ fn time_of(player: &dyn Player, applied: u32) -> crate::sim::time::Time {
 pub fn first_difference(player: &dyn Player, other: &dyn Player) -> Option<u32> {
     let (count, others) = (player.event_count(), other.event_count());
     let shared = count.min(others).min(COMPARED_MAX);
+    let allowance = Allowance::of(player);
     let differs = |index: &u32| {
+        // Of a costly script's further events nothing is claimed.
+        if !allowance.is_left() {
+            return true;
+        }
         let (event, other) = (player.event(*index, Lang::En), other.event(*index, Lang::En));
         !event.zip(other).is_some_and(|(event, other)| is_same(&event, &other))
     };

@@ -39,10 +39,16 @@ pub enum Named {
     Value,
 }
 
+/// Whether a character belongs to a word that is not Chinese. Digits of other scripts are left out:
+/// their table would add to the first download.
+fn is_in_word(letter: char) -> bool {
+    (letter.is_alphabetic() || letter.is_ascii_digit()) && !is_han(letter)
+}
+
 /// The seconds that reading a note takes, by its words, its Chinese characters and what it names.
 pub fn seconds(text: &str, cluster: &ClusterInfo) -> f64 {
     let han = text.chars().filter(|letter| is_han(*letter)).count();
-    let words = text.split(|letter: char| !letter.is_alphanumeric() || is_han(letter));
+    let words = text.split(|letter: char| !is_in_word(letter));
     let words = words.filter(|word| !word.is_empty()).count();
     let mut named: Vec<Named> = spans(text, cluster).iter().map(|span| span.names).collect();
     named.retain(|names| *names != Named::Nothing);
@@ -104,7 +110,7 @@ fn begins_sentence(before: &str) -> bool {
 
 /// Ballots such as `1·P1` are one word and name no node.
 fn is_word(letter: char) -> bool {
-    letter.is_alphanumeric() && !is_han(letter) || letter == '·'
+    is_in_word(letter) || letter == '·'
 }
 
 /// The node or the kind of message that a word names. A message is also named by its verb:

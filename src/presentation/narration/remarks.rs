@@ -164,11 +164,12 @@ struct Spoken {
 impl Spoken {
     fn of(player: &dyn Player, index: u32, finding: Option<&LocalizedText>) -> Option<Spoken> {
         let event = player.outline(index)?;
-        let outside = match event.is_fault || event.kind == EventCategory::Request {
-            true => {
-                outside(player, &player.event(index, Lang::En)?, &player.event(index, Lang::Zh)?)
-            }
-            false => None,
+        let outside = if event.kind == EventCategory::Request {
+            event.node.and_then(|node| request(player, index, node))
+        } else if event.is_fault {
+            outside(player, &player.event(index, Lang::En)?, &player.event(index, Lang::Zh)?)
+        } else {
+            None
         };
         let is_answer = answers(player).any(|event| event == index);
         let rank = match event.is_fault {
@@ -201,20 +202,24 @@ impl Spoken {
     }
 }
 
+/// The request that a node takes in an event, as a sentence without its full stop.
+fn request(player: &dyn Player, event: u32, node: NodeId) -> Option<LocalizedText> {
+    let (cluster, request) = (player.cluster(), player.request_word(event)?);
+    let sentence = |lang| request_form::sentence(&cluster.requests, request, lang);
+    let (who, en, zh) = (name(cluster, node), sentence(Lang::En), sentence(Lang::Zh));
+    let (en, zh) = match cluster.nodes.get(node.index())?.role.en == "client" {
+        true => (format!("{who} asks {en}"), format!("{who} 请求{zh}")),
+        false => (format!("A client asks {who} {en}"), format!("客户端请求 {who} {zh}")),
+    };
+    Some(LocalizedText { en, zh })
+}
+
 /// A request or a fault as a sentence without its full stop.
 pub fn outside(player: &dyn Player, en: &EventView, zh: &EventView) -> Option<LocalizedText> {
     let cluster = player.cluster();
     let who = en.node.map(|node| name(cluster, node)).unwrap_or_default();
     if en.kind == EventCategory::Request {
-        let request = player.request_word(en.index)?;
-        let sentence = |lang| request_form::sentence(&cluster.requests, request, lang);
-        let is_client = cluster.nodes.get(en.node?.index())?.role.en == "client";
-        let (en, zh) = (sentence(Lang::En), sentence(Lang::Zh));
-        let (en, zh) = match is_client {
-            true => (format!("{who} asks {en}"), format!("{who} 请求{zh}")),
-            false => (format!("A client asks {who} {en}"), format!("客户端请求 {who} {zh}")),
-        };
-        return Some(LocalizedText { en, zh });
+        return request(player, en.index, en.node?);
     }
     let outcomes = player.fault_outcomes();
     let fault = &outcomes.get(en.fault? as usize)?.fault;

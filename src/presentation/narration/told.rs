@@ -4,6 +4,7 @@ use crate::presentation::narration::reading::{Named, named_nodes, spans};
 use crate::presentation::player::{
     ClusterInfo, InFlightMessage, MessageEnd, MessageView, Moment, Picture, Player,
 };
+use crate::presentation::window::LABELLED_MAX;
 use crate::sim::protocol::NodeId;
 
 /// The most messages of a kind that are looked through.
@@ -74,7 +75,12 @@ fn of_kind(
             let is_over = ended_by(message).is_some_and(|event| event < from.applied);
             message.kind == named.kind && message.sent_by < at.applied && !is_over
         });
-        between_named(messages, nodes)
+        let mut messages = between_named(messages, nodes);
+        // A large window has no labels. Only the latest messages are told of in words.
+        for message in messages.iter_mut().rev().take(LABELLED_MAX) {
+            message.label = player.message(message.id).map(|it| it.label).unwrap_or_default();
+        }
+        messages
     };
     let recent = since(from);
     if !recent.is_empty() || !named.is_by_name || from == Moment::default() {

@@ -31,6 +31,8 @@ pub(super) struct CostTracker<P: Protocol> {
     /// Periods in which nodes were blocked, by unit of work; the key is empty.
     pub(super) blocks: LockHistory,
     pub(super) lanes: LaneLog,
+    /// The events in which nodes took requests, each with its request.
+    pub(super) asked: Vec<(u32, P::Request)>,
     /// The record that each node wrote last.
     latest: Vec<P::Durable>,
     /// Computed paths from the beginning of a unit of work to an event.
@@ -78,6 +80,7 @@ impl<P: ProtocolView> CostTracker<P> {
             locks: LockHistory::default(),
             blocks: LockHistory::default(),
             lanes: LaneLog::default(),
+            asked: Vec::new(),
             latest: vec![P::Durable::default(); usize::from(nodes)],
             paths: RefCell::default(),
             counted: RefCell::default(),
@@ -102,6 +105,7 @@ impl<P: ProtocolView> CostTracker<P> {
         }
         self.synced.truncate(self.synced.partition_point(|(event, _)| *event < count));
         self.forced_syncs.truncate(self.forced_syncs.partition_point(|event| *event < count));
+        self.asked.truncate(self.asked.partition_point(|(event, _)| *event < count));
         self.locks.truncate(count);
         self.blocks.truncate(count);
         self.lanes.truncate(run);
@@ -136,6 +140,9 @@ impl<P: ProtocolView> CostTracker<P> {
         let Some(node) = event.kind.node() else { return };
         if let EventKind::Synced { forced: true, .. } = event.kind {
             self.forced_syncs.push(index);
+        }
+        if let EventKind::Asked { request, .. } = &event.kind {
+            self.asked.push((index, request.clone()));
         }
         self.watch_disk(event.kind.category(), sim, node, index);
         for effect in &event.effects {

@@ -3,6 +3,7 @@
 use crate::presentation::playback::Playback;
 use crate::presentation::player::*;
 use crate::presentation::protocol_view::ProtocolView;
+use crate::presentation::window::LABELLED_MAX;
 use crate::sim::event::EventCategory;
 use crate::sim::fault::MessageName;
 use crate::sim::recording::trace::{Interval, IntervalKind, MessageOutcome, MessageRecord, Trace};
@@ -23,7 +24,12 @@ impl<P: ProtocolView> Playback<P> {
         Window { messages, marks, bands, crowded, density }
     }
 
-    pub(super) fn message_view(&self, id: u32, record: &MessageRecord<P>) -> MessageView {
+    pub(super) fn message_view(
+        &self,
+        id: u32,
+        record: &MessageRecord<P>,
+        label: String,
+    ) -> MessageView {
         let trace = self.run.trace();
         let end = match record.outcome {
             MessageOutcome::InFlight => MessageEnd::InFlight { due: record.due },
@@ -41,7 +47,7 @@ impl<P: ProtocolView> Playback<P> {
             name: MessageName { from: record.from, to: record.to, nth: record.nth },
             kind: self.protocol().message_kind(&record.message),
             term: self.protocol().log_message(&record.message).term(),
-            label: record.message.to_string(),
+            label,
             sent_at: trace.time(record.sent_by),
             sent_by: record.sent_by,
             end,
@@ -63,8 +69,14 @@ impl<P: ProtocolView> Playback<P> {
         let earlier: Vec<u32> = self.run.with_state_at(applied, |sim, _| {
             sim.flights().map(|(id, _)| id).filter(|id| (*id as usize) < first).collect()
         });
+        let has_labels = earlier.len() + last.saturating_sub(first) <= LABELLED_MAX;
         let ids = earlier.into_iter().chain(first as u32..last as u32).take(count_max + 1);
-        ids.map(|id| self.message_view(id, &messages[id as usize])).collect()
+        let view = |id: u32| {
+            let record = &messages[id as usize];
+            let label = if has_labels { record.message.to_string() } else { String::new() };
+            self.message_view(id, record, label)
+        };
+        ids.map(view).collect()
     }
 
     fn marks_between(&self, from: Time, to: Time, count_max: usize) -> Vec<Mark> {

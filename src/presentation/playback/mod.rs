@@ -9,10 +9,11 @@ mod picture;
 mod properties;
 
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use crate::lang::Lang;
+use crate::presentation::allowance::STEPS_AT_ONCE;
 use crate::presentation::costs::Costs;
 use crate::presentation::event_text;
 use crate::presentation::history::ClientAct;
@@ -38,8 +39,8 @@ use crate::sim::time::Time;
 /// The number of findings that are put into words.
 const FINDINGS_MAX: usize = 4_000;
 
-/// The steps of a script after which [`Player::advance`] returns: a few milliseconds in a browser.
-const STEPS_AT_ONCE: u64 = 200_000;
+/// The steps of a script that take as long as putting one effect into words.
+const EFFECT_TEXT_STEPS: u64 = 100;
 
 pub struct Playback<P: ProtocolView> {
     run: Run<P>,
@@ -50,6 +51,8 @@ pub struct Playback<P: ProtocolView> {
     appearances: RefCell<Vec<AppearanceCache<P>>>,
     /// The last hash ring that was asked for, with its stamp.
     ring: RefCell<Option<(u64, Rc<RingPicture>)>>,
+    /// The steps that the texts of events have counted as so far.
+    text_steps: Cell<u64>,
 }
 
 impl<P: ProtocolView> Playback<P> {
@@ -62,6 +65,7 @@ impl<P: ProtocolView> Playback<P> {
             requests: Vec::new(),
             appearances: RefCell::default(),
             ring: RefCell::default(),
+            text_steps: Cell::new(0),
         }
     }
 
@@ -112,10 +116,10 @@ impl<P: ProtocolView> Playback<P> {
 
 impl<P: ProtocolView> Player for Playback<P> {
     fn advance(&mut self, events: u32) -> Progress {
-        let before = self.protocol().steps_taken();
+        let before = self.steps_taken();
         for _ in 0..events {
             let went_on = self.cost_tracker.step(&mut self.run);
-            if !went_on || self.protocol().steps_taken() - before > STEPS_AT_ONCE {
+            if !went_on || self.steps_taken() - before > STEPS_AT_ONCE {
                 break;
             }
         }
@@ -142,6 +146,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn event(&self, index: u32, lang: Lang) -> Option<EventView> {
         let record = *self.run.trace().events.get(index as usize)?;
         let event = self.run.replay(index)?;
+        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * event.effects.len() as u64);
         let notes = self.notes_on(index).iter();
         // In English, details show a note in the protocol's own words, as in the run's text.
         let note_text = |note: &P::Note| match lang {
@@ -175,15 +180,15 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn request_word(&self, event: u32) -> Option<RequestText> {
-        let event = self.run.replay(event)?;
-        let EventKind::Asked { request, .. } = &event.kind else { return None };
+        let asked = &self.cost_tracker.asked;
+        let (_, request) = &asked[asked.binary_search_by_key(&event, |(at, _)| *at).ok()?];
         let index = self.run.setup().requests.iter().position(|(.., asked)| asked == request)?;
         Some(self.requests.get(index)?.word)
     }
 
     fn message(&self, id: u32) -> Option<MessageView> {
         let record = self.run.trace().messages.get(id as usize)?;
-        Some(self.message_view(id, record))
+        Some(self.message_view(id, record, record.message.to_string()))
     }
 
     fn find_message(&self, name: MessageName, at: Moment) -> Option<u32> {
@@ -340,6 +345,10 @@ impl<P: ProtocolView> Player for Playback<P> {
                 self.protocol().on_start(node, &P::Durable::default(), &mut fx);
             }
         })
+    }
+
+    fn steps_taken(&self) -> u64 {
+        self.protocol().steps_taken().map_or(0, |steps| steps + self.text_steps.get())
     }
 
     fn trace_hash(&self) -> u64 {

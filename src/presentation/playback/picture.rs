@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::presentation::costs::{Block, BlockView, Lock, LockView};
+use crate::presentation::picture::CROWD;
 use crate::presentation::playback::Playback;
 use crate::presentation::playback::diagram::reach_permille;
 use crate::presentation::player::*;
@@ -85,16 +86,19 @@ impl<P: ProtocolView> Playback<P> {
                 let record = node.unsynced.as_ref();
                 record.map(|record| protocol.disk(id, record)).unwrap_or_default()
             };
+            let is_changed = !std::ptr::eq(node, old);
+            let facts = |rows: &dyn Fn(&Node<P>) -> StateRows| {
+                self.compare(rows(node), is_changed.then(|| rows(old)))
+            };
             let restarts = self.restarts(id, at.time);
             let since = self.crashed_since(id, at.time);
             NodeView {
                 status: status(node),
                 status_text: status_text(status(node), restarts, since),
                 locks: self.locks(id, node, at.time),
-                memory: self.compare(memory(node), &memory(old)),
-                disk: self
-                    .compare(protocol.disk(id, &node.synced), &protocol.disk(id, &old.synced)),
-                unsynced: self.compare(unsynced(node), &unsynced(old)),
+                memory: facts(&memory),
+                disk: facts(&|node| protocol.disk(id, &node.synced)),
+                unsynced: facts(&unsynced),
                 timers: timers(runtime, at.time),
                 clock_us: runtime.clock.reading_us(at.time),
             }
@@ -155,7 +159,10 @@ impl<P: ProtocolView> Playback<P> {
             to: envelope.to,
             kind: self.protocol().message_kind(&envelope.message),
             term: self.protocol().log_message(&envelope.message).term(),
-            label: self.protocol().message_label(&envelope.message),
+            label: match sim.flight_count() {
+                ..=CROWD => self.protocol().message_label(&envelope.message),
+                _ => String::new(),
+            },
             fraction: fraction(flight, at.time),
             lost: false,
             duplicate: flight.is_copy,
@@ -238,10 +245,12 @@ fn node_look<P: ProtocolView>(
 }
 
 impl<P: ProtocolView> Playback<P> {
-    /// The rows of a state, those marked that differ from before.
-    fn compare(&self, rows: StateRows, before: &StateRows) -> Vec<Fact> {
+    /// The rows of a state, those marked that differ from before, if the node has changed.
+    fn compare(&self, rows: StateRows, before: Option<StateRows>) -> Vec<Fact> {
         let rows = rows.into_iter().map(|(label, value)| {
-            let is_old = before.iter().any(|(old, was)| *old == label && *was == value);
+            let is_old = before
+                .as_ref()
+                .is_none_or(|rows| rows.iter().any(|(old, was)| *old == label && *was == value));
             let label_zh = self.cluster.state_label(label).zh;
             let value_zh = self.cluster.state_value_zh(&value);
             Fact { label: label.into(), label_zh, value, value_zh, changed: !is_old }

@@ -79,10 +79,11 @@ impl<P: ProtocolView> Playback<P> {
 
     fn progress_property(&self, index: usize, at: Moment, lang: Lang) -> PropertyView {
         let (since, goal) = self.goal(at.applied);
+        let known = at.time.min(self.run.known_until());
         let verdict = match goal {
             Goal::Idle | Goal::Reached => Verdict::Holds,
             Goal::Impossible => Verdict::Impossible,
-            Goal::Possible if at.time.since(since) > self.protocol().stall_timeout_us() => {
+            Goal::Possible if known.since(since) > self.protocol().stall_timeout_us() => {
                 Verdict::Stalled { since }
             }
             Goal::Possible => Verdict::Waiting { since },
@@ -113,7 +114,7 @@ impl<P: ProtocolView> Playback<P> {
     pub(super) fn stall(&self, property: usize, lang: Lang) -> Option<ViolationView> {
         let trace = self.run.trace();
         let ends = trace.goals.iter().skip(1).map(|(_, time, _)| *time);
-        let ends = ends.chain([self.run.simulated()]);
+        let ends = ends.chain([self.run.known_until()]);
         let (began, since) =
             trace.goals.iter().zip(ends).find_map(|((event, since, goal), end)| {
                 let stalled = *goal == Goal::Possible

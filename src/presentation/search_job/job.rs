@@ -104,8 +104,11 @@ impl Job {
                 self.search.insert((self.start)(scope, settings)?)
             }
         };
+        // One state of a script may take all the time that there is.
+        let mut states = 1;
         while search.status() == SearchStatus::Running && has_time() {
-            search.advance(STATES_AT_ONCE, 1);
+            search.advance(states, 1);
+            states = STATES_AT_ONCE.min(2 * states);
         }
         let out_of_time = self.worked_ms >= (limits.seconds * 1_000) as f64;
         self.report.counts = search.counts();

@@ -11,8 +11,8 @@
 //! - A node's answers count for properties when the node waits for no disk.
 //! - A node with `on read` or `on write` is a client of a register that does one thing after
 //!   another. What it is asked for meanwhile waits its turn, and is lost in a crash.
-//! - Without messages in flight a script may still run for ever. With too many the run ends, see
-//!   `crate::sim::recording::run`.
+//! - A run ends early with too many messages in flight, or when its recording is full; see
+//!   `crate::sim::recording::load`.
 
 mod client;
 mod goals;
@@ -20,10 +20,12 @@ mod meter;
 mod names;
 mod observer;
 pub mod program;
+mod sizes;
 pub mod stories;
 mod values;
 pub mod view;
 
+use std::any::Any;
 use std::sync::Arc;
 
 use crate::judge::operation::Action;
@@ -31,8 +33,10 @@ use crate::protocols::own::client::Client;
 use crate::protocols::own::meter::Meter;
 pub use crate::protocols::own::observer::{Finding, Memory, SCRIPT_RUNS};
 use crate::protocols::own::program::NamedProgram;
-pub use crate::protocols::own::values::{Choice, Label, Message, Note, State, Timer, Uncompared};
-use crate::script::interpreter::{self, Circumstances, Effect, Outcome, Ran, Trigger};
+pub use crate::protocols::own::values::{Choice, Label, Message, Note, State, Timer};
+use crate::script::interpreter::{
+    self, Circumstances, Effect, Outcome, REACTION_STEPS_MAX, Ran, Trigger,
+};
 use crate::script::program::WRITTEN_MAX;
 use crate::script::value::{Node, Value};
 use crate::sim::params::{ParamError, ParamKind, ParamSpec, Params};
@@ -71,7 +75,7 @@ impl Configured for OwnProtocol {
         &[ParamSpec { key: TEXT, kind: ParamKind::Text, default: PLAIN, is_rule: false }];
 
     fn from_params(params: &Params) -> Result<OwnProtocol, ParamError> {
-        let program = program::read(params.get(&Self::PARAMS[0]))?;
+        let program = program::read_parameter(params.get(&Self::PARAMS[0]))?;
         Ok(OwnProtocol { program, meter: Arc::default() })
     }
 }
@@ -97,18 +101,23 @@ impl OwnProtocol {
         if let Some(client) = &mut state.client {
             client.forget_passed();
         }
+        // The operations that a client goes on with share the steps of the reaction.
+        let steps_left = &mut match trigger {
+            Some(Trigger::Start { .. }) => interpreter::start_steps_max(&self.program.script),
+            _ => REACTION_STEPS_MAX,
+        };
         let mut end = match trigger {
-            Some(trigger) => self.run(me, state, trigger, fx),
+            Some(trigger) => self.run(me, state, trigger, steps_left, fx),
             None => ReactionEnd::default(),
         };
         while !end.is_open && state.stopped.is_none() {
             let next = state.client.as_mut().and_then(Client::begin_next);
             let then = match next {
                 None => break,
-                Some(Action::Read(_)) => self.run(me, state, Trigger::Read, fx),
+                Some(Action::Read(_)) => self.run(me, state, Trigger::Read, steps_left, fx),
                 Some(action) => {
                     let value = action.result().map_or(Value::None, Value::Number);
-                    self.run(me, state, Trigger::Write(&value), fx)
+                    self.run(me, state, Trigger::Write(&value), steps_left, fx)
                 }
             };
             end = ReactionEnd { is_open: then.is_open, writes: end.writes || then.writes };
@@ -124,18 +133,19 @@ impl OwnProtocol {
         me: NodeId,
         state: &mut State,
         trigger: Trigger,
+        steps_left: &mut u32,
         fx: &mut Effects<Self>,
     ) -> ReactionEnd {
         let circumstances = Circumstances {
             clock_ms: (fx.clock_us() / 1_000) as i64,
             is_reading: state.client.as_ref().is_some_and(Client::is_reading),
-            output: state.output.0,
             is_traced: self.meter.is_tracing(),
         };
         let (script, variables) = (&self.program.script, &mut state.variables);
-        let Outcome { effects, error, steps, output, ran } =
-            interpreter::react(script, self.node(me), variables, trigger, circumstances);
-        state.output.0 = output;
+        let (node, steps_before) = (self.node(me), *steps_left);
+        let Outcome { effects, error, ran } =
+            interpreter::react(script, node, variables, trigger, circumstances, steps_left);
+        let steps = steps_before - *steps_left + variables.len() as u32;
         self.meter.count(steps + EVENT_STEPS * (1 + effects.len() as u32), ran);
         let end = ReactionEnd {
             is_open: effects.iter().any(|effect| matches!(effect, Effect::Choose(_))),
@@ -187,11 +197,6 @@ impl OwnProtocol {
 
     fn timer(&self, me: NodeId, index: u16) -> Timer {
         Timer { index, name: self.program.timer(me.0, index) }
-    }
-
-    /// The steps that all reactions and properties have taken so far.
-    pub fn steps_taken(&self) -> u64 {
-        self.meter.steps()
     }
 
     /// The parts of the script that run while `react` lets a node react.
@@ -252,13 +257,7 @@ impl Protocol for OwnProtocol {
 
     fn on_start(&self, me: NodeId, disk: &Vec<Value>, fx: &mut Effects<Self>) -> State {
         let client = self.program.script.role(me.0).is_client().then(Client::new);
-        let mut state = State {
-            variables: Vec::new(),
-            answers: Vec::new(),
-            stopped: None,
-            client,
-            output: Uncompared(0),
-        };
+        let mut state = State { variables: Vec::new(), answers: Vec::new(), stopped: None, client };
         self.react(me, &mut state, Some(Trigger::Start { disk }), fx);
         // An error leaves variables out.
         let variables = self.program.script.role(me.0).variables.len();
@@ -328,6 +327,14 @@ impl Protocol for OwnProtocol {
         let (goal, steps) = goals::goal(&self.program, seen, world);
         self.meter.count(steps, Vec::new());
         goal
+    }
+
+    fn steps_taken(&self) -> Option<u64> {
+        Some(self.meter.steps())
+    }
+
+    fn values_in(&self, part: &dyn Any) -> u32 {
+        sizes::values_in(part)
     }
 }
 

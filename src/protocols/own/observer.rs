@@ -2,25 +2,25 @@
 
 use std::cell::Cell;
 use std::fmt::{self, Display};
-use std::sync::Arc;
 
 use crate::judge::clients::{BrokenAnswer, WatchedClients};
 use crate::judge::session::Session;
 use crate::protocols::own::program::NamedProgram;
+use crate::protocols::own::sizes::{hashed_values, total_weight};
 use crate::protocols::own::{OwnProtocol, goals};
 use crate::protocols::register_clients::{broken_answer_of, promise};
 use crate::script::error::ScriptError;
 use crate::script::interpreter::{self, ClusterView, PROPERTY_STEPS_MAX};
-use crate::script::program::{Formula, PropertyKind, Storage};
-use crate::script::value::{Node, SIZE_MAX, Value};
+use crate::script::program::{Formula, PropertyKind, Remembered, Storage};
+use crate::script::value::{Item, Node, SIZE_MAX, Value};
 use crate::sim::protocol::{NodeId, Observation, Property};
-use crate::sim::world_view::WorldView;
+use crate::sim::world_view::{RunLimit, WorldView};
 
 /// Broken by a reaction or a property that goes wrong.
 pub const SCRIPT_RUNS: Property = Property::safety("The script runs");
-/// More answers are not kept: each is three values at least, so `answers` is too large by then.
-const ANSWERS_MAX: usize = SIZE_MAX as usize / 3 + 1;
-/// What it costs to look an answer up, in steps.
+/// The largest number of steps for saying why properties are broken, after each event.
+const EVIDENCE_STEPS_MAX: u32 = 50_000;
+/// What it costs to look an answer up, in steps, besides its values.
 const ANSWER_STEPS: u32 = 10;
 
 /// What the observer remembers of a run.
@@ -32,12 +32,20 @@ pub struct Memory {
     remembered: Vec<Value>,
     /// What each `final` property has come to be, by the number of the property.
     finals: Vec<Value>,
-    /// What clients were told: lists of a node and its answer, sorted.
-    answers: Vec<Value>,
+    /// What clients were told: a set of lists, each of a node and its answer.
+    answers: Value,
     /// What clients of a register asked for and were told.
     clients: WatchedClients,
     /// The properties that are broken now, one bit each. The last is [`SCRIPT_RUNS`].
     broken: u64,
+}
+
+impl Memory {
+    /// The number of values in it.
+    pub fn values(&self) -> u32 {
+        let kept = total_weight(&self.remembered).saturating_add(total_weight(&self.finals));
+        kept.saturating_add(self.answers.weight() + hashed_values(&self.clients))
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -52,8 +60,8 @@ pub enum Finding {
     Unjudged { place: [String; 2] },
     /// What a client of a register was told breaks a promise.
     Answer { client: Node, broken: BrokenAnswer },
-    /// More messages are in flight than a run may have.
-    Flood,
+    /// The run ends here, before its time.
+    Ends(RunLimit),
 }
 
 impl Finding {
@@ -65,7 +73,8 @@ impl Finding {
             Finding::Unjudged { place: [_, zh] } => zh.clone(),
             // The view has the words of all registers.
             Finding::Answer { .. } => self.to_string(),
-            Finding::Flood => String::from("在途消息太多，运行到此为止"),
+            Finding::Ends(RunLimit::InFlight) => String::from("在途消息太多，运行到此为止"),
+            Finding::Ends(RunLimit::Memory) => String::from("事件和值太多，存不下，运行到此为止"),
         }
     }
 }
@@ -80,7 +89,12 @@ impl Display for Finding {
             Finding::Answer { client, broken } => {
                 f.write_str(&broken_answer_of(client.name(), *broken))
             }
-            Finding::Flood => f.write_str("too many messages are in flight: the run ends here"),
+            Finding::Ends(RunLimit::InFlight) => {
+                f.write_str("too many messages are in flight: the run ends here")
+            }
+            Finding::Ends(RunLimit::Memory) => {
+                f.write_str("there are more events and values than a run can keep: it ends here")
+            }
         }
     }
 }
@@ -135,7 +149,7 @@ impl ClusterView for View<'_> {
 
     fn answers(&self) -> Value {
         self.has_read_past.set(true);
-        Value::set(self.seen.answers.clone())
+        if self.seen.has_begun { self.seen.answers.clone() } else { Value::set(Vec::new()) }
     }
 }
 
@@ -147,16 +161,26 @@ pub fn observe(
     found: &mut Vec<Observation<Finding>>,
 ) -> u32 {
     let script = &program.script;
+    let mut steps_left = PROPERTY_STEPS_MAX;
     if !seen.has_begun {
         seen.has_begun = true;
-        let first = script.remembered.iter().map(|one| interpreter::constant(script, &one.first));
-        seen.remembered = first.map(Result::unwrap_or_default).collect();
+        let first = |one: &Remembered| interpreter::constant(script, &one.first, &mut steps_left);
+        seen.remembered =
+            script.remembered.iter().map(first).map(Result::unwrap_or_default).collect();
         seen.finals = vec![Value::None; program.properties.len()];
+        seen.answers = Value::set(Vec::new());
     }
-    let answers = note_answers(program, seen, world);
+    let answer_steps = note_answers(program, seen, world);
     judge_clients(program, seen, world, found);
-    let mut step =
-        Judgement { program, world, found, steps_left: PROPERTY_STEPS_MAX, broken: 0, error: None };
+    let mut step = Judgement {
+        program,
+        world,
+        found,
+        steps_left,
+        evidence_steps_left: EVIDENCE_STEPS_MAX,
+        broken: 0,
+        error: None,
+    };
     // Properties can compare the present with what was remembered before. What is remembered now
     // is judged as well, since there may be no next step.
     step.judge_safety(seen);
@@ -165,14 +189,19 @@ pub fn observe(
     }
     let error =
         step.error.take().or_else(|| goals::error(program, seen, world, &mut step.steps_left));
-    let unjudged = |error: ScriptError| Finding::Unjudged { place: error.with_place(&script.text) };
-    if let Some(wrong) = stopped(program, world).or_else(|| error.map(unjudged))
-        && step.mark_broken(seen, program.properties.len())
-    {
-        step.found.push(Observation::violation(wrong, SCRIPT_RUNS));
+    let stopped = stopped(program, world);
+    let is_wrong = stopped.is_some() || error.is_some();
+    if is_wrong && step.mark_broken(seen, program.properties.len()) {
+        let place = |error: &ScriptError| error.with_place(&script.text);
+        let stops = stopped.map(|(node, error)| Finding::Stops { node, place: place(error) });
+        let wrong = stops.or_else(|| Some(Finding::Unjudged { place: place(&error?) }));
+        step.found.extend(wrong.map(|wrong| Observation::violation(wrong, SCRIPT_RUNS)));
     }
+    let ends = world.limit().map(Finding::Ends);
+    step.found.extend(ends.map(|ends| Observation::violation(ends, SCRIPT_RUNS)));
     seen.broken = step.broken;
-    PROPERTY_STEPS_MAX - step.steps_left + answers * ANSWER_STEPS
+    PROPERTY_STEPS_MAX + EVIDENCE_STEPS_MAX - step.steps_left - step.evidence_steps_left
+        + answer_steps
 }
 
 /// The judgement of the world after one step.
@@ -181,6 +210,7 @@ struct Judgement<'a> {
     world: &'a dyn WorldView<OwnProtocol>,
     found: &'a mut Vec<Observation<Finding>>,
     steps_left: u32,
+    evidence_steps_left: u32,
     /// The properties that are broken after this step, one bit each.
     broken: u64,
     /// The first error in a property.
@@ -190,15 +220,18 @@ struct Judgement<'a> {
 impl Judgement<'_> {
     /// Judges every `always` and `final`.
     fn judge_safety(&mut self, seen: &mut Memory) {
-        let (program, script) = (self.program, &self.program.script);
-        let safety = script.properties.iter().filter(|one| one.kind != PropertyKind::Eventually);
+        let program = self.program;
+        let safety =
+            program.script.properties.iter().filter(|one| one.kind != PropertyKind::Eventually);
         for (index, property) in safety.enumerate() {
             let Some(value) = self.value(seen, &property.condition) else { continue };
             let finding = if property.kind == PropertyKind::Final {
+                // Comparing it with the first value takes a step for each few values in it.
+                self.steps_left = self.steps_left.saturating_sub(value.size() / 8);
                 changed(&mut seen.finals[index], value).filter(|_| self.mark_broken(seen, index))
             } else if !value.holds() && self.mark_broken(seen, index) {
                 let view = View::new(program, self.world, seen);
-                Some(Finding::Fails(interpreter::evidence(script, &property.condition, &view)))
+                Some(Finding::Fails(self.evidence(&property.condition, &view)))
             } else {
                 None
             };
@@ -211,14 +244,25 @@ impl Judgement<'_> {
     /// Computes every `remember` anew, and returns whether one has changed.
     fn remember(&mut self, seen: &mut Memory) -> bool {
         let mut next = seen.remembered.clone();
+        let mut size = 0;
         for (one, kept) in self.program.script.remembered.iter().zip(&mut next) {
-            if let Some(value) = self.value(seen, &one.next) {
-                *kept = value;
+            let value = self.value(seen, &one.next).unwrap_or_else(|| kept.clone());
+            size += value.size();
+            if size > SIZE_MAX {
+                self.error.get_or_insert_with(|| too_much_remembered(one));
+                return false;
             }
+            *kept = value;
         }
         let has_changed = next != seen.remembered;
         seen.remembered = next;
         has_changed
+    }
+
+    /// Why a condition doesn't hold. Evidence has steps of its own, so that explaining one property
+    /// never makes the next one go wrong.
+    fn evidence(&mut self, condition: &Formula, view: &View) -> String {
+        interpreter::evidence(&self.program.script, condition, view, &mut self.evidence_steps_left)
     }
 
     /// The value of a formula; `None` if it goes wrong.
@@ -238,29 +282,43 @@ impl Judgement<'_> {
     }
 }
 
-/// Keeps what clients were told, and returns the number of answers that it has looked at. An answer
-/// leaves its node when the disk has what it depends on.
+fn too_much_remembered(one: &Remembered) -> ScriptError {
+    ScriptError::new(
+        one.next.value.range,
+        format!("all that is remembered holds more than {SIZE_MAX} values"),
+        format!("记住的内容总共超过 {SIZE_MAX} 个值"),
+    )
+}
+
+/// Keeps what clients were told, and returns the steps that this took. An answer leaves its node
+/// when the disk has what it depends on.
 fn note_answers(
     program: &NamedProgram,
     seen: &mut Memory,
     world: &dyn WorldView<OwnProtocol>,
 ) -> u32 {
-    if !program.script.reads_answers || seen.answers.len() >= ANSWERS_MAX {
+    // A property that looks at so many goes wrong, however many more there are.
+    if !program.script.reads_answers || seen.answers.size() > SIZE_MAX {
         return 0;
     }
-    let mut count = 0;
-    for node in &program.script.nodes {
-        let at = world.node(NodeId(node.id));
+    let (mut steps, mut new) = (0, Vec::new());
+    for id in world.changed() {
+        let (node, at) = (program.script.node(id), world.node(NodeId(id)));
         let Some(state) = at.state.filter(|_| !at.writing) else { continue };
-        count += state.answers.len() as u32;
         for answer in &state.answers {
-            let told = Value::list(vec![Value::Node(*node), answer.clone()]);
-            if let Err(place) = seen.answers.binary_search(&told) {
-                seen.answers.insert(place, told);
+            steps += ANSWER_STEPS + answer.size();
+            let told = Value::list(vec![Value::Node(node), answer.clone()]);
+            let Value::Set(known) = &seen.answers else { continue };
+            if known.list.binary_search(&told).is_err() {
+                new.push(told);
             }
         }
     }
-    count
+    if !new.is_empty() {
+        steps += seen.answers.size();
+        seen.answers = Value::set([seen.answers.items().unwrap_or_default(), new].concat());
+    }
+    steps
 }
 
 /// Judges what clients of a register were told.
@@ -293,13 +351,13 @@ fn judge_clients(
     }
 }
 
-/// The first node at which the script stopped, or a flood of messages.
-fn stopped(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> Option<Finding> {
-    let stops = program.script.nodes.iter().find_map(|node| {
-        let error: &Arc<ScriptError> = world.node(NodeId(node.id)).state?.stopped.as_ref()?;
-        Some(Finding::Stops { node: *node, place: error.with_place(&program.script.text) })
-    });
-    stops.or_else(|| world.is_flooded().then_some(Finding::Flood))
+/// The first node at which the script stopped, and why.
+fn stopped<'a>(
+    program: &NamedProgram,
+    world: &'a dyn WorldView<OwnProtocol>,
+) -> Option<(Node, &'a ScriptError)> {
+    let error = |node: Node| world.node(NodeId(node.id)).state?.stopped.as_deref();
+    program.script.nodes.iter().find_map(|node| Some((*node, error(*node)?)))
 }
 
 /// Whether a `final` property has changed. The first value other than `none` stays. A later `none`

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use crate::chunk;
 use crate::protocols::own::TEXT;
 use crate::protocols::own::names::lasting;
-use crate::protocols::own::values::{Label, Uncompared};
+use crate::protocols::own::values::Label;
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::program::{Program, PropertyKind, Role, Storage};
 use crate::script::value::Value;
@@ -54,47 +54,43 @@ pub struct RoleNames {
     timers: Vec<Label>,
 }
 
-/// Reads a script. The error says where it is wrong.
-pub fn read(text: &str) -> Result<Arc<NamedProgram>, ParamError> {
+/// Reads a script, unless it is one of the latest. The error says where it is wrong.
+pub fn read(text: &str) -> Result<Arc<NamedProgram>, ScriptError> {
     let mut latest = LATEST.lock().unwrap_or_else(PoisonError::into_inner);
     if let Some(place) = latest.iter().position(|known| *known.script.text == *text) {
         return Ok(latest[place].clone());
     }
-    let program = script::program(text).ok_or_else(|| refused(text))?;
-    let no_room = || ParamError::Together {
-        message: String::from("too many scripts were read since the page was opened: open it anew"),
-    };
-    let program = Arc::new(NamedProgram::new(program).ok_or_else(no_room)?);
+    let nowhere = |en: &str, zh: &str| ScriptError::new(TextRange::default(), en, zh);
+    let program = script::program(text).ok_or_else(|| {
+        let mistake = MISTAKES.get().and_then(|mistake| mistake(text, interpreter::constant));
+        mistake.unwrap_or_else(|| nowhere("it has a mistake", "其中有错误"))
+    })?;
+    let program = Arc::new(NamedProgram::new(program).ok_or_else(|| {
+        nowhere(
+            "too many scripts were read since the page was opened: open it anew",
+            "页面打开以来读入的脚本太多，请重新打开页面",
+        )
+    })?);
     latest.truncate(KEPT - 1);
     latest.insert(0, program.clone());
     Ok(program)
 }
 
-fn refused(text: &str) -> ParamError {
-    match mistake(text) {
-        Some(mistake) => {
-            let [en, zh] = mistake.with_place(text);
-            ParamError::Text { key: TEXT, en, zh }
+/// The same for the parameter of a scenario. Mistakes are put into words by a chunk of their own.
+pub fn read_parameter(text: &str) -> Result<Arc<NamedProgram>, ParamError> {
+    read(text).map_err(|mistake| {
+        if !MISTAKES.file.is_here() {
+            return ParamError::Unexplained { part: MISTAKES_PART };
         }
-        None => ParamError::Unexplained { part: MISTAKES_PART },
-    }
-}
-
-/// What is wrong with a script; `None` if it is right or the chunk that knows has not loaded.
-fn mistake(text: &str) -> Option<ScriptError> {
-    (MISTAKES.get()?)(text, interpreter::constant)
-}
-
-/// The program without the names that the simulator needs.
-pub fn parse(text: &str) -> Result<Program, ScriptError> {
-    let unexplained = || ScriptError::new(TextRange::default(), "it has a mistake", "其中有错误");
-    script::program(text).ok_or_else(|| mistake(text).unwrap_or_else(unexplained))
+        let [en, zh] = mistake.with_place(text);
+        ParamError::Text { key: TEXT, en, zh }
+    })
 }
 
 impl NamedProgram {
     /// `None` if there is no room for more names.
     fn new(script: Program) -> Option<NamedProgram> {
-        let label = |name: &str| lasting(name).map(Uncompared);
+        let label = |name: &str| lasting(name).map(Label);
         let role = |role: &Role| {
             Some(RoleNames {
                 name: lasting(&role.name)?,

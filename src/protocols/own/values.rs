@@ -6,38 +6,40 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::protocols::own::client::Client;
+use crate::script::display::listed;
 use crate::script::error::ScriptError;
 use crate::script::interpreter::OpenChoice;
 use crate::script::value::Value;
 
-/// A value that makes no difference to comparisons and hashes.
+/// The most that is shown of a message's values, and of a note beside its event, in bytes.
+pub const MESSAGE_BYTES_MAX: usize = 300;
+
+/// A name that is shown and makes no difference to comparisons and hashes: what it names has a
+/// number.
 #[derive(Clone, Copy, Debug)]
-pub struct Uncompared<T>(pub T);
+pub struct Label(pub &'static str);
 
-/// A name that is shown and makes no difference: what it names has a number.
-pub type Label = Uncompared<&'static str>;
-
-impl<T> PartialEq for Uncompared<T> {
-    fn eq(&self, _: &Uncompared<T>) -> bool {
+impl PartialEq for Label {
+    fn eq(&self, _: &Label) -> bool {
         true
     }
 }
 
-impl<T> Eq for Uncompared<T> {}
+impl Eq for Label {}
 
-impl<T> PartialOrd for Uncompared<T> {
-    fn partial_cmp(&self, other: &Uncompared<T>) -> Option<Ordering> {
+impl PartialOrd for Label {
+    fn partial_cmp(&self, other: &Label) -> Option<Ordering> {
         Some(self.cmp(other))
     }
 }
 
-impl<T> Ord for Uncompared<T> {
-    fn cmp(&self, _: &Uncompared<T>) -> Ordering {
+impl Ord for Label {
+    fn cmp(&self, _: &Label) -> Ordering {
         Ordering::Equal
     }
 }
 
-impl<T> Hash for Uncompared<T> {
+impl Hash for Label {
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
@@ -73,9 +75,6 @@ pub struct State {
     pub stopped: Option<Arc<ScriptError>>,
     /// The operations of a node that reads and writes a register.
     pub client: Option<Client>,
-    /// The output of the node since its start. It only limits the memory of a run: for a search,
-    /// states that differ in nothing else are the same.
-    pub output: Uncompared<u32>,
 }
 
 /// Hashes are a part of links: those of nodes that are no clients are older than clients.
@@ -98,10 +97,17 @@ pub enum Note {
     Stops(Arc<ScriptError>),
 }
 
+impl Message {
+    /// The name, and at most so many bytes of the values.
+    pub fn shown(&self, bytes_max: usize) -> String {
+        let space = if self.values.is_empty() { "" } else { " " };
+        [self.name.0, space, &listed(&self.values, bytes_max)].concat()
+    }
+}
+
 impl Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.name.0)?;
-        self.values.iter().try_for_each(|value| write!(f, " {value}"))
+        f.write_str(&self.shown(MESSAGE_BYTES_MAX))
     }
 }
 

@@ -62,7 +62,8 @@ pub fn sealed_link_in(text: &str) -> Option<String> {
 
 /// Whether a character can stand in a link. Programs leave these alone.
 pub fn is_of_links(character: char) -> bool {
-    character.is_ascii_alphanumeric() || "-._~?&=".contains(character)
+    character.is_ascii_alphanumeric()
+        || matches!(character, '-' | '.' | '_' | '~' | '?' | '&' | '=')
 }
 
 /// Whether chat programs and trackers append a parameter of this name.

@@ -1,13 +1,15 @@
 //! Evidence: the values because of which a condition holds or doesn't.
 
 use crate::script::error::TextRange;
-use crate::script::interpreter::{Computed, Machine};
+use crate::script::interpreter::{Computed, Machine, costs};
 use crate::script::parts::Part;
 use crate::script::program::{Expr, ExprKind, Operator};
-use crate::script::value::Value;
+use crate::script::value::{Item, Value};
 
 /// A longer text of the script is not repeated.
 const SOURCE_LENGTH_MAX: usize = 60;
+/// The steps for writing the text of an expression.
+const SOURCE_STEPS: u32 = 10;
 /// Of so many nodes it is told what they have.
 const NODES_SHOWN_MAX: usize = 6;
 
@@ -38,7 +40,7 @@ impl Machine<'_> {
                     return self.shown(expr);
                 };
                 match self.of_each_node(of)? {
-                    Some(values) => Ok(deciding(part, &values)),
+                    Some(values) => self.deciding(expr.range, part, &values),
                     None => self.shown(of),
                 }
             }
@@ -70,6 +72,7 @@ impl Machine<'_> {
                     if !matches!(node, Value::Node(_)) {
                         return Ok(None);
                     }
+                    self.work(expr.range, SOURCE_STEPS)?;
                     self.set_local(*item, node);
                     values.push((self.source(value), self.eval(value)?));
                 }
@@ -96,6 +99,7 @@ impl Machine<'_> {
             return Ok(Vec::new());
         }
         let value = self.eval(expr)?;
+        self.work(expr.range, costs::write(&value))?;
         let source = self.source(expr);
         Ok(vec![if source.is_empty() { value.to_string() } else { format!("{source} = {value}") }])
     }
@@ -112,6 +116,9 @@ impl Machine<'_> {
             ExprKind::Local(slot) => self.locals.get(self.base + usize::from(slot)),
             _ => None,
         };
+        if expr.range.of(&self.program.text).len() > 2 * SOURCE_LENGTH_MAX {
+            return String::new();
+        }
         let text = match item {
             Some(Value::Node(node)) => {
                 let rest = TextRange { start: root.range.end, end: expr.range.end };
@@ -121,21 +128,32 @@ impl Machine<'_> {
         };
         if text.len() > SOURCE_LENGTH_MAX || text.contains('\n') { String::new() } else { text }
     }
-}
 
-/// Of the values of nodes those that decide: the ones that are there twice, or two that differ.
-fn deciding(part: Part, values: &[(String, Value)]) -> Vec<String> {
-    let same = |value: &Value| values.iter().filter(|(_, other)| other == value).count();
-    let differs = |one: &(String, Value)| values.first().is_some_and(|(_, first)| *first != one.1);
-    let mut shown: Vec<&(String, Value)> = match part {
-        Part::Distinct => values.iter().filter(|(_, value)| same(value) > 1).collect(),
-        Part::Same => {
-            values.first().into_iter().chain(values.iter().find(|v| differs(v))).collect()
+    /// Of the values of nodes those that decide: the ones that are there twice, or two that differ.
+    fn deciding(
+        &mut self,
+        range: TextRange,
+        part: Part,
+        values: &[(String, Value)],
+    ) -> Computed<Vec<String>> {
+        let mut shown = Vec::new();
+        for (source, value) in values {
+            self.work(range, costs::scan(value.size().saturating_mul(values.len() as u32)))?;
+            let decides = match part {
+                Part::Distinct => values.iter().filter(|(_, other)| other == value).count() > 1,
+                Part::Same => shown.is_empty() || shown.len() == 1 && *value != values[0].1,
+                _ => true,
+            };
+            if decides {
+                self.work(range, costs::write(value))?;
+                shown.push(format!("{source} = {value}"));
+            }
+            if shown.len() == NODES_SHOWN_MAX {
+                break;
+            }
         }
-        _ => values.iter().collect(),
-    };
-    shown.truncate(NODES_SHOWN_MAX);
-    shown.into_iter().map(|(source, value)| format!("{source} = {value}")).collect()
+        Ok(shown)
+    }
 }
 
 fn is_comparison(operator: Operator) -> bool {

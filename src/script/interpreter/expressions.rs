@@ -1,12 +1,12 @@
 //! Expressions.
 
 use crate::script::error::{ScriptError, TextRange};
-use crate::script::interpreter::operators::{change_at, operation};
+use crate::script::interpreter::operators::operation;
 use crate::script::interpreter::statements::Flow;
-use crate::script::interpreter::{CALLS_MAX, Computed, Machine, NESTING_STEPS_MAX, kind_of};
+use crate::script::interpreter::{CALLS_MAX, Computed, Machine, NESTING_STEPS_MAX, costs, kind_of};
 use crate::script::parts::Part;
-use crate::script::program::{Change, Expr, ExprKind, Operator};
-use crate::script::value::{Item, Node, Value};
+use crate::script::program::{Expr, ExprKind, Operator};
+use crate::script::value::{Item, Node, Value, total_size};
 
 impl Machine<'_> {
     /// The value of an expression.
@@ -58,10 +58,12 @@ impl Machine<'_> {
                 if self.eval(condition)?.holds() { self.eval(then) } else { self.eval(otherwise) }
             }
             ExprKind::Operation(operator, left, right) => {
-                self.operation(range, *operator, left, right)
+                let (left, right) = (self.eval(left)?, self.eval(right)?);
+                self.operate(range, *operator, left, right)
             }
             ExprKind::Index(of, key) => {
                 let (of, key) = (self.eval(of)?, self.eval(key)?);
+                self.work(range, costs::look_up(&of, &key))?;
                 Ok(of.get(&key).cloned().unwrap_or_default())
             }
             ExprKind::Member(of, name) => {
@@ -85,38 +87,37 @@ impl Machine<'_> {
     fn collection(&mut self, expr: &Expr) -> Computed<Value> {
         let range = expr.range;
         let value = match &expr.kind {
-            ExprKind::List(items) => Value::list(self.all(items)?),
-            ExprKind::Set(items) => Value::set(self.all(items)?),
-            ExprKind::Map(entries) => {
-                let mut map = Value::map(Vec::new());
-                for (key, value) in entries {
-                    let (key, value) = (self.eval(key)?, self.eval(value)?);
-                    change_at(&mut map, &[key], Change::Set, value)
-                        .map_err(|[en, zh]| ScriptError::new(range, en, zh))?;
-                }
-                map
+            ExprKind::List(items) => {
+                let items = self.all(items)?;
+                self.list(range, items)?
             }
-            ExprKind::Max(items) => self.all(items)?.into_iter().max().unwrap_or_default(),
-            ExprKind::Min(items) => self.all(items)?.into_iter().min().unwrap_or_default(),
+            ExprKind::Set(items) => {
+                let items = self.all(items)?;
+                self.work(range, costs::sort(&items) + costs::collect(&items))?;
+                Value::set(items)
+            }
+            ExprKind::Map(entries) => self.map(range, entries)?,
+            ExprKind::Max(items) | ExprKind::Min(items) => {
+                let items = self.all(items)?;
+                self.work(range, costs::scan(total_size(&items)))?;
+                let is_max = matches!(expr.kind, ExprKind::Max(_));
+                let items = items.into_iter();
+                if is_max { items.max() } else { items.min() }.unwrap_or_default()
+            }
             ExprKind::Majority(of) => {
                 let of = self.eval(of)?;
-                let count = self.items(range, &of)?.len() as i64;
-                Value::Number(count / 2 + 1)
+                Value::Number(self.count_items(range, &of)? as i64 / 2 + 1)
             }
             ExprKind::Negate(of) => {
                 let of = self.eval(of)?;
                 return operation(Operator::Minus, Value::Number(0), of)
                     .map_err(|[en, zh]| ScriptError::new(range, en, zh));
             }
-            ExprKind::Others => self.others(),
+            ExprKind::Others => self.others(range)?,
             ExprKind::Remembered(index) => {
                 self.cluster.map_or(Value::None, |cluster| cluster.remembered(*index))
             }
-            ExprKind::Answers => {
-                let answers = self.cluster.ok_or_else(|| only_properties(range))?.answers();
-                self.work(range, answers.count())?;
-                answers
-            }
+            ExprKind::Answers => self.cluster.ok_or_else(|| only_properties(range))?.answers(),
             _ => Value::None,
         };
         self.check(range, &value)?;
@@ -127,23 +128,40 @@ impl Machine<'_> {
         exprs.iter().map(|expr| self.eval(expr)).collect()
     }
 
-    fn others(&self) -> Value {
-        let Some(me) = self.me else { return Value::None };
-        let nodes = self.program.nodes_of(self.program.role(me.id)).iter();
-        Value::list(nodes.filter(|node| **node != me).map(|node| Value::Node(*node)).collect())
+    pub(super) fn list(&mut self, range: TextRange, items: Vec<Value>) -> Computed<Value> {
+        self.work(range, costs::collect(&items))?;
+        Ok(Value::list(items))
     }
 
-    fn operation(
+    /// Of a key that is written twice the last value counts.
+    fn map(&mut self, range: TextRange, written: &[(Expr, Expr)]) -> Computed<Value> {
+        let mut entries: Vec<(Value, Value)> = Vec::new();
+        for (key, value) in written {
+            let entry = (self.eval(key)?, self.eval(value)?);
+            let steps = costs::search(entries.len(), &entry.0) + costs::copy(entry.flat_size());
+            self.work(range, steps)?;
+            match entries.binary_search_by(|(known, _)| known.cmp(&entry.0)) {
+                Ok(place) => entries[place] = entry,
+                Err(place) => entries.insert(place, entry),
+            }
+        }
+        Ok(Value::map(entries))
+    }
+
+    fn others(&mut self, range: TextRange) -> Computed<Value> {
+        let Some(me) = self.me else { return Ok(Value::None) };
+        let nodes = self.program.nodes_of(self.program.role(me.id)).iter();
+        self.list(range, nodes.filter(|node| **node != me).map(|node| Value::Node(*node)).collect())
+    }
+
+    pub(super) fn operate(
         &mut self,
         range: TextRange,
         operator: Operator,
-        left: &Expr,
-        right: &Expr,
+        left: Value,
+        right: Value,
     ) -> Computed<Value> {
-        let (left, right) = (self.eval(left)?, self.eval(right)?);
-        // Only lists and the like take more than a step.
-        let size = left.size().min(right.size()).max(left.count() as u32);
-        self.work(range, size as usize / 8)?;
+        self.work(range, costs::operation(operator, &left, &right))?;
         let value =
             operation(operator, left, right).map_err(|[en, zh]| ScriptError::new(range, en, zh))?;
         self.check(range, &value)?;
@@ -161,6 +179,7 @@ impl Machine<'_> {
             ));
         }
         let body = &self.program.functions[usize::from(function)];
+        self.work(range, costs::scan(body.locals.into()))?;
         let (base, length) = (self.base, self.locals.len());
         self.base = length;
         self.locals.append(&mut values);

@@ -2,41 +2,27 @@
 
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::interpreter::{Computed, Machine};
-use crate::script::value::{Item, NESTING_MAX, SIZE_MAX, Value};
+use crate::script::value::{Item, NESTING_MAX, SIZE_MAX, Value, total_size};
 
 /// The number of values that the variables of a node can always hold.
 const NODE_SIZE_MIN: u32 = 250;
-/// The largest output of all nodes together, counted in values.
-const OUTPUT_MAX: u32 = 4_000_000;
 
 impl Machine<'_> {
     /// Counts steps of work.
-    pub(super) fn work(&mut self, range: TextRange, steps: usize) -> Computed<()> {
-        let steps = u32::try_from(steps).unwrap_or(u32::MAX);
+    pub(super) fn work(&mut self, range: TextRange, steps: u32) -> Computed<()> {
         match self.steps_left.checked_sub(steps) {
             Some(left) => {
                 self.steps_left = left;
                 Ok(())
             }
-            None => {
-                self.steps_left = 0;
-                let (en, zh) = ("this takes too many steps", "步数太多");
-                Err(ScriptError::new(range, en, zh))
-            }
+            None => Err(self.out_of_steps(range)),
         }
     }
 
-    /// Counts output: a run keeps every message, note and event, so that they must have an end.
-    pub(super) fn put_out(&mut self, range: TextRange, size: u32) -> Computed<()> {
-        self.output = self.output.saturating_add(size);
-        if self.output <= OUTPUT_MAX / self.program.nodes.len().max(1) as u32 {
-            return Ok(());
-        }
-        Err(ScriptError::new(
-            range,
-            "this node has made more messages, notes and timers than a run can keep",
-            "这个节点产生的消息、备注和定时器太多，一次运行存不下",
-        ))
+    #[cold]
+    fn out_of_steps(&mut self, range: TextRange) -> ScriptError {
+        self.steps_left = 0;
+        ScriptError::new(range, "this takes too many steps", "步数太多")
     }
 
     /// Refuses a value that has become too large.
@@ -62,8 +48,7 @@ impl Machine<'_> {
     /// nodes of a cluster share what one alone may have.
     pub(super) fn check_node(&self, range: TextRange) -> Computed<()> {
         let most = (SIZE_MAX / self.program.nodes.len().max(1) as u32).max(NODE_SIZE_MIN);
-        let size = self.memory.iter().map(Item::size).fold(0, u32::saturating_add);
-        if size <= most {
+        if total_size(self.memory) <= most {
             return Ok(());
         }
         Err(ScriptError::new(

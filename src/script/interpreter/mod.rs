@@ -1,6 +1,8 @@
 //! The interpreter: runs reactions, which return effects, and judges properties. Costs are counted
 //! in steps and not in time, so that a limit is reached at the same place on every machine.
 
+mod costs;
+mod disk;
 mod evidence;
 mod expressions;
 mod limits;
@@ -8,12 +10,18 @@ mod operators;
 mod parts;
 mod statements;
 
+use crate::script::display::shortened;
 use crate::script::error::{ScriptError, TextRange};
+use crate::script::interpreter::disk::Unwritten;
 use crate::script::program::{Body, Formula, Program, Storage};
-use crate::script::value::{Node, Value, shortened};
+use crate::script::value::{Node, TEXT_BYTES_MAX, Value};
 
 /// The largest number of steps of a reaction.
 pub const REACTION_STEPS_MAX: u32 = 10_000;
+/// The largest number of steps for the starts of all nodes together.
+const ALL_STARTS_STEPS_MAX: u32 = 60_000;
+/// The largest number of steps for all constants together.
+pub const CONSTANT_STEPS_MAX: u32 = 100_000;
 /// The largest number of steps for a part of a node's picture.
 const LOOK_STEPS_MAX: u32 = 1_000;
 /// The largest number of steps for all properties together, after each event.
@@ -24,8 +32,8 @@ const CALLS_MAX: u32 = 32;
 const NESTING_STEPS_MAX: u32 = 200;
 /// The number of values that a message can carry.
 const MESSAGE_SIZE_MAX: u32 = 1_000;
-/// The lines that are kept of a traced reaction.
-const RAN_MAX: usize = 500;
+/// The number of different parts that are kept of a traced reaction.
+const RAN_MAX: usize = 200;
 
 type Computed<T> = Result<T, ScriptError>;
 
@@ -59,7 +67,7 @@ pub enum Effect {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpenChoice {
     pub branch: u16,
-    locals: Vec<Value>,
+    pub locals: Vec<Value>,
     sender: Option<Node>,
 }
 
@@ -84,11 +92,11 @@ pub enum Trigger<'a> {
     Choice(&'a OpenChoice),
 }
 
-/// A part of the script that ran, in the order of running.
+/// A part of the script that ran.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ran {
     pub range: TextRange,
-    /// The value of a condition, or the new value of a variable.
+    /// The value of a condition, or the new value of a variable, when it last ran.
     pub value: Option<Value>,
 }
 
@@ -98,8 +106,6 @@ pub struct Circumstances {
     pub clock_ms: i64,
     /// Whether the node is a client of a register and has a read to answer.
     pub is_reading: bool,
-    /// The output of the node since its start: what a run has to keep of it, counted in values.
-    pub output: u32,
     pub is_traced: bool,
 }
 
@@ -109,10 +115,7 @@ pub struct Outcome {
     /// Those up to the error, if there was one.
     pub effects: Vec<Effect>,
     pub error: Option<ScriptError>,
-    pub steps: u32,
-    /// The output of the node since its start, with that of this reaction.
-    pub output: u32,
-    /// Empty if the reaction was not traced.
+    /// In the order in which they first ran; empty if the reaction was not traced.
     pub ran: Vec<Ran>,
 }
 
@@ -130,40 +133,49 @@ pub trait ClusterView {
 }
 
 /// Runs the reaction of a node. `memory` has the node's variables, and is empty before the start.
+/// Its steps are taken from `steps_left`.
 pub fn react(
     program: &Program,
     me: Node,
     memory: &mut Vec<Value>,
     trigger: Trigger,
-    Circumstances { clock_ms, is_reading, output, is_traced }: Circumstances,
+    Circumstances { clock_ms, is_reading, is_traced }: Circumstances,
+    steps_left: &mut u32,
 ) -> Outcome {
-    let mut machine = Machine::new(program, memory, REACTION_STEPS_MAX);
-    (machine.me, machine.clock_ms) = (Some(me), clock_ms);
-    (machine.is_reading, machine.output) = (is_reading, output);
+    let mut machine = Machine::new(program, memory, *steps_left);
+    (machine.me, machine.clock_ms, machine.is_reading) = (Some(me), clock_ms, is_reading);
     machine.ran = is_traced.then(Vec::new);
-    let result = machine.react(trigger);
-    Outcome {
-        error: result.err(),
-        steps: REACTION_STEPS_MAX - machine.steps_left,
-        output: machine.output,
-        effects: machine.effects,
-        ran: machine.ran.unwrap_or_default(),
-    }
+    let error = machine.react(trigger).err();
+    *steps_left = machine.steps_left;
+    Outcome { error, effects: machine.effects, ran: machine.ran.unwrap_or_default() }
+}
+
+/// The largest number of steps for the start of one node. All nodes start at once.
+pub fn start_steps_max(program: &Program) -> u32 {
+    (ALL_STARTS_STEPS_MAX / program.nodes.len().max(1) as u32).min(REACTION_STEPS_MAX)
 }
 
 /// The variables of a node before its first start; fewer if one of them goes wrong.
 pub fn first_values(program: &Program, me: Node) -> Vec<Value> {
     let mut memory = Vec::new();
-    let mut machine = Machine::new(program, &mut memory, REACTION_STEPS_MAX);
+    let mut machine = Machine::new(program, &mut memory, start_steps_max(program));
     machine.me = Some(me);
     // The start of the node reports the error.
     let _ = machine.wake(&[]);
     memory
 }
 
-/// The value of an expression that is known before the run.
-pub fn constant(program: &Program, formula: &Formula) -> Result<Value, ScriptError> {
-    Machine::new(program, &mut Vec::new(), REACTION_STEPS_MAX).formula(formula)
+/// The value of an expression that is known before the run. Its steps are taken from `steps_left`.
+pub fn constant(
+    program: &Program,
+    formula: &Formula,
+    steps_left: &mut u32,
+) -> Result<Value, ScriptError> {
+    let mut memory = Vec::new();
+    let mut machine = Machine::new(program, &mut memory, *steps_left);
+    let value = machine.formula(formula);
+    *steps_left = machine.steps_left;
+    value
 }
 
 /// The value of a part of a node's picture, such as its badge.
@@ -194,13 +206,21 @@ pub fn judge(
     value
 }
 
-/// Why a condition doesn't hold: the values that decide it, such as `Store.log = [2, 1]`.
-pub fn evidence(program: &Program, formula: &Formula, cluster: &dyn ClusterView) -> String {
+/// Why a condition doesn't hold: the values that decide it, such as `Store.log = [2, 1]`. It is
+/// empty if `steps_left` is not enough to find them.
+pub fn evidence(
+    program: &Program,
+    formula: &Formula,
+    cluster: &dyn ClusterView,
+    steps_left: &mut u32,
+) -> String {
     let mut memory = Vec::new();
-    let mut machine = Machine::new(program, &mut memory, PROPERTY_STEPS_MAX);
+    let mut machine = Machine::new(program, &mut memory, *steps_left);
     machine.cluster = Some(cluster);
     machine.locals = vec![Value::None; usize::from(formula.locals)];
-    shortened(machine.evidence(&formula.value, false).unwrap_or_default().join(", "))
+    let values = machine.evidence(&formula.value, false).unwrap_or_default();
+    *steps_left = machine.steps_left;
+    shortened(values.join(", "), TEXT_BYTES_MAX)
 }
 
 struct Machine<'a> {
@@ -209,11 +229,11 @@ struct Machine<'a> {
     sender: Option<Node>,
     clock_ms: i64,
     is_reading: bool,
-    output: u32,
     /// The variables of the node.
     memory: &'a mut Vec<Value>,
-    /// The disk's record as it was last written; `None` while nothing on disk has changed.
-    written: Option<Vec<Value>>,
+    /// The `disk` and the `lazy disk` variables that have changed, sorted by their places.
+    unforced: Vec<Unwritten>,
+    lazy: Vec<Unwritten>,
     /// Where a variable of the node was last changed.
     changed: Option<TextRange>,
     cluster: Option<&'a dyn ClusterView>,
@@ -236,9 +256,9 @@ impl<'a> Machine<'a> {
             sender: None,
             clock_ms: 0,
             is_reading: false,
-            output: 0,
             memory,
-            written: None,
+            unforced: Vec::new(),
+            lazy: Vec::new(),
             changed: None,
             cluster: None,
             locals: Vec::new(),
@@ -291,11 +311,9 @@ impl<'a> Machine<'a> {
                 self.block(&body.statements)?;
             }
         }
-        if let Some(range) = self.changed {
-            self.check_node(range)?;
-        }
-        self.save(true);
-        Ok(())
+        let Some(range) = self.changed else { return Ok(()) };
+        self.check_node(range)?;
+        self.write_at_end(range)
     }
 
     /// Gives all variables their first values, or those that are on disk.
@@ -309,8 +327,9 @@ impl<'a> Machine<'a> {
                 None => self.formula(&variable.first)?,
             };
             self.memory.push(value);
+            self.changed = Some(variable.first.value.range);
         }
-        Ok(())
+        self.changed.map_or(Ok(()), |range| self.check_node(range))
     }
 
     fn run(&mut self, body: Option<&Body>, values: &[Value]) -> Computed<()> {
@@ -335,38 +354,14 @@ impl<'a> Machine<'a> {
         value
     }
 
-    /// The variables that are kept on disk.
-    fn record(&self) -> Vec<Value> {
-        let Some(me) = self.me else { return Vec::new() };
-        let variables = self.program.role(me.id).variables.iter().zip(self.memory.iter());
-        let kept = variables.filter(|(variable, _)| variable.storage != Storage::Memory);
-        kept.map(|(_, value)| value.clone()).collect()
-    }
-
-    /// Writes what has changed on disk. Before the end of a reaction, only what must be on disk
-    /// before anything leaves the node.
-    fn save(&mut self, is_end: bool) {
-        let (Some(me), Some(written)) = (self.me, &self.written) else { return };
-        let record = self.record();
-        let variables = self.program.role(me.id).variables.iter();
-        let mut kept = variables.filter(|variable| variable.storage != Storage::Memory);
-        let mut changes = record.iter().zip(written);
-        let is_forced = changes.any(|(new, old)| {
-            kept.next().is_some_and(|variable| variable.storage == Storage::Disk) && new != old
-        });
-        if is_forced {
-            self.effects.push(Effect::Force(record.clone()));
-        } else if is_end && record != *written {
-            self.effects.push(Effect::Write(record.clone()));
-        } else {
-            return;
-        }
-        self.written = Some(record);
-    }
-
+    /// Notes that a part has run. Of one that runs several times the last value is kept.
     fn trace(&mut self, range: TextRange, value: Option<&Value>) {
-        if let Some(ran) = self.ran.as_mut().filter(|ran| ran.len() < RAN_MAX) {
-            ran.push(Ran { range, value: value.cloned() });
+        let Some(ran) = &mut self.ran else { return };
+        let value = value.cloned();
+        match ran.iter().position(|part| part.range == range) {
+            Some(place) => ran[place].value = value,
+            None if ran.len() < RAN_MAX => ran.push(Ran { range, value }),
+            None => {}
         }
     }
 }

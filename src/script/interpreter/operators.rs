@@ -41,14 +41,11 @@ fn compute(operator: Operator, left: Value, right: Value) -> Result<Value, Said>
         (Operator::Plus, Value::List(left), Value::List(right)) => {
             Ok(Value::list([&left.list[..], &right.list[..]].concat()))
         }
-        (Operator::Plus, Value::Set(left), Value::Set(right) | Value::List(right)) => {
-            Ok(Value::set([&left.list[..], &right.list[..]].concat()))
+        (Operator::Plus | Operator::Minus, Value::Set(left), Value::Set(right)) => {
+            Ok(merge(&left.list, &right.list, operator == Operator::Plus))
         }
-        (Operator::Minus, Value::Set(left), Value::Set(right) | Value::List(right)) => {
-            let right = Value::set(right.list.clone());
-            let Value::Set(right) = &right else { return Ok(right) };
-            let kept = left.list.iter().filter(|item| right.list.binary_search(item).is_err());
-            Ok(Value::set(kept.cloned().collect()))
+        (Operator::Plus | Operator::Minus, left @ Value::Set(_), Value::List(right)) => {
+            compute(operator, left, Value::set(right.list.clone()))
         }
         (Operator::Plus, left, right) if is_text(&left) || is_text(&right) => {
             let text = format!("{left}{right}");
@@ -60,6 +57,22 @@ fn compute(operator: Operator, left: Value, right: Value) -> Result<Value, Said>
         }
         (_, left, right) => Err(misfit(operator, &left, &right)),
     }
+}
+
+/// The union of two sorted sets, or else their difference.
+fn merge(left: &[Value], right: &[Value], is_union: bool) -> Value {
+    let mut merged = Vec::new();
+    let mut right = right.iter().peekable();
+    for item in left {
+        while let Some(smaller) = right.next_if(|other| *other < item) {
+            merged.extend(is_union.then(|| smaller.clone()));
+        }
+        if right.next_if_eq(&item).is_none() || is_union {
+            merged.push(item.clone());
+        }
+    }
+    merged.extend(right.filter(|_| is_union).cloned());
+    Value::sorted_set(merged)
 }
 
 fn is_text(value: &Value) -> bool {
@@ -161,14 +174,14 @@ fn apply(target: &mut Value, change: Change, value: Value) -> Result<(), Said> {
             if let Err(place) = items.list.binary_search(&value) {
                 let mut list = take_list(items);
                 list.insert(place, value);
-                *target = Value::set(list);
+                *target = Value::sorted_set(list);
             }
         }
         (Change::Remove, Value::Set(items)) => {
             if let Ok(place) = items.list.binary_search(&value) {
                 let mut list = take_list(items);
                 list.remove(place);
-                *target = Value::set(list);
+                *target = Value::sorted_set(list);
             }
         }
         (Change::Remove, Value::List(items)) => {

@@ -1,8 +1,7 @@
 //! Parts of lists, sets and maps, such as `size`, `has(…)` and `filter(…)`.
 
 use crate::script::error::{ScriptError, TextRange};
-use crate::script::interpreter::operators::operation;
-use crate::script::interpreter::{Computed, Machine, kind_of};
+use crate::script::interpreter::{Computed, Machine, costs, kind_of};
 use crate::script::parts::Part;
 use crate::script::program::{Expr, Operator};
 use crate::script::value::{Item, Value};
@@ -15,8 +14,8 @@ impl Machine<'_> {
     }
 
     /// Counts the work of going through all items, and returns how many there are.
-    fn count_items(&mut self, range: TextRange, of: &Value) -> Computed<usize> {
-        self.work(range, of.count() / 4)?;
+    pub(super) fn count_items(&mut self, range: TextRange, of: &Value) -> Computed<usize> {
+        self.work(range, costs::copy(of.breadth()))?;
         if of.has_items() {
             return Ok(of.count());
         }
@@ -34,7 +33,7 @@ impl Machine<'_> {
             return Ok(Value::Number(of.count() as i64));
         }
         let count = self.count_items(range, of)?;
-        self.work(range, of.size() as usize / 8)?;
+        self.work(range, costs::scan(of.size()))?;
         let mut each = (0..count).filter_map(|place| of.item(place));
         let one = match part {
             Part::First => Some(each.next()),
@@ -47,24 +46,15 @@ impl Machine<'_> {
             return Ok(one.cloned().unwrap_or_default());
         }
         let mut items = of.items().unwrap_or_default();
+        if matches!(part, Part::Sorted | Part::Distinct) {
+            self.work(range, costs::sort(&items))?;
+            items.sort();
+        }
         Ok(match part {
-            Part::Sum => {
-                // Lists are joined.
-                let mut items = items.into_iter();
-                let first = items.next().unwrap_or(Value::Number(0));
-                let sum = items.try_fold(first, |sum, item| operation(Operator::Plus, sum, item));
-                sum.map_err(|[en, zh]| ScriptError::new(range, en, zh))?
-            }
-            Part::Sorted => {
-                items.sort();
-                Value::list(items)
-            }
+            Part::Sum => self.sum(range, items)?,
             Part::IsSorted => Value::Bool(items.is_sorted()),
             Part::Same => Value::Bool(items.windows(2).all(|two| two[0] == two[1])),
-            Part::Distinct => {
-                items.sort();
-                Value::Bool(items.windows(2).all(|two| two[0] != two[1]))
-            }
+            Part::Distinct => Value::Bool(items.windows(2).all(|two| two[0] != two[1])),
             Part::Values => match of {
                 Value::Map(entries) => {
                     Value::list(entries.list.iter().map(|(_, value)| value.clone()).collect())
@@ -73,6 +63,17 @@ impl Machine<'_> {
             },
             _ => Value::list(items),
         })
+    }
+
+    /// Adds all items. Lists are joined, all at once.
+    fn sum(&mut self, range: TextRange, items: Vec<Value>) -> Computed<Value> {
+        if !items.is_empty() && items.iter().all(|item| matches!(item, Value::List(_))) {
+            return self.list(range, items.iter().filter_map(Value::items).flatten().collect());
+        }
+        let mut items = items.into_iter();
+        let first = items.next().unwrap_or(Value::Number(0));
+        self.work(range, costs::copy(items.len() as u32))?;
+        items.try_fold(first, |sum, item| self.operate(range, Operator::Plus, sum, item))
     }
 
     /// A part that takes a value.
@@ -85,7 +86,7 @@ impl Machine<'_> {
     ) -> Computed<Value> {
         // What is missing has nothing in it.
         let items = if *of == Value::None { 0 } else { self.count_items(range, of)? };
-        self.work(range, items / 4 + argument.size() as usize / 8)?;
+        self.work(range, costs::compare_each(of, &argument))?;
         let place = || (0..items).position(|place| of.item(place) == Some(&argument));
         match (part, &argument) {
             (Part::Has, _) => Ok(Value::Bool(place().is_some())),
@@ -116,16 +117,17 @@ impl Machine<'_> {
         value: &Expr,
     ) -> Computed<Value> {
         let items = if *of == Value::None { 0 } else { self.count_items(range, of)? };
-        let mut kept = Vec::new();
-        for one in (0..items).filter_map(|place| of.item(place)) {
+        // The results of `map`, and the places of the items that `filter` and `count` keep.
+        let (mut results, mut kept) = (Vec::new(), Vec::new());
+        for (place, one) in (0..items).filter_map(|place| of.item(place)).enumerate() {
             self.set_local(item, one.clone());
             let result = self.eval(value)?;
             match part {
-                Part::Map => kept.push(result),
+                Part::Map => results.push(result),
                 Part::All if !result.holds() => return Ok(Value::Bool(false)),
                 Part::Any if result.holds() => return Ok(Value::TRUE),
                 Part::Find if result.holds() => return Ok(one.clone()),
-                Part::Filter | Part::Count if result.holds() => kept.push(one.clone()),
+                Part::Filter | Part::Count if result.holds() => kept.push(place),
                 _ => {}
             }
         }
@@ -133,22 +135,22 @@ impl Machine<'_> {
             Part::All | Part::Any => Value::Bool(part == Part::All),
             Part::Find => Value::None,
             Part::Count => Value::Number(kept.len() as i64),
-            Part::Filter => like(of, kept),
-            _ => Value::list(kept),
+            Part::Filter => filtered(of, &kept),
+            _ => self.list(range, results)?,
         };
         self.check(range, &result)?;
         Ok(result)
     }
 }
 
-/// The items that a filter has kept, as a value of the same kind.
-fn like(of: &Value, kept: Vec<Value>) -> Value {
+/// The items at these places, as a value of the same kind.
+fn filtered(of: &Value, places: &[usize]) -> Value {
+    let items = || places.iter().filter_map(|place| of.item(*place).cloned()).collect();
     match of {
-        Value::Set(_) => Value::set(kept),
+        Value::Set(_) => Value::sorted_set(items()),
         Value::Map(entries) => {
-            let is_kept = |(key, _): &&(Value, Value)| kept.binary_search(key).is_ok();
-            Value::map(entries.list.iter().filter(is_kept).cloned().collect())
+            Value::map(places.iter().map(|place| entries.list[*place].clone()).collect())
         }
-        _ => Value::list(kept),
+        _ => Value::list(items()),
     }
 }

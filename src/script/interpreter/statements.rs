@@ -3,20 +3,19 @@
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::interpreter::operators::change_at;
 use crate::script::interpreter::{
-    Computed, Effect, MESSAGE_SIZE_MAX, Machine, OpenChoice, kind_of,
+    Computed, Effect, MESSAGE_SIZE_MAX, Machine, OpenChoice, costs, kind_of,
 };
 use crate::script::program::{
-    Change, Expr, Place, Root, Span, Statement, StatementKind, Storage, TIMER_MS_MAX,
+    Change, Expr, Place, Root, Span, Statement, StatementKind, TIMER_MS_MAX,
 };
-use crate::script::value::{Item, Node, Value};
+use crate::script::value::{Item, Node, Value, total_size};
 
-/// What a message costs, in steps.
-const SEND_STEPS: usize = 10;
-/// What a note or an answer costs besides its values, in steps.
-const TELL_STEPS: usize = 100;
-/// The output that a message or a timer counts as, and a note or an answer, besides their values.
-const EVENT_OUTPUT: u32 = 8;
-const TELL_OUTPUT: u32 = 40;
+/// The steps of a message to one node, of starting or stopping a timer, and of one choice.
+const EFFECT_STEPS: u32 = 10;
+/// The steps of a note or an answer, besides its values.
+const TELL_STEPS: u32 = 100;
+/// About so many of a message's values are shown, at each of its receivers.
+const SHOWN_MAX: u32 = 100;
 
 /// How a block ended.
 pub enum Flow {
@@ -69,7 +68,7 @@ impl Machine<'_> {
                 let value = self.eval(value)?;
                 self.trace(range, Some(&value));
                 self.check_answer(range, &value)?;
-                self.save(false);
+                self.force(range)?;
                 self.effects.push(Effect::Answer(value));
             }
             StatementKind::Note(value) => {
@@ -78,24 +77,24 @@ impl Machine<'_> {
                 self.count_told(range, &value)?;
                 self.effects.push(Effect::Note(value));
             }
-            StatementKind::Start(timer, span) => {
+            StatementKind::Start(timer, Some(Span { min, max })) => {
                 self.trace(range, None);
-                match span {
-                    Some(Span { min, max }) => {
-                        let min_ms = self.duration(min)?;
-                        let max_ms = max.as_ref().map(|max| self.duration(max)).transpose()?;
-                        self.start(range, *timer, min_ms, max_ms)?;
-                    }
-                    None => self.start_timer(*timer)?,
-                }
+                let min_ms = self.duration(min)?;
+                let max_ms = max.as_ref().map(|max| self.duration(max)).transpose()?;
+                self.start(range, *timer, min_ms, max_ms)?;
+            }
+            StatementKind::Start(timer, None) => {
+                self.trace(range, None);
+                self.start_timer(*timer)?;
             }
             StatementKind::Stop(timer) => {
                 self.trace(range, None);
+                self.count_timer(range)?;
                 self.effects.push(Effect::Stop { timer: *timer });
             }
             StatementKind::Choose(branches) => {
                 self.trace(range, None);
-                self.choose(branches);
+                self.choose(range, branches)?;
             }
             StatementKind::Call(value) => {
                 self.trace(range, None);
@@ -107,8 +106,13 @@ impl Machine<'_> {
 
     /// Counts what a note or an answer costs.
     fn count_told(&mut self, range: TextRange, value: &Value) -> Computed<()> {
-        self.work(range, TELL_STEPS + value.size() as usize)?;
-        self.put_out(range, TELL_OUTPUT + value.size())
+        self.work(range, TELL_STEPS + value.size())
+    }
+
+    /// Counts what it costs to start or stop a timer, which is looked for among all others.
+    fn count_timer(&mut self, range: TextRange) -> Computed<()> {
+        let timers = self.me.map_or(0, |me| self.program.role(me.id).timers.len());
+        self.work(range, EFFECT_STEPS + costs::scan(timers as u32))
     }
 
     /// Counts and checks an answer: a register holds a number, so a read finds one.
@@ -142,15 +146,17 @@ impl Machine<'_> {
         Ok(Flow::Through)
     }
 
-    fn choose(&mut self, branches: &[u16]) {
-        self.save(false);
-        let choices = branches.iter().map(|branch| {
+    fn choose(&mut self, range: TextRange, branches: &[u16]) -> Computed<()> {
+        self.force(range)?;
+        let mut choices = Vec::new();
+        for branch in branches {
             let known = self.program.branches[usize::from(*branch)].body.parameters;
+            self.work(range, EFFECT_STEPS + costs::copy(known.into()))?;
             let locals = self.locals[self.base..self.base + usize::from(known)].to_vec();
-            OpenChoice { branch: *branch, locals, sender: self.sender }
-        });
-        let choices = choices.collect();
+            choices.push(OpenChoice { branch: *branch, locals, sender: self.sender });
+        }
         self.effects.push(Effect::Choose(choices));
+        Ok(())
     }
 
     fn send(
@@ -162,7 +168,7 @@ impl Machine<'_> {
     ) -> Computed<()> {
         let values: Vec<Value> =
             arguments.iter().map(|value| self.eval(value)).collect::<Computed<_>>()?;
-        let size = values.iter().map(Item::size).fold(0, u32::saturating_add);
+        let size = total_size(&values);
         if size > MESSAGE_SIZE_MAX {
             return Err(ScriptError::new(
                 range,
@@ -184,12 +190,10 @@ impl Machine<'_> {
             },
         };
         // The receivers share what is in lists, sets and maps.
-        self.work(range, size as usize / 8)?;
-        self.put_out(range, size)?;
-        self.save(false);
+        let copied = size.min(SHOWN_MAX).max(values.len() as u32);
+        self.force(range)?;
         for to in receivers {
-            self.work(range, SEND_STEPS)?;
-            self.put_out(range, EVENT_OUTPUT + values.len() as u32)?;
+            self.work(range, EFFECT_STEPS + costs::copy(copied))?;
             self.effects.push(Effect::Send { to, message, values: values.clone() });
         }
         Ok(())
@@ -238,7 +242,7 @@ impl Machine<'_> {
         min_ms: u64,
         max_ms: Option<u64>,
     ) -> Computed<()> {
-        self.put_out(range, EVENT_OUTPUT)?;
+        self.count_timer(range)?;
         let max_ms = max_ms.unwrap_or(min_ms).max(min_ms);
         self.effects.push(Effect::Start { timer, min_ms, max_ms });
         Ok(())
@@ -252,32 +256,24 @@ impl Machine<'_> {
     fn change(&mut self, place: &Place, change: Change, value: Value) -> Computed<()> {
         let keys: Vec<Value> =
             place.keys.iter().map(|key| self.eval(key)).collect::<Computed<_>>()?;
+        let Some(target) = self.target(place.root) else { return Ok(()) };
+        let steps = costs::change(target, &keys, change, &value);
+        self.work(place.range, steps)?;
         if let Root::Variable(slot) = place.root {
-            self.remember_written(slot);
+            self.before_change(place.range, slot);
         }
-        let target = match place.root {
-            Root::Local(slot) => self.locals.get_mut(self.base + usize::from(slot)),
-            Root::Variable(slot) => self.memory.get_mut(usize::from(slot)),
-        };
-        let Some(target) = target else { return Ok(()) };
+        let Some(target) = self.target(place.root) else { return Ok(()) };
         change_at(target, &keys, change, value)
             .map_err(|[en, zh]| ScriptError::new(place.range, en, zh))?;
         let changed = target.clone();
         self.trace(place.range, Some(&changed));
-        self.work(place.range, changed.count() / 4)?;
-        self.check(place.range, &changed)?;
-        if matches!(place.root, Root::Variable(_)) {
-            self.changed = Some(place.range);
-        }
-        Ok(())
+        self.check(place.range, &changed)
     }
 
-    /// Keeps the disk's record before the first change of a variable that is on disk.
-    fn remember_written(&mut self, slot: u16) {
-        let Some(me) = self.me else { return };
-        let storage = self.program.role(me.id).variables[usize::from(slot)].storage;
-        if self.written.is_none() && storage != Storage::Memory {
-            self.written = Some(self.record());
+    fn target(&mut self, root: Root) -> Option<&mut Value> {
+        match root {
+            Root::Local(slot) => self.locals.get_mut(self.base + usize::from(slot)),
+            Root::Variable(slot) => self.memory.get_mut(usize::from(slot)),
         }
     }
 

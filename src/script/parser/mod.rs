@@ -16,6 +16,11 @@ use crate::script::tree::{Declaration, Name};
 
 /// The length of the longest script, in bytes.
 pub const TEXT_BYTES_MAX: usize = 32 * 1024;
+pub const LINES_MAX: usize = 1_000;
+/// The largest number of different names in a script, the language's own words included.
+const NAMES_MAX: usize = 300;
+/// The length of the longest name.
+const NAME_LENGTH_MAX: usize = 100;
 /// How deep blocks and expressions may stand in each other. Longer chains of operators count too.
 const NESTING_MAX: u32 = 64;
 
@@ -40,11 +45,19 @@ pub fn parse<E: Complaint>(text: &str) -> Result<Vec<Declaration<'_>>, E> {
             format_args!("脚本最多 {TEXT_BYTES_MAX} 字节，这里有 {} 字节", text.len()),
         ));
     }
+    if let Some((end, _)) = text.trim_end_matches('\n').match_indices('\n').nth(LINES_MAX - 1) {
+        return Err(E::at(
+            TextRange::new(end + 1, text.len()),
+            format_args!("a script has at most {LINES_MAX} lines"),
+            format_args!("脚本最多 {LINES_MAX} 行"),
+        ));
+    }
     let mut tokens = lexer::tokens(text);
     if let Some(error) = tokens.iter().find_map(|token| habits::foreign_token(text, *token)) {
         return Err(error);
     }
     tokens.retain(|token| token.kind != TokenKind::Comment);
+    check_names(text, &tokens)?;
     let mut parser = Parser { text, tokens, next: 0, nesting: 0, complaint: PhantomData };
     let mut declarations = Vec::new();
     while parser.peek().is_some() {
@@ -52,6 +65,32 @@ pub fn parse<E: Complaint>(text: &str) -> Result<Vec<Declaration<'_>>, E> {
         parser.end_of_line()?;
     }
     Ok(declarations)
+}
+
+/// Refuses more names, and longer ones, than can be looked up and shown in a moment.
+fn check_names<E: Complaint>(text: &str, tokens: &[Token]) -> Result<(), E> {
+    let mut names = Vec::new();
+    for token in tokens.iter().filter(|token| token.kind == TokenKind::Name) {
+        let name = token.range.of(text);
+        if name.len() > NAME_LENGTH_MAX {
+            return Err(E::at(
+                token.range,
+                format_args!("a name has at most {NAME_LENGTH_MAX} letters"),
+                format_args!("名字最多 {NAME_LENGTH_MAX} 个字母"),
+            ));
+        }
+        if let Err(place) = names.binary_search(&name) {
+            names.insert(place, name);
+        }
+        if names.len() > NAMES_MAX {
+            return Err(E::at(
+                token.range,
+                format_args!("a script has at most {NAMES_MAX} different names"),
+                format_args!("脚本最多有 {NAMES_MAX} 个不同的名字"),
+            ));
+        }
+    }
+    Ok(())
 }
 
 struct Parser<'a, E> {

@@ -48,7 +48,8 @@ impl<'a, E: Complaint> Resolver<'a, E> {
 
     fn constant(&mut self, value: &tree::Expr<'a>) -> Result<Value, E> {
         let formula = self.formula(Place::Constant, value)?;
-        (self.compute)(&self.program, &formula).map_err(|error| E::explained(|| error))
+        let value = (self.compute)(&self.program, &formula, &mut self.steps_left);
+        value.map_err(|error| E::explained(|| error))
     }
 
     fn declare_role(&mut self, node: &NodeKind<'a>, letters: Option<String>) -> Result<(), E> {

@@ -15,9 +15,10 @@ use std::sync::Arc;
 
 use crate::script::Compute;
 use crate::script::error::{Complaint, TextRange};
+use crate::script::interpreter::CONSTANT_STEPS_MAX;
 use crate::script::lexer::BYTE_ORDER_MARK;
 use crate::script::parts::{Part, Takes};
-use crate::script::program::{Formula, Member, Program, Role};
+use crate::script::program::{Formula, Member, NODES_MAX, Program, Role};
 use crate::script::tree::{Declaration, Expr, Name};
 use crate::script::value::Value;
 
@@ -63,6 +64,8 @@ struct FunctionName<'a> {
 
 struct Resolver<'a, E> {
     compute: Compute,
+    /// The steps that are left for constants.
+    steps_left: u32,
     complaint: PhantomData<E>,
     program: Program,
     constants: Vec<(&'a str, Value)>,
@@ -90,6 +93,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
         let title = first.trim_start().strip_prefix("//").unwrap_or_default().trim().to_string();
         Resolver {
             compute,
+            steps_left: CONSTANT_STEPS_MAX,
             complaint: PhantomData,
             program: Program { text: text.into(), title, ..Program::default() },
             constants: Vec::new(),
@@ -177,7 +181,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
             let to = if let Value::Node(_) = to {
                 vec![to.clone()]
             } else {
-                to.items().unwrap_or_default()
+                (0..NODES_MAX).map_while(|place| to.item(place).cloned()).collect()
             };
             let takes = |to: &Value| match to {
                 Value::Node(node) => self.program.reacts_to(node.id, *kind),

@@ -39,7 +39,8 @@ impl<P: Protocol> Run<P> {
         self.snapshots.truncate(applied);
         self.observers.truncate(applied);
         self.latest = self.snapshots.latest(applied).1.clone();
-        self.observer = self.observers.latest(applied).1.clone();
+        (self.observer, self.load) = self.observers.latest(applied).1.clone();
+        self.limit = None;
         self.trace.truncate(applied, &self.latest);
     }
 }

@@ -4,13 +4,14 @@ use std::cell::RefCell;
 
 use crate::sim::event::{Event, EventCategory};
 use crate::sim::protocol::{Goal, Protocol};
+use crate::sim::recording::load::Load;
 use crate::sim::recording::spaced::Spaced;
 use crate::sim::recording::trace::{EventRecord, Trace};
 use crate::sim::scheduler::{Simulation, SimulationConfig};
 use crate::sim::time::Time;
 use crate::sim::world::World;
 use crate::sim::world::partition::isolated_nodes;
-use crate::sim::world_view::WorldAfterEvent;
+use crate::sim::world_view::{RunLimit, WorldAfterEvent};
 
 const SNAPSHOTS_MAX: usize = 2_048;
 /// The observer is kept less often: it remembers more the longer the run is.
@@ -40,7 +41,11 @@ pub struct Run<P: Protocol> {
     pub(super) trace: Trace<P>,
     pub(super) snapshots: Spaced<Simulation<P>>,
     /// Each stands beside a snapshot.
-    pub(super) observers: Spaced<P::Observer>,
+    pub(super) observers: Spaced<(P::Observer, Load)>,
+    /// It stays empty for protocols in Rust.
+    pub(super) load: Load,
+    /// The limit that the last event has reached.
+    pub(super) limit: Option<RunLimit>,
     pub(super) finished: bool,
     cursor: RefCell<Cursor<P>>,
 }
@@ -49,10 +54,14 @@ impl<P: Protocol> Run<P> {
     pub fn new(setup: SimulationConfig<P>) -> Run<P> {
         let latest = Simulation::new(&setup);
         let cursor = Cursor::at(&(0, latest.clone()));
+        // A script keeps all of its snapshots, for which its load makes room.
+        let most = |count| setup.protocol.steps_taken().map_or(count, |_| usize::MAX);
         Run {
+            snapshots: Spaced::new(latest.clone(), most(SNAPSHOTS_MAX)),
+            observers: Spaced::new(Default::default(), most(OBSERVERS_MAX)),
             setup,
-            snapshots: Spaced::new(latest.clone(), SNAPSHOTS_MAX),
-            observers: Spaced::new(P::Observer::default(), OBSERVERS_MAX),
+            load: Load::default(),
+            limit: None,
             latest,
             observer: P::Observer::default(),
             trace: Trace::default(),
@@ -91,6 +100,11 @@ impl<P: Protocol> Run<P> {
         if self.finished { self.setup.until } else { self.latest.now() }
     }
 
+    /// The same, but of a run that has ended at a limit only the time of its last event.
+    pub fn known_until(&self) -> Time {
+        if self.limit.is_some() { self.latest.now() } else { self.simulated() }
+    }
+
     /// Simulates up to `events` more events.
     pub fn advance(&mut self, events: u32) {
         for _ in 0..events {
@@ -105,12 +119,18 @@ impl<P: Protocol> Run<P> {
     pub fn step(&mut self, watch: impl FnOnce(&P, &Event<P>, &Simulation<P>, u32)) -> bool {
         // Event numbers are 32 bits wide, far more than a run needs.
         let is_full = self.trace.events.len() >= u32::MAX as usize - 1;
-        let ends = self.finished || is_full || self.latest.is_flooded();
+        let ends = self.finished || is_full || self.limit.is_some();
+        let steps_before = self.setup.protocol.steps_taken();
         let event = if ends { None } else { self.latest.step(&self.setup) };
         self.finished = event.is_none();
         if let Some(event) = event {
-            watch(&self.setup.protocol, &event, &self.latest, self.event_count());
-            self.record(event);
+            let protocol = &self.setup.protocol;
+            if let Some(before) = steps_before {
+                let steps = protocol.steps_taken().unwrap_or(before) - before;
+                self.load.add_event(protocol, &event, steps);
+            }
+            watch(protocol, &event, &self.latest, self.event_count());
+            self.record(event, steps_before.is_some());
         }
         !self.finished
     }
@@ -124,7 +144,7 @@ impl<P: Protocol> Run<P> {
     pub fn stalled_since(&self) -> Option<Time> {
         let (_, since, goal) = self.trace.goals.last()?;
         let timeout_us = self.setup.protocol.stall_timeout_us();
-        let is_stalled = *goal == Goal::Possible && self.simulated().since(*since) > timeout_us;
+        let is_stalled = *goal == Goal::Possible && self.known_until().since(*since) > timeout_us;
         is_stalled.then(|| *since + timeout_us)
     }
 
@@ -135,7 +155,7 @@ impl<P: Protocol> Run<P> {
         self
     }
 
-    fn record(&mut self, event: Event<P>) {
+    fn record(&mut self, event: Event<P>, is_script: bool) {
         let index = self.event_count();
         self.trace.push(event);
         let EventRecord { time, category, node, answers, .. } = self.trace.events[index as usize];
@@ -149,21 +169,35 @@ impl<P: Protocol> Run<P> {
         let changed = node.map_or(0..0, |node| node.0..node.0 + 1);
         let changed = if index == 0 { all } else { changed };
         let clock_us = |id| self.latest.runtime(id).clock.reading_us(time);
-        let is_flooded = self.latest.is_flooded();
-        let view = WorldAfterEvent { world, changed, is_flooded, clock_us: &clock_us };
+        let flood = self.latest.is_flooded().then_some(RunLimit::InFlight);
+        self.limit = flood.or(self.load.is_full().then_some(RunLimit::Memory));
+        let view = WorldAfterEvent { world, changed, limit: self.limit, clock_us: &clock_us };
         self.setup.protocol.observe(&mut self.observer, &view, &mut findings);
-        self.trace.observations.extend(findings.into_iter().map(|finding| (index, finding)));
+        for found in findings {
+            if is_script {
+                self.load.add_finding(&self.setup.protocol, &found.finding);
+            }
+            self.trace.observations.push((index, found));
+        }
         let goal = self.setup.protocol.goal(&self.observer, &self.latest.world);
         let waits_anew = answers && goal == Goal::Possible;
         if waits_anew || self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
             self.trace.goals.push((index, time, goal));
         }
-        let applied = index + 1;
-        if self.snapshots.wants(applied) {
-            self.snapshots.push(applied, self.latest.clone());
-            if self.observers.wants(applied) {
-                self.observers.push(applied, self.observer.clone());
-            }
+        let is_due =
+            if is_script { self.load.wants_snapshot() } else { self.snapshots.wants(index + 1) };
+        if is_due && self.limit.is_none() {
+            self.take_snapshot(index + 1, is_script);
+        }
+    }
+
+    fn take_snapshot(&mut self, applied: u32, is_script: bool) {
+        if is_script {
+            self.load.add_snapshot(&self.setup.protocol, &self.latest, &self.observer);
+        }
+        self.snapshots.push(applied, self.latest.clone());
+        if is_script || self.observers.wants(applied) {
+            self.observers.push(applied, (self.observer.clone(), self.load));
         }
     }
 

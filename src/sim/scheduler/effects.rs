@@ -129,7 +129,7 @@ impl<P: Protocol> Simulation<P> {
             arrived: false,
             key,
         };
-        self.flights.insert(id, flight);
+        self.flights.push(id, flight);
         sent
     }
 
@@ -139,7 +139,7 @@ impl<P: Protocol> Simulation<P> {
         setup: &SimulationConfig<P>,
         id: MessageId,
     ) -> Option<Sent<P>> {
-        let flight = self.flights.get(&id)?;
+        let flight = self.flights.get(id)?;
         let (envelope, nth) = (flight.envelope.clone(), flight.nth);
         let link = (envelope.from, envelope.to);
         let config = self.link_config(setup, link);
@@ -155,7 +155,7 @@ impl<P: Protocol> Simulation<P> {
     /// Delays a message in flight and returns its new time of arrival.
     pub(super) fn delay(&mut self, id: MessageId, by_us: u64) -> Option<Time> {
         let now = self.now;
-        let flight = self.flights.get_mut(&id)?;
+        let flight = self.flights.get_mut(id)?;
         flight.leg_permille = flight.permille(now);
         flight.leg_from = now;
         flight.due = flight.due + by_us;
@@ -163,7 +163,7 @@ impl<P: Protocol> Simulation<P> {
         let (due, old_key) = (flight.due, flight.key);
         let what = self.queue.remove(&old_key)?;
         let key = self.enqueue(old_key.time() + by_us, IN_ORDER, what);
-        self.flights.get_mut(&id)?.key = key;
+        self.flights.get_mut(id)?.key = key;
         Some(due)
     }
 

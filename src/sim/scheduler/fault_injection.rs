@@ -52,7 +52,7 @@ impl<P: Protocol> Simulation<P> {
 
     fn delay_message(&mut self, name: MessageName, by_us: u64) -> Option<Event<P>> {
         let id = self.find_in_flight(name)?;
-        if self.flights.get(&id)?.arrived {
+        if self.flights.get(id)?.arrived {
             return None;
         }
         let due = self.delay(id, by_us)?;
@@ -73,7 +73,7 @@ impl<P: Protocol> Simulation<P> {
 
     fn corrupt_message(&mut self, name: MessageName) -> Option<Event<P>> {
         let id = self.find_in_flight(name)?;
-        self.flights.get_mut(&id)?.corrupt = true;
+        self.flights.get_mut(id)?.corrupt = true;
         Some(self.event_without_effects(EventKind::Corrupted { id }, None))
     }
 

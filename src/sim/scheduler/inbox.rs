@@ -52,13 +52,13 @@ impl<P: Protocol> Simulation<P> {
         setup: &SimulationConfig<P>,
         id: MessageId,
     ) -> Option<Event<P>> {
-        let envelope = &self.flights.get(&id)?.envelope;
+        let envelope = &self.flights.get(id)?.envelope;
         let (from, to) = (envelope.from, envelope.to);
         let is_lost = self.world.is_cut(from, to) || !self.world.node(to).is_up();
         if is_lost || self.can_take_next(to) {
             return self.deliver(setup, id);
         }
-        self.flights.get_mut(&id)?.arrived = true;
+        self.flights.get_mut(id)?.arrived = true;
         self.runtimes[to.index()].inbox.push_back(InboxEntry::Message(id));
         self.schedule_wake(to);
         None
@@ -71,7 +71,7 @@ impl<P: Protocol> Simulation<P> {
         setup: &SimulationConfig<P>,
         id: MessageId,
     ) -> Option<Event<P>> {
-        let flight = self.flights.get(&id)?;
+        let flight = self.flights.get(id)?;
         let Envelope { from, to, .. } = flight.envelope;
         if self.world.is_cut(from, to) {
             return self.lose(setup, id, LossReason::Cut, None);
@@ -82,7 +82,7 @@ impl<P: Protocol> Simulation<P> {
         if flight.corrupt {
             return self.lose(setup, id, LossReason::Corrupt, None);
         }
-        let flight = self.flights.remove(&id)?;
+        let flight = self.flights.remove(id)?;
         let effects = self.apply_with_clock(setup, Action::Deliver(flight.envelope));
         Some(self.schedule_and_record(setup, to, EventKind::Delivered { id, to }, effects))
     }
@@ -94,7 +94,7 @@ impl<P: Protocol> Simulation<P> {
         reason: LossReason,
         fault: Option<u32>,
     ) -> Option<Event<P>> {
-        let flight = self.flights.remove(&id)?;
+        let flight = self.flights.remove(id)?;
         self.queue.remove(&flight.key);
         self.apply_with_clock(setup, Action::Drop(flight.envelope));
         Some(self.event_without_effects(EventKind::Lost { id, reason }, fault))
@@ -177,7 +177,7 @@ impl<P: Protocol> Simulation<P> {
             match waiting {
                 InboxEntry::Message(id) => {
                     let key = self.enqueue(self.now, IMMEDIATE, QueueEntry::Arrive(id));
-                    if let Some(flight) = self.flights.get_mut(&id) {
+                    if let Some(flight) = self.flights.get_mut(id) {
                         flight.key = key;
                     }
                 }

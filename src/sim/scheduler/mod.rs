@@ -13,18 +13,18 @@ pub mod random;
 use std::collections::VecDeque;
 use std::hash::Hasher;
 
-use crate::sim::world::action::{Action, FaultBudget};
 use litemap::LiteMap;
 
 use crate::sim::event::{Event, EventKind, LossReason, MessageId};
 use crate::sim::fault::TimedFault;
 use crate::sim::fingerprint::Fingerprint;
 use crate::sim::protocol::{Effect, NodeId, Protocol};
-use crate::sim::scheduler::flight::Flight;
+use crate::sim::scheduler::flight::{Flight, Flights};
 use crate::sim::scheduler::node_runtime::NodeRuntime;
 use crate::sim::scheduler::queue::{IMMEDIATE, Queue, QueueEntry, QueueKey, WAKE_UP};
 use crate::sim::time::Time;
 use crate::sim::world::World;
+use crate::sim::world::action::Action;
 use crate::sim::world::network::{DiskConfig, Link, Network};
 
 /// The messages that may be in flight at once. Large clusters may have more.
@@ -62,7 +62,7 @@ pub fn actions_of<P: Protocol>(setup: &SimulationConfig<P>, events: u32) -> Vec<
 pub struct Simulation<P: Protocol> {
     pub(in crate::sim) world: World<P>,
     now: Time,
-    flights: LiteMap<MessageId, Flight<P>>,
+    flights: Flights<P>,
     runtimes: Vec<NodeRuntime<P>>,
     slow_links: LiteMap<Link, u64>,
     /// "Heal everything" has ended random loss and duplication.
@@ -84,11 +84,11 @@ pub struct Simulation<P: Protocol> {
 
 impl<P: Protocol> Simulation<P> {
     pub fn new(setup: &SimulationConfig<P>) -> Simulation<P> {
-        let (world, started) = World::new(&setup.protocol, [], FaultBudget::UNLIMITED);
+        let (world, started) = World::started(&setup.protocol);
         Simulation {
-            world: world.for_timed_run(),
+            world,
             now: Time::ZERO,
-            flights: LiteMap::new(),
+            flights: Flights::default(),
             runtimes: vec![NodeRuntime::default(); started.len()],
             slow_links: LiteMap::new(),
             random_faults_off: false,
@@ -124,7 +124,16 @@ impl<P: Protocol> Simulation<P> {
     }
 
     pub fn flights(&self) -> impl Iterator<Item = (MessageId, &Flight<P>)> {
-        self.flights.iter().map(|(id, flight)| (*id, flight))
+        self.flights.iter()
+    }
+
+    pub fn flight_count(&self) -> usize {
+        self.flights.len()
+    }
+
+    /// The number of links over which something was sent.
+    pub fn link_count(&self) -> usize {
+        self.sends.len()
     }
 
     /// Whether more messages are in flight than a run may have. It then ends, because a protocol

@@ -104,6 +104,19 @@ impl<P: Protocol> World<P> {
         requests: impl IntoIterator<Item = (NodeId, P::Request)>,
         budget: FaultBudget,
     ) -> (World<P>, Vec<Vec<Effect<P>>>) {
+        let (mut world, started) = World::started(protocol);
+        world.budget = budget;
+        for request in requests {
+            *world.upcoming.entry(request).or_insert(0) += 1;
+        }
+        for (id, effects) in (0..).map(NodeId).zip(&started) {
+            world.put_in_flight(id, effects);
+        }
+        (world, started)
+    }
+
+    /// The same without messages in flight and requests to come, as a timed run has it.
+    pub(super) fn started(protocol: &P) -> (World<P>, Vec<Vec<Effect<P>>>) {
         let down = Node {
             state: None,
             paused: false,
@@ -122,17 +135,9 @@ impl<P: Protocol> World<P> {
             cuts: LiteMap::new(),
             upcoming: LiteMap::new(),
             asked: Vec::new(),
-            budget,
+            budget: FaultBudget::UNLIMITED,
         };
-        for request in requests {
-            *world.upcoming.entry(request).or_insert(0) += 1;
-        }
-        let mut started = Vec::new();
-        for id in (0..protocol.nodes()).map(NodeId) {
-            let effects = world.start(protocol, id);
-            world.put_in_flight(id, &effects);
-            started.push(effects);
-        }
+        let started = (0..protocol.nodes()).map(|id| world.start(protocol, NodeId(id))).collect();
         (world, started)
     }
 

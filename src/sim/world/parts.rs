@@ -1,14 +1,36 @@
 //! Access to the parts of a world, for the explorer: millions of worlds consist of a few thousand
 //! different nodes and messages, so it keeps each of them once.
 
+use std::any::Any;
 use std::hash::Hash;
 use std::sync::Arc;
 
 use litemap::LiteMap;
 
-use crate::sim::protocol::{NodeId, Protocol};
+use crate::sim::protocol::{Effect, NodeId, Protocol};
 use crate::sim::world::action::{Envelope, FaultBudget};
 use crate::sim::world::{Node, World};
+
+impl<P: Protocol> Node<P> {
+    /// The number of a script's values in memory, on disk, and in all that waits.
+    pub fn values(&self, protocol: &P) -> u64 {
+        let size = |part: &dyn Any| u64::from(protocol.values_in(part));
+        let choices = |choices: &[P::Choice]| choices.iter().map(|one| size(one)).sum::<u64>();
+        let deferred = self.deferred.iter().map(|effect| match effect {
+            Effect::Send { message, .. } => size(message),
+            Effect::Persist(record) | Effect::Write(record) => size(record),
+            Effect::Choose(open) => choices(open),
+            Effect::Reply(response) => size(response),
+            Effect::Note(note) => size(note),
+            Effect::SetTimer { .. } | Effect::CancelTimer { .. } => 1,
+        });
+        self.state.as_ref().map_or(0, |state| size(state))
+            + size(&self.synced)
+            + self.unsynced.as_ref().map_or(0, |record| size(record))
+            + choices(&self.choices)
+            + deferred.sum::<u64>()
+    }
+}
 
 impl<P: Protocol> World<P> {
     /// The rest of this world without nodes and messages: cut links, requests and the budget of

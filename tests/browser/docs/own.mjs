@@ -153,10 +153,9 @@ const tests = [
     name: `docs: a story in ${lang} leads to its section of the documentation, and the section back to it`,
     async run(tab) {
       const follow = async (link, path) => {
-        // What loads around a link moves it.
+        // By the keyboard: figures that load around a link move it away from the pointer.
         await tab.find(link);
-        await tab.steady("the link", (link) => document.querySelector(link).getBoundingClientRect().top, link);
-        await Promise.all([tab.page.waitForURL(({ pathname }) => pathname === path), tab.click(link)]);
+        await Promise.all([tab.page.waitForURL(({ pathname }) => pathname === path), tab.page.press(link, "Enter")]);
       };
       await tab.goto(`${BASE}?lang=${lang}#paxos.duel`);
       await follow('a[href*="/docs/"]', address("paxos", language));

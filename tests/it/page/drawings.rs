@@ -260,7 +260,7 @@ fn labels(cluster: &ClusterInfo, picture: &Picture, size: Size) -> (Rect, Vec<Re
         rects.extend(node.badge.as_ref().map(|badge| badge.rect));
         rects.extend(node.lines.iter().map(|line| line.label.rect));
     }
-    let spots = place_messages(&map, scene.placer.clone(), picture, false);
+    let spots = place_messages(&map, scene.placer.clone(), picture, false, None);
     rects.extend(spots.iter().filter_map(|spot| spot.label.as_ref()).map(|label| label.rect));
     (Rect::new(0.0, 0.0, size.width, size.height), rects)
 }

@@ -2,15 +2,9 @@
 
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::lang::Lang;
-use splitbrain::presentation::narration::own_notes;
-use splitbrain::presentation::playback::Playback;
-use splitbrain::presentation::player::Player;
-use splitbrain::protocols::own::OwnProtocol;
 use splitbrain::scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain::scenario::link;
-use splitbrain::scenario::registry::setup_of;
 use splitbrain::scenario::scenario::Scenario;
-use splitbrain::sim::protocol::Configured;
 use splitbrain::sim::time::Time;
 
 use crate::support::runs::{finished, valid, violated_in};
@@ -46,6 +40,11 @@ fn values_are_what_the_reference_says() {
         ("[2, 1] > [1, 9]", "true"),
         ("set(2, 1, 2).size", "2"),
         ("set(1, 2) + [3] - set(1)", "{2, 3}"),
+        ("set(2, 4, 6) + [5, 1, 4, 1, 7]", "{1, 2, 4, 5, 6, 7}"),
+        ("set(2, 4, 6) - [7, 4, 1]", "{2, 6}"),
+        ("set(3, 1, 2).filter(x => x != 2)", "{1, 3}"),
+        ("{b: 1, a: 2, b: 3}", "{a: 2, b: 3}"),
+        ("[set(1), [2], set(1, 3)].sum", "{1, 2, 3}"),
         ("[1, 2] + [3]", "[1, 2, 3]"),
         ("[1, 2, 3].take(2)", "[1, 2]"),
         ("[1, 2, 3].drop(2)", "[3]"),
@@ -80,6 +79,25 @@ fn a_variable_of_memory_is_lost_in_a_crash_and_one_on_disk_is_not() {
     add_fault(&mut crashed, 60, restart(0));
     let timeline = finished(&crashed).timeline();
     assert!(timeline.contains("* [0, 0]") && timeline.contains("* [2, 0]"), "{timeline}");
+}
+
+#[test]
+fn a_record_is_written_only_if_a_variable_on_disk_has_another_value() {
+    for (does, expected) in [
+        ("d = 0; send M() to me", ""),
+        ("d = 1; d = 0; l = 1; l = 0; send M() to me", ""),
+        ("l = 1; send M() to me; l = 2", "writes d 0, l 2."),
+        ("l = 1; d = 1; send M() to me", "forces d 1, l 1."),
+        ("d = 1; send M() to me; d = 0", "forces d 1, l 0.forces d 0, l 0."),
+        ("l = 1; d = 1; answer 1; l = 0", "forces d 1, l 1.writes d 1, l 0."),
+    ] {
+        let node = "disk d = 0\n lazy disk l = 0\n on M() { }";
+        let text = format!("node A {{ {node}\n on request {{ {does} }} }}\nask A");
+        let timeline = finished(&scenario(&text)).timeline();
+        let lines = timeline.lines().map(str::trim_start);
+        let writes = lines.filter(|line| line.starts_with("forces") || line.starts_with("writes"));
+        assert_eq!(writes.map(|line| format!("{line}.")).collect::<String>(), expected, "{does}");
+    }
 }
 
 /// Scripts that would never end, or would fill the memory, and what stops them.
@@ -134,20 +152,6 @@ fn simulation_pauses_when_a_script_works_hard() {
     assert!(player.event_count() > 5_000);
 }
 
-/// Each reaction takes thousands of steps. To tell the run, the page must not run them again.
-#[test]
-fn a_run_is_told_without_running_its_script_again() {
-    let text = "node A { every t(1) { for a in nodes { for b in nodes { } }\n note clock } }\n\
-                node B * 39 { }";
-    let scenario = scenario(text);
-    let protocol = OwnProtocol::from_params(&scenario.params).expect("a script");
-    let mut player = Playback::new(setup_of(protocol.clone(), &scenario).expect("well-formed"));
-    while !player.advance(1_000).finished {}
-    let simulated = protocol.steps_taken();
-    assert!(!own_notes(&player, 0, &[]).is_empty());
-    assert!(protocol.steps_taken() - simulated < simulated / 10);
-}
-
 #[test]
 fn the_parts_that_ran_are_known_for_every_event() {
     let text = "node A { let n = 1\n on start { n = 2 }\n timer t(5) { }\n\
@@ -162,6 +166,9 @@ fn the_parts_that_ran_are_known_for_every_event() {
     assert_eq!(ran(0), [part("n", "2")]);
     assert_eq!(ran(1), [part("n > 5", "false"), part("n", "3")]);
     assert_eq!(ran(99), []);
+    let looped = "node A { let n = 0\n on start { for x in [4, 5] { n = x } } }";
+    let values = finished(&scenario(looped)).ran(0).into_iter().filter_map(|part| part.value);
+    assert_eq!(values.collect::<Vec<_>>(), ["5"], "of what ran twice the last value counts");
     // Looking changes nothing.
     assert_eq!(player.trace_hash(), finished(&scenario(text)).trace_hash());
 }
@@ -206,16 +213,12 @@ fn broken(text: &str) -> String {
 }
 
 #[test]
-fn what_a_run_keeps_and_shows_has_an_end() {
+fn what_a_script_says_has_an_end() {
     let many = "node A * 40 { on start { for x in nodes { for y in nodes { note 1 } } } }";
     assert!(broken(many).contains("too many steps"));
     assert!(broken(&many.replace("note", "answer")).contains("too many steps"));
     let big = "const a = [1, 1, 1, 1, 1, 1, 1, 1, 1], b = [a, a, a, a, a, a, a, a, a]\n\
                const c = [b, b, b, b, b, b, b, b, b]\nnode B * 39 { }\n";
-    for does in ["note c", "answer c", "send M(c) to me"] {
-        let text = format!("{big}node A {{ on M(x) {{ }}\n every t(1) {{ {does} }} }}");
-        assert!(broken(&text).contains("than a run can keep"), "{does}");
-    }
     let shown = notes(&format!("{big}node A {{ on start {{ note c }} }}")).remove(0);
     assert!(shown.len() < 1_010 && shown.ends_with('…'), "{shown}");
 }

@@ -13,23 +13,30 @@ use crate::presentation::layout::label_placer::LabelPlacer;
 use crate::presentation::layout::messages::{
     PlacedMessage, glyph_px, place_messages, timer_arc, timer_radius,
 };
+use crate::presentation::picture::CROWD;
 use crate::presentation::player::{Glyph, InFlightMessage, Status};
 
 const HIT: f64 = 12.0;
 const HEAD: f64 = 9.0;
-/// Of more messages only a sample is drawn: they hide each other, and would hold the page up.
-const DRAWN_MAX: u32 = 1_000;
-const SAMPLE: u32 = 200;
 
-pub fn flying(props: &ClusterProps, map: &ClusterMap, placer: LabelPlacer) -> Html {
-    let placed = place_messages(map, placer, &props.picture, props.still);
-    let shown =
-        placed.iter().filter_map(|spot| Some((spot, props.picture.flying.get(spot.index)?)));
-    let count = placed.len() as u32;
-    let stride = if count > DRAWN_MAX { count / SAMPLE } else { 1 };
-    let shown = shown.filter(|(_, flying)| {
-        flying.message.is_multiple_of(stride) || props.selected_message == Some(flying.message)
-    });
+/// `element` is the drawing, in which a click on a crowd of messages is located.
+pub fn flying(
+    props: &ClusterProps,
+    map: &ClusterMap,
+    placer: LabelPlacer,
+    element: &NodeRef,
+) -> Html {
+    let placed = place_messages(map, placer, &props.picture, props.still, props.selected_message);
+    let all = placed.iter().filter_map(|spot| Some((spot, props.picture.flying.get(spot.index)?)));
+    let is_crowd = props.picture.flying.len() > CROWD;
+    let is_alone = |flying: &InFlightMessage| {
+        !is_crowd
+            || flying.delivered
+            || flying.corrupt
+            || props.selected_message == Some(flying.message)
+    };
+    let shown = all.clone().filter(|(_, flying)| is_alone(flying));
+    let together: Vec<_> = all.filter(|(_, flying)| !is_alone(flying)).collect();
     let timers =
         props.cluster.nodes.iter().zip(&props.picture.nodes).filter_map(|(member, look)| {
             let left = look.timer.filter(|_| look.status != Status::Crashed)?;
@@ -43,10 +50,58 @@ pub fn flying(props: &ClusterProps, map: &ClusterMap, placer: LabelPlacer) -> Ht
     html! {
         <>
             <g>{ for timers }</g>
+            if is_crowd {
+                { crowd(props, map, &together, element) }
+            }
             <g>{ for trails }</g>
             <g>{ for glyphs }</g>
         </>
     }
+}
+
+/// A crowd of messages: those that look alike are one path, and a click means the nearest.
+fn crowd(
+    props: &ClusterProps,
+    map: &ClusterMap,
+    messages: &[(&PlacedMessage, &InFlightMessage)],
+    element: &NodeRef,
+) -> Html {
+    let half = glyph_px(map, &props.picture);
+    // The trails and the signs of each colour; hollow, waiting and lost ones are apart.
+    let mut groups: Vec<([&'static str; 3], String, String)> = Vec::new();
+    for (spot, flying) in messages {
+        let (hue, shape) = kind_of(&props.cluster, flying.kind, flying.term);
+        let (look, sign) = match shape {
+            _ if flying.lost => ("", "cross"),
+            _ if flying.waiting => ("waiting", "glyph"),
+            Glyph::Ring => ("ring", "glyph"),
+            _ => ("", "glyph"),
+        };
+        let key = [hue_class(hue), look, sign];
+        let place = groups.iter().position(|(known, ..)| *known == key).unwrap_or_else(|| {
+            groups.push((key, String::new(), String::new()));
+            groups.len() - 1
+        });
+        let (_, trails, signs) = &mut groups[place];
+        *trails += &line(spot.trail.0, spot.trail.1);
+        *signs += &if flying.lost { cross(spot.at, half) } else { glyph(shape, spot.at, half) };
+    }
+    let places: Vec<_> = messages.iter().map(|(spot, flying)| (spot.at, flying.message)).collect();
+    let (surface, element) = (props.surface.clone(), element.clone());
+    let on_message = props.on_message.clone();
+    let onclick = move |event: MouseEvent| {
+        let local = surface.local(&element, &event);
+        let distance = |at: Point| at.distance(Point::new(local.x, local.y)) as u32;
+        if let Some((_, id)) = places.iter().min_by_key(|(at, _)| distance(*at)) {
+            on_message.emit((*id, Some(screen(&event))));
+        }
+    };
+    let trails = groups.iter().map(|([hue, ..], trails, _)| (["trail", hue, ""], trails));
+    let signs = groups.iter().map(|(key, _, signs)| (*key, signs));
+    let paths = trails.chain(signs).map(|([first, second, class], d)| {
+        html! { <g class={format!("{first} {second}")}><path {class} d={d.clone()} /></g> }
+    });
+    html! { <g class="together" {onclick}>{ for paths }</g> }
 }
 
 fn trail(props: &ClusterProps, spot: &PlacedMessage, flying: &InFlightMessage) -> Html {

@@ -176,7 +176,9 @@ pub fn figure(props: &ClusterProps) -> Html {
     html! {
         <div class={class(props, &map)}>
             { links(&static_layers.links) }
-            <svg class="layer">{ flying(props, &map, static_layers.placer) }</svg>
+            <svg class="layer">
+                { flying(props, &map, static_layers.placer, &NodeRef::default()) }
+            </svg>
             { nodes(&static_layers.nodes) }
         </div>
     }
@@ -203,7 +205,7 @@ fn use_cluster(props: &ClusterProps) -> Html {
         >
             { memo(links, static_layers.links) }
             <svg class="layer" width={width.clone()} height={height.clone()}>
-                { flying(props, &map, static_layers.placer) }
+                { flying(props, &map, static_layers.placer, &element) }
             </svg>
             { memo(nodes, static_layers.nodes) }
             if stroke.len() > 1 {

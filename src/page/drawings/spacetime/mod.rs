@@ -193,7 +193,8 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
         viewport: &viewport,
         update,
     };
-    let class = classes!("spacetime", "drawing", props.down.then_some("down"));
+    let tells = props.told.as_ref().filter(|told| !told.is_empty()).map(|_| "tells");
+    let class = classes!("spacetime", "drawing", props.down.then_some("down"), tells);
     html! {
         <div {class}>
             <div

@@ -10,7 +10,7 @@ use crate::page::drawings::svg::{circle, cross, glyph, head, hue_class, kind_of,
 use crate::presentation::layout::Point;
 use crate::presentation::layout::axes::Axes;
 use crate::presentation::layout::diagram::{
-    Arrow, ArrowEnd, ConeSide, Detail, Diagram, Dot, DotShape,
+    Arrow, ArrowEnd, BandBox, ConeSide, Detail, Diagram, Dot, DotShape,
 };
 use crate::presentation::layout::label_placer::Label;
 use crate::presentation::player::{BandKind, ClusterInfo, EventCategory, Glyph, Hue};
@@ -206,7 +206,9 @@ pub struct FrontProps {
 /// The layer in front of the arrows: dots and labels.
 pub fn front(props: &FrontProps) -> Html {
     let (axes, diagram) = (&props.axes, &props.diagram);
-    let writes = diagram.bands.iter().filter(|band| band.kind == BandKind::Writing).map(|band| {
+    let writes = diagram.bands.iter().filter(|band| band.kind == BandKind::Writing);
+    let small_writes = writes.clone();
+    let writes = writes.map(|band| {
         let rect = &band.rect;
         html! {
             <rect
@@ -223,10 +225,11 @@ pub fn front(props: &FrontProps) -> Html {
     });
     html! {
         <svg class="layer front" width={px(axes.size.width)} height={px(axes.size.height)}>
-            { for writes }
             if diagram.detail == Detail::Full {
+                { for writes }
                 { for diagram.dots.iter().map(|shown| dot(&props.cluster, axes, shown)) }
             } else {
+                <path class="write" d={small_writes.map(outline).collect::<String>()} />
                 { small_dots(diagram) }
             }
             { for words.map(|label| text(label, classes!("note", "fault"))) }
@@ -234,6 +237,12 @@ pub fn front(props: &FrontProps) -> Html {
             { for props.names.iter().map(|label| text(label, classes!("lane-name"))) }
         </svg>
     }
+}
+
+fn outline(band: &BandBox) -> String {
+    let rect = &band.rect;
+    let (width, height) = (px(rect.width().max(2.0)), px(rect.height().max(2.0)));
+    format!("M{} {}h{width}v{height}h-{width}z", px(rect.left), px(rect.top))
 }
 
 fn small_dots(diagram: &Diagram) -> Html {

@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use super::{opened, press, run, seek, update};
+use crate::page::derived::{DerivedState, LOG_ROWS, panels};
 use crate::page::editor::{Draft, EditorMsg};
 use crate::page::explorer::{ExplorerMsg, SCRIPT_ROUNDS};
 use crate::page::model::Model;
 use crate::page::msg::{Cmd, Msg};
+use crate::page::update::playhead;
 use crate::presentation::search_job::{Outcome, Report};
 use crate::sim::fault::Fault;
 use crate::sim::protocol::NodeId;
@@ -93,4 +95,22 @@ fn the_search_is_of_what_the_script_asks_for_and_shows_what_it_finds() {
     update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report: Rc::new(report) }));
     assert!(model.generation > generation && run(&model).scenario.seed == 5);
     assert!(model.explorer.task.is_some(), "what was found is still told");
+}
+
+#[test]
+fn the_event_list_of_a_costly_script_is_filled_over_several_frames() {
+    let mut model = opened("own");
+    let costly = "for a in nodes { for b in nodes { let c = a == b } }";
+    write(&mut model, &format!("node A {{ every t(5) {{ {costly} }} }}\nnode B * 39 {{ }}"));
+    while !run(&model).player.borrow_mut().advance(u32::MAX).finished {}
+    playhead::take_in_progress(&mut model);
+    let (mut derived, mut frames) = (DerivedState::default(), 0);
+    while frames == 0 || derived.lacks_rows() {
+        derived.refresh(&model, 0);
+        panels::refresh(&mut derived, &model, run(&model));
+        frames += 1;
+        assert!(frames <= LOG_ROWS, "each frame adds a row");
+    }
+    assert!(frames > 3);
+    assert!(derived.log.rows.iter().map(|row| row.index).eq(0..LOG_ROWS));
 }

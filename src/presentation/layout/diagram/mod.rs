@@ -12,11 +12,10 @@ use crate::presentation::layout::Rect;
 use crate::presentation::layout::axes::Axes;
 use crate::presentation::layout::label_placer::{Label, LabelPlacer};
 use crate::presentation::player::{BandKind, ClusterInfo, Cone, Window};
+use crate::presentation::window::LABELLED_MAX;
 use crate::sim::protocol::NodeId;
 use crate::sim::time::Time;
 
-/// The most messages that are drawn with head, label and a clickable area.
-const DETAILED_MAX: usize = 260;
 const LANE_BAND: f64 = 9.0;
 
 /// Events to highlight.
@@ -114,7 +113,7 @@ pub fn draw(
 ) -> Diagram {
     let detail = if window.crowded {
         Detail::Density
-    } else if window.messages.len() > DETAILED_MAX || window.marks.len() > 2 * DETAILED_MAX {
+    } else if window.messages.len() > LABELLED_MAX || window.marks.len() > 2 * LABELLED_MAX {
         Detail::Lines
     } else {
         Detail::Full

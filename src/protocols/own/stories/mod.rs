@@ -5,11 +5,11 @@ mod gallery;
 
 use crate::lang::{LocalizedText, StaticText};
 pub use crate::protocols::own::program::MISTAKES;
-use crate::protocols::own::program::{parse, read};
+use crate::protocols::own::program::read;
 use crate::protocols::own::{OwnProtocol, PLAIN, TEXT};
 use crate::scenario::gallery::{Entry, Gallery, Topic, build};
 use crate::scenario::scenario::{Scenario, TimedRequest};
-use crate::script::error::{ScriptError, position};
+use crate::script::error::{LineStarts, ScriptError};
 use crate::script::program::{Exercise, Program, Property, PropertyKind};
 pub use crate::script::{LANGUAGE_VERSION, is_script};
 use crate::sim::protocol::{Configured, NodeId};
@@ -62,9 +62,9 @@ impl Gallery for OwnProtocol {
 
 /// The scenario of a script, with the requests that it asks for.
 pub fn scenario(text: &str) -> Result<Scenario, ScriptError> {
-    let program = parse(text)?;
-    let requests = requests(&program);
-    let mut scenario = build::plain(OwnProtocol::ID, program.run_ms(), &[]);
+    let program = read(text)?;
+    let requests = requests(&program.script);
+    let mut scenario = build::plain(OwnProtocol::ID, program.run_ms, &[]);
     build::set(&mut scenario, OwnProtocol::PARAMS, TEXT, text);
     Ok(Scenario { requests, ..scenario })
 }
@@ -80,14 +80,14 @@ fn replace(scenario: &mut Scenario, old: &str, new: &str) {
 /// The scenario after a change of its script. Its requests stay until the script asks for others,
 /// and its duration until the script needs another. A duration set by hand is never shortened.
 pub fn with_text(scenario: &Scenario, text: &str) -> Result<Scenario, ScriptError> {
-    let new = parse(text)?;
+    let new = read(text)?;
     let mut changed = scenario.clone();
-    if let Ok(old) = parse(self::text(scenario)) {
-        let asked = requests(&new);
-        if requests(&old) != asked {
+    if let Ok(old) = read(self::text(scenario)) {
+        let asked = requests(&new.script);
+        if requests(&old.script) != asked {
             changed.requests = asked;
         }
-        let (before, until) = (Time::from_ms(old.run_ms()), Time::from_ms(new.run_ms()));
+        let (before, until) = (Time::from_ms(old.run_ms), Time::from_ms(new.run_ms));
         if until != before && (scenario.until == before || scenario.until < until) {
             changed.until = until;
         }
@@ -103,13 +103,13 @@ pub fn text(scenario: &Scenario) -> &str {
 
 /// The part of a script that is shown to who opens it: of an exercise all that comes before it.
 pub fn shown(text: &str) -> &str {
-    let exercise = parse(text).ok().and_then(|program| program.exercise);
-    exercise.and_then(|exercise| text.get(..exercise.start as usize)).unwrap_or(text)
+    let start = read(text).ok().and_then(|program| Some(program.script.exercise.as_ref()?.start));
+    start.and_then(|start| text.get(..start as usize)).unwrap_or(text)
 }
 
 /// The question and the hint of an exercise.
 pub fn exercise(text: &str) -> Option<[LocalizedText; 2]> {
-    let Exercise { question, hint, .. } = parse(text).ok()?.exercise?;
+    let Exercise { question, hint, .. } = read(text).ok()?.script.exercise.clone()?;
     Some([question, hint].map(|[en, zh]| LocalizedText { en, zh }))
 }
 
@@ -130,12 +130,13 @@ impl PropertyLines {
 }
 
 pub fn property_lines(text: &str) -> PropertyLines {
-    let properties = parse(text).map(|program| program.properties).unwrap_or_default();
     let mut lines = PropertyLines { named: Vec::new(), goals: Vec::new() };
-    for Property { kind, name, range, .. } in properties {
+    let Ok(program) = read(text) else { return lines };
+    let starts = LineStarts::of(text);
+    for Property { kind, name, range, .. } in &program.script.properties {
         let list =
-            if kind == PropertyKind::Eventually { &mut lines.goals } else { &mut lines.named };
-        list.push((name, position(text, range.start).line));
+            if *kind == PropertyKind::Eventually { &mut lines.goals } else { &mut lines.named };
+        list.push((name.clone(), starts.index(range.start) + 1));
     }
     lines
 }
@@ -152,7 +153,7 @@ pub fn script_of(scenario: &Scenario) -> Option<&str> {
 
 /// What the script wants a search of every schedule to allow, such as `crash=1,timer=2`.
 pub fn budget(text: &str) -> Option<String> {
-    parse(text).ok()?.search
+    read(text).ok()?.script.search.clone()
 }
 
 /// What a script asks its nodes for, sorted by time.

@@ -11,9 +11,11 @@ use crate::presentation::player::{
 };
 use crate::presentation::protocol_view::{NODES_ONLY_STOP, NodeAppearance, ProtocolView, along};
 use crate::presentation::request_form::RequestForm;
+use crate::protocols::own::values::MESSAGE_BYTES_MAX;
 use crate::protocols::own::{Finding, Message, Note, OwnProtocol, SCRIPT_RUNS, State, goals};
 use crate::protocols::register_clients::PROGRESS;
 use crate::protocols::register_clients::view as clients;
+use crate::script::display::listed;
 use crate::script::interpreter;
 use crate::script::program::{Formula, REQUEST_WORD, Role};
 use crate::script::value::Value;
@@ -25,6 +27,8 @@ const GLYPHS: [Glyph; 5] =
     [Glyph::Disc, Glyph::Square, Glyph::Diamond, Glyph::Triangle, Glyph::Ring];
 /// With more kinds of nodes than this, all stand in one circle.
 const COLUMNS_MAX: usize = 4;
+/// The most that is shown of a value in the picture, and beside a line of the script, in bytes.
+const LABEL_BYTES_MAX: usize = 100;
 
 const UNTITLED: StaticText = StaticText::new("A protocol of your own", "你自己的协议");
 const NO_TIME_IN_SEARCHES: StaticText = StaticText::new(
@@ -87,6 +91,10 @@ impl ProtocolView for OwnProtocol {
         message.kind as u8
     }
 
+    fn message_label(&self, message: &Message) -> String {
+        message.shown(LABEL_BYTES_MAX)
+    }
+
     fn look(&self, me: NodeId, state: Option<&State>, disk: &Vec<Value>) -> NodeAppearance {
         let role = self.program.script.role(me.0);
         let variables = match state {
@@ -100,18 +108,20 @@ impl ProtocolView for OwnProtocol {
             let value = interpreter::look(&self.program.script, node, &variables, formula);
             value.ok().filter(Value::holds)
         };
+        let text = |formula| value(formula).map(|value| LocalizedText::same(label(value)));
         let leads = state.is_some() && value(&role.leads).is_some();
         NodeAppearance {
             ring: if leads { Outline::Double } else { Outline::Plain },
-            badge: value(&role.badge).map(|value| NodeBadge::new(LocalizedText::same(value))),
-            caption: value(&role.caption)
-                .map(|value| Caption { text: LocalizedText::same(value), chip: true }),
+            badge: text(&role.badge).map(NodeBadge::new),
+            caption: text(&role.caption).map(|text| Caption { text, chip: true }),
         }
     }
 
     fn note(&self, note: &Note) -> LocalizedText {
         let zh = match note {
-            Note::Said(value) => value.to_string(),
+            Note::Said(value) => {
+                return LocalizedText::same(listed(std::slice::from_ref(value), MESSAGE_BYTES_MAX));
+            }
             Note::Ignores => String::from("忽略它"),
             Note::Stops(error) => format!("脚本在此停止：{}", error.zh),
         };
@@ -154,18 +164,18 @@ impl ProtocolView for OwnProtocol {
         }
     }
 
-    fn steps_taken(&self) -> u64 {
-        OwnProtocol::steps_taken(self)
-    }
-
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
         let ran = self.trace(react).into_iter();
         let parts = ran.map(|part| RanPart {
             range: (part.range.start, part.range.end),
-            value: part.value.map(|value| value.to_string()),
+            value: part.value.map(label),
         });
         parts.collect()
     }
+}
+
+fn label(value: Value) -> String {
+    listed(&[value], LABEL_BYTES_MAX)
 }
 
 impl OwnProtocol {
