@@ -10,9 +10,9 @@ step_format() {
     cargo fmt --check
 }
 
+# What another step builds is linted there.
 step_lint() {
-    cargo clippy --locked --all-targets -- -D warnings
-    # Where the page is built beside, that has its lints, too.
+    if ! is_asked_for native; then cargo clippy --locked --all-targets -- -D warnings; fi
     if [ -z "${PAGE_BUILD:-}" ]; then lint_page; fi
 }
 
@@ -23,11 +23,16 @@ lint_page() {
         --lib --bin page --test wasm -- -D warnings
 }
 
+# `cargo test` with the lints of `cargo clippy -- -D warnings`.
+linted_test() {
+    RUSTC_WORKSPACE_WRAPPER=$ROOT/tools/lint-and-compile.sh cargo test --locked "$@"
+}
+
 # Unit tests are short: building them without optimisation is what takes less time.
 step_native() {
-    cargo test --locked --config 'profile.dev.package.splitbrain.opt-level=0' --lib
-    cargo test --locked --test '*' --examples
-    cargo test --locked --doc
+    linted_test --config 'profile.dev.package.splitbrain.opt-level=0' --lib
+    linted_test --test '*' --examples
+    linted_test --doc
 }
 
 # The core alone in a browser. The page's tests compare whole runs with the native program, so this
@@ -42,8 +47,8 @@ step_wasm() {
 step_browser() {
     need_browsers
     need_node_packages
-    # The program as the native tests have it: a plain build would differ in features, and start anew.
-    cargo test --locked --test it --no-run
+    # This leaves the native program and the random links with which the page is compared.
+    linted_test --quiet --test it links_for_browsers
     finish_page
     tools/offline.mjs
     node tests/browser/run.mjs
@@ -88,9 +93,6 @@ tools/install.sh
 steps=("$@")
 if [ $# = 0 ]; then
     steps=(format lint native browser docs size)
-    # A whole run waits for the page, which is built from the start each time. Files for building
-    # the rest again faster would only take time.
-    export CARGO_INCREMENTAL=0
     if [ -n "${SLOW_TESTS:-}" ]; then steps+=(wasm); fi
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }

@@ -18,7 +18,6 @@ mod tree;
 pub mod value;
 
 use crate::script::error::{Complaint, ScriptError, Unreadable};
-pub use crate::script::parser::LINES_MAX;
 use crate::script::program::{Formula, Program};
 use crate::script::value::Value;
 

@@ -175,7 +175,7 @@ export class Tab {
 
   async goto(path) {
     // A new fragment alone would not load the page again.
-    await this.page.goto("about:blank");
+    if (this.page.url() !== "about:blank") await this.page.goto("about:blank");
     await this.page.goto(this.origin + path);
   }
 

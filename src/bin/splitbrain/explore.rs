@@ -31,8 +31,12 @@ const STEPS: u32 = 200;
 /// The default time for runs with running clocks.
 const TIMED_SEARCH: Duration = Duration::from_secs(10);
 /// What is said of a search in a protocol that reads clocks.
-pub const CLOCKS_STOOD_STILL: &str =
+const CLOCKS_STOOD_STILL: &str =
     "clocks stood still in the search: what depends on their readings is not proved";
+/// The same for a script.
+const SCRIPT_CLOCKS_STOOD_STILL: &str = "clocks stood still in the search, where n.clock is none: \
+    what depends on their readings is not proved";
+const NO_TIMER_ENDED: &str = "no timer ended in the search: allow that with, for instance, timer=2";
 
 /// The options of the command.
 struct Options<'a> {
@@ -117,7 +121,7 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
     match &found {
         Some(found) => print_run(found, out)?,
         None if hunt.findings().iter().any(Finding::is_violation) => {
-            writeln!(out, "no script was found that takes these steps")?;
+            writeln!(out, "no run at the pace of the timers was found that takes these steps")?;
         }
         None => {}
     }
@@ -129,8 +133,10 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
     if relevant_only {
         writeln!(out, "messages that no longer matter are left out")?;
     }
-    if hunt.reads_clock() || script.is_some_and(own_scripts::uses_clocks) {
-        writeln!(out, "{CLOCKS_STOOD_STILL}")?;
+    match script {
+        Some(text) => untested(text, budget).try_for_each(|remark| writeln!(out, "{remark}"))?,
+        None if hunt.reads_clock() => writeln!(out, "{CLOCKS_STOOD_STILL}")?,
+        None => {}
     }
     if found.is_none() && hunt.reads_clock() {
         out.flush()?;
@@ -141,6 +147,13 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
         }
     }
     report(&*hunt, took, out)
+}
+
+/// What a search with this budget leaves out of a script, as remarks for its author.
+pub fn untested(script: &str, budget: Budget) -> impl Iterator<Item = &'static str> {
+    let clocks = own_scripts::uses_clocks(script).then_some(SCRIPT_CLOCKS_STOOD_STILL);
+    let timers = (budget.timers == 0 && own_scripts::has_timers(script)).then_some(NO_TIMER_ENDED);
+    clocks.into_iter().chain(timers)
 }
 
 /// Tries runs with running clocks for some time. If none violates anything, says their number.

@@ -306,7 +306,7 @@ fn made_warning(made: Provenance, trace_hash: u64) -> Option<String> {
     let epoch = made.epoch;
     match made.compare(trace_hash) {
         Comparison::Same | Comparison::Unsaid => None,
-        Comparison::Differs => Some("this is not the run the link was made from: a bug".into()),
+        Comparison::Differs => Some("not the run that was shared: edited since, or a bug".into()),
         Comparison::OlderEngine => Some(format!(
             "the link was made with engine {epoch}, this is {ENGINE_EPOCH}: the run may differ"
         )),

@@ -92,6 +92,7 @@ fn field_and_search(context: &RenderContext) -> Html {
     let is_running = draft.is_none_or(|draft| draft.text == whole);
     let wrong_line = error.as_ref().map(|error| position(text, error.range.start).line);
     let uses_clocks = SCRIPTS.get().is_some_and(|scripts| (scripts.uses_clocks)(whole));
+    let has_timers = SCRIPTS.get().is_some_and(|scripts| (scripts.has_timers)(whole));
     html! {
         <>
             { exercise(context, whole) }
@@ -112,6 +113,7 @@ fn field_and_search(context: &RenderContext) -> Html {
                         task: model.explorer.task.clone(),
                         wrong_line,
                         uses_clocks,
+                        has_timers,
                     })
                 }
             }

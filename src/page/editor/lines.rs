@@ -2,11 +2,12 @@
 
 use crate::page::editor::scripts::SCRIPTS;
 use crate::presentation::player::RanPart;
-use crate::script::LINES_MAX;
 use crate::script::error::{ScriptError, TextRange};
 use crate::script::lexer::{self, Colour};
 use crate::sim::sort::sort_by_number;
 
+/// The number of lines that are drawn one by one, each with its number and its values.
+const LINES_MAX: usize = 1_000;
 /// The number of words that have a colour. It is several times what long scripts have.
 const COLOURED_MAX: usize = 1_500;
 
@@ -48,7 +49,7 @@ pub struct Violation {
     pub text: String,
 }
 
-/// Cuts a script into lines. What follows the last line that it may have is one more.
+/// Cuts a script into lines. All that follows line [`LINES_MAX`] is one more.
 pub fn lines(script: &str, remarks: &Remarks) -> Vec<Line> {
     let Remarks { ran, error, violations } = *remarks;
     let mut ran: Vec<&RanPart> = ran.iter().collect();

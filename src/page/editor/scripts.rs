@@ -20,6 +20,7 @@ pub struct Scripts {
     pub budget: fn(&str) -> Option<String>,
     /// Whether the script looks at clocks.
     pub uses_clocks: fn(&str) -> bool,
+    pub has_timers: fn(&str) -> bool,
     /// The question and the hint of an exercise.
     pub exercise: fn(&str) -> Option<[LocalizedText; 2]>,
     pub property_lines: fn(&str) -> own_scripts::PropertyLines,
@@ -33,6 +34,7 @@ chunk! {
         shown: own_scripts::shown,
         budget: own_scripts::budget,
         uses_clocks: own_scripts::uses_clocks,
+        has_timers: own_scripts::has_timers,
         exercise: own_scripts::exercise,
         property_lines: own_scripts::property_lines,
     };

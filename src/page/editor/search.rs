@@ -24,6 +24,7 @@ pub struct SearchProps {
     pub wrong_line: Option<u32>,
     /// Whether the script looks at clocks, which stand still in a search.
     pub uses_clocks: bool,
+    pub has_timers: bool,
 }
 
 pub fn search(props: SearchProps) -> Html {
@@ -86,6 +87,7 @@ fn result(props: &SearchProps, task: &Task) -> Html {
         _ => explorer::bounds(task.request.budget, ui.lang),
     };
     let is_done = report.outcome.is_over() && !task.has_failed();
+    let is_without_timers = props.has_timers && task.request.budget.timers == 0;
     let clocks = match report.timed_runs {
         0 => ui.t(words::CLOCKS_STOOD_STILL).to_string(),
         runs => explorer::timed_runs(runs, ui.lang),
@@ -98,6 +100,9 @@ fn result(props: &SearchProps, task: &Task) -> Html {
             </p>
             if props.uses_clocks && is_done && !report.is_timed_find() {
                 <p class="hint">{ clocks }</p>
+            }
+            if is_without_timers && is_done && !task.has_found() {
+                <p class="hint">{ ui.t(words::NO_TIMER_ENDED) }</p>
             }
             if task.has_found() && report.payload.is_none() {
                 <p class="hint">{ ui.t(words::NO_RUN) }</p>

@@ -38,6 +38,9 @@ words! {
     CLOCKS_STOOD_STILL:
         "Clocks stood still in the search: what depends on their readings was not tested.",
         "搜索时时钟不走：依赖时钟读数的行为没有得到检验。";
+    NO_TIMER_ENDED:
+        "No timer ended in the search. To allow that, write for instance “search timer=2”.",
+        "搜索中没有定时器到期。要允许定时器到期，可以写“search timer=2”。";
     NO_RUN:
         "There is no run to open: the search lets timers end early or late, and no run was \
         found that takes these steps with their real durations.",

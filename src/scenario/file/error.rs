@@ -103,6 +103,7 @@ impl FileError {
     pub fn unknown_scenario(&self) -> Option<&str> {
         match self {
             FileError::UnknownScenario { id } => Some(id),
+            FileError::Param(ParamError::Unexplained { part }) => Some(part),
             FileError::Scenario(error) => error.unknown_protocol(),
             _ => None,
         }

@@ -75,6 +75,7 @@ impl LinkError {
         match &self.kind {
             LinkErrorKind::UnknownScenario => Some(&self.text),
             LinkErrorKind::Newer { unknown, .. } => unknown.as_deref(),
+            LinkErrorKind::Param(ParamError::Unexplained { part }) => Some(part),
             LinkErrorKind::Scenario(error) => error.unknown_protocol(),
             LinkErrorKind::File(error) => error.unknown_scenario(),
             _ => None,

@@ -16,9 +16,9 @@ use crate::script::tree::{Declaration, Name};
 
 /// The length of the longest script, in bytes.
 pub const TEXT_BYTES_MAX: usize = 32 * 1024;
-pub const LINES_MAX: usize = 1_000;
-/// The largest number of different names in a script, the language's own words included.
-const NAMES_MAX: usize = 300;
+/// The largest number of different names in a script, the language's own words included. A
+/// script that a person writes reaches its longest length first.
+const NAMES_MAX: usize = 1_000;
 /// The length of the longest name.
 const NAME_LENGTH_MAX: usize = 100;
 /// How deep blocks and expressions may stand in each other. Longer chains of operators count too.
@@ -43,13 +43,6 @@ pub fn parse<E: Complaint>(text: &str) -> Result<Vec<Declaration<'_>>, E> {
                 text.len()
             ),
             format_args!("脚本最多 {TEXT_BYTES_MAX} 字节，这里有 {} 字节", text.len()),
-        ));
-    }
-    if let Some((end, _)) = text.trim_end_matches('\n').match_indices('\n').nth(LINES_MAX - 1) {
-        return Err(E::at(
-            TextRange::new(end + 1, text.len()),
-            format_args!("a script has at most {LINES_MAX} lines"),
-            format_args!("脚本最多 {LINES_MAX} 行"),
         ));
     }
     let mut tokens = lexer::tokens(text);

@@ -14,8 +14,10 @@ async function toMessageInFlight(tab) {
   await tab.evaluate(() => window.splitbrain.seek(window.splitbrain.getState().time + 4_000));
 }
 
+/** The link of a changed run comes when the chunk that makes it has loaded. */
 async function faults(tab, expected) {
-  return reach(tab, "faults", (now, expected) => now.faults === expected && now.finished, expected);
+  const isThere = (now, expected) => now.faults === expected && now.finished && now.link !== null;
+  return reach(tab, "faults", isThere, expected);
 }
 
 export default [

@@ -23,10 +23,8 @@ async function native(...args) {
   }
 }
 
-/** Scenarios of every protocol, drawn as for the native tests. */
+/** Scenarios of every protocol, as `cargo test --test it links_for_browsers` has drawn them. */
 async function randomLinks() {
-  const args = ["test", "--locked", "--test", "it", "links_for_browsers"];
-  await promisify(execFile)("cargo", args, { cwd: ROOT, maxBuffer: 2 ** 28 });
   const links = await readFile(`${ROOT}target/tmp/random-links.txt`, "utf8");
   return links.trim().split("\n");
 }

@@ -1,11 +1,15 @@
 // A protocol of one's own: typing, erring, mending, searching, sharing.
 import assert from "node:assert/strict";
+import { deflateRawSync } from "node:zlib";
 import { axe, button, noOverflow, open, reach, simulated, state } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
 const FIELD = "#script";
 /** The script that the page begins with: a question and its answer. */
 const FIRST = "own";
+
+/** The link to a script without requests. */
+const linkTo = (text) => `own?text=${deflateRawSync(text).toString("base64url").replaceAll("-", "~")}&q=none`;
 
 const script = (tab) => tab.evaluate(() => document.querySelector("#script").value);
 
@@ -203,6 +207,15 @@ export default [
     },
   },
   {
+    name: "script: a search in which no timer could end says so",
+    async run(tab) {
+      await open(tab, linkTo('node A { let n = 0\n every t(50) { n += 1 } }\nalways "small": A.n < 99\nsearch lose=1'));
+      await tab.click(button("Search every schedule"));
+      await tab.find(".search-box .outcome.ok");
+      assert.match(await tab.text(".search-box"), /No timer ended/);
+    },
+  },
+  {
     name: "script: a link holds it, and undo takes it back",
     async run(tab) {
       await open(tab, FIRST);
@@ -220,6 +233,31 @@ export default [
       await tab.until("the script before", () =>
         document.querySelector("#script").value.includes("patience(55)"),
       );
+    },
+  },
+  {
+    name: "script: a link with a mistake in its script says which, and where",
+    async run(tab) {
+      await tab.goto(`${BASE}#${linkTo("node A {\n  let n = nothing\n}")}`);
+      await tab.until("the mistake", () => /2:11: .*nothing/.test(document.body.innerText));
+    },
+  },
+  {
+    name: "script: a crowd of messages has few elements, and each of them can be dropped",
+    async run(tab) {
+      const crowd = "node A * 13 { on start { send M() to nodes }\non M() { reply M() } }";
+      await open(tab, linkTo(crowd), "?t=14");
+      await tab.find(".stage .together");
+      assert.ok(await tab.evaluate(() => document.querySelectorAll(".stage .together path").length < 10));
+      await tab.click(".palette >> role=button|Drop");
+      // A path begins at the edge of its first message.
+      const { x, y } = await tab.steady("a message", () => {
+        const path = document.querySelector(".stage .together .glyph");
+        const { x, y } = path.getPointAtLength(0).matrixTransform(path.getScreenCTM());
+        return { x, y };
+      });
+      await tab.page.mouse.click(x, y);
+      await reach(tab, "a dropped message", (now) => now.faults === 1 && now.finished);
     },
   },
   {

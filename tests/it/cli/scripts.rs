@@ -50,6 +50,25 @@ fn a_search_that_stops_at_its_limit_is_no_pass() {
 }
 
 #[test]
+fn a_search_says_that_no_timer_ended() {
+    let timer = "every t(50) { }";
+    for (part, budget, is_said) in
+        [(timer, "crash=1", true), (timer, "timer=1", false), ("", "", false)]
+    {
+        let text = format!("node A {{ {part} }}\nalways \"x\": true\nsearch {budget}");
+        for told in [printed(&["explore", "-"], &text), checked("timer.sb", &text).1] {
+            assert_eq!(told.contains("no timer ended"), is_said, "{text}: {told}");
+        }
+    }
+}
+
+#[test]
+fn a_property_that_a_missing_clock_breaks_is_explained() {
+    let (passes, told) = checked("none.sb", "node A { }\nalways \"x\": A.clock >= 0\nsearch");
+    assert!(!passes && told.contains("n.clock is none") && told.contains("first state"), "{told}");
+}
+
+#[test]
 fn a_search_says_that_clocks_stood_still() {
     for (first, condition, is_said) in
         [("clock", "true", true), ("0", "A.clock < 900", true), ("0", "true", false)]

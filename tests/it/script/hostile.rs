@@ -156,9 +156,8 @@ fn a_search_counts_the_values_of_a_script_as_memory() {
 fn what_would_take_long_to_read_or_show_is_refused_with_its_place() {
     for (text, expected) in [
         ("BIG\nconst «200|c# = big + [], »d = 0\nnode A { }", "too many steps"),
-        ("node A { let «400|v# = 0, »n = 0 }", "at most 300 different names"),
+        ("node A { let «1000|v# = 0, »n = 0 }", "at most 1000 different names"),
         ("node A { let «101|x» = 0 }", "at most 100 letters"),
-        ("node A { }«1000|\n»// end", "1001:1: a script has at most 1000 lines"),
     ] {
         let text = expanded(text);
         let [said, _] = own_scripts::scenario(&text).expect_err(expected).with_place(&text);

@@ -24,7 +24,6 @@ use splitbrain::presentation::player::ViolationView;
 use splitbrain::sim::time::Time;
 
 use self::report::{Checked, Problem, annotation, junit};
-use super::explore::CLOCKS_STOOD_STILL;
 use super::foreign::SCRIPT_ENDING;
 use super::{Stop, finish, parse_until, read_scenario, said};
 
@@ -89,8 +88,8 @@ fn checked(arguments: &[&str], out: &mut impl Write) -> Result<Vec<Checked>, Sto
         let text = fs::read_to_string(file).map_err(|error| said(format!("{file}: {error}")))?;
         let runs = match file.ends_with(SCRIPT_ENDING) {
             true => {
-                if script::searches_with_clocks(&text) {
-                    writeln!(out, "{file}: {CLOCKS_STOOD_STILL}")?;
+                for remark in script::untested(&text) {
+                    writeln!(out, "{file}: {remark}")?;
                 }
                 script::check(file, &text, states_max)
             }

@@ -15,7 +15,7 @@ use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
 
-use super::super::finish;
+use super::super::{explore, finish};
 use super::report::{Checked, Problem};
 use super::sentence;
 
@@ -36,9 +36,10 @@ enum Searched {
     },
 }
 
-/// Whether a script is searched although it looks at clocks.
-pub fn searches_with_clocks(text: &str) -> bool {
-    own_scripts::budget(text).is_some() && own_scripts::uses_clocks(text)
+/// What the search of a script leaves out, if the script asks for one.
+pub fn untested(text: &str) -> impl Iterator<Item = &'static str> {
+    let budget = own_scripts::budget(text).and_then(|budget| Budget::parse(&budget).ok());
+    budget.into_iter().flat_map(|budget| explore::untested(text, budget))
 }
 
 /// Checks the properties of the script in a file.
@@ -157,6 +158,8 @@ fn search(scenario: &ValidScenario, budget: &str, states_max: u64) -> Result<Sea
     let mut text = format!("broken after {steps} steps in another schedule");
     if let Some(run) = search.counterexample().and_then(bare_link) {
         text.push_str(&format!(": splitbrain run '{run}'"));
+    } else if steps == 0 {
+        text = String::from("broken in the first state of the search");
     } else {
         text.push_str(", for which no run at the pace of the timers was found: ");
         text.push_str(&finding.run.unwrap_or_default().join("; "));

@@ -146,6 +146,11 @@ pub fn uses_clocks(text: &str) -> bool {
     read(text).is_ok_and(|program| program.script.uses_clocks())
 }
 
+/// Whether the script has timers, which end in a search only if its budget allows that.
+pub fn has_timers(text: &str) -> bool {
+    read(text).is_ok_and(|program| program.script.roles.iter().any(|role| !role.timers.is_empty()))
+}
+
 /// The script of a scenario; `None` if it is of another protocol.
 pub fn script_of(scenario: &Scenario) -> Option<&str> {
     (scenario.protocol == OwnProtocol::ID).then(|| text(scenario))
