@@ -46,7 +46,6 @@ step_wasm() {
 
 step_browser() {
     need_browsers
-    need_node_packages
     # This leaves the native program and the random links with which the page is compared.
     linted_test --quiet --test it links_for_browsers
     finish_page
@@ -56,12 +55,12 @@ step_browser() {
 
 PAGE_LOG=$ROOT/target/page.log
 
-# Begins to build the page, and to lint it. The linker optimises it on one core, and the native tests
-# have the other.
+# Begins to fetch what drives the browsers, and to build and lint the page. The linker optimises it on
+# one core, and the native tests have the other.
 begin_page() {
     mkdir -p "$ROOT/target"
     say "building the page beside the next steps"
-    { tools/build.sh && if is_asked_for lint; then lint_page; fi; } >"$PAGE_LOG" 2>&1 &
+    { need_node_packages && tools/build.sh && if is_asked_for lint; then lint_page; fi; } >"$PAGE_LOG" 2>&1 &
     PAGE_BUILD=$!
     trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
 }
@@ -94,6 +93,12 @@ steps=("$@")
 if [ $# = 0 ]; then
     steps=(format lint native browser docs size)
     if [ -n "${SLOW_TESTS:-}" ]; then steps+=(wasm); fi
+    # Incremental builds take longer the first time, and their tests run slower.
+    export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
+fi
+# rustc takes a tenth less time if its allocator, jemalloc, uses huge pages and keeps them.
+if [ -d /sys/kernel/mm/transparent_hugepage ]; then
+    export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always,dirty_decay_ms:-1}
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
