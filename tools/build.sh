@@ -5,6 +5,7 @@
 tools/install.sh
 say "building the page"
 with_small_std
-trunk build --release --locked --cargo-profile page --features split
+# Trunk's minifier can't read what wasm-bindgen writes, and says so. split.mjs minifies it instead.
+trunk build --release --locked --cargo-profile page --features split | grep -v "Failed to minify JS"
 tools/split.mjs
 tools/size.mjs

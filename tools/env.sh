@@ -24,6 +24,10 @@ export PATH="$TOOLS/bin:$NODE_TOOLS/node_modules/.bin:$PATH"
 export TRUNK_SKIP_VERSION_CHECK=true
 # Trunk takes `true` where everybody else takes anything.
 if [ -n "${NO_COLOR:-}" ]; then export NO_COLOR=true; fi
+# rustc takes a tenth less time if its allocator, jemalloc, uses huge pages and keeps them.
+if [ -d /sys/kernel/mm/transparent_hugepage ]; then
+    export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always,dirty_decay_ms:-1}
+fi
 
 cd "$ROOT"
 

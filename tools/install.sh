@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what building the page needs, into a cache directory of its own: the user's tools and
 # their versions stay as they are. What is there already is left alone. `--to-see` leaves out what
-# only makes the download small.
+# only makes the download small, and `--rust` all but what cargo needs.
 . "$(dirname "$0")/env.sh"
 
 need_rust() {
@@ -65,8 +65,13 @@ need_wasm_bindgen() {
     say "building wasm-bindgen $WASM_BINDGEN_VERSION: some minutes, once"
     # Not --locked: its lock file names a version that was withdrawn. Without TLS, too: the runner of
     # tests speaks to a browser on the same machine.
-    build_tool 1 --no-default-features --bin wasm-bindgen --bin wasm-bindgen-test-runner \
-        "wasm-bindgen-cli@$WASM_BINDGEN_VERSION"
+    # It works after every change of the page, so the crates that do this work are optimised.
+    local crate optimised=()
+    for crate in wasm-bindgen-cli-support walrus wasmparser wasm-encoder rustc-demangle; do
+        optimised+=(--config "profile.dev.package.$crate.opt-level=1")
+    done
+    build_tool 0 "${optimised[@]}" --no-default-features \
+        --bin wasm-bindgen --bin wasm-bindgen-test-runner "wasm-bindgen-cli@$WASM_BINDGEN_VERSION"
 }
 
 need_wasm_split() {
@@ -93,6 +98,7 @@ need_small() {
 trap 'rm -rf "$TOOLS/build"' EXIT
 need_rust
 need_wasm_target
+if [ "${1:-}" = --rust ]; then exit; fi
 need_trunk
 need_wasm_bindgen
 if [ "${1:-}" = --to-see ]; then exit; fi

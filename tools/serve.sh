@@ -20,7 +20,18 @@ add_docs() {
     nice tools/site.sh "$page"
 }
 
+# Builds the program as Trunk will. That uses one core for long, so the tools are built meanwhile.
+prepare() {
+    cargo build --quiet --target "$WASM_TARGET" --profile quick --bin page
+}
+
+if [ ! -d "target/$WASM_TARGET" ]; then
+    say "building the page: some minutes the first time, seconds after a change"
+    tools/install.sh --rust
+    prepare &
+fi
 tools/install.sh --to-see
+wait
 options=(--port "${PORT:-8080}")
 if desktop; then options+=(--open); fi
 # In folders of their own: dist/ is the small page of `make build`.
@@ -29,9 +40,8 @@ if [ "${1:-}" = --dev ]; then
     options+=(--cargo-profile quick --dist "$page")
 else
     page=target/serve
-    options+=(--release --cargo-profile quick --dist "$page")
+    options+=(--release --minify=false --cargo-profile quick --dist "$page")
 fi
-if [ ! -d "target/$WASM_TARGET" ]; then say "building the page: some minutes the first time, seconds after a change"; fi
 say "http://127.0.0.1:${PORT:-8080}/"
 rm -f "$page/index.html"
 add_docs &

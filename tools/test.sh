@@ -96,10 +96,6 @@ if [ $# = 0 ]; then
     # Incremental builds take longer the first time, and their tests run slower.
     export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
 fi
-# rustc takes a tenth less time if its allocator, jemalloc, uses huge pages and keeps them.
-if [ -d /sys/kernel/mm/transparent_hugepage ]; then
-    export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always,dirty_decay_ms:-1}
-fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
 if is_asked_for browser; then begin_page; fi
