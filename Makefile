@@ -6,7 +6,7 @@
 serve: ## build the page and open it in a browser, rebuilt when a source changes
 	@tools/serve.sh
 
-dev: ## the same for changing it: builds in seconds, and the page loads itself again
+dev: ## the same for changing it: the page loads itself again after each change
 	@tools/serve.sh --dev
 
 build: ## a static site in dist/, for any directory of any host, with the documentation

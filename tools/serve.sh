@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Serves the page at home, opens it, and rebuilds it when a source changes; with --dev it loads itself
-# again, too. Built without optimisation, which takes seconds. PORT chooses another port. The
+# again, too. Built without optimisation, to be there sooner. PORT chooses another port. The
 # documentation is built as soon as the page is there.
 . "$(dirname "$0")/env.sh"
 
@@ -20,15 +20,11 @@ add_docs() {
     nice tools/site.sh "$page"
 }
 
-# Builds the program as Trunk will. That uses one core for long, so the tools are built meanwhile.
-prepare() {
-    cargo build --quiet --target "$WASM_TARGET" --profile quick --bin page
-}
-
 if [ ! -d "target/$WASM_TARGET" ]; then
-    say "building the page: some minutes the first time, seconds after a change"
+    say "building the page: some minutes the first time, less than one after a change"
     tools/install.sh --rust
-    prepare &
+    # This builds the program as Trunk will. It uses one core for long, so the tools are built meanwhile.
+    cargo build --quiet --target "$WASM_TARGET" --profile quick --bin page &
 fi
 tools/install.sh --to-see
 wait

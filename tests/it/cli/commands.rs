@@ -163,7 +163,7 @@ fn another_engines_link_runs_with_a_warning() {
     let differs = splitbrain(&["run", &format!("paxos?e={ENGINE_EPOCH}.00000000")], "");
     assert!(differs.status.success());
     let said = String::from_utf8_lossy(&differs.stderr).into_owned();
-    assert!(said.starts_with("splitbrain: not the run that was shared: "), "{said}");
+    assert_eq!(said, "splitbrain: not the run that was shared: edited since, or a bug\n");
     let older = splitbrain(&["run", "paxos?e=1.00000000"], "");
     let said = String::from_utf8_lossy(&older.stderr).into_owned();
     assert!(said.starts_with("splitbrain: the link was made with engine 1, this is "), "{said}");
