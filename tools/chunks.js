@@ -1,8 +1,8 @@
 // Goes to the end of the program's JavaScript half (tools/split.mjs), where `wasm` is what the
 // program exports. Each chunk is linked from the page by its name.
 const chunks = {};
-/** A worker has been told the links (www/worker.js). */
-const links = globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
+/** A worker is told the links (www/worker.js), perhaps after this was read. */
+const links = () => globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
 /** What a chunk waits for: code that it shares with others. */
 const forScripts = ["shared", "behind", "interpreter"];
 const needs = {
@@ -10,7 +10,7 @@ const needs = {
     own: forScripts, scripts: forScripts, editor: forScripts,
 };
 const needed = (name) =>
-    links.filter((link) => (needs[name] ?? ["shared", "behind"]).includes(link.dataset.chunk));
+    links().filter((link) => (needs[name] ?? ["shared", "behind"]).includes(link.dataset.chunk));
 
 /** Fetches a chunk once; after a failure it may be asked for again. */
 function chunk(link) {
@@ -40,6 +40,6 @@ function loaders() {
         );
     };
     return Object.fromEntries(
-        links.map((link) => [`__wasm_split_load_${link.dataset.chunk}`, loader(link)]),
+        links().map((link) => [`__wasm_split_load_${link.dataset.chunk}`, loader(link)]),
     );
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Puts all of dist/ into one file, offline/splitbrain.html, that opens by a double click: scripts and
-// styles stand in it, the program and its chunks are data URLs. The policy names the script by its
+// styles stand in it, the program, its chunks and its worker are data URLs. The policy names the script by its
 // hash, for no file has an origin.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -10,7 +10,11 @@ import { join } from "node:path";
 
 const SITE = "dist";
 const OUT = "offline/splitbrain.html";
-const IMPORT = 'const program = await import(address("js"));';
+/** The line in which each script imports the program's JavaScript half. */
+const IMPORTS = {
+  "www/boot.js": 'const program = await import(address("js"));',
+  "www/worker.js": "const program = await import(js);",
+};
 
 const file = (name) => readFileSync(join(SITE, name));
 const data = (name, type) => `data:${type};base64,${file(name).toString("base64")}`;
@@ -24,14 +28,15 @@ html = every(`<link href=${local} data-chunk="?(\\w+)"?>`, (name, chunk) =>
 // The documentation is in files of its own.
 html = every(`<link href=${local} rel=help>`, () => "");
 let program;
-html = every(`<link data-start=js href=${local}[^>]*>`, (name) => ((program = name), ""));
+html = every(`<link data-start=js href=${local}[^>]*>`, (name) => ((program = name), '<link href="data:," data-start="js">'));
 html = every(`<link[^>]*data-start=wasm href=${local}[^>]*>`, (name) =>
   `<link href="${data(name, "application/wasm")}" data-start="wasm">`);
 let script;
-html = every(`<script src=${local} type=module></script>`, () => ((script = bundled(program)), ""));
+html = every(`<script src=${local} type=module></script>`, () => ((script = bundled("www/boot.js", program, withWorker(program))), ""));
 const hash = createHash("sha256").update(script).digest("base64");
 html = html.replace("script-src 'self'", () => `script-src 'sha256-${hash}'`);
 html = html.replace("connect-src 'self'", "connect-src data:");
+html = html.replace("worker-src 'self'", "worker-src data:");
 html = html.replace("</body>", () => `<script type="module">${script}</script></body>`);
 if (/(src|href)="?\.\//.test(html)) throw new Error("something is still in a file of its own");
 mkdirSync("offline", { recursive: true });
@@ -45,15 +50,21 @@ function every(pattern, by) {
   return html.replace(found, (_, ...groups) => by(...groups));
 }
 
-/** What starts the page and the program's JavaScript half, as one script. */
-function bundled(program) {
+/** A line of script after which every worker is the page's own, taken from a data URL. */
+function withWorker(program) {
+  const address = `data:text/javascript;base64,${Buffer.from(bundled("www/worker.js", program)).toString("base64")}`;
+  return `globalThis.Worker = class extends Worker { constructor(_, options) { super("${address}", options); } };`;
+}
+
+/** One of the scripts that start the program and the program's JavaScript half, as one script. */
+function bundled(source, program, first = "") {
   const work = mkdtempSync(join(tmpdir(), "splitbrain-"));
-  const entry = join(work, "boot.mjs");
+  const entry = join(work, "entry.mjs");
   // As it was written: in the site its names are short.
-  const text = readFileSync("www/boot.js", "utf8");
-  if (!text.includes(IMPORT)) throw new Error("www/boot.js does not import the program as it used to");
+  const text = readFileSync(source, "utf8");
+  if (!text.includes(IMPORTS[source])) throw new Error(`${source} does not import the program as it used to`);
   writeFileSync(join(work, "page.mjs"), file(program));
-  writeFileSync(entry, `import * as program from "./page.mjs";\n${text.replace(IMPORT, "")}`);
+  writeFileSync(entry, `import * as program from "./page.mjs";\n${first}\n${text.replace(IMPORTS[source], "")}`);
   const out = execFileSync("esbuild", [entry, "--bundle", "--minify", "--format=esm"], {
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -11,11 +11,13 @@ use web_sys::{Element, MessageEvent, Worker, WorkerOptions, WorkerType};
 use crate::browser::document;
 use crate::browser::time_slices::TimeSlices;
 use crate::browser::worker::{FAILED, PAUSE, READY, RESUME};
+use crate::page::editor::OWN;
 use crate::page::explorer::ExplorerMsg;
 use crate::page::explorer::engine::Engine;
 use crate::page::lazy::EXPLORE;
 use crate::page::msg::Msg;
 use crate::page::store::Store;
+use crate::page::strings::explorer::SCRIPT_NEEDS_WORKER;
 use crate::presentation::search_job::{JobRequest, Report};
 
 /// The script that starts the program in a worker (`www/worker.js`).
@@ -71,12 +73,7 @@ impl Explorer {
             self.look_ahead(next);
             // It may be over, but the page is still busy with the report on the one before.
             let me = self.clone();
-            let act = Closure::once_into_js(move || {
-                report.into_iter().for_each(|report| me.take_report(number, report));
-            });
-            let window = web_sys::window();
-            window.map(|window| window.set_timeout_with_callback(act.unchecked_ref()));
-            return;
+            return later(move || report.into_iter().for_each(|it| me.take_report(number, it)));
         }
         let number = self.number();
         self.present.set(number);
@@ -238,7 +235,16 @@ impl Explorer {
         self.run_on_main_thread(request);
     }
 
+    /// Searches in slices of time, unless it is a script: one state of it may take seconds.
     fn run_on_main_thread(self: &Rc<Explorer>, request: &JobRequest) {
+        let Some(store) = self.store.upgrade() else { return };
+        let is_script = store.model().run().is_some_and(|run| run.scenario.protocol == OWN);
+        if is_script {
+            let why = SCRIPT_NEEDS_WORKER.get(store.model().lang);
+            // The page may still be busy with the click that began the search.
+            let (me, number) = (self.clone(), self.present.get());
+            return later(move || me.take_report(number, Report::failed(why.to_string())));
+        }
         let me = Rc::downgrade(self);
         let report = Rc::new(move |report: Option<Report>| {
             let Some(me) = me.upgrade() else { return };
@@ -248,6 +254,12 @@ impl Explorer {
         slices.set_paused(self.paused.get());
         *self.host.borrow_mut() = Some(ExplorerHost::MainThread(slices));
     }
+}
+
+/// Does something as soon as the page is free.
+fn later(work: impl FnOnce() + 'static) {
+    let work = Closure::once_into_js(work);
+    web_sys::window().map(|window| window.set_timeout_with_callback(work.unchecked_ref()));
 }
 
 /// The addresses of the program for the worker, one a line: JavaScript, WebAssembly, and the chunks

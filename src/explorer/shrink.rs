@@ -15,6 +15,8 @@ use crate::sim::world::action::Action;
 const LATENCIES_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
 /// The number of seeds to try; they determine when timers fire.
 const SEEDS: u64 = 32;
+/// Of more faults than this, stretches are removed before single ones: each try is a whole run.
+const MANY_FAULTS: usize = 200;
 /// The time that a script goes on after the violation.
 const AFTERMATH_US: u64 = 20_000;
 
@@ -72,6 +74,7 @@ pub fn first_violation<P: Protocol>(setup: &SimulationConfig<P>, property: &str)
 }
 
 fn shrink<P: Protocol>(mut setup: SimulationConfig<P>, shows: Shows<P>) -> SimulationConfig<P> {
+    remove_stretches(&mut setup, shows);
     loop {
         let before = setup.faults.len() + setup.requests.len();
         for index in (0..setup.faults.len()).rev() {
@@ -89,6 +92,19 @@ fn shrink<P: Protocol>(mut setup: SimulationConfig<P>, shows: Shows<P>) -> Simul
         }
     }
     setup
+}
+
+/// Tries to do without all faults, then without each half, each quarter, and so on.
+fn remove_stretches<P: Protocol>(setup: &mut SimulationConfig<P>, shows: Shows<P>) {
+    let mut length = setup.faults.len();
+    while length > 1 && setup.faults.len() > MANY_FAULTS {
+        for start in (0..setup.faults.len()).step_by(length).rev() {
+            let mut smaller = setup.clone();
+            smaller.faults.drain(start..setup.faults.len().min(start + length));
+            keep_if_violated(setup, smaller, shows);
+        }
+        length /= 2;
+    }
 }
 
 fn keep_if_violated<P: Protocol>(

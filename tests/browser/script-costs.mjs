@@ -1,11 +1,12 @@
 #!/usr/bin/env node
 // A part of `make bench`: how long scripts hold the page up in Chromium, and how much memory they take.
-// Each is dropped on the page as a file; then the playhead jumps, the run plays, and a letter is typed.
+// Each is dropped on the page as a file; then the playhead jumps, the run plays, a long text is asked for,
+// a letter is typed, and every schedule is searched.
 //
 //     node tests/browser/script-costs.mjs [words in a script's name…]
 import { serve } from "./server.mjs";
 import { launch } from "./tab.mjs";
-import { open, reach, state } from "./acts.mjs";
+import { button, open, reach, state } from "./acts.mjs";
 import { HOSTILE, ORDINARY } from "./hostile.mjs";
 
 const JUMPS_US = [25_000, 300_000, 100_000, 12_000];
@@ -48,7 +49,9 @@ async function measure(tab, script) {
       await tab.page.waitForTimeout(PLAYED_MS);
       await tab.evaluate(() => window.splitbrain.pause());
     },
+    showing: () => show(tab),
     typing: () => untilNewRun(tab, () => tab.page.focus("#script").then(() => tab.type(" "))),
+    searching: () => search(tab),
   };
   const [longest, all] = [[], []];
   for (const [phase, work] of Object.entries(phases)) {
@@ -68,6 +71,18 @@ function drop(tab, script) {
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
     }, script),
   );
+}
+
+async function show(tab) {
+  if (await tab.count(".code.folded")) await tab.click(button("Show the script"));
+  await tab.page.waitForTimeout(REST_MS);
+}
+
+async function search(tab) {
+  await tab.click(button("Search every schedule"));
+  await tab.page.waitForTimeout(PLAYED_MS);
+  await tab.evaluate((stop) => window.__find(stop)?.click(), `.search-box >> ${button("Stop")}`);
+  await tab.page.waitForTimeout(REST_MS);
 }
 
 async function untilNewRun(tab, change) {

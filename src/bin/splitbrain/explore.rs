@@ -36,6 +36,8 @@ const CLOCKS_STOOD_STILL: &str =
 /// The same for a script.
 const SCRIPT_CLOCKS_STOOD_STILL: &str = "clocks stood still in the search, where n.clock is none: \
     what depends on their readings is not proved";
+const NO_TIMED_RUN: &str = "no run at the pace of the timers was found that takes these steps";
+pub const BROKEN_AT_ONCE: &str = "broken in the first state of the search";
 const NO_TIMER_ENDED: &str = "no timer ended in the search: allow that with, for instance, timer=2";
 
 /// The options of the command.
@@ -118,12 +120,11 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
     let took = options.carry_on(&mut *hunt);
     writeln!(out, "budget {}", budget.text())?;
     let found = hunt.counterexample();
-    match &found {
-        Some(found) => print_run(found, out)?,
-        None if hunt.findings().iter().any(Finding::is_violation) => {
-            writeln!(out, "no run at the pace of the timers was found that takes these steps")?;
-        }
-        None => {}
+    if let Some(found) = &found {
+        print_run(found, out)?;
+    } else if let Some(finding) = hunt.findings().iter().find(|finding| finding.is_violation()) {
+        let has_steps = finding.run.as_ref().is_some_and(|steps| !steps.is_empty());
+        writeln!(out, "{}", if has_steps { NO_TIMED_RUN } else { BROKEN_AT_ONCE })?;
     }
     let Reductions { interchangeable, relevant_only } = hunt.reductions();
     if let [others @ .., last] = &interchangeable[..] {

@@ -25,11 +25,17 @@ const EVENTS_BACK: usize = 16;
 const REPLAYED_MAX: usize = 3;
 /// So many lines are drawn anew together when one of them changes.
 const BLOCK_LINES: usize = 25;
+/// A script with more lines or bytes is shown only when somebody asks for it. A browser takes long
+/// to lay it out, and nobody's link is to hold the page up.
+const UNASKED_LINES_MAX: usize = 300;
+const UNASKED_BYTES_MAX: usize = 12_000;
 
 #[derive(PartialEq)]
 pub struct CodeProps {
     pub ui: UiContext,
     pub script: AttrValue,
+    /// Whether the script was written or changed in the field.
+    pub is_typed: bool,
     pub error: Option<ScriptError>,
     /// The event whose lines are marked; `None` if the script is not the one that ran.
     pub step: Option<Step>,
@@ -69,8 +75,43 @@ pub fn code(props: CodeProps) -> Html {
 
 #[hook]
 fn use_code(props: &CodeProps) -> Html {
-    let CodeProps { ui, script, error, step, violations, .. } = props;
+    let CodeProps { ui, script, error, .. } = props;
     let on_key = use_on_key(ui);
+    let asked_for = use_state(AttrValue::default);
+    let platform = ui.platform.clone();
+    use_effect_with((*asked_for).clone(), move |asked_for| {
+        if !asked_for.is_empty() {
+            platform.focus(FIELD);
+        }
+    });
+    let line_count = script.lines().count();
+    let is_short = line_count <= UNASKED_LINES_MAX && script.len() <= UNASKED_BYTES_MAX;
+    let is_shown = is_short || props.is_typed || *asked_for == *script;
+    let field = if is_shown {
+        field(props, on_key)
+    } else {
+        let script = script.clone();
+        folded(ui, line_count, Callback::from(move |_| asked_for.set(script.clone())))
+    };
+    let can_mend = is_shown && ui.editable;
+    let complaint = error.as_ref().map(|error| complaint(ui, script, error, can_mend));
+    // Both always have a place. Otherwise the field would be made anew, without its focus, when a
+    // complaint comes or goes.
+    html! { <>{ field }{ complaint.unwrap_or_default() }</> }
+}
+
+/// What stands in place of a long script until it is asked for.
+fn folded(ui: &UiContext, line_count: usize, show: Callback<MouseEvent>) -> Html {
+    html! {
+        <div class="code folded">
+            <p>{ words::long_script(line_count, ui.lang) }</p>
+            <button type="button" onclick={show}>{ ui.t(words::SHOW_SCRIPT) }</button>
+        </div>
+    }
+}
+
+fn field(props: &CodeProps, on_key: Callback<KeyboardEvent>) -> Html {
+    let CodeProps { ui, script, error, step, violations, .. } = props;
     let on_input = {
         let ui = ui.clone();
         Callback::from(move |event: InputEvent| {
@@ -94,7 +135,7 @@ fn use_code(props: &CodeProps) -> Html {
         let block: Vec<(usize, Line)> = lines.by_ref().take(BLOCK_LINES).collect();
         (!block.is_empty()).then(|| memo(draw_block, Block(block)))
     });
-    let field = html! {
+    html! {
         <div class="code" data-scroll="y">
             <div class="text">
                 <textarea
@@ -114,11 +155,7 @@ fn use_code(props: &CodeProps) -> Html {
             <p id={KEYS} class="hidden">{ ui.t(words::KEYS) }</p>
             { told(ui, script, &ran) }
         </div>
-    };
-    let complaint = error.as_ref().map(|error| complaint(ui, script, error)).unwrap_or_default();
-    // Both always have a place. Otherwise the field would be made anew, without its focus, when a
-    // complaint comes or goes.
-    html! { <>{ field }{ complaint }</> }
+    }
 }
 
 /// Tab indents. After Escape it leaves the field, as everywhere.
@@ -186,9 +223,9 @@ fn drawn(index: usize, line: &Line) -> Html {
 }
 
 /// What is wrong, with a button that mends it. It stands below the script and covers no line.
-fn complaint(ui: &UiContext, script: &str, error: &ScriptError) -> Html {
+fn complaint(ui: &UiContext, script: &str, error: &ScriptError, can_mend: bool) -> Html {
     let line = position(script, error.range.start).line;
-    let mend = error.mend.as_ref().filter(|_| ui.editable).map(|text| {
+    let mend = error.mend.as_ref().filter(|_| can_mend).map(|text| {
         let typing = Typing::Replace { range: error.range, text: text.clone() };
         html! {
             <button

@@ -100,6 +100,7 @@ fn field_and_search(context: &RenderContext) -> Html {
                 code(CodeProps {
                     ui: ui.clone(),
                     script: text.to_string().into(),
+                    is_typed: draft.is_some_and(|draft| draft.changes > 0),
                     error,
                     step: step(model, run).filter(|_| is_running),
                     violations: if is_running { violations(context) } else { Vec::new() },

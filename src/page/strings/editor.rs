@@ -14,6 +14,7 @@ words! {
     LAST_THAT_RAN: "The last version that ran", "最后一个能运行的版本";
     KEYS: "Tab indents. To leave the field, press Escape and then Tab.",
         "按 Tab 键缩进。要离开输入框，先按 Esc 键，再按 Tab 键。";
+    SHOW_SCRIPT: "Show the script", "显示脚本";
     RAN: "What ran in this step", "这一步运行的代码";
     SEARCH: "Search every schedule", "穷举所有调度";
     EXERCISE: "Exercise", "练习";
@@ -74,6 +75,17 @@ pub fn at_line(line: u32, lang: Lang) -> String {
     match lang {
         Lang::En => format!("Line {line}: "),
         Lang::Zh => format!("第 {line} 行："),
+    }
+}
+
+pub fn long_script(lines: usize, lang: Lang) -> String {
+    let count = grouped(lines as u64);
+    match lang {
+        Lang::En if lines == 1 => {
+            "This script is one long line. Showing it may take a moment.".into()
+        }
+        Lang::En => format!("This script is long: {count} lines. Showing it may take a moment."),
+        Lang::Zh => format!("这个脚本很长，共 {count} 行，显示它可能需要一点时间。"),
     }
 }
 

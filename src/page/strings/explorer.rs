@@ -86,6 +86,10 @@ words! {
     ANSWER: "Show me an answer", "给我看答案";
     ANSWER_SHOWN: "Answer shown:", "已显示答案：";
     TOO_LONG: "no link can hold this scenario", "没有链接装得下这个场景";
+    SCRIPT_NEEDS_WORKER:
+        "A script is searched in the background, and the browser does not allow that here. \
+         Open the run in a page of its own.",
+        "脚本的搜索要在后台进行，而浏览器在这里不允许这样做。请在单独的页面中打开这次运行。";
     BAD_NUMBER: "Each of these is a whole number, 0 or more.", "这些都应是不小于 0 的整数。";
 }
 

@@ -181,8 +181,11 @@ impl<P: ProtocolView> Player for Playback<P> {
 
     fn request_word(&self, event: u32) -> Option<RequestText> {
         let asked = &self.cost_tracker.asked;
-        let (_, request) = &asked[asked.binary_search_by_key(&event, |(at, _)| *at).ok()?];
-        let index = self.run.setup().requests.iter().position(|(.., asked)| asked == request)?;
+        let nth = asked.binary_search_by_key(&event, |(at, _)| *at).ok()?;
+        let all = &self.run.setup().requests;
+        // Requests are mostly taken in their order, so the search begins where it will end.
+        let mut indices = (0..all.len()).map(|step| (nth + step) % all.len());
+        let index = indices.find(|index| all[*index].2 == asked[nth].1)?;
         Some(self.requests.get(index)?.word)
     }
 

@@ -1,9 +1,11 @@
 // The whole page in one file, opened from the disk.
 import assert from "node:assert/strict";
 import { fileURLToPath } from "node:url";
-import { noOverflow, reach, simulated, state } from "../acts.mjs";
+import { button, noOverflow, reach, simulated, state } from "../acts.mjs";
 
 const FILE = `file://${fileURLToPath(new URL("../../../offline/splitbrain.html", import.meta.url))}`;
+/** What a file stores is not emptied between tests. */
+const OWN_PROFILE = { shared: false };
 
 async function open(tab, rest = "") {
   await tab.page.goto("about:blank");
@@ -15,6 +17,7 @@ export default [
   {
     name: "offline: opens by a double click, plays, breaks, and fetches nothing",
     everywhere: true,
+    tab: OWN_PROFILE,
     async run(tab) {
       await open(tab);
       await noOverflow(tab, "the page");
@@ -27,7 +30,8 @@ export default [
     },
   },
   {
-    name: "offline: links, every protocol, and the explorer without a worker",
+    name: "offline: links, every protocol, and the explorer",
+    tab: OWN_PROFILE,
     async run(tab) {
       for (const run of ["ring.join", "threephase.survives", "paxoscommit.dead"]) {
         await open(tab, `?theme=dark#${run}`);
@@ -42,6 +46,16 @@ export default [
         return Boolean(open);
       });
       await reach(tab, "a violation", (now) => now.finished && now.violations.length > 0);
+    },
+  },
+  {
+    name: "offline: a script is searched, which takes a worker",
+    everywhere: true,
+    tab: OWN_PROFILE,
+    async run(tab) {
+      await open(tab, "?ui=full#own");
+      await tab.click(button("Search every schedule"));
+      assert.match(await tab.text(".search-box .outcome.bad"), /the server sees every question once/);
     },
   },
 ];

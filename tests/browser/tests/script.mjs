@@ -86,6 +86,23 @@ export default [
     },
   },
   {
+    name: "script: a long one runs at once, is shown when asked for, and stays while it is changed",
+    async run(tab) {
+      const text = `node A { let n = 0\n${"// a remark\n".repeat(400)}every t(50) { n += 1 } }`;
+      await open(tab, linkTo(text));
+      const before = await state(tab);
+      assert.match(await tab.text(".code.folded"), /402 lines/);
+      assert.equal(await tab.count(FIELD), 0);
+      await axe(tab);
+      await tab.click(button("Show the script"));
+      await tab.until("the focus in the field", () => document.activeElement.id === "script");
+      assert.equal(await script(tab), text);
+      await write(tab, "t(50)", "t(70)");
+      await rerun(tab, before.link);
+      assert.equal(await script(tab), text.replace("t(50)", "t(70)"));
+    },
+  },
+  {
     name: "script: Tab indents, and after Escape it leaves the field",
     async run(tab) {
       await open(tab, FIRST);
@@ -114,6 +131,19 @@ export default [
       // Back leads to the run before, not out of the page.
       await tab.evaluate(() => history.back());
       await reach(tab, "the run before", (now, link) => now.finished && now.link === link, before.link);
+    },
+  },
+  {
+    name: "script: where no worker starts it is not searched, and the page says why",
+    async run(tab, { server }) {
+      server.refused.push("worker.js");
+      await open(tab, FIRST);
+      await tab.click(button("Search every schedule"));
+      assert.match(await tab.text(".search-box .outcome.bad"), /does not allow that here/);
+      server.refused.length = 0;
+      await tab.click(button("Search every schedule"));
+      await tab.until("a violation", () => /every question once/.test(document.querySelector(".search-box").textContent));
+      tab.complaints = tab.complaints.filter((complaint) => !/503|worker/i.test(complaint));
     },
   },
   {

@@ -106,6 +106,14 @@ fn a_request_comes_as_late_as_a_violation_needs_it_or_the_steps_are_listed() {
     assert!(told.contains("was found: A timer quick; A timer long"), "{told}");
 }
 
+#[test]
+fn a_violation_in_the_first_state_is_not_blamed_on_timers() {
+    // Clocks have no reading in a search, so no run shows this.
+    let text = "node A { }\nalways \"ok\": A.clock != none";
+    let found = printed(&["explore", "-", "--time", "1"], text);
+    assert!(found.contains("broken in the first state") && !found.contains("pace"), "{found}");
+}
+
 /// Each example with a change, and the steps in which the search that it asks for breaks it.
 const VERDICTS: &[(&str, (&str, &str), Option<u32>)] = &[
     ("clocks", ("", ""), None),

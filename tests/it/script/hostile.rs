@@ -1,14 +1,19 @@
 //! Hostile scripts: whatever the page asks of their runs takes few steps, and no run or search
 //! fills the memory.
 
+use std::cell::Cell;
+
 use splitbrain::catalog::{self, own_scripts};
 use splitbrain::explorer::settings::{SearchStatus, Settings};
+use splitbrain::explorer::shrink;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::narration::{Compared, narrate};
 use splitbrain::presentation::player::{Moment, Player};
 use splitbrain::presentation::search_job::Budget;
 use splitbrain::presentation::violation_search::SearchScope;
+use splitbrain::protocols::own::OwnProtocol;
 use splitbrain::scenario::gallery::build::{add_fault, crash, restart};
+use splitbrain::scenario::registry;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
 
@@ -132,6 +137,22 @@ fn an_edited_run_ends_where_a_new_one_does_and_has_not_stalled() {
                  eventually \"never\": false";
     let flood = finished(&Scenario { until: first.until, ..scenario(flood) });
     assert_eq!(flood.violations(Lang::En).len(), 1, "nothing is known after the last event");
+}
+
+#[test]
+fn thousands_of_faults_that_a_violation_does_not_need_go_in_a_few_runs() {
+    let mut crowded = scenario("node A { }");
+    for ms in 0..3_000 {
+        add_fault(&mut crowded, ms, if ms % 2 == 0 { crash(0) } else { restart(0) });
+    }
+    let setup = registry::setup::<OwnProtocol>(&crowded).expect("well-formed");
+    let (needed, runs) = (setup.faults[1_234].clone(), Cell::new(0));
+    let smallest = shrink::smallest(setup, &|setup| {
+        runs.set(runs.get() + 1);
+        setup.faults.contains(&needed).then_some(needed.at)
+    });
+    assert_eq!(smallest.faults, [needed]);
+    assert!(runs.get() < 250, "{} runs", runs.get());
 }
 
 #[test]

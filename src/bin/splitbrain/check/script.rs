@@ -159,7 +159,7 @@ fn search(scenario: &ValidScenario, budget: &str, states_max: u64) -> Result<Sea
     if let Some(run) = search.counterexample().and_then(bare_link) {
         text.push_str(&format!(": splitbrain run '{run}'"));
     } else if steps == 0 {
-        text = String::from("broken in the first state of the search");
+        text = explore::BROKEN_AT_ONCE.to_string();
     } else {
         text.push_str(", for which no run at the pace of the timers was found: ");
         text.push_str(&finding.run.unwrap_or_default().join("; "));
