@@ -63,6 +63,9 @@ apt_install() {
 std_source() { echo "$(rustc --print sysroot)/lib/rustlib/src/rust/library"; }
 
 SMALL_STD_FLAGS="-Zunstable-options -Cpanic=immediate-abort"
+# rustc inlines the smallest functions itself. That leaves LLVM less to do, and the page is no larger.
+SMALL_STD_FLAGS+=" -Zinline-mir=yes -Zinline-mir-threshold=0 -Zinline-mir-hint-threshold=30"
+SMALL_STD_FLAGS+=" -Zinline-mir-forwarder-threshold=30"
 
 # Whether this rustc builds a standard library for size along with the page: it calls that unstable.
 has_small_std() {

@@ -4,11 +4,16 @@
 # would read and check all sources twice.
 case " $* " in
 *" opt-level=1 "*)
-    # The tests run as fast after these few of LLVM's passes as after all of level 1, and are
-    # built in two thirds of the time.
+    # The tests are built sooner and run faster with these few of LLVM's passes, after rustc has
+    # inlined what is small, than with all of level 1. The standard library's checks of unsafe code
+    # are left to the unit tests; overflow checks and assertions stay.
     cleanup=sroa,early-cse,instsimplify,simplifycfg,memcpyopt,adce
-    set -- "$@" -C no-prepopulate-passes \
-        -C "passes=always-inline,function(sroa,early-cse,simplifycfg),cgscc(inline,function($cleanup)),globaldce"
+    passes="always-inline,function(sroa,early-cse,simplifycfg),cgscc(inline,function($cleanup))"
+    set -- "$@" -C codegen-units=1 -C no-prepopulate-passes -C "passes=$passes,globaldce,mergefunc,globaldce" \
+        -Z inline-mir=yes -Z ub-checks=no
+    export RUSTC_BOOTSTRAP=1
+    # Clippy turns rustc's own optimisations off. The library is linted with its unit tests.
+    case " $* " in *" --crate-type rlib "*) exec "$@" -Z mir-opt-level=2 -D warnings ;; esac
     ;;
 esac
 exec clippy-driver "$@" -D warnings

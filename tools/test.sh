@@ -31,7 +31,9 @@ linted_test() {
 # Unit tests are short: building them without optimisation is what takes less time.
 step_native() {
     linted_test --config 'profile.dev.package.splitbrain.opt-level=0' --lib
-    linted_test --test '*' --examples
+    # The tests allocate a lot, which is faster if glibc keeps what they free.
+    GLIBC_TUNABLES=glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864 \
+        linted_test --test '*' --examples
     linted_test --doc
 }
 

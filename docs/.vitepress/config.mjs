@@ -59,6 +59,8 @@ export default {
     component: { inlineTags: ["at"] },
     config: (md) => md.core.ruler.push("join_lines", joinLines),
   },
+  // The largest file is the index of the Chinese search, which is fetched only when somebody searches.
+  vite: { build: { chunkSizeWarningLimit: 1500 } },
   vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "split-brain" } } },
   // Runs are checked by `splitbrain check-links`; links to the page lead out of this site.
   ignoreDeadLinks: [/^(\.\.\/)+(\?|#|$)/],

@@ -3,15 +3,16 @@
 //
 //     node tests/browser/run.mjs [--chromium|--firefox] [--docs] [words in a test's name…]
 //
-// A test is `{name, run(tab, context), everywhere?, tab?}`, exported in a list by a file of tests/.
+// A test is `{name, run(tab, context), tab?}`, exported in a list by a file of tests/.
 // All run in Chromium, and those that are about what browsers do differently also in Firefox: they
-// have `everywhere: true`. Every test has a fresh profile and fails on whatever its tab complains of.
+// have `everywhere: true`. Every test has a new tab with nothing stored, and fails on whatever its tab
+// complains of. One that measures the whole browser has `ownBrowser: true`.
 import { existsSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { serve } from "./server.mjs";
 import { launch, within } from "./tab.mjs";
 
-const DEFAULT_TAB = { width: 1440, height: 900, dark: false, lang: "en", calm: false };
+const DEFAULT_TAB = { width: 1440, height: 900, dark: false, lang: "en", calm: false, shared: true };
 const TEST_LIMIT_MS = 300_000;
 /** How long a browser may take to open an empty tab, and to end. */
 const BROWSER_LIMIT_MS = 30_000;
@@ -60,6 +61,10 @@ async function runLeft(name) {
   for (let test = left[name].shift(); test; test = left[name].shift()) {
     const title = `${name}: ${test.name}`;
     const started = Date.now();
+    if (test.ownBrowser) {
+      await end(browser, "close");
+      browser = await launch(name);
+    }
     let error = await run(browser, server, test);
     if (error && !(await answers(browser, server))) {
       console.log(`! ${title}: ${name} no longer answers; again in a new one\n${indented(error)}`);

@@ -1,5 +1,6 @@
 // Serves dist/ under a sub-directory, as a static host would, and a page of somebody else's that
-// embeds it. Nothing is cached, and what is missing is remembered: a test fails on it.
+// embeds it. Only styles and scripts with a hash in their name are cached. What is missing is
+// remembered: a test fails on it.
 import { createServer } from "node:http";
 import { readFile } from "node:fs/promises";
 import { extname, join, normalize } from "node:path";
@@ -19,6 +20,7 @@ const TYPES = {
   ".json": "application/json",
   ".wasm": "application/wasm",
 };
+const HASHED = /-[0-9a-f]{12,16}\.(css|js)$/;
 /** Where the site is, below the server's root. */
 export const BASE = "/some/where/splitbrain/";
 /** In front of a path: the same file from a host that lets no other origin read it. */
@@ -49,7 +51,7 @@ export async function serve() {
       const body = await readFile(file);
       response.writeHead(200, {
         "content-type": TYPES[extname(file)] ?? "application/octet-stream",
-        "cache-control": "no-store",
+        "cache-control": HASHED.test(path) ? "max-age=3600, immutable" : "no-store",
         // As some static hosts do; a sandboxed frame has no origin and needs it.
         ...(isClosed ? {} : { "access-control-allow-origin": "*" }),
       });

@@ -3,13 +3,16 @@
 // to another origin is remembered as a complaint, and a test with complaints fails.
 import { chromium } from "playwright-core";
 import puppeteer from "puppeteer-core";
+import { BASE } from "./server.mjs";
 
 /** How long a test waits for anything. It ends a test that hangs, and is no measure of speed. */
 export const PATIENCE_MS = 90_000;
 /** Longer than any one command takes, shorter than a test may. */
 const PROTOCOL_LIMIT_MS = 60_000;
 const STEADY_AFTER = 3;
-export const ASKED_EVERY_MS = 25;
+const ASKED_EVERY_MS = 25;
+/** Each question costs the processor some milliseconds, so a long wait has fewer of them. */
+const ASKED_AT_LEAST_EVERY_MS = 100;
 const CHROMIUM_FLAGS = [
   "--no-sandbox",
   "--disable-gpu",
@@ -19,6 +22,8 @@ const CHROMIUM_FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  // The tabs of one profile share a process, and with it the compiled program: see `sharedProfile`.
+  "--process-per-site",
 ];
 
 /**
@@ -75,7 +80,10 @@ function prepare() {
   }).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
 }
 
-/** Starts a browser; `tab(options)` opens a page in a profile of its own. */
+/**
+ * Starts a browser. `tab(origin, looks)` opens a page in a profile of its own; with `shared` among
+ * the looks, Chromium opens it in one that is emptied for it, which takes half the time.
+ */
 export async function launch(name) {
   return name === "chromium" ? launchChromium() : launchFirefox();
 }
@@ -89,29 +97,61 @@ export function within(limit, what, work) {
   return Promise.race([work, late]).finally(() => clearTimeout(timer));
 }
 
+/** Waits before the page is asked again by somebody who began to ask at `since`. */
+export function pause(since) {
+  const ms = Math.min(Math.max((Date.now() - since) / 10, ASKED_EVERY_MS), ASKED_AT_LEAST_EVERY_MS);
+  return new Promise((resume) => setTimeout(resume, ms));
+}
+
 async function launchChromium() {
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
     args: CHROMIUM_FLAGS,
   });
+  let profile;
   return {
     name: "chromium",
     close: () => browser.close(),
     // Playwright itself ends the process if it does not close.
     kill: () => browser.close(),
-    tab: async (origin, { width, height, dark, lang, calm }) => {
-      const context = await browser.newContext({
-        viewport: { width, height },
-        colorScheme: dark ? "dark" : "light",
-        locale: lang,
-        reducedMotion: calm ? "reduce" : "no-preference",
-        permissions: ["clipboard-read", "clipboard-write"],
-      });
-      await context.addInitScript(prepare);
+    tab: async (origin, { width, height, dark, lang, calm, shared }) => {
+      if (shared) profile ??= await sharedProfile(browser, origin, lang);
+      const isShared = shared && profile.lang === lang;
+      const context = isShared ? await profile.emptied() : await newProfile(browser, lang);
       const page = await context.newPage();
+      await page.setViewportSize({ width, height });
+      await page.emulateMedia({
+        colorScheme: dark ? "dark" : "light",
+        reducedMotion: calm ? "reduce" : "no-preference",
+      });
       const wheel = (by) => page.mouse.wheel(0, by);
-      return new Tab(page, origin, () => context.close(), wheel);
+      return new Tab(page, origin, () => (isShared ? profile.closeTabs() : context.close()), wheel);
     },
+  };
+}
+
+async function newProfile(browser, lang) {
+  const context = await browser.newContext({ locale: lang, permissions: ["clipboard-read", "clipboard-write"] });
+  await context.addInitScript(prepare);
+  return context;
+}
+
+/**
+ * A profile for one test after the other. A tab of it stays open and holds every WebAssembly file of
+ * the page, so that Chromium keeps what it has compiled of them.
+ */
+async function sharedProfile(browser, origin, lang) {
+  const context = await newProfile(browser, lang);
+  const holder = await context.newPage();
+  await holder.goto(`${origin}/blank.html`);
+  await holder.evaluate(async (base) => {
+    const files = new Set((await (await fetch(base)).text()).match(/[\w-]+\.wasm\b/g));
+    window.held = await Promise.all([...files].map((file) => WebAssembly.compileStreaming(fetch(base + file))));
+  }, BASE);
+  return {
+    lang,
+    emptied: () => holder.evaluate(() => localStorage.clear()).then(() => context),
+    closeTabs: () => Promise.all(context.pages().filter((page) => page !== holder).map((page) => page.close())),
   };
 }
 
@@ -185,28 +225,28 @@ export class Tab {
 
   /** Asks the page again and again until `work` returns something truthy, and returns that. */
   async until(what, work, argument, where = this.page) {
-    const deadline = Date.now() + PATIENCE_MS;
+    const since = Date.now();
     for (;;) {
       const answer = await where.evaluate(work, argument);
       if (answer) return answer;
-      if (Date.now() > deadline) {
+      if (Date.now() > since + PATIENCE_MS) {
         throw new Error(`waited ${PATIENCE_MS / 1000} s for ${what}${this.complained()}`);
       }
-      await new Promise((resume) => setTimeout(resume, ASKED_EVERY_MS));
+      await pause(since);
     }
   }
 
   /** Asks until the answer stays the same: sizes are found only some frames after the start. */
   async steady(what, work, argument) {
     let [before, same] = ["", 0];
-    const deadline = Date.now() + PATIENCE_MS;
+    const since = Date.now();
     for (;;) {
       const answer = await this.evaluate(work, argument);
       same = JSON.stringify(answer) === before ? same + 1 : 0;
       if (same === STEADY_AFTER) return answer;
-      if (Date.now() > deadline) throw new Error(`waited ${PATIENCE_MS / 1000} s for ${what}`);
+      if (Date.now() > since + PATIENCE_MS) throw new Error(`waited ${PATIENCE_MS / 1000} s for ${what}`);
       before = JSON.stringify(answer);
-      await new Promise((resume) => setTimeout(resume, ASKED_EVERY_MS));
+      await pause(since);
     }
   }
 
@@ -263,12 +303,12 @@ export class Tab {
 
   /** The frame whose address `fits`, as soon as it has that address. */
   async frame(fits, what) {
-    const deadline = Date.now() + PATIENCE_MS;
+    const since = Date.now();
     for (;;) {
       const found = this.page.frames().find((frame) => fits(frame.url()));
       if (found) return found;
-      if (Date.now() > deadline) throw new Error(`no frame ${what}${this.complained()}`);
-      await new Promise((resume) => setTimeout(resume, ASKED_EVERY_MS));
+      if (Date.now() > since + PATIENCE_MS) throw new Error(`no frame ${what}${this.complained()}`);
+      await pause(since);
     }
   }
 

@@ -25,6 +25,8 @@ async function megabytes(tab) {
 const tests = [
   {
     name: "memory: twenty figures in one page take 200 MB together",
+    ownBrowser: true,
+    tab: { shared: false },
     async run(tab) {
       await tab.goto("/blank.html");
       const before = await megabytes(tab);
