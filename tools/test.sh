@@ -57,12 +57,12 @@ step_browser() {
 
 PAGE_LOG=$ROOT/target/page.log
 
-# Begins to fetch what drives the browsers, and to build and lint the page. The linker optimises it on
-# one core, and the native tests have the other.
+# Begins to fetch what drives the browsers, and to build and lint the page. Both builds use one core for
+# long. The native one takes longer, so it goes first where they compete.
 begin_page() {
     mkdir -p "$ROOT/target"
     say "building the page beside the next steps"
-    { need_node_packages && tools/build.sh && if is_asked_for lint; then lint_page; fi; } >"$PAGE_LOG" 2>&1 &
+    { need_node_packages && nice tools/build.sh && if is_asked_for lint; then lint_page; fi; } >"$PAGE_LOG" 2>&1 &
     PAGE_BUILD=$!
     trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
 }

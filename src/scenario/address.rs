@@ -18,7 +18,8 @@ pub fn payload_of(text: &str) -> String {
 /// Whether a character ends a link in a text.
 fn ends_link(character: char) -> bool {
     const ENDS: &str = "\"'<>`()[]{}|\\*…，。；：！？、“”‘’（）《》「」【】";
-    character.is_whitespace() || ENDS.contains(character)
+    let is_usual = character.is_ascii_alphanumeric() || matches!(character, '-' | '.' | '&' | '=');
+    !is_usual && (character.is_whitespace() || ENDS.contains(character))
 }
 
 /// The link in a sentence, in markup or in code: an address, the value of `run="…"`, or a word that
