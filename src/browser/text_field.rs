@@ -28,9 +28,12 @@ fn type_now(document: &Document, typing: Typing) {
     };
     let selected = place(field.selection_start())..place(field.selection_end());
     let Some(Change { range, text, selected }) = change(&script, selected, typing) else { return };
-    let _ = field.focus();
+    // The focus scrolls to what is selected.
     select(&field, &script, range.start, range.end);
-    insert(document, &text);
+    let _ = field.focus();
+    if !range.is_empty() || !text.is_empty() {
+        insert(document, &text);
+    }
     let script = field.value();
     select(&field, &script, selected.start, selected.end);
 }

@@ -78,10 +78,10 @@ fn use_code(props: &CodeProps) -> Html {
     let CodeProps { ui, script, error, .. } = props;
     let on_key = use_on_key(ui);
     let asked_for = use_state(AttrValue::default);
-    let platform = ui.platform.clone();
+    let send = ui.send.clone();
     use_effect_with((*asked_for).clone(), move |asked_for| {
         if !asked_for.is_empty() {
-            platform.focus(FIELD);
+            send.emit(Msg::Editor(EditorMsg::TypingAsked { typing: Typing::GoToStart }));
         }
     });
     let line_count = script.lines().count();

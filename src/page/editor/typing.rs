@@ -15,6 +15,8 @@ pub enum Typing {
     Outdent,
     /// Begins a line as far right as the one before, and further behind a brace.
     Break,
+    /// Puts the caret at the beginning, and changes nothing.
+    GoToStart,
     /// Writes a text in place of a part of the script.
     Replace { range: TextRange, text: String },
 }
@@ -57,6 +59,7 @@ pub fn change(script: &str, selected: Range<usize>, typing: Typing) -> Option<Ch
             let further = if opens { INDENT } else { "" };
             Some(Change::new(selected, format!("\n{indent}{further}")))
         }
+        Typing::GoToStart => Some(Change::new(0..0, String::new())),
         Typing::Replace { range, text } => {
             Some(Change::new(range.start as usize..range.end as usize, text))
         }

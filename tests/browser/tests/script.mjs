@@ -87,6 +87,7 @@ export default [
   },
   {
     name: "script: a long one runs at once, is shown when asked for, and stays while it is changed",
+    everywhere: true,
     async run(tab) {
       const text = `node A { let n = 0\n${"// a remark\n".repeat(400)}every t(50) { n += 1 } }`;
       await open(tab, linkTo(text));
@@ -97,6 +98,7 @@ export default [
       await tab.click(button("Show the script"));
       await tab.until("the focus in the field", () => document.activeElement.id === "script");
       assert.equal(await script(tab), text);
+      assert.equal(await tab.steady("its place", () => document.querySelector(".code").scrollTop), 0);
       await write(tab, "t(50)", "t(70)");
       await rerun(tab, before.link);
       assert.equal(await script(tab), text.replace("t(50)", "t(70)"));
