@@ -9,8 +9,10 @@ case " $* " in
     # are left to the unit tests; overflow checks and assertions stay.
     cleanup=sroa,early-cse,instsimplify,simplifycfg,memcpyopt,adce
     passes="always-inline,function(sroa,early-cse,simplifycfg),cgscc(inline,function($cleanup))"
-    set -- "$@" -C codegen-units=1 -C no-prepopulate-passes -C "passes=$passes,globaldce,mergefunc,globaldce" \
+    set -- "$@" -C no-prepopulate-passes -C "passes=$passes,globaldce,mergefunc,globaldce" \
         -Z inline-mir=yes -Z ub-checks=no
+    # One unit is the least work, unless some of many could be kept from the build before.
+    case " $* " in *" incremental="*) ;; *) set -- "$@" -C codegen-units=1 ;; esac
     export RUSTC_BOOTSTRAP=1
     # Clippy turns rustc's own optimisations off. The library is linted with its unit tests.
     case " $* " in *" --crate-type rlib "*) exec "$@" -Z mir-opt-level=2 -D warnings ;; esac
