@@ -44,6 +44,10 @@ fn end_section(out: &mut Vec<String>, links: Option<String>) {
 
 /// One line with a link to each story of a chapter, in the order of the gallery.
 fn links(chapter: &str, lang: Lang) -> Option<String> {
+    // What stands before the first heading is no chapter, and a new story may have none yet.
+    if chapter.is_empty() {
+        return None;
+    }
     let (up, comma) = if lang == Lang::En { ("../", ", ") } else { ("../../", "、") };
     let entries = catalog::entries().filter(|entry| entry.lesson.chapter == chapter);
     let links: Vec<String> = entries

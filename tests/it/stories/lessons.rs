@@ -44,7 +44,7 @@ fn traces(scenario: &Scenario) -> Vec<u64> {
 fn wrong_experiment(entry: &Entry) -> Option<String> {
     let Some(experiment) = entry.lesson.experiment else {
         let asks_for_more = entry.challenge.is_some() || entry.is_exercise;
-        return (!asks_for_more).then(|| String::from("has no experiment"));
+        return (!asks_for_more).then(|| String::from("has no experiment: see `Entry::about`"));
     };
     let scenario = (entry.make)();
     let mut changed = scenario.clone();
@@ -95,7 +95,7 @@ fn lessons_name_a_rule_a_property_and_a_chapter_that_exist() {
             assert!(known.any(|one| one.property == property), "{}: {property:?}", entry.id);
         }
         let (page, anchor) = lesson.chapter.split_once('#').unwrap_or((lesson.chapter, ""));
-        assert!(!page.is_empty(), "{} has no chapter", entry.id);
+        assert!(!page.is_empty(), "{} has no chapter: see `Entry::about`", entry.id);
         for lang in [Lang::En, Lang::Zh] {
             let headings = pages::headings(&pages::prose(&pages::page(page, lang)));
             let is_there = headings.iter().any(|(_, known)| known == anchor);
