@@ -8,9 +8,9 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-use crate::browser::document;
 use crate::browser::time_slices::TimeSlices;
 use crate::browser::worker::{FAILED, PAUSE, READY, RESUME};
+use crate::browser::{document, later};
 use crate::page::editor::OWN;
 use crate::page::explorer::ExplorerMsg;
 use crate::page::explorer::engine::Engine;
@@ -73,7 +73,7 @@ impl Explorer {
             self.look_ahead(next);
             // It may be over, but the page is still busy with the report on the one before.
             let me = self.clone();
-            return later(move || report.into_iter().for_each(|it| me.take_report(number, it)));
+            return later(0, move || report.into_iter().for_each(|it| me.take_report(number, it)));
         }
         let number = self.number();
         self.present.set(number);
@@ -243,7 +243,7 @@ impl Explorer {
             let why = SCRIPT_NEEDS_WORKER.get(store.model().lang);
             // The page may still be busy with the click that began the search.
             let (me, number) = (self.clone(), self.present.get());
-            return later(move || me.take_report(number, Report::failed(why.to_string())));
+            return later(0, move || me.take_report(number, Report::failed(why.to_string())));
         }
         let me = Rc::downgrade(self);
         let report = Rc::new(move |report: Option<Report>| {
@@ -254,12 +254,6 @@ impl Explorer {
         slices.set_paused(self.paused.get());
         *self.host.borrow_mut() = Some(ExplorerHost::MainThread(slices));
     }
-}
-
-/// Does something as soon as the page is free.
-fn later(work: impl FnOnce() + 'static) {
-    let work = Closure::once_into_js(work);
-    web_sys::window().map(|window| window.set_timeout_with_callback(work.unchecked_ref()));
 }
 
 /// The addresses of the program for the worker, one a line: JavaScript, WebAssembly, and the chunks

@@ -3,18 +3,17 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, HtmlLinkElement, SvgElement, Url};
 use yew::NodeRef;
 
 use crate::browser::clipboard;
-use crate::browser::document;
 use crate::browser::explorer::Explorer;
 use crate::browser::files;
 use crate::browser::history_judge;
 use crate::browser::png_export;
 use crate::browser::text_field;
+use crate::browser::{document, later};
 use crate::chunk;
 use crate::page::editor::EditorMsg;
 use crate::page::figure::paper::paper;
@@ -113,13 +112,6 @@ fn print(store: &Store) {
 fn wait(store: &Rc<Store>, ms: i32, then: Msg) {
     let store = store.clone();
     later(ms, move || store.dispatch(then));
-}
-
-/// Acts when the present message has been handled, after so many milliseconds.
-fn later(ms: i32, act: impl FnOnce() + 'static) {
-    let Some(window) = web_sys::window() else { return };
-    let act = Closure::once_into_js(act);
-    let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(act.unchecked_ref(), ms);
 }
 
 /// Who has reached the drawing by keyboard stays there.

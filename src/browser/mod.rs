@@ -21,6 +21,7 @@ mod worker;
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::{Document, HtmlElement, Window};
 
 use crate::browser::platform::Browser;
@@ -116,4 +117,11 @@ fn remembered_theme() -> Option<Theme> {
         "contrast" => Some(Theme::Contrast),
         _ => None,
     }
+}
+
+/// Acts when the present message has been handled, after so many milliseconds.
+fn later(ms: i32, act: impl FnOnce() + 'static) {
+    let Some(window) = web_sys::window() else { return };
+    let act = Closure::once_into_js(act);
+    let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(act.unchecked_ref(), ms);
 }

@@ -1,6 +1,8 @@
 //! The payload of a link, found in an address or in any text that was pasted.
 
-use crate::scenario::link::repair::{carried_address, is_appended, sealed_link_in, unescape};
+use crate::scenario::link::repair::{
+    carried_address, is_appended, is_of_links, sealed_link_in, unescape,
+};
 
 /// The payload of the link in a text. A link that the page made is found and repaired by its
 /// checksum. One that was written by hand has none, and is taken as it is.
@@ -18,8 +20,7 @@ pub fn payload_of(text: &str) -> String {
 /// Whether a character ends a link in a text.
 fn ends_link(character: char) -> bool {
     const ENDS: &str = "\"'<>`()[]{}|\\*…，。；：！？、“”‘’（）《》「」【】";
-    let is_usual = character.is_ascii_alphanumeric() || matches!(character, '-' | '.' | '&' | '=');
-    !is_usual && (character.is_whitespace() || ENDS.contains(character))
+    !is_of_links(character) && (character.is_whitespace() || ENDS.contains(character))
 }
 
 /// The link in a sentence, in markup or in code: an address, the value of `run="…"`, or a word that

@@ -3,7 +3,7 @@
 //
 //     node tests/browser/run.mjs [--chromium|--firefox] [--docs] [words in a test's name…]
 //
-// A test is `{name, run(tab, context), tab?}`, exported in a list by a file of tests/.
+// A test is `{name, run(tab, context), everywhere?, ownBrowser?, tab?}`, exported in a list by a file of tests/.
 // All run in Chromium, and those that are about what browsers do differently also in Firefox: they
 // have `everywhere: true`. Every test has a new tab with nothing stored, and fails on whatever its tab
 // complains of. One that measures the whole browser has `ownBrowser: true`.

@@ -82,7 +82,7 @@ function prepare() {
 
 /**
  * Starts a browser. `tab(origin, looks)` opens a page in a profile of its own; with `shared` among
- * the looks, Chromium opens it in one that is emptied for it, which takes half the time.
+ * the looks, Chromium opens it in one that is emptied for it, where the page opens sooner.
  */
 export async function launch(name) {
   return name === "chromium" ? launchChromium() : launchFirefox();
