@@ -35,6 +35,8 @@ binaryen.setAlwaysInlineMaxSize(4);
 binaryen.setOneCallerInlineMaxSize(100);
 binaryen.addPassToSkip("local-cse");
 binaryen.addPassToSkip("rse");
+binaryen.addPassToSkip("ssa-nomerge");
+binaryen.addPassToSkip("merge-similar-functions");
 // The lowest memory is the end of the stack, which a program that goes on never reaches.
 binaryen.setLowMemoryUnused(true);
 

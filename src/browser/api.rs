@@ -194,6 +194,7 @@ fn state(store: &Store) -> JsValue {
         ("banner", text_or_null(banner)),
         ("lang", Json::text(if is_english { "en" } else { "zh" })),
         ("playing", Json::Bool(model.playing)),
+        ("drawn", Json::Bool(store.is_drawn())),
         ("branches", number(model.branches.len())),
         ("undo", number(model.undo.len())),
         ("link", text_or_null(payload(store))),

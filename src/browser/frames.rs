@@ -6,7 +6,6 @@ use std::rc::{Rc, Weak};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 
-use crate::page::msg::Msg;
 use crate::page::store::Store;
 
 type OnFrame = Closure<dyn FnMut(f64)>;
@@ -75,7 +74,7 @@ impl Frames {
         self.frames_worked.set(self.frames_worked.get().wrapping_add(1));
         // Afterwards the store says whether it needs another frame.
         if let Some(store) = self.store.upgrade() {
-            store.dispatch(Msg::FrameArrived { now_ms });
+            store.frame_arrived(now_ms);
         }
     }
 }

@@ -31,11 +31,13 @@ const PAPER: &str = "paper";
 
 chunk! {
     pub static LAZY_COMMANDS: LazyCommands =
-        "acts" beside(EDITING_FILE, "1") of LazyCommands { run, float, docs, print };
+        "acts" beside(EDITING_FILE, "1") of LazyCommands { run, later, float, docs, print };
 }
 
 pub struct LazyCommands {
     pub run: fn(&Rc<Store>, &Rc<Explorer>, Cmd),
+    /// As [`crate::page::platform::Platform::later`].
+    pub later: fn(i32, Box<dyn FnOnce()>),
     /// As [`crate::page::platform::Platform::float`].
     pub float: fn(&NodeRef, Option<Point>) -> ReturnFocus,
     /// As [`crate::page::platform::Platform::docs`].

@@ -63,6 +63,12 @@ impl Platform for Browser {
         self.frames.set_wanted(wanted);
     }
 
+    fn later(&self, ms: i32, work: Box<dyn FnOnce()>) {
+        if let Some(commands) = LAZY_COMMANDS.get() {
+            (commands.later)(ms, work);
+        }
+    }
+
     fn run(&self, cmd: Cmd, model: &Model) {
         match cmd {
             Cmd::ShowPayload { payload, push } => self.show_payload(model, &payload, push),

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::lang::{Lang, StaticText};
+use crate::page::controls::memo::Drawer;
 use crate::page::derived::DerivedState;
 use crate::page::drawings::cluster::Pressed;
 use crate::page::drawings::spacetime::WindowRequest;
@@ -28,6 +29,7 @@ pub struct UiContext {
     pub send: Callback<Msg>,
     pub platform: PlatformHandle,
     pub surface: SurfaceHandle,
+    pub drawer: Drawer,
     pub editable: bool,
 }
 

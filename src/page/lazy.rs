@@ -68,7 +68,7 @@ chunk! {
             strip: pictures::strip,
         },
         update: editing::update,
-        story: StoryFunctions { update: story::update::update, sync: story::narrator::sync },
+        update_story: story::update::update,
         link: import_export::current_link,
         chunk_needed_by: import_export::chunk_needed_by,
         links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
@@ -162,7 +162,8 @@ pub static EDITING_FILE: &File = EDITING.file;
 pub struct EditingFunctions {
     pub views: EditingViews,
     pub update: fn(&mut Model, Msg) -> Vec<Cmd>,
-    pub story: StoryFunctions,
+    /// Applies messages that mean something else in a story; others come back.
+    pub update_story: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
     /// The payload of the link to the present scenario.
     pub link: fn(&Model) -> Result<String, LocalizedText>,
     /// The chunk to load before a link can be opened; `None` if it is loaded.
@@ -180,13 +181,6 @@ pub struct FullPageFunctions {
     pub views: FullPageViews,
     /// Brings up to date what the panels show of a run.
     pub refresh: fn(&mut DerivedState, &Model, &Run),
-}
-
-pub struct StoryFunctions {
-    /// Applies messages that mean something else in a story; others come back.
-    pub update: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
-    /// Brings the notes up to date with the run and the playhead.
-    pub sync: fn(&mut Model) -> Vec<Cmd>,
 }
 
 pub struct RingFunctions {

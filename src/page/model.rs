@@ -123,6 +123,7 @@ pub struct System {
 }
 
 /// The run of a scenario or of one of its sides. The playheads of all sides stand at the same time.
+#[derive(Clone)]
 pub struct Run {
     /// The scenario with all of its sides. This is what is edited, linked and saved. An imported
     /// trace has none.
@@ -337,11 +338,6 @@ impl Model {
             carry_us: 0.0,
             generation: 0,
         }
-    }
-
-    /// Whether the next frame has anything to do.
-    pub fn wants_frames(&self) -> bool {
-        self.run().is_some() && (self.playing || !self.finished())
     }
 
     /// The run that has the focus.

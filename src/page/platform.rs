@@ -15,6 +15,8 @@ pub trait Platform {
     fn now_ms(&self) -> f64;
     /// Starts or stops the frames that arrive as [`crate::page::msg::Msg::FrameArrived`].
     fn set_frames(&self, wanted: bool);
+    /// Works in a task of its own, after so many milliseconds.
+    fn later(&self, ms: i32, work: Box<dyn FnOnce()>);
     fn run(&self, cmd: Cmd, model: &Model);
     /// A random seed.
     fn fresh_seed(&self) -> Option<u64>;

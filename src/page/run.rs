@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::page::editor::OWN;
 use crate::page::model::{Model, Run};
 use crate::presentation::player::Moment;
 use crate::scenario::comparison;
@@ -43,9 +44,20 @@ impl Model {
         }
     }
 
+    /// Whether the next frame has anything to do.
+    pub fn wants_frames(&self) -> bool {
+        self.run().is_some() && (self.playing || !self.finished())
+    }
+
+    /// Whether a side runs a protocol that a user may have written.
+    pub fn has_script(&self) -> bool {
+        self.runs.iter().any(|run| run.scenario.protocol == OWN)
+    }
+
     /// Whether the run has a hash ring, shown or not.
     pub fn has_ring(&self) -> bool {
-        let run = self.run();
+        // A script has none, and looking would run it again.
+        let run = self.run().filter(|run| run.scenario.protocol != OWN);
         run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
     }
 

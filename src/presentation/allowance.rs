@@ -17,6 +17,11 @@ impl<'a> Allowance<'a> {
         Allowance { player, ends_at: player.steps_taken() + STEPS_AT_ONCE }
     }
 
+    /// A quarter of that, for work that shares its task with other work.
+    pub fn small(player: &'a dyn Player) -> Allowance<'a> {
+        Allowance { player, ends_at: player.steps_taken() + STEPS_AT_ONCE / 4 }
+    }
+
     pub fn is_left(&self) -> bool {
         self.player.steps_taken() < self.ends_at
     }

@@ -100,8 +100,9 @@ fn part(
         .retain(|ends, config| validate::exception(*ends, config, names.len()).is_ok());
     own.requests.clear();
     own.faults.clear();
+    let accepts = (info.accepts)(&own.params);
     for (position, request) in whole.requests.iter().enumerate() {
-        match validate::request(&own.params, info, request, names.len()) {
+        match validate::request(&accepts, request, names.len()) {
             Ok(()) => own.requests.push(request.clone()),
             Err(_) => kept.requests_left_out.push(position),
         }
@@ -168,7 +169,7 @@ pub fn is_understood(
         .iter()
         .filter_map(|side| Some((side, protocol_and_names(side, protocols).ok()?)))
         .any(|(side, (info, names))| {
-            validate::request(&side.params, info, request, names.len()).is_ok()
+            validate::request(&(info.accepts)(&side.params), request, names.len()).is_ok()
         })
 }
 

@@ -9,6 +9,9 @@ use crate::sim::protocol::{Configured, NodeId, Protocol};
 use crate::sim::request_text::RequestText;
 use crate::sim::scheduler::SimulationConfig;
 
+/// Says whether a client may say this word to this node, or why not.
+pub type Accepts = Box<dyn Fn(NodeId, RequestText) -> Result<(), String>>;
+
 /// One protocol of the catalog.
 #[derive(Clone, Copy, Debug)]
 pub struct ProtocolInfo {
@@ -17,8 +20,8 @@ pub struct ProtocolInfo {
     pub specs: &'static [ParamSpec],
     /// The nodes' names in order, or why these parameters do not go together.
     pub names: fn(&Params) -> Result<Vec<String>, ParamError>,
-    /// Whether a client may say this word to this node.
-    pub accepts: fn(&Params, NodeId, RequestText) -> Result<(), String>,
+    /// Makes the check of requests for these parameters.
+    pub accepts: fn(&Params) -> Accepts,
     /// The scenario that its bare id stands for.
     pub plain: fn() -> Scenario,
     /// Whether its clients are nodes that read and write.
@@ -91,7 +94,9 @@ fn names<P: Configured>(params: &Params) -> Result<Vec<String>, ParamError> {
     Ok((0..protocol.nodes()).map(|index| protocol.name(NodeId(index))).collect())
 }
 
-fn accepts<P: Configured>(params: &Params, node: NodeId, word: RequestText) -> Result<(), String> {
-    let protocol = P::from_params(params).map_err(|error| error.to_string())?;
-    protocol.parse_request(node, word).map(|_| ())
+fn accepts<P: Configured>(params: &Params) -> Accepts {
+    let protocol = P::from_params(params);
+    Box::new(move |node, word| {
+        protocol.as_ref().map_err(ParamError::to_string)?.parse_request(node, word).map(|_| ())
+    })
 }

@@ -10,7 +10,7 @@ use crate::scenario::comparison;
 use crate::scenario::fault_table::FaultParts;
 use crate::scenario::fault_table::field::Value;
 pub use crate::scenario::problem::{Place, Problem, Quantity, ScenarioError};
-use crate::scenario::registry::{self, ProtocolInfo};
+use crate::scenario::registry::{self, Accepts, ProtocolInfo};
 use crate::scenario::scenario::{Scenario, TimedRequest};
 use crate::sim::fault::{Fault, TimedFault};
 use crate::sim::params::{ParamError, Params};
@@ -176,8 +176,9 @@ pub fn items<'a>(
         exception(*ends, config, nodes).map_err(|problem| at(Place::Link(*ends), problem))?;
     }
     disk(&scenario.disk).map_err(|problem| at(Place::Disk, problem))?;
+    let accepts = (info.accepts)(&scenario.params);
     for (index, asked) in scenario.requests.iter().enumerate() {
-        shared_request(scenario, (info, own), asked, protocols)
+        shared_request(scenario, (&accepts, own), asked, protocols)
             .map_err(|problem| at(Place::Request(index), problem))?;
     }
     for (index, timed) in scenario.faults.iter().enumerate() {
@@ -278,27 +279,21 @@ fn latency(latency: &Latency) -> Result<(), Problem> {
     }
 }
 
-pub fn request(
-    params: &Params,
-    info: &ProtocolInfo,
-    request: &TimedRequest,
-    nodes: usize,
-) -> Result<(), Problem> {
+pub fn request(accepts: &Accepts, request: &TimedRequest, nodes: usize) -> Result<(), Problem> {
     moment(request.at)?;
     exists(request.node, nodes)?;
-    (info.accepts)(params, request.node, request.word)
-        .map_err(|message| Problem::Refused { message })
+    accepts(request.node, request.word).map_err(|message| Problem::Refused { message })
 }
 
 /// Checks a request that some side of a comparison has to understand. `own` is the number of nodes
 /// of the scenario's own protocol.
 pub fn shared_request(
     scenario: &Scenario,
-    (info, own): (&ProtocolInfo, usize),
+    (accepts, own): (&Accepts, usize),
     asked: &TimedRequest,
     protocols: &[ProtocolInfo],
 ) -> Result<(), Problem> {
-    match request(&scenario.params, info, asked, own) {
+    match request(accepts, asked, own) {
         Err(_) if comparison::is_understood(scenario, asked, protocols) => Ok(()),
         checked => checked,
     }

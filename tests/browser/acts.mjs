@@ -21,7 +21,7 @@ export function simulated(tab) {
   // What makes its link, and what stands around the picture, may come after the run.
   return tab.until("a simulated run", () => {
     const state = window.splitbrain?.getState();
-    return state?.finished && state.link !== null && !document.querySelector("main[aria-busy]");
+    return state?.finished && state.drawn && state.link !== null && !document.querySelector("main[aria-busy]");
   });
 }
 

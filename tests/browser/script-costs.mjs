@@ -88,7 +88,7 @@ async function search(tab) {
 async function untilNewRun(tab, change) {
   const { link } = await state(tab);
   await change();
-  await reach(tab, "its run", (now, link) => now.finished && now.link !== link, link);
+  await reach(tab, "its run", (now, link) => now.finished && now.drawn && now.link !== link, link);
   await tab.page.waitForTimeout(REST_MS);
 }
 

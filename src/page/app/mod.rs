@@ -14,6 +14,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::page::context::{DrawingCallbacks, UiContext};
+use crate::page::controls::memo::Drawer;
 use crate::page::derived::DerivedState;
 use crate::page::drawings::spacetime::WindowRequest;
 use crate::page::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
@@ -29,6 +30,8 @@ pub struct AppProps {
 
 pub struct App {
     send: Callback<Msg>,
+    /// Puts a view into the queue of the store.
+    queued: Callback<Html, Html>,
     /// One for every side that a scenario may have.
     sides: [(DerivedState, DrawingCallbacks); ROWS_MAX],
 }
@@ -50,7 +53,7 @@ impl Component for App {
         let store = ctx.props().store.clone();
         store.0.set_refresh(ctx.link().callback(|()| ()));
         let sides = std::array::from_fn(|side| (DerivedState::default(), callbacks(&store, side)));
-        let mut app = App { send: sender(&store), sides };
+        let mut app = App { send: sender(&store), queued: queued(&store), sides };
         app.refresh(&store);
         app
     }
@@ -72,6 +75,7 @@ impl Component for App {
             send: self.send.clone(),
             platform,
             surface,
+            drawer: Drawer(model.has_script().then(|| self.queued.clone())),
             editable: model.editable(),
         };
         frame::page(&ui, &model, link.as_ref(), &self.sides, lazy::loaded_views())
@@ -106,6 +110,11 @@ impl App {
                 && history.is_none_or(|page| page.borrow_mut().work(has_time))
         });
     }
+}
+
+fn queued(store: &StoreHandle) -> Callback<Html, Html> {
+    let store = store.clone();
+    Callback::from(move |view| store.0.queued(view))
 }
 
 fn sender(store: &StoreHandle) -> Callback<Msg> {

@@ -67,7 +67,7 @@ pub fn cluster(context: &RenderContext) -> Html {
     });
     let canvas = html! {
         <div class="canvas">
-            { cluster::cluster(props) }
+            { ui.drawer.draw(cluster::cluster(props)) }
         </div>
     };
     if derived.logs.logs.is_none() || model.layout == Layout::Narrow {
@@ -99,6 +99,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
     let told = model.story.picture.as_ref().filter(|_| context.has_focus());
     let props = yew::props!(SpacetimeProps {
         surface: ui.surface.clone(),
+        drawer: ui.drawer.clone(),
         lang: ui.lang,
         cluster: run.cluster.clone(),
         until,
@@ -125,7 +126,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
     html! {
         <section class="time" aria-label={name}>
             { context.loaded.lanes.map(|views| (views.verdicts)(context)).unwrap_or_default() }
-            { spacetime(props) }
+            { ui.drawer.draw(spacetime(props)) }
         </section>
     }
 }
@@ -138,6 +139,7 @@ fn lane_layer(context: &RenderContext, selected: Option<u32>) -> Option<LaneLaye
         judged: state.judged.clone()?,
         explained: state.explained,
         shows_order: context.model.shows_order,
+        is_script: context.model.has_script(),
         selected,
         on_event: context.callbacks.on_event.clone(),
     })

@@ -101,6 +101,24 @@ pub fn memo_with_hooks<P: PartialEq + 'static>(
     framed(Rc::new(Hooked { draw, of }), Some(key))
 }
 
+/// Draws a view at once, or lets it wait in the store's queue.
+#[derive(Clone, Default, PartialEq)]
+pub struct Drawer(pub Option<Callback<Html, Html>>);
+
+impl Drawer {
+    pub fn draw(&self, view: Html) -> Html {
+        match &self.0 {
+            Some(queued) => queued.emit(view),
+            None => view,
+        }
+    }
+}
+
+/// The same as [`memo`], for one view of a list.
+pub fn memo_in_list<P: PartialEq + 'static>(key: u32, draw: fn(&P) -> Html, of: P) -> Html {
+    framed(Rc::new(Made { draw, of }), Some(key.into()))
+}
+
 fn framed(drawn: Rc<dyn Drawn>, key: Option<Key>) -> Html {
     VComp::new::<Frame>(Rc::new(FrameProps { drawn }), key).into()
 }

@@ -154,7 +154,7 @@ impl DerivedState {
         let is_same_run = self.log_key.replace((key, first)).is_some_and(|(of, _)| of == key);
         let known = if is_same_run { &self.log.rows[..] } else { &[] };
         let player = run.player.borrow();
-        let allowance = Allowance::of(&**player);
+        let allowance = Allowance::small(&**player);
         let row = |index: u32| match known.get(index.wrapping_sub(self.log.first) as usize) {
             Some(row) => Some(row.clone()),
             None => allowance.is_left().then(|| player.event(index, lang))?.map(Rc::new),

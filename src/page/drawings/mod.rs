@@ -6,6 +6,7 @@ pub mod labels;
 pub mod ring;
 pub mod ring_labels;
 pub mod scrubber;
+pub mod shapes;
 pub mod spacetime;
 pub mod surface;
 pub mod svg;

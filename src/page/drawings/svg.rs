@@ -9,22 +9,48 @@ use crate::presentation::player::{ClusterInfo, Glyph, Hue};
 
 /// A length or coordinate as an attribute, rounded to a tenth of a pixel.
 pub fn px(value: f64) -> AttrValue {
-    let tenths = (value * 10.0).round();
-    let text = if tenths % 10.0 == 0.0 {
-        format!("{}", tenths as i64 / 10)
-    } else {
-        let (sign, tenths) = (if tenths < 0.0 { "-" } else { "" }, tenths.abs() as u64);
-        format!("{sign}{}.{}", tenths / 10, tenths % 10)
-    };
+    let mut text = String::new();
+    add_px(&mut text, value);
     AttrValue::from(text)
 }
 
+/// Writes digits by itself: a drawing has thousands of numbers, and `format!` is slow.
+fn add_px(text: &mut String, value: f64) {
+    let tenths = (value * 10.0).round() as i32;
+    if tenths < 0 {
+        text.push('-');
+    }
+    let tenths = tenths.unsigned_abs();
+    add_digits(text, tenths / 10);
+    if !tenths.is_multiple_of(10) {
+        text.push('.');
+        add_digits(text, tenths % 10);
+    }
+}
+
+fn add_digits(text: &mut String, number: u32) {
+    if number >= 10 {
+        add_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
+}
+
+/// A path from pieces, each a command and the number that follows it.
+fn path(pieces: &[(&str, f64)]) -> String {
+    let mut path = String::with_capacity(8 * pieces.len());
+    for (command, value) in pieces {
+        path.push_str(command);
+        add_px(&mut path, *value);
+    }
+    path
+}
+
 pub fn at(point: Point) -> String {
-    format!("{} {}", px(point.x), px(point.y))
+    path(&[("", point.x), (" ", point.y)])
 }
 
 pub fn line(from: Point, to: Point) -> String {
-    format!("M{}L{}", at(from), at(to))
+    path(&[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)])
 }
 
 pub fn polyline(points: &[Point]) -> String {
@@ -71,8 +97,10 @@ pub fn glyph(glyph: Glyph, centre: Point, half: f64) -> String {
 }
 
 pub fn circle(centre: Point, radius: f64) -> String {
-    let (left, r, d) = (Point::new(centre.x - radius, centre.y), px(radius), px(radius * 2.0));
-    format!("M{}a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0 -{d} 0z", at(left))
+    let (left, r, d) = (centre.x - radius, radius, radius * 2.0);
+    let start = [("M", left), (" ", centre.y)];
+    let halves = [("a", r), (" ", r), (" 0 1 0 ", d), (" 0a", r), (" ", r), (" 0 1 0 -", d)];
+    path(&start) + &path(&halves) + " 0z"
 }
 
 pub const fn hue_class(hue: Hue) -> &'static str {

@@ -7,8 +7,8 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::page::context::UiContext;
-use crate::page::controls::memo::{memo, memo_with_hooks};
-use crate::page::editor::lines::{Line, Remarks, Violation, lines};
+use crate::page::controls::memo::{memo_in_list, memo_with_hooks};
+use crate::page::editor::lines::{BLOCK_LINES, Line, Remarks, Violation, lines};
 use crate::page::editor::typing::Typing;
 use crate::page::editor::{EditorMsg, FIELD};
 use crate::page::model::SharedPlayer;
@@ -23,8 +23,6 @@ const KEYS_AND_ERROR: &str = "script-error script-keys";
 /// So many events back something is looked for that ran, in so many events of the node.
 const EVENTS_BACK: usize = 16;
 const REPLAYED_MAX: usize = 3;
-/// So many lines are drawn anew together when one of them changes.
-const BLOCK_LINES: usize = 25;
 /// A script with more lines or bytes is shown only when somebody asks for it. A browser takes long
 /// to lay it out, and nobody's link is to hold the page up.
 const UNASKED_LINES_MAX: usize = 300;
@@ -133,7 +131,8 @@ fn field(props: &CodeProps, on_key: Callback<KeyboardEvent>) -> Html {
     let mut lines = lines(script, &remarks).into_iter().enumerate();
     let blocks = std::iter::from_fn(|| {
         let block: Vec<(usize, Line)> = lines.by_ref().take(BLOCK_LINES).collect();
-        (!block.is_empty()).then(|| memo(draw_block, Block(block)))
+        let first = block.first()?.0 as u32;
+        Some(ui.drawer.draw(memo_in_list(first, draw_block, Block(block))))
     });
     html! {
         <div class="code" data-scroll="y">

@@ -10,6 +10,9 @@ use crate::sim::sort::sort_by_number;
 const LINES_MAX: usize = 1_000;
 /// The number of words that have a colour. It is several times what long scripts have.
 const COLOURED_MAX: usize = 1_500;
+/// So many lines are drawn anew together when one of them changes, with so many words in colour.
+pub const BLOCK_LINES: usize = 25;
+const BLOCK_COLOURED_MAX: usize = 250;
 
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Line {
@@ -55,22 +58,24 @@ pub fn lines(script: &str, remarks: &Remarks) -> Vec<Line> {
     let mut ran: Vec<&RanPart> = ran.iter().collect();
     sort_by_number(&mut ran, |part| u128::from(part.range.0) << 32 | u128::from(part.range.1));
     let mut ran = ran.into_iter().peekable();
-    let mut coloured = 0;
+    let (mut coloured, mut coloured_max) = (0, 0);
     let mut colours = lexer::colours(script).into_iter().peekable();
     let mut start = 0;
     let mut lines = Vec::new();
     for text in script.splitn(LINES_MAX + 1, '\n') {
+        if lines.len() % BLOCK_LINES == 0 {
+            coloured_max = COLOURED_MAX.min(coloured + BLOCK_COLOURED_MAX);
+        }
         let end = start + text.len();
         let mut line = Line::default();
         let mut at = start;
         // No token goes on in the next line.
         while let Some((range, colour)) = colours.next_if(|(range, _)| range.end as usize <= end) {
             let is_wrong = error.is_some_and(|error| overlap(error.range, range));
-            coloured += usize::from(!class(colour).is_empty());
-            let has_room = coloured <= COLOURED_MAX;
+            let has_room = coloured < coloured_max;
             // A mistake that goes on for long is marked at its beginning.
             let begins = error.is_some_and(|error| error.range.start >= range.start);
-            coloured += usize::from(is_wrong);
+            coloured += usize::from(has_room && (is_wrong || !class(colour).is_empty()));
             line.add(&script[at..range.start as usize], "", false);
             let class = if has_room { class(colour) } else { "" };
             line.add(range.of(script), class, is_wrong && (has_room || begins));

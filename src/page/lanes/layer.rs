@@ -13,11 +13,15 @@ use crate::presentation::layout::lane_order::order_points;
 use crate::presentation::layout::{Point, Rect};
 use crate::presentation::logs::term_class;
 
+/// The most bars that a browser lays out and paints within a frame.
+const SCRIPT_BARS_MAX: usize = 30;
+
 pub fn layer(props: &LaneLayerProps) -> Html {
     let judged: &JudgedLanes = &props.layer.judged;
     let lanes = &judged.lanes;
     let broken = props.layer.explained.and_then(|promise| judged.broken_by(promise));
-    let shown = Shown { lanes, lang: props.lang, until: props.until, broken };
+    let bars_max = props.layer.is_script.then_some(SCRIPT_BARS_MAX);
+    let shown = Shown { lanes, lang: props.lang, until: props.until, broken, bars_max };
     let bars = lane_bars::draw(&props.axes, &shown);
     let order = if props.layer.shows_order { order(&props.layer.judged) } else { Vec::new() };
     let order = order_points(&bars.operations, &order, props.axes.down);

@@ -36,6 +36,7 @@ fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
         explained: judged.promises().into_iter().find(is_broken),
         judged: Rc::new(judged),
         shows_order: false,
+        is_script: false,
         selected: None,
         on_event: Callback::noop(),
     })

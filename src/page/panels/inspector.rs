@@ -38,7 +38,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
         .filter_map(|(id, view)| Some((props.cluster.nodes.get(id.index())?, id, view)));
     let cards = shown.map(|(cluster, id, view)| {
         let selected = props.selected == Some(*id);
-        card(
+        ui.drawer.draw(card(
             u32::from(id.0),
             CardProps {
                 ui: ui.clone(),
@@ -49,7 +49,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
                 open: selected || few,
                 imported: props.cluster.unit.is_imported(),
             },
-        )
+        ))
     });
     html! {
         <section class="inspector" data-scroll="y" aria-labelledby="state-title">

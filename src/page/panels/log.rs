@@ -34,7 +34,7 @@ pub fn log(props: &LogProps) -> Html {
     let rows = page.rows.iter().map(|event| {
         let index = event.index;
         let culprit = props.culprits.iter().any(|culprit| culprit.index == index);
-        row(
+        ui.drawer.draw(row(
             index,
             RowProps {
                 ui: ui.clone(),
@@ -46,7 +46,7 @@ pub fn log(props: &LogProps) -> Html {
                 culprit,
                 found: props.found.binary_search(&index).is_ok(),
             },
-        )
+        ))
     });
     html! {
         <section class="log" aria-labelledby="log-title">

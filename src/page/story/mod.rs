@@ -7,6 +7,7 @@ pub mod band;
 pub mod narrator;
 pub mod note_list;
 pub mod page;
+pub mod telling;
 pub mod update;
 pub mod violation_band;
 pub mod writing;

@@ -1,5 +1,4 @@
-//! Tells the present run, once it is simulated: compares it with the author's, and with the same
-//! script under intact rules.
+//! Keeps the story up to date with the present run: its notes, and what they light up.
 
 use std::rc::Rc;
 
@@ -9,41 +8,45 @@ use crate::page::gallery::index::{Kind, Story, topics};
 use crate::page::model::{Model, Place, Run};
 use crate::page::msg::Cmd;
 use crate::page::page_cmd::PageCmd;
+use crate::page::story::telling::{Subject, Telling};
 use crate::page::story::update;
 use crate::page::story_state::{GalleryFacts, LitKey, StoryState, ViolationStage};
 use crate::page::strings::story as words;
-use crate::presentation::narration::deed::KeptRule;
-use crate::presentation::narration::ending::{Change, add_ending, time_of_last_news};
+use crate::presentation::narration::ending::Change;
 use crate::presentation::narration::reading::{Named, named_nodes};
-use crate::presentation::narration::repetition::time_of_repetition;
-use crate::presentation::narration::schedule::Schedule;
 use crate::presentation::narration::told::{Cast, NamedKind, keep_delivered, told_messages};
-use crate::presentation::narration::{
-    Compared, Narration, Note, OWN_NOTES_MAX, ViolationStory, and_so_on, narrate, own_notes,
-};
+use crate::presentation::narration::{Narration, Note};
 use crate::presentation::player::{
-    Caption, LocalizedText, MessageView, Moment, NodeLook, Picture, Player, Status,
+    Caption, LocalizedText, MessageView, Moment, NodeLook, Picture, Status,
 };
 use crate::scenario::comparison;
 use crate::scenario::gallery::{Entry, Lesson};
-use crate::scenario::scenario::{self, Scenario};
+use crate::scenario::scenario::Scenario;
 use crate::scenario::validate::ValidScenario;
 use crate::sim::params::ParamSpec;
-use crate::sim::protocol::{NodeId, PropertyKind};
+use crate::sim::protocol::NodeId;
 
-/// Runs to compare with are simulated for so many turns. A script's turn may have fewer events.
-const COMPARED_TURNS: u32 = 2;
-const EVENTS_PER_TURN: u32 = 10_000;
 /// Longer runs are not told: their notes stay where the author put them.
 const TOLD_EVENTS_MAX: u32 = 100_000;
 
-/// Brings the notes up to date with the run and the playhead.
-pub fn sync(model: &mut Model) -> Vec<Cmd> {
+/// Brings the notes up to date with the run and the playhead. If the time ends before the run is
+/// told, `telling` keeps what is done for the next call.
+pub fn sync(
+    model: &mut Model,
+    telling: &mut Option<Telling>,
+    has_time: &dyn Fn() -> bool,
+) -> Vec<Cmd> {
+    let begun = telling.take().filter(|telling| telling.generation == model.generation);
     let Some(run) = model.run() else { return Vec::new() };
     let mut cmds = Vec::new();
     if model.story.told != Some(model.generation) && model.finished() {
         let switched = switched(model, run);
-        let (narration, schedule) = tell(model, run, &switched);
+        let begin = || Telling::new(model.generation, subject(model, run, &switched));
+        let mut begun = begun.unwrap_or_else(begin);
+        let Some((narration, schedule)) = begun.go_on(has_time) else {
+            *telling = Some(begun);
+            return cmds;
+        };
         let (facts, is_open) = (facts(run), is_experiment_open(run.script()));
         let (is_made, tag) = (is_experiment_made(run.script()), tag(run, &narration, &switched));
         model.story.shows_tools |= facts.is_challenge && !model.story.facts.is_challenge;
@@ -261,80 +264,25 @@ fn tag(run: &Run, narration: &Narration, switched: &[&'static str]) -> Localized
     words::your_run(rules.filter(is_off).count())
 }
 
-fn tell(model: &Model, run: &Run, switched: &[&'static str]) -> (Narration, Schedule) {
-    let player = run.player.borrow();
-    let story = &run.scenario.story;
+fn subject(model: &Model, run: &Run, switched: &[&'static str]) -> Option<Subject> {
     if run.events > TOLD_EVENTS_MAX || run.whole.is_none() {
-        return Default::default();
+        return None;
     }
-    let subject = lesson(run.script()).property;
     let original = original(model, run.script());
     let own_side = original.as_ref().and_then(|whole| comparison::side(whole, model.side));
     let is_here_changed = own_side.is_some_and(|original| {
         let mut rules = run.cluster.params.iter().map(|param| param.spec);
         rules.any(|spec| switched.contains(&spec.key) && original.params.get(&spec) != spec.default)
     });
-    let original = original.map(|whole| played(&whole, model.side));
-    // If the author's run is too long to be compared with, nobody knows which notes are true.
-    let story = if matches!(original, Some(None)) { &scenario::Story::default() } else { story };
-    let original = original.flatten();
-    let mended = mended(run.script()).and_then(|whole| played(&whole, model.side));
-    let kept = kept_rules(model, run);
-    let compared = Compared {
-        original: original.as_deref(),
-        mended: mended.as_deref(),
-        kept: &kept,
+    Some(Subject {
+        run: run.clone(),
+        side: model.side,
+        all_sides: model.runs.iter().map(|side| side.player.clone()).collect(),
+        lesson: lesson(run.script()),
+        original,
         is_here_changed,
-    };
-    let mut narration = narrate(&**player, story, subject, compared);
-    let repeated = time_of_repetition(&**player);
-    // That nothing gets done any more is told by the end of the story.
-    let kind =
-        |violation: &ViolationStory| run.cluster.properties[violation.property].property.kind;
-    let is_told =
-        |violation: &ViolationStory| repeated.is_none() || kind(violation) == PropertyKind::Safety;
-    narration.violation = narration.violation.filter(is_told);
-    tell_that_it_goes_on(&mut narration, &**player);
-    if let Some(change) = change(run, switched).filter(|_| narration.difference.is_some()) {
-        let sides = model.runs.iter().map(|side| time_of_last_news(&**side.player.borrow()));
-        add_ending(&mut narration, &**player, change, sides.max().unwrap_or_default());
-    }
-    let moments = narration.notes.iter().map(|note| note.moment);
-    let stops: Vec<_> = moments
-        .chain(narration.violation.iter().map(|violation| violation.moment))
-        .map(|moment: Moment| moment.time)
-        .collect();
-    let schedule = Schedule::new(&**player, &stops, repeated);
-    (narration, schedule)
-}
-
-/// A run that has more to say of itself than there are notes goes on with the next remark, so that
-/// the last note does not stay while the picture moves on.
-fn tell_that_it_goes_on(narration: &mut Narration, player: &dyn Player) {
-    let is_own = |note: &&Note| !note.by_author;
-    if narration.notes.iter().filter(is_own).count() < OWN_NOTES_MAX {
-        return;
-    }
-    let Some(place) = narration.notes.iter().rposition(|note| !note.by_author) else { return };
-    let last = narration.notes[place].moment.applied;
-    let Some(next) = own_notes(player, last, &[]).into_iter().next() else { return };
-    let text = and_so_on(&next.text);
-    narration.notes.insert(place + 1, Note { text, ..next });
-}
-
-/// Each broken rule, with the run in which it alone is kept. That of the story comes first.
-fn kept_rules<'a>(model: &Model, run: &'a Run) -> Vec<KeptRule<'a>> {
-    let rules = run.cluster.params.iter().filter(|param| param.spec.is_rule);
-    let broken = rules.filter(|param| run.script().params.get(&param.spec) != param.spec.default);
-    let mut broken: Vec<_> = broken.collect();
-    let subject = lesson(run.script()).rule;
-    broken.sort_by_key(|param| subject != Some(param.spec.key));
-    let kept = broken.into_iter().filter_map(|rule| {
-        let mut script = Scenario::clone(run.script());
-        script.params.set(&[rule.spec], rule.spec.key, rule.spec.default).ok()?;
-        Some(KeptRule { rule, run: played(&catalog::validate(script).ok()?, model.side)? })
-    });
-    kept.collect()
+        change: change(run, switched),
+    })
 }
 
 /// What the run has been changed for, if it has something to show at its end.
@@ -369,25 +317,4 @@ pub fn original(model: &Model, script: &Scenario) -> Option<ValidScenario> {
     };
     let is_other = **original.shared() != *script && original.shared().story == script.story;
     is_other.then_some(original)
-}
-
-/// The same script with every rule kept; `None` if all are.
-fn mended(script: &Scenario) -> Option<ValidScenario> {
-    let protocols = catalog::protocols();
-    let info = protocols.iter().find(|info| info.id == script.protocol)?;
-    let mut mended = script.clone();
-    for spec in info.specs.iter().filter(|spec| spec.is_rule) {
-        let _ = mended.params.set(info.specs, spec.key, spec.default);
-    }
-    (mended.params != script.params).then(|| catalog::validate(mended).ok())?
-}
-
-/// The side of a scenario that has the focus, simulated to its end.
-fn played(whole: &ValidScenario, side: usize) -> Option<Box<dyn Player>> {
-    let mut sides = catalog::open_sides(whole).ok()?;
-    if side >= sides.len() {
-        return None;
-    }
-    let mut player = sides.swap_remove(side).player;
-    (0..COMPARED_TURNS).any(|_| player.advance(EVENTS_PER_TURN).finished).then_some(player)
 }

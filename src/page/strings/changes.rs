@@ -4,7 +4,7 @@ use crate::lang::{Lang, StaticText};
 use crate::page::strings::faults::{describe, node_name};
 use crate::presentation::player::ClusterInfo;
 use crate::presentation::request_form;
-use crate::scenario::scenario::Scenario;
+use crate::scenario::scenario::{Scenario, TimedRequest};
 use crate::sim::fault::TimedFault;
 use crate::sim::time::Time;
 
@@ -28,7 +28,10 @@ pub struct Change<'a> {
 
 impl Change<'_> {
     pub fn words(&self) -> String {
-        let (before, after) = (self.script(self.before), self.script(self.after));
+        // A script may have thousands of requests, and an edit changes few.
+        let (old, new) = differing(&self.before.requests, &self.after.requests);
+        let before = self.script(old, &self.before.faults);
+        let after = self.script(new, &self.after.faults);
         let added = first_missing(&after, &before);
         match (added, first_missing(&before, &after)) {
             (Some(added), None) => added.to_string(),
@@ -38,9 +41,9 @@ impl Change<'_> {
         }
     }
 
-    /// Every request and fault with its time.
-    fn script(&self, scenario: &Scenario) -> Vec<(Time, String)> {
-        let requests = scenario.requests.iter().map(|request| {
+    /// The words of each request and fault, with its time.
+    fn script(&self, requests: &[TimedRequest], faults: &[TimedFault]) -> Vec<(Time, String)> {
+        let requests = requests.iter().map(|request| {
             let node = node_name(self.cluster, request.node);
             let what = request_form::sentence(&self.cluster.requests, request.word, self.lang);
             let words = match self.lang {
@@ -49,7 +52,7 @@ impl Change<'_> {
             };
             (request.at, words)
         });
-        let faults = scenario.faults.iter().map(|timed| {
+        let faults = faults.iter().map(|timed| {
             (timed.at, describe(self.cluster, &timed.fault, (self.label)(timed), self.lang))
         });
         requests.chain(faults).collect()
@@ -83,6 +86,17 @@ impl Change<'_> {
     fn with(&self, sentence: StaticText, what: &str) -> String {
         sentence.get(self.lang).replace("{}", what)
     }
+}
+
+/// Two lists without their common beginning and end.
+fn differing<'a, T: PartialEq>(mut one: &'a [T], mut other: &'a [T]) -> (&'a [T], &'a [T]) {
+    while !one.is_empty() && one.first() == other.first() {
+        (one, other) = (&one[1..], &other[1..]);
+    }
+    while !one.is_empty() && one.last() == other.last() {
+        (one, other) = (&one[..one.len() - 1], &other[..other.len() - 1]);
+    }
+    (one, other)
 }
 
 /// The words of the first line that the other script does not have.

@@ -279,7 +279,8 @@ pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     }
     let seen = model.watched_until;
     let name = sentences::branch_of_edit(&run.cluster, &before.scenario, &scenario);
-    let cmds = replace(model, scenario, before.playhead.time);
+    // The playhead may still be on its way to where it was before the last edit.
+    let cmds = replace(model, scenario, model.seek_target.unwrap_or(before.playhead.time));
     if model.problem.is_some() {
         return cmds;
     }

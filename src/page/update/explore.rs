@@ -182,6 +182,11 @@ fn open(model: &mut Model) -> Vec<Cmd> {
     // Below the script it is still told what was found.
     model.explorer.task = Some(task.clone()).filter(|_| is_of_script);
     model.dialog = None;
+    if let Some(run) = model.run().filter(|_| is_of_script) {
+        // A script has not been simulated yet, and its violation is to be shown.
+        run.player.borrow_mut().advance(u32::MAX);
+        playhead::take_in_progress(model);
+    }
     match task.report.property {
         _ if model.story.is_story() => playhead::seek(model, Time::ZERO),
         Some(property) => select::show_violation(model, property),

@@ -6,9 +6,10 @@ use std::rc::Rc;
 
 use crate::catalog;
 use crate::chunk::File;
+use crate::page::editor::OWN;
 use crate::page::model::{FailedDownload, LowerPane, Model, Place, Problem, Run, Selection, Tool};
 use crate::page::msg::{Cmd, Msg};
-use crate::page::options::{Layer, Start};
+use crate::page::options::Layer;
 use crate::page::story_state::Mode;
 use crate::page::strings::problems;
 use crate::page::update::fetch;
@@ -167,11 +168,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.provenance = made;
     model.watched_until = Time::ZERO;
     playhead::check_provenance(model);
-    match model.options.start.take() {
-        Some(Start::At(time)) => playhead::seek(model, time),
-        Some(Start::Step(step)) => playhead::seek_event(model, step.saturating_sub(1)),
-        None => {}
-    }
+    playhead::go_to_start(model);
     if std::mem::take(&mut model.options.autoplay) {
         playhead::update(model, Msg::Played);
     }
@@ -198,6 +195,11 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.explorer.forget_results();
     model.seek_target = Some(time);
     model.runs = runs;
+    if model.has_script() {
+        // It is told only later, and may not have the nodes and properties of the last notes.
+        (model.story.narration, model.story.picture) = Default::default();
+        model.story.lit_for = None;
+    }
     model.story.is_original = model.run().is_some_and(|run| is_original(run.script()));
     model.side = model.side.min(model.runs.len().saturating_sub(1));
     playhead::take_in_progress(model);
@@ -220,9 +222,12 @@ fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time)
     let cluster = Rc::new(player.cluster().clone());
     let nodes = cluster.nodes.len().max(1) as u32;
     let is_continued = player.event_count() > 0;
-    player.advance(EVENTS_AT_ONCE.min(EVENTS_TIMES_NODES / nodes + 1));
-    if is_continued {
-        advance_to(&mut *player, time, EVENTS_TO_PLAYHEAD);
+    // One event of a script may take long. The store simulates it, and looks at the clock.
+    if part.scenario.protocol != OWN {
+        player.advance(EVENTS_AT_ONCE.min(EVENTS_TIMES_NODES / nodes + 1));
+        if is_continued {
+            advance_to(&mut *player, time, EVENTS_TO_PLAYHEAD);
+        }
     }
     Run {
         whole: Some(whole.clone()),
@@ -243,11 +248,6 @@ fn advance_to(player: &mut dyn Player, time: Time, events_max: u32) {
     let last = player.event_count() + events_max;
     let mut progress = player.progress();
     while !progress.finished && progress.simulated <= time && player.event_count() < last {
-        let before = player.event_count();
         progress = player.advance(EVENTS_PER_STEP);
-        // A script that works hard goes on in the next frames.
-        if player.event_count() - before < EVENTS_PER_STEP {
-            break;
-        }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::page::model::{Model, PACE_US_PER_MS, Run, SPEEDS};
 use crate::page::msg::{Cmd, Msg};
+use crate::page::options::Start;
 use crate::page::strings::problems;
 use crate::presentation::player::Moment;
 use crate::scenario::link::Comparison;
@@ -114,6 +115,29 @@ pub fn take_in_progress(model: &mut Model) {
     if finished {
         check_provenance(model);
     }
+}
+
+/// Takes in what the store has simulated. A screen reader was told of the playhead when it still
+/// waited for the run, so it is told again when it has arrived.
+pub fn follow_simulation(model: &mut Model) {
+    let was_waiting = model.seek_target.is_some_and(|time| time > Time::ZERO);
+    take_in_progress(model);
+    if was_waiting && model.seek_target.is_none() && !model.playing {
+        announce(model);
+    }
+    go_to_start(model);
+}
+
+/// Moves the playhead to where the page's address asks for, as soon as the run has come that far.
+pub fn go_to_start(model: &mut Model) {
+    let Some(run) = model.run() else { return };
+    match model.options.start {
+        Some(Start::Step(step)) if step > run.events && !run.finished => return,
+        Some(Start::Step(step)) => seek_event(model, step.saturating_sub(1)),
+        Some(Start::At(time)) => seek(model, time),
+        None => {}
+    }
+    model.options.start = None;
 }
 
 /// Compares the run with what its link says of it. The same engine with another trace hash is a bug

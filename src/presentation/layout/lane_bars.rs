@@ -126,6 +126,8 @@ pub struct Shown<'a> {
     pub until: Option<Time>,
     /// The operation that no order explains, and why, if that has happened.
     pub broken: Option<(usize, &'a Reason)>,
+    /// More bars than that are drawn as bands, even if they could be told apart.
+    pub bars_max: Option<usize>,
 }
 
 /// Draws what of the lanes is within the axes.
@@ -151,7 +153,8 @@ fn told_apart(
     let length = |bar: &OperationBar| {
         if axes.down { bar.rect.height() } else { bar.rect.width() }
     };
-    if !is_crowded(bars.len(), bars.iter().map(length).sum()) {
+    let are_few = shown.bars_max.is_none_or(|most| bars.len() <= most);
+    if are_few && !is_crowded(bars.len(), bars.iter().map(length).sum()) {
         return (bars, Vec::new());
     }
     let mut of_proof = Vec::new();

@@ -2,6 +2,7 @@
 //! change of a rule has shown.
 
 use crate::lang::{Lang, LocalizedText, StaticText};
+use crate::presentation::allowance::Allowance;
 use crate::presentation::narration::remarks::{answers, capitalised};
 use crate::presentation::narration::{Narration, Note, time_of};
 use crate::presentation::player::{EventCategory, Moment, Player, Verdict};
@@ -76,7 +77,8 @@ fn settled(player: &dyn Player, from: Moment, end: Moment) -> Moment {
         return from;
     }
     let (mut early, mut late) = (from, end);
-    while early.applied + 1 < late.applied {
+    let allowance = Allowance::of(player);
+    while early.applied + 1 < late.applied && allowance.is_left() {
         let middle = after(player, early.applied.midpoint(late.applied));
         match goal(player, middle) == last {
             true => late = middle,

@@ -57,6 +57,8 @@ pub struct Narration {
 pub struct Compared<'a> {
     /// The run that the author's notes were written for; `None` if it is this one.
     pub original: Option<&'a dyn Player>,
+    /// The [`first_difference`] from that run.
+    pub difference: Option<u32>,
     /// The run of the same script with every rule kept; `None` if no rule is broken.
     pub mended: Option<&'a dyn Player>,
     /// The broken rules, each with the run in which it alone is kept. The rule that the story is
@@ -74,8 +76,8 @@ pub fn narrate(
     subject: Option<Property>,
     compared: Compared,
 ) -> Narration {
-    let difference = compared.original.and_then(|original| first_difference(player, original));
-    let mut notes = author_notes(player, story, compared, difference);
+    let difference = compared.difference;
+    let mut notes = author_notes(player, story, compared);
     let violation = violation::explain(player, subject, compared);
     // From the first note on that is left out, the run tells itself.
     let is_cut = notes.len() < story.notes.len() && compared.is_here_changed;
@@ -130,13 +132,8 @@ fn tell_other_violations(
 
 /// The author's notes whose events happen in this run as in the author's, up to the first that is
 /// about a rule which has changed.
-fn author_notes(
-    player: &dyn Player,
-    story: &Story,
-    compared: Compared,
-    difference: Option<u32>,
-) -> Vec<Note> {
-    let original = compared.original.unwrap_or(player);
+fn author_notes(player: &dyn Player, story: &Story, compared: Compared) -> Vec<Note> {
+    let (original, difference) = (compared.original.unwrap_or(player), compared.difference);
     let is_true = |note: &&StoryNote| !(compared.is_here_changed && tells_what_holds_here(note));
     let notes = story.notes.iter().take_while(is_true).map(|note| {
         let applied = original.events_until(note.at);

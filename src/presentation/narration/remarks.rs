@@ -3,6 +3,7 @@
 use litemap::LiteMap;
 
 use crate::lang::{Lang, LocalizedText};
+use crate::presentation::allowance::Allowance;
 use crate::presentation::lanes::OperationEnd;
 use crate::presentation::narration::repetition::{is_unfinished, uncounted};
 use crate::presentation::narration::{Note, deed};
@@ -139,11 +140,15 @@ fn findings(player: &dyn Player) -> LiteMap<u32, LocalizedText> {
 
 /// The events that have something to tell, in their order.
 fn candidates(player: &dyn Player, findings: &LiteMap<u32, LocalizedText>) -> Vec<u32> {
-    let window = player.window(Time::ZERO, player.progress().simulated, LOOKED_AT_MAX);
-    let marks = window.marks.iter();
-    let marks = marks.filter(|mark| mark.label.is_some() || mark.kind == EventCategory::Request);
+    let allowance = Allowance::of(player);
+    let says_something = |index: &u32| {
+        let is_asked = player.outline(*index).is_some_and(|one| one.kind == EventCategory::Request);
+        is_asked || player.note(*index, false).is_some()
+    };
+    let first = 0..player.event_count().min(LOOKED_AT_MAX as u32);
+    let first = first.take_while(|_| allowance.is_left()).filter(says_something);
     let faults = player.fault_outcomes().into_iter().filter_map(|outcome| outcome.event);
-    let mut events: Vec<u32> = marks.map(|mark| mark.event).chain(faults).collect();
+    let mut events: Vec<u32> = first.chain(faults).collect();
     events.extend(findings.keys().copied().chain(answers(player)));
     events.sort_unstable();
     events.dedup();
@@ -171,10 +176,10 @@ impl Spoken {
         } else {
             None
         };
-        let is_answer = answers(player).any(|event| event == index);
+        let is_answer = || answers(player).any(|event| event == index);
         let rank = match event.is_fault {
             true => Rank::Fault,
-            false if outside.is_some() || finding.is_some() || is_answer => Rank::Outside,
+            false if outside.is_some() || finding.is_some() || is_answer() => Rank::Outside,
             false => Rank::Inside,
         };
         let remarked = || {

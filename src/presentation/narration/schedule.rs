@@ -12,6 +12,8 @@ const STRETCH_MS_MAX: f64 = 8_000.0;
 const SKIP_MS: f64 = 400.0;
 /// Nothing is skipped in runs with more messages or events than this.
 const MARKS_MAX: usize = 20_000;
+/// The same for a script, which has to be told within a frame.
+const SCRIPT_MARKS_MAX: usize = 5_000;
 /// The flight to assume in a run without messages.
 const USUAL_FLIGHT_US: u64 = 10_000;
 
@@ -93,7 +95,9 @@ impl Schedule {
         let last_stop = stops.iter().copied().max().unwrap_or_default();
         let until = repeated.map(|time| time.max(last_stop));
         let until = until.unwrap_or(player.progress().simulated);
-        let window = player.window(Time::ZERO, until, MARKS_MAX);
+        // Only scripts take steps.
+        let marks_max = if player.steps_taken() > 0 { SCRIPT_MARKS_MAX } else { MARKS_MAX };
+        let window = player.window(Time::ZERO, until, marks_max);
         let flight_us = typical_flight_us(&window);
         let mut busy = busy(player, &window);
         busy.extend(stops.iter().map(|stop| (*stop, *stop)));

@@ -51,7 +51,7 @@ pub struct Playback<P: ProtocolView> {
     appearances: RefCell<Vec<AppearanceCache<P>>>,
     /// The last hash ring that was asked for, with its stamp.
     ring: RefCell<Option<(u64, Rc<RingPicture>)>>,
-    /// The steps that the texts of events have counted as so far.
+    /// The steps that the texts of events and notes have counted as so far.
     text_steps: Cell<u64>,
 }
 
@@ -146,7 +146,8 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn event(&self, index: u32, lang: Lang) -> Option<EventView> {
         let record = *self.run.trace().events.get(index as usize)?;
         let event = self.run.replay(index)?;
-        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * event.effects.len() as u64);
+        let parts = event.effects.len().max(1) as u64;
+        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * parts);
         let notes = self.notes_on(index).iter();
         // In English, details show a note in the protocol's own words, as in the run's text.
         let note_text = |note: &P::Note| match lang {
@@ -176,7 +177,9 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn note(&self, index: u32, is_last: bool) -> Option<LocalizedText> {
         let notes = self.notes_on(index);
         let (_, note) = if is_last { notes.last() } else { notes.first() }?;
-        Some(self.protocol().note(note))
+        let text = self.protocol().note(note);
+        self.text_steps.update(|steps| steps + text.en.len() as u64);
+        Some(text)
     }
 
     fn request_word(&self, event: u32) -> Option<RequestText> {

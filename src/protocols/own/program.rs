@@ -57,7 +57,7 @@ pub struct RoleNames {
 /// Reads a script, unless it is one of the latest. The error says where it is wrong.
 pub fn read(text: &str) -> Result<Arc<NamedProgram>, ScriptError> {
     let mut latest = LATEST.lock().unwrap_or_else(PoisonError::into_inner);
-    if let Some(place) = latest.iter().position(|known| is_same(&known.script.text, text)) {
+    if let Some(place) = latest.iter().position(|known| *known.script.text == *text) {
         return Ok(latest[place].clone());
     }
     let nowhere = |en: &str, zh: &str| ScriptError::new(TextRange::default(), en, zh);
@@ -74,16 +74,6 @@ pub fn read(text: &str) -> Result<Arc<NamedProgram>, ScriptError> {
     latest.truncate(KEPT - 1);
     latest.insert(0, program.clone());
     Ok(program)
-}
-
-/// Compares eight bytes at a time. WebAssembly's `==` takes one, and a script is looked up for each
-/// of its requests.
-fn is_same(one: &str, other: &str) -> bool {
-    let (one, other) = (one.as_bytes().as_chunks(), other.as_bytes().as_chunks());
-    let word = |bytes: &[u8; 8]| u64::from_le_bytes(*bytes);
-    one.0.len() == other.0.len()
-        && one.1 == other.1
-        && (0..one.0.len()).all(|at| word(&one.0[at]) == word(&other.0[at]))
 }
 
 /// Reads the parameter of a scenario. Mistakes are put into words by a chunk of their own.

@@ -261,13 +261,18 @@ impl<'a> Reader<'a> {
         if value.text == syntax::NONE {
             return Ok(());
         }
+        let accepts = (info.accepts)(&scenario.params);
         for (index, item) in value.split('.').enumerate() {
             let bad = |bad| self.bad(*key, bad);
             let place = match key.text {
                 "q" => {
                     let request = syntax::parse_request(item).map_err(bad)?;
-                    let checked =
-                        validate::shared_request(scenario, (info, own), &request, self.protocols);
+                    let checked = validate::shared_request(
+                        scenario,
+                        (&accepts, own),
+                        &request,
+                        self.protocols,
+                    );
                     scenario.requests.push(request);
                     (Place::Request(index), checked)
                 }

@@ -28,7 +28,7 @@ async function write(tab, old, text) {
 
 /** Waits until the script that runs is another one than that of `link`. */
 const rerun = (tab, link) =>
-  reach(tab, "a new run", (now, link) => now.finished && now.link !== link, link);
+  reach(tab, "a new run", (now, link) => now.finished && now.drawn && now.link !== link, link);
 
 /** The letters of the field stand on those in colours: both take as many rows. */
 async function aligned(tab) {
@@ -290,6 +290,34 @@ export default [
       });
       await tab.page.mouse.click(x, y);
       await reach(tab, "a dropped message", (now) => now.faults === 1 && now.finished);
+    },
+  },
+  {
+    name: "script: it is drawn bit by bit, and the page ends the same on a fast and on a slow machine",
+    async run(tab) {
+      const link = linkTo("node A * 9 { on start { send Hi() to others }\non Hi() { } }");
+      await tab.page.addInitScript(() => {
+        // Each look at the clock takes no time, or more than the page gives to a task.
+        const step = location.search.includes("slow") ? 5 : 0;
+        let now = 0;
+        performance.now = () => (now += step);
+        window.__added = [];
+        new MutationObserver((changes) => {
+          const rows = changes.filter(({ target }) => target.matches?.(".log ol")).flatMap((one) => [...one.addedNodes]);
+          window.__added.push(rows.filter((row) => row.tagName === "LI").length);
+        }).observe(document, { subtree: true, childList: true });
+      });
+      const shown = [];
+      for (const machine of ["fast", "slow"]) {
+        await open(tab, link, `?t=5&machine=${machine}`);
+        await tab.find(".code .line");
+        await simulated(tab);
+        const mostRows = await tab.evaluate(() => Math.max(...window.__added));
+        assert.equal(await tab.count(".log ol > li"), 81);
+        assert.ok(mostRows > 0 && mostRows <= (machine === "fast" ? 32 : 1), `${machine}: ${mostRows} rows at once`);
+        shown.push(await tab.steady("the page", () => document.querySelector("main").innerHTML));
+      }
+      assert.equal(shown[1], shown[0]);
     },
   },
   {

@@ -13,6 +13,7 @@ use std::task::{Context, Poll, Waker};
 
 use splitbrain::catalog;
 use splitbrain::lang::{Lang, StaticText};
+use splitbrain::page::controls::memo::Drawer;
 use splitbrain::page::drawings::cluster::{ClusterProps, cluster};
 use splitbrain::page::drawings::scrubber::{ScrubberProps, scrubber};
 use splitbrain::page::drawings::spacetime::{FaultMark, SpacetimeProps, spacetime};
@@ -392,6 +393,7 @@ fn spacetime_props(size: (f64, f64), down: bool) -> SpacetimeProps {
     let fault =
         |ms: u64, word: &str| FaultMark { at: Time::from_ms(ms), node: None, word: word.into() };
     SpacetimeProps {
+        drawer: Drawer::default(),
         scale: Default::default(),
         hides_future: false,
         named: Rc::default(),
@@ -464,6 +466,30 @@ fn notes_keep_clear_of_each_other() {
             assert!(rect.right <= size.width && rect.bottom <= size.height);
         }
         assert!(rects.len() >= 5, "{}", rects.len());
+    }
+}
+
+#[test]
+fn many_arrows_are_a_few_paths_with_the_same_lines() {
+    let drawn = |times: usize| {
+        let mut shown = window();
+        shown.messages = vec![shown.messages; times].concat();
+        let ids = shown.messages.iter_mut().zip(0..);
+        ids.for_each(|(message, id)| message.id = id);
+        let shown = Rc::new(shown);
+        let window = Callback::from(move |_| shown.clone());
+        let props = SpacetimeProps { window, ..spacetime_props((2_000.0, 300.0), false) };
+        let text = render(spacetime(props));
+        let arrows = &text[text.find("class=\"arrows\"").expect("arrows")..];
+        arrows[..arrows.find("class=\"future\"").expect("their end")].to_string()
+    };
+    let (few, many) = (drawn(1), drawn(10));
+    assert!(many.matches("<path").count() < few.matches("<path").count());
+    let outlines: Vec<&str> =
+        few.split(" d=\"").skip(1).filter_map(|d| d.split('"').next()).collect();
+    assert!(outlines.len() > 10);
+    for outline in outlines {
+        assert_eq!(many.matches(outline).count(), 10 * few.matches(outline).count(), "{outline}");
     }
 }
 

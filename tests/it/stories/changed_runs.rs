@@ -27,7 +27,7 @@ fn send(model: &mut Model, msg: Msg) {
         }
         update::playhead::take_in_progress(model);
     }
-    story::narrator::sync(model);
+    story::narrator::sync(model, &mut None, &|| true);
 }
 
 fn opened(payload: &str) -> Model {

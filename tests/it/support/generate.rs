@@ -136,7 +136,8 @@ fn value(chance: &mut Chance, spec: &ParamSpec) -> String {
 /// not in the catalog, all that its nodes take.
 fn offers(info: &ProtocolInfo, scenario: &Scenario, nodes: u16) -> (Vec<NodeId>, Vec<RequestText>) {
     let word = |text: &&str| RequestText::new(text).expect("a word");
-    let accepts = |node, word| (info.accepts)(&scenario.params, node, word).is_ok();
+    let check = (info.accepts)(&scenario.params);
+    let accepts = |node, word| check(node, word).is_ok();
     let free = WORDS.iter().map(word);
     match catalog::open(scenario) {
         Ok(player) => {

@@ -17,6 +17,8 @@ pub struct LaneLayer {
     pub explained: Option<Promise>,
     /// Whether an order is shown that explains the answers.
     pub shows_order: bool,
+    /// Whether the run is that of a script, which has fewer bars before they become bands.
+    pub is_script: bool,
     /// The selected event.
     pub selected: Option<u32>,
     /// Called with the answer of an operation that was clicked.

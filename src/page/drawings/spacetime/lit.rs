@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::page::drawings::shapes::draw_shapes;
 use crate::page::drawings::spacetime::SpacetimeProps;
 use crate::page::drawings::spacetime::static_layer::arrow;
 use crate::page::drawings::svg::px;
@@ -36,5 +37,5 @@ fn told_arrows(props: &SpacetimeProps, diagram: &Diagram) -> Html {
     let Some(messages) = messages else { return Html::default() };
     let is_told = |arrow: &&Arrow| messages.iter().any(|message| message.id == arrow.message);
     let told = diagram.arrows.iter().filter(is_told).map(|told| arrow(&props.cluster, told));
-    html! { <g class="arrows lit">{ for told }</g> }
+    html! { <g class="arrows lit">{ draw_shapes(told.collect()) }</g> }
 }

@@ -1,5 +1,6 @@
 //! The space-time diagram: a lane for each node, an arrow for each message, time along the lanes.
 
+mod breaks;
 mod hits;
 pub mod lane_layer;
 mod lit;
@@ -13,8 +14,9 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::lang::Lang;
-use crate::page::controls::memo::{memo, memo_with_hooks};
+use crate::page::controls::memo::{Drawer, memo, memo_with_hooks};
 use crate::page::drawings::labels;
+use crate::page::drawings::spacetime::breaks::breaks;
 use crate::page::drawings::spacetime::hits::{HitsProps, hits};
 use crate::page::drawings::spacetime::lane_layer::{LaneLayer, LaneLayerProps};
 use crate::page::drawings::spacetime::lit::lit;
@@ -26,7 +28,7 @@ use crate::page::drawings::spacetime::static_layer::{
     FrontProps, StaticLayerProps, arrows, front, ground,
 };
 use crate::page::drawings::surface::{SurfaceHandle, use_size};
-use crate::page::drawings::svg::{line, polyline, px, text};
+use crate::page::drawings::svg::{line, px};
 use crate::presentation::layout::axes::Axes;
 use crate::presentation::layout::diagram::{Detail, Diagram, Highlight, draw};
 use crate::presentation::layout::label_placer::Label;
@@ -50,6 +52,8 @@ pub struct WindowRequest {
 #[derive(Properties, Clone)]
 pub struct SpacetimeProps {
     pub surface: SurfaceHandle,
+    #[prop_or_default]
+    pub drawer: Drawer,
     pub lang: Lang,
     pub cluster: Rc<ClusterInfo>,
     pub until: Time,
@@ -122,7 +126,7 @@ impl PartialEq for SpacetimeProps {
         // `window` only leads to the run, which `revision` stands for.
         is_same(&self.cone, &other.cone)
             && is_same(&self.told, &other.told)
-            && self.surface == other.surface
+            && (&self.surface, &self.drawer) == (&other.surface, &other.drawer)
             && self.lang == other.lang
             && Rc::ptr_eq(&self.cluster, &other.cluster)
             && (self.until, self.time) == (other.until, other.time)
@@ -266,19 +270,7 @@ impl Shown {
                         names: self.labels.clone(),
                     })
                 }
-                {
-                    memo(hits, HitsProps {
-                        lang: props.lang,
-                        cluster: props.cluster.clone(),
-                        axes: axes.clone(),
-                        window: self.window.clone(),
-                        seen: props.hides_future.then_some(props.time),
-                        diagram: diagram.clone(),
-                        selected_message: props.selected_message,
-                        on_event: props.on_event.clone(),
-                        on_message: props.on_message.clone(),
-                    })
-                }
+                { self.hits(props) }
                 <svg class="layer" {width} {height}>
                     { lit(props, axes, diagram) }
                     { veil(&future, props.hides_future) }
@@ -292,6 +284,22 @@ impl Shown {
                 <div class="axis" />
             </>
         }
+    }
+
+    fn hits(&self, props: &SpacetimeProps) -> Html {
+        let props = HitsProps {
+            drawer: props.drawer.clone(),
+            lang: props.lang,
+            cluster: props.cluster.clone(),
+            axes: self.axes.clone(),
+            window: self.window.clone(),
+            seen: props.hides_future.then_some(props.time),
+            diagram: self.diagram.clone(),
+            selected_message: props.selected_message,
+            on_event: props.on_event.clone(),
+            on_message: props.on_message.clone(),
+        };
+        memo(hits, props)
     }
 
     fn lane_bars(&self, props: &SpacetimeProps) -> Html {
@@ -336,48 +344,6 @@ pub fn figure(
             { front(&FrontProps { cluster: cluster.clone(), axes, diagram, names }) }
         </div>
     }
-}
-
-/// Torn edges where a stretch is left out, with its length.
-fn breaks(props: &SpacetimeProps, axes: &Axes) -> Html {
-    let now = axes.along(props.time);
-    let shown = axes.breaks(props.lang).into_iter();
-    let shown = shown.filter(|(from, ..)| !props.hides_future || *from < now);
-    let plot = axes.plot();
-    let (first, last) =
-        if axes.down { (plot.left - 8.0, plot.right) } else { (plot.top, plot.bottom) };
-    let mut told_to = 0.0;
-    let breaks = shown.map(|(from, to, label)| {
-        // A label that would cover the one before it is left out.
-        let fits = axes.down || label.rect.left > told_to;
-        told_to = if fits { label.rect.right } else { told_to };
-        let rect = axes.rect((from, to), (first, last));
-        html! {
-            <g>
-                <rect
-                    class="torn-ground" x={px(rect.left)} y={px(rect.top)}
-                    width={px(rect.width())} height={px(rect.height())}
-                />
-                <path class="torn" d={torn(axes, from, (first, last))} />
-                <path class="torn" d={torn(axes, to, (first, last))} />
-                if fits {
-                    { text(&label, classes!("tick")) }
-                }
-            </g>
-        }
-    });
-    html! { <g>{ for breaks }</g> }
-}
-
-/// A zigzag across all lanes.
-fn torn(axes: &Axes, along: f64, (first, last): (f64, f64)) -> String {
-    const TOOTH: f64 = 8.0;
-    let teeth = ((last - first) / TOOTH) as usize;
-    let points = (0..=teeth).map(|tooth| {
-        let aside = if tooth % 2 == 0 { -2.0 } else { 2.0 };
-        axes.place(along + aside, first + TOOTH * tooth as f64)
-    });
-    polyline(&points.collect::<Vec<_>>())
 }
 
 /// Marks of the injected faults on the time axis.

@@ -59,7 +59,7 @@ impl Viewport {
         for _ in 0..NARROWINGS_MAX {
             let time = |shown: Time| props.scale.time(shown);
             let (from, to) = (time(view.from_time()), time(view.to_time()));
-            let seen = props.window.emit(WindowRequest { from, to, marks_max: 2 * room });
+            let seen = props.window.emit(WindowRequest { from, to, marks_max: room });
             if seen.messages.len() <= room {
                 break;
             }

@@ -1,11 +1,11 @@
 //! The layers of the diagram that stay while the run plays: grid, bands, lanes, arrows, dots and
 //! labels.
 
-use litemap::LiteMap;
 use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::page::drawings::shapes::{Shape, class_if, draw_shapes};
 use crate::page::drawings::svg::{circle, cross, glyph, head, hue_class, kind_of, line, px, text};
 use crate::presentation::layout::Point;
 use crate::presentation::layout::axes::Axes;
@@ -120,42 +120,34 @@ fn hatch(id: &str, kind: BandKind) -> Option<String> {
 
 /// Every message. The group is drawn twice: once for the past and once, paler, for the future.
 pub fn arrows(props: &StaticLayerProps) -> Html {
-    let diagram = &props.diagram;
-    let shapes: Vec<Html> = if diagram.detail == Detail::Full {
-        diagram.arrows.iter().map(|shown| arrow(&props.cluster, shown)).collect()
-    } else {
-        bundled(&props.cluster, diagram)
-    };
-    html! { <g id={format!("{}-arrows", props.id)} class="arrows">{ for shapes }</g> }
+    let draw = if props.diagram.detail == Detail::Full { arrow } else { thin_line };
+    let shapes = props.diagram.arrows.iter().map(|shown| draw(&props.cluster, shown)).collect();
+    html! { <g id={format!("{}-arrows", props.id)} class="arrows">{ draw_shapes(shapes) }</g> }
 }
 
-pub fn arrow(cluster: &ClusterInfo, arrow: &Arrow) -> Html {
-    let (hue, _) = kind_of(cluster, arrow.kind, arrow.term);
-    let class = classes!(
+pub fn arrow(cluster: &ClusterInfo, arrow: &Arrow) -> Shape {
+    let mut shape = Shape::new(&[
         "arrow",
-        hue_class(hue),
-        arrow.delayed.then_some("delayed"),
-        arrow.duplicate.then_some("twin"),
-        arrow.unrelated.then_some("apart"),
-        (arrow.end == ArrowEnd::Unknown).then_some("unknown")
-    );
-    html! {
-        <g key={arrow.message} {class}>
-            <path d={shaft(arrow)} />
-            if arrow.end == ArrowEnd::Delivered {
-                <path class="head" d={head(arrow.from, arrow.to, HEAD)} />
-            }
-            if let Some(until) = arrow.waited_to {
-                <path class="waited" d={line(arrow.to, until)} />
-            }
-            if arrow.end == ArrowEnd::Lost {
-                <path class="cross" d={cross(arrow.to, 4.2)} />
-            }
-            if arrow.corrupt {
-                <path class="cross" d={cross(arrow.from.towards(arrow.to, 0.5), 2.2)} />
-            }
-        </g>
+        hue_class(kind_of(cluster, arrow.kind, arrow.term).0),
+        class_if(arrow.delayed, "delayed"),
+        class_if(arrow.duplicate, "twin"),
+        class_if(arrow.unrelated, "apart"),
+        class_if(arrow.end == ArrowEnd::Unknown, "unknown"),
+    ]);
+    shape.add("", shaft(arrow));
+    if arrow.end == ArrowEnd::Delivered {
+        shape.add("head", head(arrow.from, arrow.to, HEAD));
     }
+    if let Some(until) = arrow.waited_to {
+        shape.add("waited", line(arrow.to, until));
+    }
+    if arrow.end == ArrowEnd::Lost {
+        shape.add("cross", cross(arrow.to, 4.2));
+    }
+    if arrow.corrupt {
+        shape.add("cross", cross(arrow.from.towards(arrow.to, 0.5), 2.2));
+    }
+    shape
 }
 
 fn shaft(arrow: &Arrow) -> String {
@@ -176,23 +168,15 @@ fn shaft(arrow: &Arrow) -> String {
     )
 }
 
-/// One path for each colour, for diagrams with many messages.
-fn bundled(cluster: &ClusterInfo, diagram: &Diagram) -> Vec<Html> {
-    let mut paths: LiteMap<&str, String> = LiteMap::new();
-    let mut lost = String::new();
-    for arrow in &diagram.arrows {
-        let (hue, _) = kind_of(cluster, arrow.kind, arrow.term);
-        paths.entry(hue_class(hue)).or_default().push_str(&line(arrow.from, arrow.to));
-        if arrow.end == ArrowEnd::Lost {
-            lost.push_str(&cross(arrow.to, 2.0));
-        }
+/// A message in a diagram with many.
+fn thin_line(cluster: &ClusterInfo, arrow: &Arrow) -> Shape {
+    let hue = hue_class(kind_of(cluster, arrow.kind, arrow.term).0);
+    let mut shape = Shape::new(&["arrow bundle", hue]);
+    shape.add("", line(arrow.from, arrow.to));
+    if arrow.end == ArrowEnd::Lost {
+        shape.add("cross", cross(arrow.to, 2.0));
     }
-    let bundles = paths.into_iter().map(|(hue, d)| {
-        html! { <g class={classes!("arrow", "bundle", hue)}><path {d} /></g> }
-    });
-    let lost =
-        (!lost.is_empty()).then(|| html! { <g class="arrow"><path class="cross" d={lost} /></g> });
-    bundles.chain(lost).collect()
+    shape
 }
 
 #[derive(PartialEq)]
@@ -217,6 +201,7 @@ pub fn front(props: &FrontProps) -> Html {
             />
         }
     });
+    let dots = diagram.dots.iter().map(|shown| dot(&props.cluster, axes, shown));
     let words = diagram.bands.iter().filter_map(|band| band.label.as_ref());
     let notes = diagram.notes.iter().map(|note| {
         let class =
@@ -227,7 +212,7 @@ pub fn front(props: &FrontProps) -> Html {
         <svg class="layer front" width={px(axes.size.width)} height={px(axes.size.height)}>
             if diagram.detail == Detail::Full {
                 { for writes }
-                { for diagram.dots.iter().map(|shown| dot(&props.cluster, axes, shown)) }
+                { draw_shapes(dots.collect()) }
             } else {
                 <path class="write" d={small_writes.map(outline).collect::<String>()} />
                 { small_dots(diagram) }
@@ -250,9 +235,9 @@ fn small_dots(diagram: &Diagram) -> Html {
     html! { <path class="small-dots" {d} /> }
 }
 
-fn dot(cluster: &ClusterInfo, axes: &Axes, dot: &Dot) -> Html {
+fn dot(cluster: &ClusterInfo, axes: &Axes, dot: &Dot) -> Shape {
     let hue = dot.message_kind.map_or(Hue::Ink, |kind| kind_of(cluster, kind, dot.term).0);
-    let class = classes!("dot", hue_class(hue), dot.unrelated.then_some("apart"));
+    let mut shape = Shape::new(&["dot", hue_class(hue), class_if(dot.unrelated, "apart")]);
     let across = |by: f64| {
         if axes.down {
             Point::new(dot.at.x + by, dot.at.y)
@@ -260,46 +245,31 @@ fn dot(cluster: &ClusterInfo, axes: &Axes, dot: &Dot) -> Html {
             Point::new(dot.at.x, dot.at.y + by)
         }
     };
-    let shape = match dot.shape {
+    let bar = |half: f64| line(across(-half), across(half));
+    match dot.shape {
         // The band of the term is to be seen through its many messages.
-        DotShape::Full if dot.term.is_some() => {
-            html! { <path class="full" d={circle(dot.at, DOT / 2.5)} /> }
-        }
-        DotShape::Full => html! { <path class="full" d={circle(dot.at, DOT)} /> },
-        DotShape::Open if dot.kind == EventCategory::Start => {
-            html! { <path class="bar" d={line(across(-5.0), across(5.0))} /> }
-        }
-        DotShape::Open => html! { <path class="open" d={circle(dot.at, DOT - 0.4)} /> },
+        DotShape::Full if dot.term.is_some() => shape.add("full", circle(dot.at, DOT / 2.5)),
+        DotShape::Full => shape.add("full", circle(dot.at, DOT)),
+        DotShape::Open if dot.kind == EventCategory::Start => shape.add("bar", bar(5.0)),
+        DotShape::Open => shape.add("open", circle(dot.at, DOT - 0.4)),
         DotShape::Stub => {
             let (far, near) = (across(-17.0), across(-4.0));
-            html! {
-                <>
-                    <path class="stub" d={line(far, near)} />
-                    <path class="full" d={head(far, near, 6.5)} />
-                    <path class="open" d={circle(far, 2.2)} />
-                </>
-            }
+            shape.add("stub", line(far, near));
+            shape.add("full", head(far, near, 6.5));
+            shape.add("open", circle(far, 2.2));
         }
         DotShape::Record { forced } => {
             let class = if forced { "record" } else { "record lazy" };
-            html! { <path {class} d={glyph(Glyph::Square, dot.at, 4.2)} /> }
+            shape.add(class, glyph(Glyph::Square, dot.at, 4.2));
         }
-        DotShape::Bar => html! { <path class="bar" d={line(across(-4.5), across(4.5))} /> },
-        DotShape::Fault => html! { <path class="fault" d={line(across(-8.0), across(8.0))} /> },
-        DotShape::None => Html::default(),
-    };
-    html! {
-        <g key={dot.event} {class}>
-            { shape }
-            if dot.found {
-                <path class="found" d={circle(dot.at, 8.0)} />
-            }
-            if dot.culprit {
-                <path class="culprit" d={circle(dot.at, 7.5)} />
-            }
-            if dot.selected {
-                <path class="chosen" d={circle(dot.at, 6.5)} />
-            }
-        </g>
+        DotShape::Bar => shape.add("bar", bar(4.5)),
+        DotShape::Fault => shape.add("fault", bar(8.0)),
+        DotShape::None => {}
     }
+    let rings =
+        [(dot.found, "found", 8.0), (dot.culprit, "culprit", 7.5), (dot.selected, "chosen", 6.5)];
+    for (_, class, radius) in rings.into_iter().filter(|(is_marked, ..)| *is_marked) {
+        shape.add(class, circle(dot.at, radius));
+    }
+    shape
 }

@@ -34,7 +34,14 @@ fn opened(payload: &str) -> Model {
 
 /// Applies a message as the page does once all of its chunks have loaded.
 fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
-    update::update(model, msg).unwrap_or_else(|msg| update::editing::update(model, msg))
+    let generation = model.generation;
+    let cmds = update::update(model, msg).unwrap_or_else(|msg| update::editing::update(model, msg));
+    if model.has_script() && model.generation != generation {
+        // The store does so in a task of its own.
+        model.runs.iter().for_each(|run| _ = run.player.borrow_mut().advance(u32::MAX));
+        update::playhead::follow_simulation(model);
+    }
+    cmds
 }
 
 fn run(model: &Model) -> &Run {

@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
-use super::{opened, press, run, seek, update};
+use super::{fresh, opened, press, run, seek, update};
 use crate::page::derived::{DerivedState, LOG_ROWS, panels};
 use crate::page::editor::{Draft, EditorMsg};
 use crate::page::explorer::{ExplorerMsg, SCRIPT_ROUNDS};
 use crate::page::model::Model;
 use crate::page::msg::{Cmd, Msg};
+use crate::page::options::{Options, Start};
 use crate::page::update::playhead;
 use crate::presentation::search_job::{Outcome, Report};
 use crate::sim::fault::Fault;
@@ -95,6 +96,28 @@ fn the_search_is_of_what_the_script_asks_for_and_shows_what_it_finds() {
     update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report: Rc::new(report) }));
     assert!(model.generation > generation && run(&model).scenario.seed == 5);
     assert!(model.explorer.task.is_some(), "what was found is still told");
+}
+
+#[test]
+fn the_playhead_waits_for_a_script_that_is_not_simulated_yet() {
+    let costly = "for a in nodes { for b in nodes { let c = a == b } }";
+    let text = format!("node A {{ every t(1) {{ {costly} }} }}\nnode B * 39 {{ }}");
+    let simulate = |model: &mut Model| {
+        assert!(!model.finished());
+        while !run(model).player.borrow_mut().advance(u32::MAX).finished {}
+        playhead::follow_simulation(model);
+    };
+    let mut model = fresh(Options { start: Some(Start::Step(200)), ..Options::default() });
+    update(&mut model, Msg::FileRead { name: "a.sb".into(), bytes: text.clone().into_bytes() });
+    simulate(&mut model);
+    let at = run(&model).playhead;
+    assert_eq!(at.applied, 200);
+    // The second edit comes before the first run has reached the playhead.
+    write(&mut model, &(text.clone() + " "));
+    write(&mut model, &(text + "  "));
+    simulate(&mut model);
+    assert_eq!(run(&model).playhead, at);
+    assert!(model.announcement.starts_with(&at.time.to_string()), "{}", model.announcement);
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         Ok(cmds) => cmds,
         Err(msg) => update_page(model, msg),
     };
-    story::narrator::sync(model);
+    story::narrator::sync(model, &mut None, &|| true);
     cmds
 }
 
@@ -43,6 +43,26 @@ fn play_to_stop(model: &mut Model) {
         }
     }
     panic!("play never stops");
+}
+
+#[test]
+fn a_run_that_is_told_in_many_tasks_has_the_same_notes() {
+    let tell = |has_time: bool, edits: &[u64]| {
+        let (mut model, mut telling, mut tasks) = (story("paxos.crash"), None, 0);
+        for seed in edits {
+            update_page(&mut model, Msg::SeedChanged { seed: *seed });
+            story::narrator::sync(&mut model, &mut telling, &|| has_time);
+        }
+        while telling.is_some() {
+            story::narrator::sync(&mut model, &mut telling, &|| has_time);
+            tasks += 1;
+        }
+        (tasks, model.story.narration, model.story.schedule)
+    };
+    // What was begun for the first edit is given up.
+    let (at_once, divided) = (tell(true, &[7]), tell(false, &[5, 7]));
+    assert!(at_once.0 == 0 && divided.0 > 10 && at_once.1.difference.is_some());
+    assert_eq!((at_once.1, at_once.2), (divided.1, divided.2));
 }
 
 #[test]

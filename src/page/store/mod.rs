@@ -2,10 +2,13 @@
 //! only part of the page with side effects: it knows which chunks have loaded. The page is a view
 //! of it; the browser and its script interface talk to it.
 
+mod draw_queue;
+mod tasks;
+
 use std::cell::{Cell, Ref, RefCell};
 use std::rc::{Rc, Weak};
 
-use yew::Callback;
+use yew::{Callback, Html};
 
 use crate::chunk::File;
 use crate::page::context::Link;
@@ -14,6 +17,7 @@ use crate::page::lazy::{self, EDITING};
 use crate::page::model::{Model, SharedPlayer};
 use crate::page::msg::{Cmd, Msg};
 use crate::page::platform::PlatformHandle;
+use crate::page::store::tasks::{TASKS, Tasks};
 use crate::page::update::{fetch, playhead, update};
 
 /// The time in a frame for simulation.
@@ -34,6 +38,7 @@ pub struct Store {
     /// Chunks that are being loaded.
     coming: RefCell<Vec<&'static File>>,
     link: RefCell<Option<(LinkKey, Link)>>,
+    tasks: Tasks,
 }
 
 /// The scenario that a link was encoded for, and whether its whole run was known by then.
@@ -60,6 +65,7 @@ impl StoreHandle {
             unfinished: Cell::new(false),
             coming: RefCell::default(),
             link: RefCell::default(),
+            tasks: Tasks::default(),
         }))
     }
 }
@@ -108,28 +114,41 @@ impl Store {
 
     /// Applies the message to the model and runs the commands that follow.
     pub fn dispatch(&self, msg: Msg) {
-        let cmds = self.update(msg);
-        for cmd in cmds {
+        if let Some(tasks) = TASKS.get() {
+            return (tasks.dispatch)(self, msg);
+        }
+        for cmd in self.update(msg) {
             self.run(cmd);
         }
-        self.sync_story();
-        let missing = lazy::missing_chunks(&self.model.borrow());
-        for file in missing {
-            if !self.coming.borrow().contains(&file) {
-                self.coming.borrow_mut().push(file);
-                self.fetch(file, None);
-            }
-        }
-        self.ask_frames();
         self.show();
+    }
+
+    pub fn frame_arrived(&self, now_ms: f64) {
+        let has_script = self.model().has_script();
+        match TASKS.get().filter(|_| has_script) {
+            Some(tasks) => (tasks.script_frame)(self, now_ms),
+            None => self.dispatch(Msg::FrameArrived { now_ms }),
+        }
+    }
+
+    /// Lets a view wait for its turn to be drawn.
+    pub fn queued(self: &Rc<Store>, view: Html) -> Html {
+        match TASKS.get() {
+            Some(tasks) => (tasks.queued)(self, view),
+            None => view,
+        }
+    }
+
+    /// Whether the page shows all of the model as it is.
+    pub fn is_drawn(&self) -> bool {
+        self.tasks.is_idle() && !self.unfinished.get()
     }
 
     /// Messages that the first download does not handle wait for the chunk that does.
     fn update(&self, msg: Msg) -> Vec<Cmd> {
         let model = &mut *self.model.borrow_mut();
-        let story = EDITING.get().map(|editing| &editing.story);
-        let left = match story {
-            Some(story) => (story.update)(model, msg),
+        let left = match EDITING.get() {
+            Some(editing) => (editing.update_story)(model, msg),
             None => Err(msg),
         };
         let msg = match left {
@@ -143,17 +162,10 @@ impl Store {
         }
     }
 
-    /// Brings the story up to date with what the commands have simulated.
-    fn sync_story(&self) {
-        let Some(editing) = EDITING.get() else { return };
-        let cmds = (editing.story.sync)(&mut self.model.borrow_mut());
-        cmds.into_iter().for_each(|cmd| self.run(cmd));
-    }
-
     fn run(&self, cmd: Cmd) {
         let platform = self.platform();
         match (&platform, cmd) {
-            (Some(platform), Cmd::Simulate) => self.simulate(platform),
+            (_, Cmd::Simulate) => self.simulate(),
             (Some(platform), Cmd::DrawSeed) => {
                 if let Some(seed) = platform.fresh_seed() {
                     self.dispatch(Msg::SeedChanged { seed });
@@ -171,7 +183,16 @@ impl Store {
         }
     }
 
+    /// Asks for the chunks and the frames that the model needs, and draws the page.
     fn show(&self) {
+        let missing = lazy::missing_chunks(&self.model.borrow());
+        for file in missing {
+            if !self.coming.borrow().contains(&file) {
+                self.coming.borrow_mut().push(file);
+                self.fetch(file, None);
+            }
+        }
+        self.ask_frames();
         let refresh = self.refresh.borrow().clone();
         refresh.emit(());
         let watch = self.watch.borrow().clone();
@@ -181,20 +202,19 @@ impl Store {
     /// Runs `work` within this frame's time budget. `work` returns whether it has finished; if not,
     /// it is called again in the next frame.
     pub fn work(&self, work: impl FnOnce(&dyn Fn() -> bool) -> bool) {
-        let platform = self.platform();
-        let start_ms = platform.as_ref().map_or(0.0, |platform| platform.now_ms());
-        let has_time = || {
-            let platform = platform.as_ref();
-            platform.is_none_or(|platform| platform.now_ms() - start_ms < BUDGET_MS)
-        };
+        let start_ms = self.now_ms();
+        let has_time = || self.now_ms() - start_ms < BUDGET_MS;
         self.unfinished.set(!work(&has_time));
         self.ask_frames();
     }
 
+    fn now_ms(&self) -> f64 {
+        self.platform().map_or(0.0, |platform| platform.now_ms())
+    }
+
     fn ask_frames(&self) {
         if let Some(platform) = self.platform() {
-            let wanted = self.model.borrow().wants_frames() || self.unfinished.get();
-            platform.set_frames(wanted);
+            platform.set_frames(self.model.borrow().wants_frames() || !self.is_drawn());
         }
     }
 
@@ -209,32 +229,36 @@ impl Store {
             match then {
                 _ if !whole => store.dispatch(Msg::FetchFailed { then }),
                 Some(then) => store.dispatch(*then),
-                None => {
-                    // The story is told as soon as that is possible.
-                    store.sync_story();
-                    store.show();
-                }
+                None => match TASKS.get() {
+                    Some(tasks) => (tasks.follow_chunk)(&store),
+                    None => store.show(),
+                },
             }
         });
     }
 
-    fn simulate(&self, platform: &PlatformHandle) {
-        let runs = self.model.borrow().runs.iter().map(|run| run.player.clone()).collect();
-        let players: Vec<SharedPlayer> = runs;
-        let start_ms = platform.now_ms();
-        // An event of a thousand nodes may take a millisecond.
-        let mut events = 1;
+    fn players(&self) -> Vec<SharedPlayer> {
+        self.model.borrow().runs.iter().map(|run| run.player.clone()).collect()
+    }
+
+    fn simulate(&self) {
+        let (players, start_ms) = (self.players(), self.now_ms());
+        // An event of a thousand nodes may take a millisecond, and one of a script several.
+        let events_max = if self.model().has_script() { 1 } else { EVENTS_AT_ONCE };
+        let (mut events, mut spent_ms) = (1, 0.0);
         loop {
             // All sides advance at the same pace, so that none keeps the playhead waiting.
             let mut finished = true;
             for player in &players {
                 finished &= player.borrow_mut().advance(events).finished;
             }
-            events = EVENTS_AT_ONCE.min(events * 2);
-            if finished || platform.now_ms() - start_ms >= BUDGET_MS {
+            events = events_max.min(events * 2);
+            let before_ms = std::mem::replace(&mut spent_ms, self.now_ms() - start_ms);
+            // The next events will probably take as long as the last ones.
+            if finished || spent_ms + (spent_ms - before_ms) >= BUDGET_MS {
                 break;
             }
         }
-        playhead::take_in_progress(&mut self.model.borrow_mut());
+        playhead::follow_simulation(&mut self.model.borrow_mut());
     }
 }
