@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { deflateRawSync } from "node:zlib";
 import { BASE } from "./server.mjs";
 import { PATIENCE_MS, pause } from "./tab.mjs";
 
@@ -42,6 +43,9 @@ export async function reach(tab, what, test, argument) {
     await pause(since);
   }
 }
+
+/** The link to a script without requests. */
+export const linkTo = (text) => `own?text=${deflateRawSync(text).toString("base64url").replaceAll("-", "~")}&q=none`;
 
 export const button = (name) => `role=button|${name}`;
 

@@ -1,17 +1,18 @@
 #!/usr/bin/env node
 // A part of `make bench`: how long scripts hold the page up in Chromium, and how much memory they take.
 // Each is dropped on the page as a file; then the playhead jumps, the run plays, a long text is asked for,
-// a letter is typed, and every schedule is searched.
+// a letter is typed, every schedule is searched, the script is pasted, and a link to it is followed.
 //
 //     node tests/browser/script-costs.mjs [words in a script's name…]
 import { serve } from "./server.mjs";
 import { launch } from "./tab.mjs";
-import { button, open, reach, state } from "./acts.mjs";
+import { button, linkTo, open, reach, state } from "./acts.mjs";
 import { HOSTILE, ORDINARY } from "./hostile.mjs";
 
 const JUMPS_US = [25_000, 300_000, 100_000, 12_000];
 const REST_MS = 300;
 const PLAYED_MS = 1_500;
+const PASTED_MAX = 12_000;
 const FRAME_MS = 1000 / 60;
 
 const words = process.argv.slice(2);
@@ -52,6 +53,9 @@ async function measure(tab, script) {
     showing: () => show(tab),
     typing: () => untilNewRun(tab, () => tab.page.focus("#script").then(() => tab.type(" "))),
     searching: () => search(tab),
+    pasting: () => paste(tab, script),
+    // The script is read again, because its text differs by a space from all that were read.
+    following: () => untilNewRun(tab, () => visit(tab, linkTo(`${script}  `))),
   };
   const [longest, all] = [[], []];
   for (const [phase, work] of Object.entries(phases)) {
@@ -63,12 +67,29 @@ async function measure(tab, script) {
   return `longest task in ms: ${longest.join(", ")}; ${all.length} longer than a frame; ${megabytes} MB`;
 }
 
+function visit(tab, link) {
+  return tab.evaluate((link) => void (location.hash = link), link);
+}
+
 function drop(tab, script) {
   return untilNewRun(tab, () =>
     tab.evaluate((text) => {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([text], "script.sb"));
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+    }, script),
+  );
+}
+
+/** Over the example that the editor begins with. A long text stays the browser's own work. */
+async function paste(tab, script) {
+  await untilNewRun(tab, () => visit(tab, "own"));
+  if (script.length > PASTED_MAX) return;
+  await untilNewRun(tab, () =>
+    tab.evaluate((text) => {
+      const field = document.querySelector("#script");
+      field.value = text;
+      field.dispatchEvent(new InputEvent("input", { bubbles: true }));
     }, script),
   );
 }

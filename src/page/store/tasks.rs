@@ -96,6 +96,11 @@ fn follow_chunk(store: &Store) {
 /// Works for a frame once the browser has painted it. The run goes on only when the page shows all
 /// of it as it is, so that no view waits for ever.
 fn script_frame(store: &Store, now_ms: f64) {
+    // The last task asks for the next frame. Where timers are slower than frames, a new task in
+    // every frame would keep the page from ever being idle.
+    if store.tasks.postponed.get() > 0 {
+        return;
+    }
     postpone(store, move |store| {
         if store.tasks.is_idle() {
             dispatch(store, Msg::FrameArrived { now_ms });

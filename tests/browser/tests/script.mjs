@@ -1,15 +1,11 @@
 // A protocol of one's own: typing, erring, mending, searching, sharing.
 import assert from "node:assert/strict";
-import { deflateRawSync } from "node:zlib";
-import { axe, button, noOverflow, open, reach, simulated, state } from "../acts.mjs";
+import { axe, button, linkTo, noOverflow, open, reach, simulated, state } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
 const FIELD = "#script";
 /** The script that the page begins with: a question and its answer. */
 const FIRST = "own";
-
-/** The link to a script without requests. */
-const linkTo = (text) => `own?text=${deflateRawSync(text).toString("base64url").replaceAll("-", "~")}&q=none`;
 
 const script = (tab) => tab.evaluate(() => document.querySelector("#script").value);
 
@@ -295,12 +291,15 @@ export default [
   {
     name: "script: it is drawn bit by bit, and the page ends the same on a fast and on a slow machine",
     async run(tab) {
-      const link = linkTo("node A * 9 { on start { send Hi() to others }\non Hi() { } }");
+      const link = linkTo("node A * 6 { on start { send Hi() to others }\non Hi() { } }");
       await tab.page.addInitScript(() => {
         // Each look at the clock takes no time, or more than the page gives to a task.
         const step = location.search.includes("slow") ? 5 : 0;
         let now = 0;
         performance.now = () => (now += step);
+        // On the slow machine a timer takes longer than a frame.
+        const setTimer = window.setTimeout.bind(window);
+        window.setTimeout = (work, ms) => setTimer(work, ms || 4 * step);
         window.__added = [];
         new MutationObserver((changes) => {
           const rows = changes.filter(({ target }) => target.matches?.(".log ol")).flatMap((one) => [...one.addedNodes]);
@@ -313,8 +312,8 @@ export default [
         await tab.find(".code .line");
         await simulated(tab);
         const mostRows = await tab.evaluate(() => Math.max(...window.__added));
-        assert.equal(await tab.count(".log ol > li"), 81);
-        assert.ok(mostRows > 0 && mostRows <= (machine === "fast" ? 32 : 1), `${machine}: ${mostRows} rows at once`);
+        assert.equal(await tab.count(".log ol > li"), 36);
+        assert.ok(mostRows > 0 && mostRows <= (machine === "fast" ? 16 : 1), `${machine}: ${mostRows} rows at once`);
         shown.push(await tab.steady("the page", () => document.querySelector("main").innerHTML));
       }
       assert.equal(shown[1], shown[0]);
