@@ -51,7 +51,7 @@ async function measure(tab, script) {
       await tab.evaluate(() => window.splitbrain.pause());
     },
     showing: () => show(tab),
-    typing: () => untilNewRun(tab, () => tab.page.focus("#script").then(() => tab.type(" "))),
+    typing: () => type(tab),
     searching: () => search(tab),
     pasting: () => paste(tab, script),
     // The script is read again, because its text differs by a space from all that were read.
@@ -95,8 +95,12 @@ async function paste(tab, script) {
 }
 
 async function show(tab) {
-  if (await tab.count(".code.folded")) await tab.click(button("Show the script"));
+  if (await tab.count(".code.folded button")) await tab.click(button("Show the script"));
   await tab.page.waitForTimeout(REST_MS);
+}
+
+async function type(tab) {
+  if (await tab.count("#script")) await untilNewRun(tab, () => tab.page.focus("#script").then(() => tab.type(" ")));
 }
 
 async function search(tab) {

@@ -4,5 +4,6 @@ pub mod asked_for;
 pub mod dialog;
 pub mod icon;
 pub mod memo;
+pub mod reveal;
 pub mod sentence;
 pub mod switch;

@@ -50,16 +50,22 @@ pub fn at(point: Point) -> String {
 }
 
 pub fn line(from: Point, to: Point) -> String {
-    path(&[("M", from.x), (" ", from.y), ("L", to.x), (" ", to.y)])
+    polyline(&[from, to])
 }
 
 pub fn polyline(points: &[Point]) -> String {
-    let mut path = String::new();
+    let mut path = String::with_capacity(12 * points.len());
     for (index, point) in points.iter().enumerate() {
         path.push(if index == 0 { 'M' } else { 'L' });
-        path.push_str(&at(*point));
+        add_px(&mut path, point.x);
+        path.push(' ');
+        add_px(&mut path, point.y);
     }
     path
+}
+
+fn polygon(corners: &[Point]) -> String {
+    polyline(corners) + "z"
 }
 
 /// An arrowhead at the end of a line.
@@ -68,7 +74,7 @@ pub fn head(from: Point, tip: Point, length: f64) -> String {
     let back = tip.along(direction, -length);
     let aside = direction.turned();
     let (left, right) = (back.along(aside, length * 0.45), back.along(aside, -length * 0.45));
-    format!("M{}L{}L{}z", at(tip), at(left), at(right))
+    polygon(&[tip, left, right])
 }
 
 pub fn cross(centre: Point, half: f64) -> String {
@@ -79,20 +85,18 @@ pub fn cross(centre: Point, half: f64) -> String {
 /// The outline of a message type's glyph.
 pub fn glyph(glyph: Glyph, centre: Point, half: f64) -> String {
     let Point { x, y } = centre;
-    let corner = |dx: f64, dy: f64| at(Point::new(x + dx * half, y + dy * half));
+    let corner = |dx: f64, dy: f64| Point::new(x + dx * half, y + dy * half);
     match glyph {
         Glyph::Disc | Glyph::Ring => circle(centre, half),
         Glyph::Square => {
             let d = 0.88;
-            format!("M{}L{}L{}L{}z", corner(-d, -d), corner(d, -d), corner(d, d), corner(-d, d))
+            polygon(&[corner(-d, -d), corner(d, -d), corner(d, d), corner(-d, d)])
         }
         Glyph::Diamond => {
             let d = 1.22;
-            format!("M{}L{}L{}L{}z", corner(0., -d), corner(d, 0.), corner(0., d), corner(-d, 0.))
+            polygon(&[corner(0., -d), corner(d, 0.), corner(0., d), corner(-d, 0.)])
         }
-        Glyph::Triangle => {
-            format!("M{}L{}L{}z", corner(0.0, -1.2), corner(1.1, 0.8), corner(-1.1, 0.8))
-        }
+        Glyph::Triangle => polygon(&[corner(0.0, -1.2), corner(1.1, 0.8), corner(-1.1, 0.8)]),
     }
 }
 

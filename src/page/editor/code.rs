@@ -27,6 +27,8 @@ const REPLAYED_MAX: usize = 3;
 /// to lay it out, and nobody's link is to hold the page up.
 const UNASKED_LINES_MAX: usize = 300;
 const UNASKED_BYTES_MAX: usize = 12_000;
+/// A script with more lines is not shown at all. Within its 32 KB, most of them are empty.
+const ASKED_LINES_MAX: usize = 2_000;
 
 #[derive(PartialEq)]
 pub struct CodeProps {
@@ -102,8 +104,12 @@ fn use_code(props: &CodeProps) -> Html {
 fn folded(ui: &UiContext, line_count: usize, show: Callback<MouseEvent>) -> Html {
     html! {
         <div class="code folded">
-            <p>{ words::long_script(line_count, ui.lang) }</p>
-            <button type="button" onclick={show}>{ ui.t(words::SHOW_SCRIPT) }</button>
+            if line_count > ASKED_LINES_MAX {
+                <p>{ words::too_many_lines(line_count, ui.lang) }</p>
+            } else {
+                <p>{ words::long_script(line_count, ui.lang) }</p>
+                <button type="button" onclick={show}>{ ui.t(words::SHOW_SCRIPT) }</button>
+            }
         </div>
     }
 }

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::lang::StaticText;
 use crate::page::context::UiContext;
-use crate::page::controls::memo::memo_with_hooks;
+use crate::page::controls::memo::memo_in_list;
+use crate::page::controls::reveal::reveal;
 use crate::page::msg::Msg;
 use crate::page::strings;
 use crate::page::strings::rounds::in_words;
@@ -38,8 +38,9 @@ pub fn inspector(props: &InspectorProps) -> Html {
         .filter_map(|(id, view)| Some((props.cluster.nodes.get(id.index())?, id, view)));
     let cards = shown.map(|(cluster, id, view)| {
         let selected = props.selected == Some(*id);
-        ui.drawer.draw(card(
+        ui.drawer.draw(memo_in_list(
             u32::from(id.0),
+            card,
             CardProps {
                 ui: ui.clone(),
                 name: cluster.name.clone().into(),
@@ -74,28 +75,15 @@ pub struct CardProps {
     pub imported: bool,
 }
 
-pub fn card(key: u32, props: CardProps) -> Html {
-    memo_with_hooks(key.into(), |props, ctx| use_card(props).run(ctx), props)
-}
-
-#[hook]
-fn use_card(props: &CardProps) -> Html {
+fn card(props: &CardProps) -> Html {
     let (ui, view) = (&props.ui, &props.view);
     let down = view.status == Status::Crashed;
-    let frame = use_node_ref();
-    {
-        let (frame, platform) = (frame.clone(), ui.platform.clone());
-        use_effect_with(props.selected, move |selected| {
-            if *selected {
-                platform.reveal(&frame);
-            }
-        });
-    }
+    let frame = NodeRef::default();
     let class = classes!("card", props.selected.then_some("sel"), down.then_some("down"));
     let msg =
         if props.selected { Msg::Deselected } else { Msg::NodeSelected { node: props.cluster.id } };
     html! {
-        <div ref={frame} {class}>
+        <div ref={frame.clone()} {class}>
             <h3>
                 <button
                     type="button" aria-pressed={props.selected.to_string()}
@@ -113,6 +101,9 @@ fn use_card(props: &CardProps) -> Html {
             </h3>
             if props.open {
                 { body(props) }
+            }
+            if props.selected {
+                { reveal(ui, &frame) }
             }
         </div>
     }

@@ -3,11 +3,11 @@
 
 use std::rc::Rc;
 
-use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::page::context::UiContext;
-use crate::page::controls::memo::memo_with_hooks;
+use crate::page::controls::memo::memo_in_list;
+use crate::page::controls::reveal::reveal;
 use crate::page::derived::LogPage;
 use crate::page::msg::Msg;
 use crate::page::strings;
@@ -34,8 +34,9 @@ pub fn log(props: &LogProps) -> Html {
     let rows = page.rows.iter().map(|event| {
         let index = event.index;
         let culprit = props.culprits.iter().any(|culprit| culprit.index == index);
-        ui.drawer.draw(row(
+        ui.drawer.draw(memo_in_list(
             index,
+            row,
             RowProps {
                 ui: ui.clone(),
                 cluster: props.cluster.clone(),
@@ -96,22 +97,9 @@ pub struct RowProps {
     pub found: bool,
 }
 
-pub fn row(key: u32, props: RowProps) -> Html {
-    memo_with_hooks(key.into(), |props, ctx| use_row(props).run(ctx), props)
-}
-
-#[hook]
-fn use_row(props: &RowProps) -> Html {
+fn row(props: &RowProps) -> Html {
     let (ui, event) = (&props.ui, &props.event);
-    let frame = use_node_ref();
-    {
-        let (frame, platform) = (frame.clone(), ui.platform.clone());
-        use_effect_with(props.now || props.selected, move |look| {
-            if *look {
-                platform.reveal(&frame);
-            }
-        });
-    }
+    let frame = NodeRef::default();
     let class = classes!(
         props.ahead.then_some("ahead"),
         props.now.then_some("now"),
@@ -124,7 +112,7 @@ fn use_row(props: &RowProps) -> Html {
     let text = if props.selected { event.text.clone() } else { sentences::shortened(&event.text) };
     let details = event.details.iter().map(|detail| html! { <li>{ detail }</li> });
     html! {
-        <li ref={frame} {class} aria-current={props.now.then_some("step")}>
+        <li ref={frame.clone()} {class} aria-current={props.now.then_some("step")}>
             <button
                 type="button"
                 onclick={ui.on_click(Msg::EventClicked { event: event.index })}
@@ -143,6 +131,9 @@ fn use_row(props: &RowProps) -> Html {
             </button>
             if props.selected && !event.details.is_empty() {
                 <ul class="details mono">{ for details }</ul>
+            }
+            if props.now || props.selected {
+                { reveal(ui, &frame) }
             }
         </li>
     }

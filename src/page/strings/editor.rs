@@ -5,7 +5,7 @@ use crate::page::drawings::ring_labels::grouped;
 use crate::script::error::ScriptError;
 
 words! {
-    OWN_PROTOCOL: "Your own protocol", "你自己的协议";
+    OWN_PROTOCOL: "Your own protocol", "自定义协议";
     SCRIPT: "Script", "脚本";
     PICTURE: "Picture", "画面";
     LANGUAGE: "Language", "语言说明";
@@ -75,6 +75,18 @@ pub fn at_line(line: u32, lang: Lang) -> String {
     match lang {
         Lang::En => format!("Line {line}: "),
         Lang::Zh => format!("第 {line} 行："),
+    }
+}
+
+pub fn too_many_lines(lines: usize, lang: Lang) -> String {
+    let count = grouped(lines as u64);
+    match lang {
+        Lang::En => format!(
+            "This script has {count} lines, too many to show here. “Share” saves it as a file."
+        ),
+        Lang::Zh => {
+            format!("这个脚本有 {count} 行，太多了，无法在这里显示。可以通过“分享”把它存为文件。")
+        }
     }
 }
 

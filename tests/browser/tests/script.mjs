@@ -98,6 +98,9 @@ export default [
       await write(tab, "t(50)", "t(70)");
       await rerun(tab, before.link);
       assert.equal(await script(tab), text.replace("t(50)", "t(70)"));
+      await tab.evaluate((link) => window.splitbrain.load(link), linkTo(text.replaceAll("// a remark", "\n".repeat(9))));
+      assert.match(await tab.text(".code.folded"), /4\D002 lines, too many to show/);
+      assert.equal(await tab.count(`${FIELD}, .code.folded button`), 0);
     },
   },
   {
@@ -308,12 +311,17 @@ export default [
       });
       const shown = [];
       for (const machine of ["fast", "slow"]) {
-        await open(tab, link, `?t=5&machine=${machine}`);
+        await open(tab, link, `?t=9&machine=${machine}`);
         await tab.find(".code .line");
         await simulated(tab);
         const mostRows = await tab.evaluate(() => Math.max(...window.__added));
         assert.equal(await tab.count(".log ol > li"), 36);
         assert.ok(mostRows > 0 && mostRows <= (machine === "fast" ? 16 : 1), `${machine}: ${mostRows} rows at once`);
+        const isInView = () => {
+          const [row, list] = [".log li.now", ".log .scroll"].map((one) => document.querySelector(one).getBoundingClientRect());
+          return row.top >= list.top - 1 && row.bottom <= list.bottom + 1;
+        };
+        assert.ok(await tab.evaluate(isInView), `${machine}: the list shows the present event`);
         shown.push(await tab.steady("the page", () => document.querySelector("main").innerHTML));
       }
       assert.equal(shown[1], shown[0]);

@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use crate::page::drawings::cluster::ClusterProps;
 use crate::page::drawings::labels;
+use crate::page::drawings::shapes::{Shape, class_if, draw_shapes};
 use crate::page::drawings::svg::{
-    at, circle, cross, glyph, head, hue_class, is_press, kind_of, line, px, screen, text,
+    at, circle, cross, glyph, head, hue_class, is_press, kind_of, line, polyline, px, screen, text,
 };
 use crate::presentation::layout::Point;
 use crate::presentation::layout::cluster_map::ClusterMap;
@@ -67,24 +68,20 @@ fn crowd(
     element: &NodeRef,
 ) -> Html {
     let half = glyph_px(map, &props.picture);
-    // The trails and the signs of each colour; hollow, waiting and lost ones are apart.
-    let mut groups: Vec<([&'static str; 3], String, String)> = Vec::new();
+    let (mut trails, mut signs) = (Vec::new(), Vec::new());
     for (spot, flying) in messages {
-        let (hue, shape) = kind_of(&props.cluster, flying.kind, flying.term);
-        let (look, sign) = match shape {
-            _ if flying.lost => ("", "cross"),
-            _ if flying.waiting => ("waiting", "glyph"),
-            Glyph::Ring => ("ring", "glyph"),
-            _ => ("", "glyph"),
+        let (hue, outline) = kind_of(&props.cluster, flying.kind, flying.term);
+        let (look, class, outline) = match outline {
+            _ if flying.lost => ("", "cross", cross(spot.at, half)),
+            _ if flying.waiting => ("waiting", "glyph", glyph(outline, spot.at, half)),
+            _ => (class_if(outline == Glyph::Ring, "ring"), "glyph", glyph(outline, spot.at, half)),
         };
-        let key = [hue_class(hue), look, sign];
-        let place = groups.iter().position(|(known, ..)| *known == key).unwrap_or_else(|| {
-            groups.push((key, String::new(), String::new()));
-            groups.len() - 1
-        });
-        let (_, trails, signs) = &mut groups[place];
-        *trails += &line(spot.trail.0, spot.trail.1);
-        *signs += &if flying.lost { cross(spot.at, half) } else { glyph(shape, spot.at, half) };
+        let mut trail = Shape::new(&["trail", hue_class(hue)]);
+        trail.add("", line(spot.trail.0, spot.trail.1));
+        trails.push(trail);
+        let mut sign = Shape::new(&[hue_class(hue), look]);
+        sign.add(class, outline);
+        signs.push(sign);
     }
     let places: Vec<_> = messages.iter().map(|(spot, flying)| (spot.at, flying.message)).collect();
     let (surface, element) = (props.surface.clone(), element.clone());
@@ -96,12 +93,7 @@ fn crowd(
             on_message.emit((*id, Some(screen(&event))));
         }
     };
-    let trails = groups.iter().map(|([hue, ..], trails, _)| (["trail", hue, ""], trails));
-    let signs = groups.iter().map(|(key, _, signs)| (*key, signs));
-    let paths = trails.chain(signs).map(|([first, second, class], d)| {
-        html! { <g class={format!("{first} {second}")}><path {class} d={d.clone()} /></g> }
-    });
-    html! { <g class="together" {onclick}>{ for paths }</g> }
+    html! { <g class="together" {onclick}>{ draw_shapes(trails) }{ draw_shapes(signs) }</g> }
 }
 
 fn trail(props: &ClusterProps, spot: &PlacedMessage, flying: &InFlightMessage) -> Html {
@@ -180,6 +172,6 @@ fn message(
 
 /// A zigzag line through the sign of a damaged message.
 fn zigzag(centre: Point, half: f64) -> String {
-    let p = |dx: f64, dy: f64| at(Point::new(centre.x + dx * half, centre.y + dy * half));
-    format!("M{}L{}L{}L{}", p(0.3, -1.5), p(-0.4, -0.3), p(0.4, 0.3), p(-0.3, 1.5))
+    let p = |dx: f64, dy: f64| Point::new(centre.x + dx * half, centre.y + dy * half);
+    polyline(&[p(0.3, -1.5), p(-0.4, -0.3), p(0.4, 0.3), p(-0.3, 1.5)])
 }

@@ -6,7 +6,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::page::drawings::shapes::{Shape, class_if, draw_shapes};
-use crate::page::drawings::svg::{circle, cross, glyph, head, hue_class, kind_of, line, px, text};
+use crate::page::drawings::svg::{
+    at, circle, cross, glyph, head, hue_class, kind_of, line, px, text,
+};
 use crate::presentation::layout::Point;
 use crate::presentation::layout::axes::Axes;
 use crate::presentation::layout::diagram::{
@@ -157,15 +159,7 @@ fn shaft(arrow: &Arrow) -> String {
     let middle = arrow.from.towards(arrow.to, 0.5);
     let aside = arrow.from.direction(arrow.to).turned();
     let out = middle.along(aside, -arrow.bow * 2.0);
-    format!(
-        "M{} {}Q{} {} {} {}",
-        px(arrow.from.x),
-        px(arrow.from.y),
-        px(out.x),
-        px(out.y),
-        px(arrow.to.x),
-        px(arrow.to.y)
-    )
+    format!("M{}Q{} {}", at(arrow.from), at(out), at(arrow.to))
 }
 
 /// A message in a diagram with many.
