@@ -54,7 +54,7 @@ async function measure(tab, script) {
     typing: () => type(tab),
     searching: () => search(tab),
     pasting: () => paste(tab, script),
-    // The script is read again, because its text differs by a space from all that were read.
+    // The script is read again, because its text differs by spaces from all that were read.
     following: () => untilNewRun(tab, () => visit(tab, linkTo(`${script}  `))),
   };
   const [longest, all] = [[], []];

@@ -62,6 +62,11 @@ pub fn spent_ms(store: &Store) -> f64 {
     store.now_ms() - store.tasks.began_ms.get()
 }
 
+/// The model can't be asked for `has_script` here: it is borrowed while its run is told.
+fn has_time(store: &Store, has_script: bool) -> bool {
+    !has_script || spent_ms(store) < TASK_MS
+}
+
 fn dispatch(store: &Store, msg: Msg) {
     store.tasks.began_ms.set(store.now_ms());
     while run_waiting(store) {}
@@ -114,7 +119,7 @@ fn script_frame(store: &Store, now_ms: f64) {
 /// least one step, however slow the machine is.
 fn follow_model(store: &Store) {
     let has_script = store.model().has_script();
-    while !has_script || spent_ms(store) < TASK_MS {
+    while has_time(store, has_script) {
         if !take_step(store) {
             return;
         }
@@ -137,7 +142,7 @@ fn take_step(store: &Store) -> bool {
     }
     let mut telling = store.tasks.telling.take();
     let has_script = store.model().has_script();
-    let has_time = || !has_script || spent_ms(store) < TASK_MS;
+    let has_time = || has_time(store, has_script);
     let cmds = narrator::sync(&mut store.model.borrow_mut(), &mut telling, &has_time);
     store.tasks.is_told.set(telling.is_none());
     store.tasks.telling.replace(telling);
