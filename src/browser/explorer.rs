@@ -11,10 +11,10 @@ use web_sys::{Element, MessageEvent, Worker, WorkerOptions, WorkerType};
 use crate::browser::time_slices::TimeSlices;
 use crate::browser::worker::{FAILED, PAUSE, READY, RESUME};
 use crate::browser::{document, later};
-use crate::page::editor::OWN;
 use crate::page::explorer::ExplorerMsg;
 use crate::page::explorer::engine::Engine;
 use crate::page::lazy::EXPLORE;
+use crate::page::model::Run;
 use crate::page::msg::Msg;
 use crate::page::store::Store;
 use crate::page::strings::explorer::SCRIPT_NEEDS_WORKER;
@@ -238,7 +238,7 @@ impl Explorer {
     /// Searches in slices of time, unless it is a script: one state of it may take seconds.
     fn run_on_main_thread(self: &Rc<Explorer>, request: &JobRequest) {
         let Some(store) = self.store.upgrade() else { return };
-        let is_script = store.model().run().is_some_and(|run| run.scenario.protocol == OWN);
+        let is_script = store.model().run().is_some_and(Run::is_script);
         if is_script {
             let why = SCRIPT_NEEDS_WORKER.get(store.model().lang);
             // The page may still be busy with the click that began the search.

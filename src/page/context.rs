@@ -6,13 +6,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::lang::{Lang, StaticText};
-use crate::page::controls::memo::Drawer;
+use crate::page::controls::memo::DrawQueueHandle;
 use crate::page::derived::DerivedState;
 use crate::page::drawings::cluster::Pressed;
 use crate::page::drawings::spacetime::WindowRequest;
 use crate::page::drawings::spacetime::lane_layer::LaneLayerProps;
 use crate::page::drawings::surface::SurfaceHandle;
-use crate::page::editor::OWN;
 use crate::page::model::{Model, Problem, Run};
 use crate::page::msg::Msg;
 use crate::page::platform::PlatformHandle;
@@ -29,7 +28,7 @@ pub struct UiContext {
     pub send: Callback<Msg>,
     pub platform: PlatformHandle,
     pub surface: SurfaceHandle,
-    pub drawer: Drawer,
+    pub draw_queue: DrawQueueHandle,
     pub editable: bool,
 }
 
@@ -231,7 +230,7 @@ impl RenderContext<'_> {
 
     /// The editor, if the run is that of a script.
     pub fn editor(&self) -> Option<&'static EditorViews> {
-        self.loaded.editor.filter(|_| self.run.scenario.protocol == OWN)
+        self.loaded.editor.filter(|_| self.run.is_script())
     }
 
     /// The panel beside an imported trace; nothing until its chunk has loaded.

@@ -19,7 +19,7 @@ use crate::page::derived::lanes::LaneState;
 use crate::page::derived::logs::LogState;
 use crate::page::derived::ring::RingState;
 use crate::page::derived::{self, DerivedState};
-use crate::page::editor::{OWN, column};
+use crate::page::editor::column;
 use crate::page::explorer::engine::{self, Engine, ScenarioLinks};
 use crate::page::figure;
 use crate::page::gallery;
@@ -236,7 +236,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     if model.run().is_some() && needs_full_page(model) && !FULL_PAGE.file.is_here() {
         missing.push(FULL_PAGE.file);
     }
-    let is_written = |run: &Run| run.scenario.protocol == OWN && model.layer() == Layer::Full;
+    let is_written = |run: &Run| run.is_script() && model.layer() == Layer::Full;
     if !EDITOR.file.is_here() && model.run().is_some_and(is_written) {
         missing.push(EDITOR.file);
     }

@@ -21,6 +21,11 @@ impl Run {
         Moment { applied: self.player.borrow().events_until(time), time }
     }
 
+    /// Whether its protocol is one that a user may have written.
+    pub fn is_script(&self) -> bool {
+        self.scenario.protocol == OWN
+    }
+
     pub fn until(&self) -> Time {
         self.scenario.until
     }
@@ -49,15 +54,14 @@ impl Model {
         self.run().is_some() && (self.playing || !self.finished())
     }
 
-    /// Whether a side runs a protocol that a user may have written.
     pub fn has_script(&self) -> bool {
-        self.runs.iter().any(|run| run.scenario.protocol == OWN)
+        self.runs.iter().any(Run::is_script)
     }
 
     /// Whether the run has a hash ring, shown or not.
     pub fn has_ring(&self) -> bool {
         // A script has none, and looking would run it again.
-        let run = self.run().filter(|run| run.scenario.protocol != OWN);
+        let run = self.run().filter(|run| !run.is_script());
         run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
     }
 

@@ -14,7 +14,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::page::context::{DrawingCallbacks, UiContext};
-use crate::page::controls::memo::Drawer;
+use crate::page::controls::memo::DrawQueueHandle;
 use crate::page::derived::DerivedState;
 use crate::page::drawings::spacetime::WindowRequest;
 use crate::page::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
@@ -75,7 +75,7 @@ impl Component for App {
             send: self.send.clone(),
             platform,
             surface,
-            drawer: Drawer(model.has_script().then(|| self.queued.clone())),
+            draw_queue: DrawQueueHandle(model.has_script().then(|| self.queued.clone())),
             editable: model.editable(),
         };
         frame::page(&ui, &model, link.as_ref(), &self.sides, lazy::loaded_views())

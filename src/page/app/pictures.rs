@@ -67,7 +67,7 @@ pub fn cluster(context: &RenderContext) -> Html {
     });
     let canvas = html! {
         <div class="canvas">
-            { ui.drawer.draw(cluster::cluster(props)) }
+            { ui.draw_queue.draw(cluster::cluster(props)) }
         </div>
     };
     if derived.logs.logs.is_none() || model.layout == Layout::Narrow {
@@ -99,7 +99,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
     let told = model.story.picture.as_ref().filter(|_| context.has_focus());
     let props = yew::props!(SpacetimeProps {
         surface: ui.surface.clone(),
-        drawer: ui.drawer.clone(),
+        draw_queue: ui.draw_queue.clone(),
         lang: ui.lang,
         cluster: run.cluster.clone(),
         until,
@@ -126,7 +126,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
     html! {
         <section class="time" aria-label={name}>
             { context.loaded.lanes.map(|views| (views.verdicts)(context)).unwrap_or_default() }
-            { ui.drawer.draw(spacetime(props)) }
+            { ui.draw_queue.draw(spacetime(props)) }
         </section>
     }
 }

@@ -103,9 +103,9 @@ pub fn memo_with_hooks<P: PartialEq + 'static>(
 
 /// Draws a view at once, or lets it wait in the store's queue.
 #[derive(Clone, Default, PartialEq)]
-pub struct Drawer(pub Option<Callback<Html, Html>>);
+pub struct DrawQueueHandle(pub Option<Callback<Html, Html>>);
 
-impl Drawer {
+impl DrawQueueHandle {
     pub fn draw(&self, view: Html) -> Html {
         match &self.0 {
             Some(queued) => queued.emit(view),

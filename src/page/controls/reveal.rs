@@ -11,7 +11,8 @@ use crate::page::platform::PlatformHandle;
 /// that were waiting, which may still move the item.
 pub fn reveal(ui: &UiContext, item: &NodeRef) -> Html {
     let props = (ui.platform.clone(), item.clone());
-    ui.drawer.draw(memo_with_hooks("reveal".into(), |props, ctx| use_reveal(props).run(ctx), props))
+    let view = memo_with_hooks("reveal".into(), |props, ctx| use_reveal(props).run(ctx), props);
+    ui.draw_queue.draw(view)
 }
 
 #[hook]

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-/// The number of shapes up to which each is an element of its own. A browser takes about as long
-/// for an element as for a path through a hundred points.
+/// The number of shapes up to which each is an element of its own. A browser lays out and paints
+/// one long path sooner than many short ones.
 const SINGLE_MAX: usize = 60;
 
 /// A group of paths.

@@ -27,7 +27,8 @@ const REPLAYED_MAX: usize = 3;
 /// to lay it out, and nobody's link is to hold the page up.
 const UNASKED_LINES_MAX: usize = 300;
 const UNASKED_BYTES_MAX: usize = 12_000;
-/// A script with more lines is not shown at all. Within its 32 KB, most of them are empty.
+/// A script with more lines is not shown at all. Within 32 KB, its lines are 16 bytes or less
+/// on average.
 const ASKED_LINES_MAX: usize = 2_000;
 
 #[derive(PartialEq)]
@@ -138,7 +139,7 @@ fn field(props: &CodeProps, on_key: Callback<KeyboardEvent>) -> Html {
     let blocks = std::iter::from_fn(|| {
         let block: Vec<(usize, Line)> = lines.by_ref().take(BLOCK_LINES).collect();
         let first = block.first()?.0 as u32;
-        Some(ui.drawer.draw(memo_in_list(first, draw_block, Block(block))))
+        Some(ui.draw_queue.draw(memo_in_list(first, draw_block, Block(block))))
     });
     html! {
         <div class="code" data-scroll="y">

@@ -38,7 +38,7 @@ pub fn inspector(props: &InspectorProps) -> Html {
         .filter_map(|(id, view)| Some((props.cluster.nodes.get(id.index())?, id, view)));
     let cards = shown.map(|(cluster, id, view)| {
         let selected = props.selected == Some(*id);
-        ui.drawer.draw(memo_in_list(
+        ui.draw_queue.draw(memo_in_list(
             u32::from(id.0),
             card,
             CardProps {

@@ -34,7 +34,7 @@ pub fn log(props: &LogProps) -> Html {
     let rows = page.rows.iter().map(|event| {
         let index = event.index;
         let culprit = props.culprits.iter().any(|culprit| culprit.index == index);
-        ui.drawer.draw(memo_in_list(
+        ui.draw_queue.draw(memo_in_list(
             index,
             row,
             RowProps {

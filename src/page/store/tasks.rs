@@ -46,7 +46,7 @@ pub struct Tasks {
     /// Commands that can wait for another task, but not for another message.
     waiting: RefCell<VecDeque<Cmd>>,
     /// Whether the story is up to date with the last message.
-    is_told: Cell<bool>,
+    is_story_synced: Cell<bool>,
     telling: RefCell<Option<Telling>>,
     pub draw_queue: DrawQueue,
 }
@@ -87,14 +87,14 @@ fn dispatch(store: &Store, msg: Msg) {
     if let Some(platform) = store.platform().filter(|_| is_new && had_script) {
         platform.later(FREED_AFTER_MS, Box::new(move || drop(players)));
     }
-    store.tasks.is_told.set(false);
+    store.tasks.is_story_synced.set(false);
     follow_model(store);
 }
 
 /// Shows what a chunk that has just loaded makes possible, for instance the story.
 fn follow_chunk(store: &Store) {
     store.tasks.began_ms.set(store.now_ms());
-    store.tasks.is_told.set(false);
+    store.tasks.is_story_synced.set(false);
     follow_model(store);
 }
 
@@ -136,7 +136,7 @@ fn take_step(store: &Store) -> bool {
     if run_waiting(store) {
         return true;
     }
-    if store.tasks.is_told.get() {
+    if store.tasks.is_story_synced.get() {
         store.show();
         return false;
     }
@@ -144,7 +144,7 @@ fn take_step(store: &Store) -> bool {
     let has_script = store.model().has_script();
     let has_time = || has_time(store, has_script);
     let cmds = narrator::sync(&mut store.model.borrow_mut(), &mut telling, &has_time);
-    store.tasks.is_told.set(telling.is_none());
+    store.tasks.is_story_synced.set(telling.is_none());
     store.tasks.telling.replace(telling);
     cmds.into_iter().for_each(|cmd| store.run(cmd));
     true

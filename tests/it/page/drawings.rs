@@ -13,7 +13,7 @@ use std::task::{Context, Poll, Waker};
 
 use splitbrain::catalog;
 use splitbrain::lang::{Lang, StaticText};
-use splitbrain::page::controls::memo::Drawer;
+use splitbrain::page::controls::memo::DrawQueueHandle;
 use splitbrain::page::drawings::cluster::{ClusterProps, cluster};
 use splitbrain::page::drawings::scrubber::{ScrubberProps, scrubber};
 use splitbrain::page::drawings::spacetime::{FaultMark, SpacetimeProps, spacetime};
@@ -393,7 +393,7 @@ fn spacetime_props(size: (f64, f64), down: bool) -> SpacetimeProps {
     let fault =
         |ms: u64, word: &str| FaultMark { at: Time::from_ms(ms), node: None, word: word.into() };
     SpacetimeProps {
-        drawer: Drawer::default(),
+        draw_queue: DrawQueueHandle::default(),
         scale: Default::default(),
         hides_future: false,
         named: Rc::default(),

@@ -70,11 +70,11 @@ fn crowd(
     let half = glyph_px(map, &props.picture);
     let (mut trails, mut signs) = (Vec::new(), Vec::new());
     for (spot, flying) in messages {
-        let (hue, outline) = kind_of(&props.cluster, flying.kind, flying.term);
-        let (look, class, outline) = match outline {
+        let (hue, shape) = kind_of(&props.cluster, flying.kind, flying.term);
+        let (look, class, outline) = match shape {
             _ if flying.lost => ("", "cross", cross(spot.at, half)),
-            _ if flying.waiting => ("waiting", "glyph", glyph(outline, spot.at, half)),
-            _ => (class_if(outline == Glyph::Ring, "ring"), "glyph", glyph(outline, spot.at, half)),
+            _ if flying.waiting => ("waiting", "glyph", glyph(shape, spot.at, half)),
+            _ => (class_if(shape == Glyph::Ring, "ring"), "glyph", glyph(shape, spot.at, half)),
         };
         let mut trail = Shape::new(&["trail", hue_class(hue)]);
         trail.add("", line(spot.trail.0, spot.trail.1));

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::lang::Lang;
-use crate::page::controls::memo::{Drawer, memo_in_list};
+use crate::page::controls::memo::{DrawQueueHandle, memo_in_list};
 use crate::page::drawings::labels;
 use crate::page::drawings::svg::{is_press, line, px, screen};
 use crate::presentation::layout::axes::Axes;
@@ -20,7 +20,7 @@ const BLOCK: u32 = 32;
 
 #[derive(PartialEq)]
 pub struct HitsProps {
-    pub drawer: Drawer,
+    pub draw_queue: DrawQueueHandle,
     pub lang: Lang,
     pub cluster: Rc<ClusterInfo>,
     pub axes: Rc<Axes>,
@@ -63,12 +63,13 @@ struct Block {
     on_message: Callback<(u32, Option<(f64, f64)>)>,
 }
 
-/// A target stays in its block when the view moves, so that it keeps the focus.
+/// A target stays in its block when the view moves, so that it keeps the focus. The ids are
+/// sorted, so no two blocks have the same key.
 fn blocks(props: &HitsProps, draw: fn(&Block) -> Html, hits: Vec<Hit>) -> Html {
     let blocks = hits.chunk_by(|one, next| one.id / BLOCK == next.id / BLOCK).map(|hits| {
         let (on_event, on_message) = (props.on_event.clone(), props.on_message.clone());
         let block = Block { hits: hits.to_vec(), on_event, on_message };
-        props.drawer.draw(memo_in_list(hits[0].id / BLOCK, draw, block))
+        props.draw_queue.draw(memo_in_list(hits[0].id / BLOCK, draw, block))
     });
     blocks.collect()
 }

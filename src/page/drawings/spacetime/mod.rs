@@ -14,7 +14,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::lang::Lang;
-use crate::page::controls::memo::{Drawer, memo, memo_with_hooks};
+use crate::page::controls::memo::{DrawQueueHandle, memo, memo_with_hooks};
 use crate::page::drawings::labels;
 use crate::page::drawings::spacetime::breaks::breaks;
 use crate::page::drawings::spacetime::hits::{HitsProps, hits};
@@ -53,7 +53,7 @@ pub struct WindowRequest {
 pub struct SpacetimeProps {
     pub surface: SurfaceHandle,
     #[prop_or_default]
-    pub drawer: Drawer,
+    pub draw_queue: DrawQueueHandle,
     pub lang: Lang,
     pub cluster: Rc<ClusterInfo>,
     pub until: Time,
@@ -126,7 +126,7 @@ impl PartialEq for SpacetimeProps {
         // `window` only leads to the run, which `revision` stands for.
         is_same(&self.cone, &other.cone)
             && is_same(&self.told, &other.told)
-            && (&self.surface, &self.drawer) == (&other.surface, &other.drawer)
+            && (&self.surface, &self.draw_queue) == (&other.surface, &other.draw_queue)
             && self.lang == other.lang
             && Rc::ptr_eq(&self.cluster, &other.cluster)
             && (self.until, self.time) == (other.until, other.time)
@@ -288,7 +288,7 @@ impl Shown {
 
     fn hits(&self, props: &SpacetimeProps) -> Html {
         let props = HitsProps {
-            drawer: props.drawer.clone(),
+            draw_queue: props.draw_queue.clone(),
             lang: props.lang,
             cluster: props.cluster.clone(),
             axes: self.axes.clone(),
