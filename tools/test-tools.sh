@@ -1,0 +1,6 @@
+#!/usr/bin/env bash
+# Tests the scripts of this folder on small projects of their own. Needs no build.
+. "$(dirname "$0")/env.sh"
+
+# One after the other, because they may install into the same folders.
+for file in tests/tools/*.test.mjs; do node --test --test-reporter spec "$file"; done
