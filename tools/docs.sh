@@ -6,8 +6,9 @@
 #
 # The last two are no generators, but build an application that imports the npm package.
 # The project's own documentation is built and driven, too. Installing the generators takes some
-# minutes, once; what is installed is left alone. --quick does what needs no installing, and not
-# every figure, with the page that is in dist/: it is part of the usual tests.
+# minutes, once; what is installed is left alone. --quick leaves out what is slow to install, and does not
+# play every figure, with the page that is in dist/: it is part of the usual tests. --plugins tests the
+# plugins alone, which needs neither a page nor a browser.
 . "$(dirname "$0")/env.sh"
 . "$ROOT/tools/browsers.sh"
 . "$ROOT/tools/generators.sh"
@@ -88,6 +89,16 @@ build_of() {
     fi
 }
 
+test_plugins() {
+    need_mkdocs
+    need_sphinx
+    need_vitepress
+    say "the plugins"
+    GENERATORS=$GENERATORS node --test --test-reporter spec tests/docs/plugins.test.mjs
+}
+
+test_plugins
+if [ "${1:-}" = --plugins ]; then exit; fi
 need_browsers
 need_node_packages
 rm -rf "$BUILT"

@@ -1,15 +1,17 @@
 // Figures in a site of Docusaurus: in docusaurus.config.js, `export default withSplitbrain({ … })`.
 import { fileURLToPath } from "node:url";
-import { FOLDER, figure } from "./figure.mjs";
+import { changed, siteAt, withFigures } from "./figure.mjs";
 
 /** Docusaurus copies what is in this folder, which is the page alone. */
 const STATIC = fileURLToPath(new URL("../..", import.meta.url)).replace(/[\\/]$/, "");
-/** Fenced blocks: indentation, fence, name and content. A longer fence may hold others. */
-const FENCES = /^([ \t]*)(`{3,}|~{3,})[ \t]*(\w*)[^`\n]*\n(.*?)^[ \t]*\2[`~]*[ \t]*$/gms;
 
 export function withSplitbrain(config) {
-  const site = `${config.baseUrl}${FOLDER}/`;
-  const drawn = (fence, indent, _, name, block) => (name === "splitbrain" ? indent + figure(block, site) : fence);
+  return changed(config, withPlugin);
+}
+
+function withPlugin(config) {
+  // Docusaurus adds the first slash, too.
+  const site = siteAt(config.baseUrl?.replace(/^\/?/, "/"));
   return {
     ...config,
     staticDirectories: [...(config.staticDirectories ?? ["static"]), STATIC],
@@ -18,7 +20,7 @@ export function withSplitbrain(config) {
       ...config.markdown,
       preprocessor(file) {
         const fileContent = config.markdown?.preprocessor?.(file) ?? file.fileContent;
-        return fileContent.replace(FENCES, drawn);
+        return withFigures(fileContent, site);
       },
     },
   };

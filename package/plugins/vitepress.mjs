@@ -2,33 +2,50 @@
 import { cp, readFile } from "node:fs/promises";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { FOLDER, figure } from "./figure.mjs";
+import { FOLDER, changed, figure, siteAt, whenReady } from "./figure.mjs";
 
 const PAGE = fileURLToPath(new URL("..", import.meta.url));
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml", ".wasm": "application/wasm" };
 
-export function withSplitbrain(config) {
-  const site = `${config.base ?? "/"}${FOLDER}/`;
+export function withSplitbrain(config = {}) {
+  return changed(config, (own) => whenReady(lineage(own), withPlugin));
+}
+
+/** Returns a configuration and those that it `extends`, nearest first, or a promise of them. */
+function lineage(source) {
+  if (!source) return [];
+  return whenReady(typeof source === "function" ? source() : source, (config) =>
+    whenReady(lineage(config.extends), (bases) => [bases.length ? { ...config, extends: bases[0] } : config, ...bases]));
+}
+
+function withPlugin(configs) {
+  const [config] = configs;
+  // VitePress joins the lists of all of them, but takes a string or a function from the nearest one.
+  const nearest = (setting) => configs.map(setting).find((value) => value != null);
+  const site = siteAt(nearest(({ base }) => base));
   const { template } = config.vue ?? {};
-  const isCustomElement = (tag) => tag === "split-brain" || template?.compilerOptions?.isCustomElement?.(tag);
+  const isOwnElement = nearest(({ vue }) => vue?.template?.compilerOptions?.isCustomElement);
+  const isCustomElement = (tag) => tag === "split-brain" || isOwnElement?.(tag);
   return {
     ...config,
     head: [...(config.head ?? []), ["script", { src: `${site}embed.js`, async: "" }]],
     markdown: {
       ...config.markdown,
-      async config(md) {
-        await config.markdown?.config?.(md);
+      config(md) {
+        // VitePress 1 does not wait for this hook, so the rule is added before anything is awaited.
+        const configured = nearest(({ markdown }) => markdown?.config)?.(md);
         const { fence } = md.renderer.rules;
         md.renderer.rules.fence = (tokens, index, ...rest) => {
           const { info, content } = tokens[index];
-          return info.trim() === "splitbrain" ? figure(content, site) : fence(tokens, index, ...rest);
+          return /^\s*splitbrain(?![\w-])/.test(info) ? figure(content, site) : fence(tokens, index, ...rest);
         };
+        return configured;
       },
     },
     vue: { ...config.vue, template: { ...template, compilerOptions: { ...template?.compilerOptions, isCustomElement } } },
     vite: { ...config.vite, plugins: [...(config.vite?.plugins ?? []), { name: "splitbrain", configureServer: serve(site) }] },
     async buildEnd(built) {
-      await config.buildEnd?.(built);
+      await nearest(({ buildEnd }) => buildEnd)?.(built);
       await cp(PAGE, join(built.outDir, FOLDER), { recursive: true });
     },
   };

@@ -1,10 +1,10 @@
 import { withSplitbrain } from "splitbrain/docusaurus";
 
-export default withSplitbrain({
+export default withSplitbrain(async () => ({
   title: "Somebody's documentation",
   url: "https://example.org",
   baseUrl: "/docs/docusaurus/",
   onBrokenLinks: "throw",
   presets: [["classic", { docs: { routeBasePath: "/" }, blog: false, pages: false }]],
   themeConfig: { navbar: { title: "Somebody's documentation" } },
-});
+}));

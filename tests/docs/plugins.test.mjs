@@ -1,0 +1,217 @@
+// The plugins in package/plugins on awkward input, without a browser. MkDocs, Sphinx and VitePress are the
+// real ones, from the folder GENERATORS; mdBook and Docusaurus take minutes to install, so their plugins are
+// called the way they call them. `tools/docs.sh --plugins` runs this.
+import assert from "node:assert/strict";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { withSplitbrain as docusaurus } from "../../package/plugins/docusaurus.mjs";
+import { withSplitbrain as vitepress } from "../../package/plugins/vitepress.mjs";
+import { ROOT, copy, folderWith, succeeds } from "../tools/support.mjs";
+
+const { GENERATORS } = process.env;
+assert.ok(GENERATORS, "run this with tools/docs.sh --plugins");
+const PYTHON = join(GENERATORS, "python/bin/python");
+const { createMarkdownRenderer, disposeMdItInstance, resolveConfig } = await import(
+  pathToFileURL(join(GENERATORS, "vitepress/node_modules/vitepress/dist/node/index.js"))
+);
+
+/** A Python whose default encodings are not UTF-8, as on Windows. */
+const NOT_UTF8 = { PYTHONIOENCODING: "cp1252", PYTHONUTF8: "0", PYTHONCOERCECLOCALE: "0", LC_ALL: "C" };
+const env = { ...NOT_UTF8, PYTHONDONTWRITEBYTECODE: "1", NO_MKDOCS_2_WARNING: "1" };
+
+const TITLE = "Café 协调者 🧠";
+const LINES = ["paxos.duel", TITLE, "Two lines", "of text"];
+const BLOCK = ["```splitbrain", ...LINES, "```"];
+const figure = (site) =>
+  `<split-brain run="#paxos.duel" label="${TITLE}"><a href="${site}#paxos.duel">${TITLE}</a> Two lines of text</split-brain>`;
+
+const inside = (first, rest = first) => (lines) => lines.map((line, index) => (index ? rest : first) + line);
+/** Each puts the lines of a block, or the one line of its figure, into a page. */
+const PLACES = {
+  "alone": (lines) => lines,
+  "between paragraphs": (lines) => ["Déjà\u2028vu", "", ...lines, "", "After", ""],
+  "in a quote": inside("> "),
+  "in two quotes": inside("> > ", ">>"),
+  "in a list": (lines) => ["- Item", "", ...inside("    ")(lines)],
+  "in a list with tabs": (lines) => ["- Item", "", ...inside("\t")(lines)],
+  "first in a list item": inside("- ", "  "),
+  "in a list in a quote": inside("> 10. ", ">     "),
+  "in a quote in a list": inside("- > ", "  > "),
+  "after another block": (lines) => ["```text", "    ```", "```", "", ...lines],
+  "after code in a line": (lines) => ["```code``` here", "", ...lines],
+  "after a quote with an open fence": (lines) => ["> ```text", "> code", "", ...lines],
+};
+/** Pages without a figure. */
+const EXAMPLES = {
+  "in a longer fence": ["````markdown", ...BLOCK, "````"],
+  "in a fence of tildes": ["~~~", ...BLOCK, "~~~"],
+  "quoted in a fence": ["```markdown", ...inside("> ")(BLOCK), "```"],
+  "in a quoted fence": inside("> ")(["````", ...BLOCK, "````"]),
+  "of another language": ["```splitbrain-script", ...LINES, "```"],
+};
+/** Every page with every line ending. `drawn(site)` is the page with its figure. */
+const PAGES = ["\n", "\r\n", "\r"].flatMap((ending) => {
+  const page = (name, lines, place) => ({
+    name: `${name}, ${JSON.stringify(ending)}`,
+    text: lines.join(ending),
+    hasFigure: Boolean(place),
+    drawn: (site) => (place?.([figure(site)]) ?? lines).join(ending),
+  });
+  return [
+    ...Object.entries(PLACES).map(([name, place]) => page(name, place(BLOCK), place)),
+    ...Object.entries(EXAMPLES).map(([name, lines]) => page(name, lines)),
+    page("with tildes and an attribute", ["~~~ splitbrain title=x", ...LINES, "~~~~ "], PLACES.alone),
+  ];
+});
+const MARKED = { name: "after a byte order mark", hasFigure: true, text: `\ufeff${BLOCK.join("\r\n")}` };
+
+function assertDrawn(html, site, { name, hasFigure }) {
+  assert.equal(html.includes(figure(site)), hasFigure, `${name}\n${html}`);
+  assert.equal(html.includes("split-brain"), hasFigure, `${name}\n${html}`);
+  if (hasFigure && name.includes(" in a quote")) assert.match(html, /<blockquote>.*<split-brain.*<\/blockquote>/s, name);
+}
+
+const chapter = (content, path = "page.md", items = []) => ({ Chapter: { content, path, sub_items: items } });
+
+function mdbook(book) {
+  const plugin = join(ROOT, "package/plugins/splitbrain_mdbook.py");
+  return JSON.parse(succeeds(PYTHON, [plugin], { env, input: JSON.stringify([{}, book]) }));
+}
+
+test("mdBook: draws figures and leaves the rest of a chapter as it is", () => {
+  const { items } = mdbook({ items: [MARKED, ...PAGES].map(({ text }) => chapter(text)) });
+  const [marked, ...pages] = items.map(({ Chapter }) => Chapter.content);
+  assertDrawn(marked, "splitbrain/", MARKED);
+  PAGES.forEach(({ name, drawn, hasFigure }, index) => {
+    const script = hasFigure ? '\n\n<script src="splitbrain/embed.js" async></script>\n' : "";
+    assert.equal(pages[index], drawn("splitbrain/") + script, name);
+  });
+});
+
+test("mdBook: takes books of version 0.4, drafts, paths of Windows and empty books", () => {
+  const nested = ["a/b/c.md", "a\\b\\c.md"].map((path) => chapter(BLOCK.join("\n"), path));
+  const { sections } = mdbook({ sections: [chapter("", null, nested), "Separator", { PartTitle: TITLE }] });
+  for (const { Chapter } of sections[0].Chapter.sub_items) assertDrawn(Chapter.content, "../../splitbrain/", MARKED);
+  assert.deepEqual(sections.slice(1), ["Separator", { PartTitle: TITLE }]);
+  assert.deepEqual(mdbook({ items: [] }), { items: [] });
+});
+
+test("MkDocs: draws figures", (t) => {
+  const pages = [MARKED, ...PAGES];
+  const site = folderWith(t, {
+    "mkdocs.yml": "site_name: Test\ntheme: {name: null, custom_dir: theme}\nplugins: []\n" +
+      "hooks: [docs/splitbrain/plugins/splitbrain_mkdocs.py]\n",
+    "theme/main.html": "{{ page.content }}{{ config.extra_javascript | join }}",
+    ...Object.fromEntries(pages.map(({ text }, index) => [`docs/${index}.md`, text])),
+  });
+  copy("package/plugins", join(site, "docs/splitbrain/plugins"));
+  succeeds(PYTHON, ["-m", "mkdocs", "build", "--quiet"], { env, cwd: site });
+  pages.forEach((page, index) => {
+    const html = readFileSync(join(site, `site/${index}/index.html`), "utf8");
+    assertDrawn(html, "../splitbrain/", page);
+    assert.ok(html.endsWith("splitbrain/embed.js"), html);
+  });
+});
+
+/** Builds a site whose page part/page has a block inside a list inside a note, and returns the output folder. */
+function sphinx(t, builder) {
+  const block = ["- .. code-block:: splitbrain", "", ...inside("     ")(LINES)];
+  const site = folderWith(t, {
+    "conf.py": "import sys\nsys.path.append('splitbrain/plugins')\nextensions = ['splitbrain_sphinx']\n" +
+      "project = version = copyright = 'Test'\n",
+    "index.rst": "Test\n====\n\n.. toctree::\n\n   part/page\n",
+    "part/page.rst": ["\ufeffPage", "====", "", ".. note::", "", ...inside("   ")(block)].join("\r\n"),
+  });
+  copy("package/plugins", join(site, "splitbrain/plugins"));
+  // Sphinx attributes a deprecated call to the module that makes it.
+  const strict = ["-W", "error:::splitbrain_sphinx"];
+  succeeds(PYTHON, [...strict, "-m", "sphinx", "-q", "-b", builder, "-d", "trees", ".", "out"], { env, cwd: site });
+  return join(site, "out");
+}
+
+for (const [builder, page, site] of [
+  ["html", "part/page.html", "../splitbrain/"],
+  ["dirhtml", "part/page/index.html", "../../splitbrain/"],
+  ["singlehtml", "index.html", "splitbrain/"],
+]) {
+  test(`Sphinx: ${builder} has the figure and the page`, (t) => {
+    const out = sphinx(t, builder);
+    assertDrawn(readFileSync(join(out, page), "utf8"), site, MARKED);
+    assert.ok(existsSync(join(out, "splitbrain")));
+  });
+}
+
+for (const [builder, page] of [["epub", "part/page.xhtml"], ["latex", "test.tex"]]) {
+  test(`Sphinx: ${builder} has the title and the text`, (t) => {
+    const out = sphinx(t, builder);
+    const text = readFileSync(join(out, page), "utf8");
+    assert.ok(text.includes(`${TITLE}. Two lines of text`), text);
+    assert.doesNotMatch(text, /split-brain|embed\.js/);
+    assert.ok(!existsSync(join(out, "splitbrain")));
+    if (builder === "epub") {
+      succeeds(PYTHON, ["-c", "import sys, xml.dom.minidom as xml; xml.parse(sys.argv[1])", join(out, page)]);
+    }
+  });
+}
+
+test("Docusaurus: draws figures and leaves the rest of a page as it is", () => {
+  const { preprocessor } = docusaurus({ baseUrl: "/" }).markdown;
+  assertDrawn(preprocessor({ fileContent: MARKED.text }), "/splitbrain/", MARKED);
+  for (const { name, text, drawn } of PAGES) assert.equal(preprocessor({ fileContent: text }), drawn("/splitbrain/"), name);
+});
+
+test("VitePress: draws figures, also while a hook of the site is still waiting", async (t) => {
+  const { markdown } = vitepress({ markdown: { config: () => new Promise(() => {}) } });
+  t.after(disposeMdItInstance);
+  const md = await createMarkdownRenderer(ROOT, { ...markdown, highlight: () => "" });
+  for (const page of [MARKED, ...PAGES]) assertDrawn(md.render(page.text), "/splitbrain/", page);
+});
+
+const FORMS = {
+  "an object": (config) => config,
+  "a promise": (config) => Promise.resolve(config),
+  "a function": (config) => () => config,
+  "an asynchronous function": (config) => async () => config,
+};
+
+/** Returns the configuration that VitePress makes of a default export. */
+async function resolved(t, exported) {
+  globalThis.exported = exported;
+  return resolveConfig(folderWith(t, { ".vitepress/config.mjs": "export default globalThis.exported;" }));
+}
+
+for (const [form, of] of Object.entries(FORMS)) {
+  test(`Docusaurus: keeps a configuration that is ${form}`, async () => {
+    const own = of({ title: TITLE, baseUrl: "book", scripts: ["own.js"], markdown: { preprocessor: () => MARKED.text } });
+    const exported = docusaurus(own);
+    assert.equal(exported instanceof Promise, own instanceof Promise);
+    const config = await (typeof exported === "function" ? exported() : exported);
+    assert.equal(config.title, TITLE);
+    assert.deepEqual(config.scripts, ["own.js", { src: "/book/splitbrain/embed.js", async: true }]);
+    assertDrawn(config.markdown.preprocessor({ fileContent: "" }), "/book/splitbrain/", MARKED);
+  });
+
+  for (const [how, given] of [["is", of], ["extends", (config) => ({ extends: of(config) })]]) {
+    test(`VitePress: keeps a configuration that ${how} ${form}`, async (t) => {
+      const called = [];
+      const config = await resolved(t, vitepress(given({
+        title: TITLE,
+        base: "/book",
+        head: [["script", { src: "own.js" }]],
+        markdown: { config: () => called.push("markdown") },
+        vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === "own-tag" } } },
+        buildEnd: () => called.push("end"),
+      })));
+      assert.equal(config.site.title, TITLE);
+      assert.deepEqual(config.site.head.flatMap(([, { src }]) => src ?? []), ["own.js", "/book/splitbrain/embed.js"]);
+      const { isCustomElement } = config.vue.template.compilerOptions;
+      assert.deepEqual(["own-tag", "split-brain", "div"].filter(isCustomElement), ["own-tag", "split-brain"]);
+      config.markdown.config({ renderer: { rules: {} } });
+      await config.buildEnd(config);
+      assert.deepEqual(called, ["markdown", "end"]);
+      assert.ok(existsSync(join(config.outDir, "splitbrain/plugins")));
+    });
+  }
+}
