@@ -1,5 +1,7 @@
 # Sourced after env.sh: finds or installs the browsers and the packages that drive them.
 
+. "$ROOT/tools/node-packages.sh"
+
 first_of() {
     local path
     for path in "$@"; do
@@ -21,12 +23,18 @@ find_browsers() {
         "/Applications/Firefox.app/Contents/MacOS/firefox")}
 }
 
+# Ubuntu and its relatives have other names for the browsers' packages than Debian has.
+is_ubuntu() { grep -Eqs '^ID(_LIKE)?=.*ubuntu' "${OS_RELEASE:-/etc/os-release}"; }
+
 need_browsers() {
+    local chromium=chromium-headless-shell firefox=firefox-esr missing=()
+    if is_ubuntu; then chromium=chromium-browser firefox=firefox; fi
     find_browsers
-    if [ -n "$CHROMIUM" ] && [ -n "$FIREFOX" ]; then return; fi
+    if [ -z "$CHROMIUM" ]; then missing+=("$chromium"); fi
+    if [ -z "$FIREFOX" ]; then missing+=("$firefox"); fi
+    if [ ${#missing[@]} = 0 ]; then return; fi
     apt_install "the tests drive Chromium and Firefox: install them, or name them in CHROMIUM and \
-FIREFOX" chromium-headless-shell firefox-esr
-    unset CHROMIUM FIREFOX
+FIREFOX" "${missing[@]}"
     find_browsers
 }
 
@@ -34,18 +42,11 @@ FIREFOX" chromium-headless-shell firefox-esr
 need_chromedriver() {
     export CHROMEDRIVER=${CHROMEDRIVER:-$(first_of chromedriver)}
     if [ -n "$CHROMEDRIVER" ]; then return; fi
+    local packages=(chromium chromium-driver)
+    if is_ubuntu; then packages=(chromium-browser chromium-chromedriver); fi
     apt_install "the tests drive Chromium with chromedriver: install it, or name it in \
-CHROMEDRIVER" chromium chromium-driver
+CHROMEDRIVER" "${packages[@]}"
     CHROMEDRIVER=$(first_of chromedriver)
 }
 
-need_node_packages() {
-    local stamp=node_modules/.installed
-    cd "$ROOT/tests/browser"
-    if ! cmp -s package-lock.json "$stamp"; then
-        say "npm ci in tests/browser"
-        npm ci --no-fund --no-audit --loglevel=error
-        cp package-lock.json "$stamp"
-    fi
-    cd "$ROOT"
-}
+need_node_packages() { need_node_packages_in tests/browser; }

@@ -6,6 +6,7 @@
 # Linters see every file that git does not ignore, except those in tools/lint/exempt.txt. Type checkers
 # also skip folders called `tests`. A checker that cannot be installed or run is a failure.
 . "$(dirname "$0")/env.sh"
+. "$ROOT/tools/node-packages.sh"
 
 # The versions of ESLint and TypeScript are in tools/lint/package.json.
 RUFF_VERSION=0.17.8
@@ -56,13 +57,9 @@ need_from_conda_or_pypi() {
 }
 
 need_node_linters() {
-    if ! cmp -s tools/lint/package-lock.json "$LINTERS/node/installed"; then
-        say "installing ESLint and TypeScript"
-        mkdir -p "$LINTERS/node"
-        cp tools/lint/package.json tools/lint/package-lock.json "$LINTERS/node"
-        (cd "$LINTERS/node" && npm ci --no-fund --no-audit --loglevel=error)
-        cp tools/lint/package-lock.json "$LINTERS/node/installed"
-    fi
+    mkdir -p "$LINTERS/node"
+    cp tools/lint/package.json tools/lint/package-lock.json "$LINTERS/node"
+    need_node_packages_in "$LINTERS/node"
     # ESLint's settings import packages, and Node looks for those beside the importing file.
     rm -rf tools/lint/node_modules
     ln -s "$LINTERS/node/node_modules" tools/lint/node_modules

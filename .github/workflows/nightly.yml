@@ -20,6 +20,9 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
       - run: make fuzz
+        env:
+          # Other inputs every night, and the same ones when a failed run is repeated.
+          FUZZ_SEED: ${{ github.run_number }}
   other-programs:
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -12,5 +12,5 @@ runs:
           ~/.cache/splitbrain
           ~/.cargo/registry
           target
-        key: ${{ runner.os }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/*.sh', 'rust-toolchain.toml') }}
-        restore-keys: ${{ runner.os }}-${{ github.job }}-
+        key: ${{ runner.os }}-${{ runner.arch }}-${{ github.job }}-${{ hashFiles('Cargo.lock', 'tools/*.sh', 'tools/lint/package-lock.json', 'rust-toolchain.toml') }}
+        restore-keys: ${{ runner.os }}-${{ runner.arch }}-${{ github.job }}-

@@ -1,0 +1,24 @@
+// Which packages tools/browsers.sh asks for. Nothing is installed: `apt_install` prints its arguments.
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { test } from "node:test";
+import { ROOT, folderWith, succeeds } from "./support.mjs";
+
+const SCRIPT = `. tools/browsers.sh
+first_of() { :; }
+apt_install() { shift; echo "$@"; }
+need_browsers
+need_chromedriver
+echo "$CHROMIUM"`;
+
+for (const [system, release, CHROMIUM, browsers, driver] of [
+  ["Debian", "ID=debian", "", "chromium-headless-shell firefox-esr", "chromium chromium-driver"],
+  ["Ubuntu", "ID=ubuntu\nID_LIKE=debian", "", "chromium-browser firefox", "chromium-browser chromium-chromedriver"],
+  ["a relative of Ubuntu with Chrome", 'ID=pop\nID_LIKE="ubuntu debian"', "/own/chrome", "firefox", "chromium-browser chromium-chromedriver"],
+]) {
+  test(`asks for the missing browsers of ${system}`, (t) => {
+    const OS_RELEASE = join(folderWith(t, { release }), "release");
+    const env = { ROOT, OS_RELEASE, CHROMIUM, FIREFOX: "", CHROMEDRIVER: "" };
+    assert.equal(succeeds("bash", ["-euc", SCRIPT], { env, cwd: ROOT }), `${browsers}\n${driver}\n${CHROMIUM}\n`);
+  });
+}
