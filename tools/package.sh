@@ -5,7 +5,11 @@
 #     tools/package.sh [--built] page npm offline native
 #
 # --built takes the page that is in dist/. The same sources give the same page, to the byte.
+#
+# The program embeds the page. If it is all that is asked for, SPLITBRAIN_PAGE may give the absolute path
+# of a page in one file, and none is built. NATIVE_TARGET names another target that runs on this machine.
 . "$(dirname "$0")/env.sh"
+. "$ROOT/tools/node-packages.sh"
 
 OUT=packages
 STAGE=target/package
@@ -16,7 +20,9 @@ stage_page() {
     rm -rf "$1"
     mkdir -p "$1"
     cp -R dist "$folder"
-    cp -R package/plugins LICENSE-* "$folder"
+    mkdir "$folder/plugins"
+    cp package/plugins/*.{mjs,py} "$folder/plugins"
+    tools/licenses.mjs "$folder"
 }
 
 package_page() {
@@ -24,8 +30,14 @@ package_page() {
     tools/zip.mjs "$OUT/splitbrain-$VERSION.zip" "$STAGE/page/splitbrain"
 }
 
+# The single file is passed on alone, so the licences are inside it.
+copy_offline() {
+    cp offline/splitbrain.html "$1"
+    tools/licenses.mjs "$1"
+}
+
 package_offline() {
-    cp offline/splitbrain.html "$OUT/splitbrain-$VERSION.html"
+    copy_offline "$OUT/splitbrain-$VERSION.html"
 }
 
 # Without the documentation, which is for the page's own readers: its help leads there only if it can.
@@ -34,9 +46,10 @@ package_npm() {
     stage_page "$folder/static"
     rm -rf "$folder/static/splitbrain/docs"
     sed 's/<link href=[^>]* rel=help>//' dist/index.html > "$folder/static/splitbrain/index.html"
-    cp package/*.js package/*.ts package/README.md LICENSE-* "$folder"
+    cp package/*.js package/*.ts package/README.md "$folder"
+    tools/licenses.mjs "$folder"
     cp www/embed.d.ts "$folder/index.d.ts"
-    cp offline/splitbrain.html "$folder/offline.htm"
+    copy_offline "$folder/offline.htm"
     sed "s/\"version\": \"[^\"]*\"/\"version\": \"$VERSION\"/" package/package.json > "$folder/package.json"
     # npm takes from a workflow only what names its repository.
     if [ -n "${GITHUB_REPOSITORY:-}" ]; then
@@ -47,15 +60,17 @@ package_npm() {
 }
 
 package_native() {
-    local machine name program=target/release/splitbrain
-    machine=$(rustc -vV | sed -n 's/^host: //p')
-    name=splitbrain-$VERSION-$machine
-    cargo build --release --locked --bin splitbrain
-    rm -rf "$STAGE/$name"
-    mkdir -p "$STAGE/$name"
+    local target=${NATIVE_TARGET:-$(rustc -vV | sed -n 's/^host: //p')}
+    local name=splitbrain-$VERSION-$target
+    local program=target/$target/release/splitbrain
+    cargo build --release --locked --bin splitbrain --target "$target"
     # On Windows it has an ending.
     if [ -e "$program.exe" ]; then program=$program.exe; fi
-    cp "$program" LICENSE-* "$STAGE/$name"
+    tools/golden.mjs "$program"
+    rm -rf "$STAGE/$name"
+    mkdir -p "$STAGE/$name"
+    cp "$program" "$STAGE/$name"
+    tools/licenses.mjs "$STAGE/$name" "$target"
     tools/zip.mjs "$OUT/$name.zip" "$STAGE/$name"
 }
 
@@ -67,12 +82,14 @@ fi
 parts=("$@")
 if [ $# = 0 ]; then parts=(page npm offline native); fi
 mkdir -p "$OUT"
-if [ "${parts[*]}" != native ]; then
+need_node_packages_in tools
+if [ "${parts[*]}" != native ] || [ -z "${SPLITBRAIN_PAGE:-}" ]; then
     if [ -z "$is_built" ]; then
         tools/build.sh
         tools/site.sh
     fi
     tools/offline.mjs
+    export SPLITBRAIN_PAGE=$ROOT/offline/splitbrain.html
 fi
 for part in "${parts[@]}"; do
     say "packages/: $part"

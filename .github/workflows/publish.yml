@@ -26,6 +26,7 @@ jobs:
           ref: ${{ github.event.workflow_run.head_sha }}
       - uses: ./.github/actions/prepare
       - run: make build
+      - run: tools/licenses.mjs dist
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist

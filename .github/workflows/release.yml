@@ -8,32 +8,56 @@ on:
 permissions:
   contents: read
 jobs:
-  package:
+  page:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - run: tools/package.sh page npm offline
+      - uses: actions/upload-artifact@v7
+        with:
+          name: page
+          path: packages
+          if-no-files-found: error
+  native:
+    needs: page
     strategy:
       matrix:
+        # Each program is built where it runs, because packaging checks its golden runs.
         include:
-          # The oldest one, because a program runs only where the C library is as new.
-          - { system: ubuntu-24.04, parts: page npm offline native }
-          - { system: ubuntu-24.04-arm, parts: native }
-          - { system: macos-latest, parts: native }
-          - { system: macos-15-intel, parts: native }
-          - { system: windows-latest, parts: native }
+          # With musl, a program does not depend on the C library of the user's Linux.
+          - { system: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { system: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
+          - { system: macos-latest, target: aarch64-apple-darwin }
+          - { system: macos-15-intel, target: x86_64-apple-darwin }
+          - { system: windows-latest, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.system }}
     timeout-minutes: 60
     defaults:
       run:
         shell: bash
+    env:
+      NATIVE_TARGET: ${{ matrix.target }}
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
-      - run: tools/package.sh ${{ matrix.parts }}
+      - uses: actions/download-artifact@v8
+        with:
+          name: page
+          path: offline
+      - run: mv offline/splitbrain-*.html offline/splitbrain.html
+      - run: rustup toolchain install --no-self-update && rustup target add "$NATIVE_TARGET"
+      - run: tools/package.sh native
+        env:
+          SPLITBRAIN_PAGE: ${{ github.workspace }}/offline/splitbrain.html
       - uses: actions/upload-artifact@v7
         with:
-          name: ${{ matrix.system }}
+          name: ${{ matrix.target }}
           path: packages
           if-no-files-found: error
   release:
-    needs: package
+    needs: [page, native]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
