@@ -35,7 +35,7 @@ fuzz: ## damaged links, files and messages for ten minutes
 	@FUZZ_SECONDS=$${FUZZ_SECONDS:-600} cargo test --release --locked --test fuzz
 
 schedules: ## 100,000 random schedules of faults for each protocol with a replicated log
-	@FAULT_SCHEDULES=$${FAULT_SCHEDULES:-100000} cargo test --release --locked --test it -- fault_schedules --nocapture
+	@FAULT_SCHEDULES=$${FAULT_SCHEDULES:-100000} cargo test --release --locked -p splitbrain-protocols --test it -- fault_schedules --nocapture
 
 bench: ## events per second, seek time, frame times, sizes
 	@tools/bench.sh

@@ -1,27 +1,38 @@
 //! Splitbrain simulates distributed protocols and shows every message.
 //!
 //! A [scenario](scenario::scenario::Scenario) is everything that a run depends on. The
-//! [scheduler](sim::scheduler) runs it, the [recording](sim::recording) keeps its events, the
-//! [presentation](presentation) turns them into plain data, and the [page] shows them. The
-//! [explorer] searches all possible runs for violations.
+//! [scheduler](sim::scheduler) runs it, the [recording](sim::recording) keeps its events, and the
+//! [presentation] turns them into plain data. The [explorer] searches all possible runs for
+//! violations, and the [judge] checks what clients saw.
 //!
-//! `ARCHITECTURE.md` is the map of the code: entry points, layers, invariants, a glossary, and
-//! where to change what.
+//! This crate re-exports the workspace. [`sim`], [`explorer`], [`judge`] and [`placement`] can also
+//! be used alone, as `splitbrain-sim` and so on. `ARCHITECTURE.md` is the map of the code.
 
-// Protocols copied from `examples` name the crate as the examples do.
-extern crate self as splitbrain;
+pub use splitbrain_base::{chunk, lang};
+pub use splitbrain_catalog as catalog;
+pub use splitbrain_judge as judge;
+pub use splitbrain_placement as placement;
+pub use splitbrain_protocols as protocols;
+pub use splitbrain_script as script;
+pub use splitbrain_sim as sim;
 
-#[cfg(target_arch = "wasm32")]
-pub mod browser;
-pub mod catalog;
-pub mod chunk;
-pub mod explorer;
-pub mod judge;
-pub mod lang;
-pub mod page;
-pub mod placement;
-pub mod presentation;
-pub mod protocols;
-pub mod scenario;
-pub mod script;
-pub mod sim;
+/// The model checker, and reference models for it.
+pub mod explorer {
+    pub use splitbrain_explorer::*;
+    pub use splitbrain_models as reference_specs;
+}
+
+/// Scenarios with their links and files, and the readers of real systems' traces and histories.
+pub mod scenario {
+    pub use splitbrain_import::history::read as imported_history;
+    pub use splitbrain_import::trace::read as imported_trace;
+    pub use splitbrain_scenario::*;
+}
+
+/// Runs, traces and histories as plain data, text and geometry.
+pub mod presentation {
+    pub use splitbrain_import::history::view as imported_history;
+    pub use splitbrain_import::trace::view as imported_trace;
+    pub use splitbrain_layout as layout;
+    pub use splitbrain_presentation::*;
+}

@@ -10,7 +10,7 @@ PEERS=$TOOLS/../peers
 bench() {
     local name=$1
     shift
-    cargo run --release --locked --quiet -p splitbrain-benches --bin "bench-$name" -- "$@"
+    cargo run --release --locked --quiet --manifest-path benches/Cargo.toml --bin "bench-$name" -- "$@"
 }
 
 # Prints the folder of a copy of the repository OWNER/NAME on GitHub, which it makes once; nothing if
@@ -56,7 +56,7 @@ bench_wasm() {
     local output
     output=$(CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
         WASM_BINDGEN_TEST_TIMEOUT=600 cargo test --locked --profile page \
-        --target "$WASM_TARGET" --test wasm -- --nocapture "$@" 2>&1) || fail "$output"
+        --target "$WASM_TARGET" --no-default-features --test wasm -- --nocapture "$@" 2>&1) || fail "$output"
     printf '%s\n' "$output" | grep -o 'wasm: .*'
 }
 

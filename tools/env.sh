@@ -24,10 +24,6 @@ export PATH="$TOOLS/bin:$NODE_TOOLS/node_modules/.bin:$PATH"
 export TRUNK_SKIP_VERSION_CHECK=true
 # Trunk takes `true` where everybody else takes anything.
 if [ -n "${NO_COLOR:-}" ]; then export NO_COLOR=true; fi
-# rustc takes a tenth less time if its allocator, jemalloc, uses huge pages and keeps them.
-if [ -d /sys/kernel/mm/transparent_hugepage ]; then
-    export MALLOC_CONF=${MALLOC_CONF:-thp:always,metadata_thp:always,dirty_decay_ms:-1}
-fi
 
 cd "$ROOT"
 
@@ -63,9 +59,6 @@ apt_install() {
 std_source() { echo "$(rustc --print sysroot)/lib/rustlib/src/rust/library"; }
 
 SMALL_STD_FLAGS="-Zunstable-options -Cpanic=immediate-abort"
-# rustc inlines the smallest functions itself. That leaves LLVM less to do, and the page is no larger.
-SMALL_STD_FLAGS+=" -Zinline-mir=yes -Zinline-mir-threshold=0 -Zinline-mir-hint-threshold=30"
-SMALL_STD_FLAGS+=" -Zinline-mir-forwarder-threshold=30"
 
 # Whether this rustc builds a standard library for size along with the page: it calls that unstable.
 has_small_std() {

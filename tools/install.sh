@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what building the page needs, into a cache directory of its own: the user's tools and
 # their versions stay as they are. What is there already is left alone. `--to-see` leaves out what
-# only makes the download small, and `--rust` all but what cargo needs.
+# only tests and the small download need, and `--rust` all but what cargo needs.
 . "$(dirname "$0")/env.sh"
 
 need_rust() {
@@ -16,6 +16,14 @@ need_wasm_target() {
     have rustup || fail "this Rust cannot build for $WASM_TARGET: install it with rustup"
     say "rustup target add $WASM_TARGET"
     rustup target add "$WASM_TARGET"
+}
+
+# rustup's minimal profile, which CI runners use, has neither.
+need_checkers() {
+    if cargo fmt --version >/dev/null 2>&1 && cargo clippy --version >/dev/null 2>&1; then return; fi
+    have rustup || fail "rustfmt or Clippy is missing: install them the way you installed Rust"
+    say "rustup component add rustfmt clippy"
+    rustup component add rustfmt clippy
 }
 
 # Makes the download smaller, and nothing else depends on it.
@@ -39,7 +47,7 @@ build_tool() {
     local opt_level=$1
     shift
     CARGO_TARGET_DIR=$TOOLS/build CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 \
-        CARGO_PROFILE_DEV_OPT_LEVEL=$opt_level \
+        CARGO_PROFILE_DEV_OPT_LEVEL=$opt_level CARGO_PROFILE_DEV_DEBUG_ASSERTIONS=false \
         cargo install --quiet --debug --root "$TOOLS" "$@"
 }
 
@@ -68,7 +76,7 @@ need_wasm_bindgen() {
     # It works after every change of the page, so the crates that do this work are optimised.
     local crate optimised=()
     for crate in wasm-bindgen-cli-support walrus wasmparser wasm-encoder rustc-demangle; do
-        optimised+=(--config "profile.dev.package.$crate.opt-level=1")
+        optimised+=(--config "profile.dev.package.$crate.opt-level=2")
     done
     build_tool 0 "${optimised[@]}" --no-default-features \
         --bin wasm-bindgen --bin wasm-bindgen-test-runner "wasm-bindgen-cli@$WASM_BINDGEN_VERSION"
@@ -102,6 +110,7 @@ if [ "${1:-}" = --rust ]; then exit; fi
 need_trunk
 need_wasm_bindgen
 if [ "${1:-}" = --to-see ]; then exit; fi
+need_checkers
 need_std_source
 need_wasm_split
 need_small

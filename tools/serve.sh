@@ -21,10 +21,10 @@ add_docs() {
 }
 
 if [ ! -d "target/$WASM_TARGET" ]; then
-    say "building the page: some minutes the first time, less than one after a change"
+    say "building the page: some minutes the first time, seconds after a change"
     tools/install.sh --rust
     # This builds the program as Trunk will. It uses one core for long, so the tools are built meanwhile.
-    cargo build --quiet --target "$WASM_TARGET" --profile quick --bin page &
+    cargo build --quiet --target "$WASM_TARGET" --profile quick -p splitbrain-page &
 fi
 tools/install.sh --to-see
 wait

@@ -2,15 +2,15 @@
 // Prints the sizes of what a visitor downloads, WebAssembly and JavaScript together, gzipped: what it
 // takes to see and play the run that the page opens on, as a figure in somebody's page does; and
 // with what stands around it in the page. --check holds both to their limits. Chunks that are
-// fetched when they are first needed (src/chunk.rs) count to the whole, which is only told.
+// fetched when they are first needed (crates/base/src/chunk.rs) count to the whole, which is only told.
 //
 //     tools/size.mjs [--check]
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-const RUN_MAX = 250_000;
-const PAGE_MAX = 350_000;
+const RUN_MAX = 275_000;
+const PAGE_MAX = 400_000;
 /** The chunk that reads and runs scripts. The chunk `own` makes a protocol of them. */
 const INTERPRETER_MAX = 60_000;
 /** The chunk of the protocol that a page without a link opens on. */

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Cuts the program in dist/, as Trunk has built it with the feature `split`, into what the page starts
-// with and the chunks of src/chunk.rs, each a WebAssembly file that is fetched when it is first
+// with and the chunks of crates/base/src/chunk.rs, each a WebAssembly file that is fetched when it is first
 // needed, and makes all of them small.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";

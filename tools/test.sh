@@ -8,33 +8,18 @@
 
 step_format() {
     cargo fmt --check
+    cargo fmt --check --manifest-path benches/Cargo.toml
 }
 
-# What another step builds is linted there.
 step_lint() {
-    if ! is_asked_for native; then cargo clippy --locked --all-targets -- -D warnings; fi
-    if [ -z "${PAGE_BUILD:-}" ]; then lint_page; fi
+    cargo clippy --locked --workspace --all-targets -- -D warnings
+    # What only browsers compile.
+    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-page --features split -- -D warnings
+    cargo clippy --locked --target "$WASM_TARGET" --no-default-features --test wasm -- -D warnings
 }
 
-# In the page's own profile, so that neither waits for the other's build directory. And with its
-# RUSTC_BOOTSTRAP: all procedural macros are built anew whenever that changes.
-lint_page() {
-    RUSTC_BOOTSTRAP=1 cargo clippy --locked --profile page --target "$WASM_TARGET" --features split \
-        --lib --bin page --test wasm -- -D warnings
-}
-
-# `cargo test` with the lints of `cargo clippy -- -D warnings`.
-linted_test() {
-    RUSTC_WORKSPACE_WRAPPER=$ROOT/tools/lint-and-compile.sh cargo test --locked "$@"
-}
-
-# Unit tests are short: building them without optimisation is what takes less time.
 step_native() {
-    linted_test --config 'profile.dev.package.splitbrain.opt-level=0' --lib
-    # The tests allocate a lot, which is faster if glibc keeps what they free.
-    GLIBC_TUNABLES=glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864 \
-        linted_test --test '*' --examples
-    linted_test --doc
+    cargo test --locked --workspace
 }
 
 # The core alone in a browser. The page's tests compare whole runs with the native program, so this
@@ -43,36 +28,19 @@ step_wasm() {
     need_chromedriver
     CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
         WASM_BINDGEN_TEST_TIMEOUT=120 \
-        cargo test --locked --profile quick --target "$WASM_TARGET" --test wasm
+        cargo test --locked --profile quick --target "$WASM_TARGET" --no-default-features --test wasm
 }
 
 step_browser() {
     need_browsers
     # This leaves the native program and the random links with which the page is compared.
-    linted_test --quiet --test it links_for_browsers
-    finish_page
+    if ! is_asked_for native; then
+        cargo test --locked --workspace --quiet --test it links_for_browsers
+    fi
+    need_node_packages
+    tools/build.sh
     tools/offline.mjs
     node tests/browser/run.mjs
-}
-
-PAGE_LOG=$ROOT/target/page.log
-
-# Begins to fetch what drives the browsers, and to build and lint the page. Both builds use one core for
-# long. The native one takes longer, so it goes first where they compete.
-begin_page() {
-    mkdir -p "$ROOT/target"
-    say "building the page beside the next steps"
-    { need_node_packages && nice tools/build.sh && if is_asked_for lint; then lint_page; fi; } >"$PAGE_LOG" 2>&1 &
-    PAGE_BUILD=$!
-    trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
-}
-
-# Waits until the page is built.
-finish_page() {
-    local status=0
-    wait "$PAGE_BUILD" || status=$?
-    cat "$PAGE_LOG"
-    return "$status"
 }
 
 # The project's own documentation, and of the generators the one that takes no time; all of them
@@ -100,7 +68,6 @@ if [ $# = 0 ]; then
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
-if is_asked_for browser; then begin_page; fi
 for step in "${steps[@]}"; do
     say "$step"
     started=$SECONDS

@@ -2,8 +2,8 @@
 //! them with this file, too.
 
 use serde_json::Value as Json;
-use splitbrain::judge::object::{CasRegister, Text};
-use splitbrain::judge::operation::{Operation, Outcome};
+use splitbrain_judge::object::{CasRegister, Text};
+use splitbrain_judge::operation::{Operation, Outcome};
 
 pub fn etcd(run: &Json) -> Vec<Operation<CasRegister>> {
     operations(run, |input, output| match input[0].as_str() {

@@ -17,6 +17,6 @@ export const HOSTILE = read("../hostile-scripts.txt")
   });
 
 export const ORDINARY = [
-  ["Paxos", read("../../src/protocols/own/scripts/paxos.sb")],
+  ["Paxos", read("../../crates/protocols/src/own/scripts/paxos.sb")],
   ["Raft", read("../../examples/scripts/raft.sb")],
 ];

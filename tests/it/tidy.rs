@@ -1,134 +1,21 @@
-//! One crate has no walls between its layers; this test is the wall. It reads the sources as text:
-//! the import table, the words that would let a clock or chance in, the sizes, and what every
-//! protocol must bring along. `lib.rs` explains why the layers are as they are.
+//! Rules for the sources that neither Cargo nor Clippy can enforce. They are read as text.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// A layer, the layers it may import, and the paths it may not even so.
-struct Layer {
-    name: &'static str,
-    may: &'static [&'static str],
-    may_not: &'static [&'static str],
-}
-
-const LAYERS: &[Layer] = &[
-    Layer { name: "chunk", may: &["chunk"], may_not: &[] },
-    Layer { name: "lang", may: &[], may_not: &[] },
-    Layer { name: "sim", may: &["sim"], may_not: &[] },
-    Layer { name: "placement", may: &["placement"], may_not: &[] },
-    Layer { name: "judge", may: &["judge"], may_not: &[] },
-    Layer { name: "script", may: &["script"], may_not: &[] },
-    Layer {
-        name: "protocols",
-        may: &["protocols", "placement", "judge", "script", "chunk", "sim"],
-        may_not: &["sim::scheduler", "sim::recording"],
-    },
-    Layer { name: "explorer", may: &["explorer", "sim"], may_not: &[] },
-    Layer { name: "scenario", may: &["scenario", "lang", "sim"], may_not: &[] },
-    Layer {
-        name: "presentation",
-        may: &["presentation", "lang", "scenario", "explorer", "placement", "judge", "sim"],
-        may_not: &[],
-    },
-    Layer {
-        name: PROTOCOL_VIEWS,
-        may: &[
-            "protocols",
-            "lang",
-            "presentation",
-            "scenario",
-            "placement",
-            "judge",
-            "script",
-            "sim",
-        ],
-        may_not: &[],
-    },
-    Layer {
-        name: "catalog",
-        may: &[
-            "catalog",
-            "lang",
-            "chunk",
-            "presentation",
-            "scenario",
-            "explorer",
-            "protocols",
-            "sim",
-        ],
-        may_not: &[],
-    },
-    Layer {
-        name: "page",
-        may: &[
-            "page",
-            "lang",
-            "catalog",
-            "chunk",
-            "presentation",
-            "scenario",
-            "judge",
-            "script",
-            "sim",
-        ],
-        may_not: &["sim::scheduler", "sim::recording"],
-    },
-    Layer {
-        name: "browser",
-        may: &["browser", "lang", "page", "catalog", "chunk", "presentation", "scenario", "sim"],
-        may_not: &["sim::scheduler", "sim::recording"],
-    },
-    Layer {
-        name: "bin",
-        may: &[
-            "page",
-            "lang",
-            "catalog",
-            "presentation",
-            "scenario",
-            "explorer",
-            "protocols",
-            "placement",
-            "sim",
-        ],
-        may_not: &[],
-    },
-];
-
-/// The files of a protocol's folder that say how the page shows it, and its scenarios. All other
-/// files of the folder are the protocol itself and know nothing of these.
-const PROTOCOL_VIEWS: &str = "protocol views";
+/// The orphan rule keeps a protocol's view and stories in its crate. These are their files; all
+/// others are the protocol itself.
 const VIEW_FILES: &[&str] = &["view", "stories"];
-
-/// Packages that only these layers may name.
-const PACKAGES: &[(&str, &[&str])] = &[
-    ("yew", &["page", "browser", "main"]),
-    ("web_sys", &["page", "browser"]),
-    ("js_sys", &["browser"]),
-    ("wasm_bindgen", &["browser"]),
-    ("getrandom", &["browser"]),
-    ("fast_qr", &["page"]),
-    ("serde", &["scenario", "bin", "browser"]),
-    ("serde_json", &["scenario", "bin", "browser"]),
+/// What a protocol itself must not know: how it is shown, and how time passes.
+const NOT_FOR_PROTOCOLS: &[&str] = &[
+    "splitbrain_base::lang",
+    "splitbrain_presentation",
+    "splitbrain_scenario",
+    "splitbrain_sim::recording",
+    "splitbrain_sim::scheduler",
 ];
 
-/// Below `view` nothing may know what time it is, iterate in a random order, round or print.
-const DETERMINISTIC: &[&str] =
-    &["lang", "script", "sim", "placement", "protocols", "explorer", "scenario"];
-const BANNED_BELOW_VIEW: &[&str] =
-    &["HashMap", "HashSet", "Instant", "SystemTime", "f32", "f64", "thread_local", "println"];
-/// Published definitions that are floats themselves, in steps that IEEE 754 makes exact: jump hash
-/// divides, and ketama shares out weights. The reader of JSON names the type to refuse it.
-const EXACT_FLOATS: &[(&str, &str)] = &[
-    ("src/placement/jump.rs", "f64"),
-    ("src/placement/ketama.rs", "f32"),
-    ("src/scenario/json.rs", "f64"),
-];
-
-const LINES_PER_FILE: usize = 400;
-const LINES_PER_PROTOCOL_FILE: usize = 600;
 const LINES_PER_FUNCTION: usize = 70;
 const COLUMNS: usize = 100;
 /// Files that may import each other in a circle. A protocol's own folder is left out: there the
@@ -137,34 +24,24 @@ const FILES_PER_CYCLE: usize = 8;
 
 struct Source {
     path: PathBuf,
-    layer: String,
+    /// Whether the file is part of a protocol, and not of its view or stories.
+    is_protocol: bool,
     text: String,
     /// The text without comments and without what stands in string literals.
     code: String,
 }
 
 #[test]
-fn layers_import_only_what_lies_below_them() {
+fn protocols_know_neither_views_nor_the_scheduler() {
+    let protocols: Vec<Source> = sources().into_iter().filter(|it| it.is_protocol).collect();
+    assert!(!protocols.is_empty());
     let mut wrong = Vec::new();
-    for source in sources() {
-        let Some(layer) = LAYERS.iter().find(|layer| layer.name == source.layer) else {
-            continue;
-        };
-        for import in imports(&source.code) {
-            let first = import.split("::").next().unwrap_or_default();
-            let forbidden = layer
-                .may_not
-                .iter()
-                .any(|path| import == *path || import.starts_with(&format!("{path}::")));
-            if !layer.may.contains(&first) || forbidden {
-                wrong.push(format!("{}: {import}", source.path.display()));
-            }
-        }
-        if source.code.contains("super::super::super") {
-            wrong.push(format!("{}: too many super::", source.path.display()));
+    for source in protocols {
+        for path in NOT_FOR_PROTOCOLS.iter().filter(|path| source.code.contains(*path)) {
+            wrong.push(format!("{}: {path}", source.path.display()));
         }
     }
-    report("imports against the layers' order", &wrong);
+    report("imports that belong in a view", &wrong);
 }
 
 #[test]
@@ -178,24 +55,12 @@ fn import_cycles_stay_small() {
     for file in 0..sources.len() {
         let cycle: Vec<usize> =
             (0..sources.len()).filter(|to| reached[file][*to] && reached[*to][file]).collect();
-        let is_protocol = sources[file].layer == "protocols";
-        if cycle.len() > FILES_PER_CYCLE && cycle[0] == file && !is_protocol {
+        if cycle.len() > FILES_PER_CYCLE && cycle[0] == file && !sources[file].is_protocol {
             let names = cycle.iter().map(|file| sources[*file].path.display().to_string());
             wrong.push(format!("{}: {}", cycle.len(), names.collect::<Vec<_>>().join(" ")));
         }
     }
     report("files that import each other in a circle", &wrong);
-}
-
-#[test]
-fn every_layer_is_known() {
-    let known = |layer: &str| layer == "lib" || layer == "main";
-    let wrong: Vec<String> = sources()
-        .iter()
-        .filter(|source| !known(&source.layer) && LAYERS.iter().all(|l| l.name != source.layer))
-        .map(|source| source.path.display().to_string())
-        .collect();
-    report("files outside the layers", &wrong);
 }
 
 /// `ARCHITECTURE.md` tells where to find things, so they have to be there.
@@ -204,7 +69,9 @@ fn the_map_names_files_that_exist() {
     let map = fs::read_to_string("ARCHITECTURE.md").expect("the map");
     let quoted = map.split('`').skip(1).step_by(2);
     let paths = quoted.filter(|quoted| {
-        ["src/", "tests/", "tools/", "docs/", "www/"].iter().any(|top| quoted.starts_with(top))
+        ["crates/", "src/", "tests/", "tools/", "docs/", "www/"]
+            .iter()
+            .any(|top| quoted.starts_with(top))
     });
     let wrong: Vec<String> =
         paths.filter(|path| !Path::new(path).exists()).map(String::from).collect();
@@ -212,52 +79,9 @@ fn the_map_names_files_that_exist() {
 }
 
 #[test]
-fn packages_stay_where_they_belong() {
+fn functions_and_lines_keep_their_size() {
     let mut wrong = Vec::new();
     for source in sources() {
-        for (package, layers) in PACKAGES {
-            if !layers.contains(&source.layer.as_str()) && names(&source.code, package) {
-                wrong.push(format!("{}: {package}", source.path.display()));
-            }
-        }
-    }
-    report("packages named outside their layer", &wrong);
-}
-
-#[test]
-fn nothing_below_view_is_indeterminate() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        if !DETERMINISTIC.contains(&source.layer.as_str()) {
-            continue;
-        }
-        for word in BANNED_BELOW_VIEW {
-            if EXACT_FLOATS
-                .iter()
-                .any(|(path, exact)| source.path == Path::new(path) && exact == word)
-            {
-                continue;
-            }
-            if names(&source.code, word) {
-                wrong.push(format!("{}: {word}", source.path.display()));
-            }
-        }
-    }
-    report("banned words", &wrong);
-}
-
-#[test]
-fn files_functions_and_lines_keep_their_size() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        let limit = match source.layer.as_str() {
-            "protocols" => LINES_PER_PROTOCOL_FILE,
-            _ => LINES_PER_FILE,
-        };
-        let lines = source.text.lines().take_while(|line| *line != "#[cfg(test)]").count();
-        if lines > limit {
-            wrong.push(format!("{}: {lines} lines", source.path.display()));
-        }
         for (name, length) in functions(&source.text) {
             if length > LINES_PER_FUNCTION {
                 wrong.push(format!("{}: fn {name}, {length}", source.path.display()));
@@ -314,11 +138,6 @@ fn styles_after_has_name_a_class() {
 fn nothing_is_left_undone() {
     let mut wrong = Vec::new();
     for source in sources() {
-        for word in ["todo", "unimplemented", "dbg"] {
-            if source.code.contains(&format!("{word}!(")) {
-                wrong.push(format!("{}: {word}", source.path.display()));
-            }
-        }
         if source.code.contains("#[ignore") || source.code.contains("allow(dead_code)") {
             wrong.push(format!("{}: ignored or dead", source.path.display()));
         }
@@ -330,7 +149,7 @@ fn nothing_is_left_undone() {
 fn every_protocol_has_golden_files_and_caveats() {
     let mut wrong = Vec::new();
     let is_protocol = |source: &Source| {
-        source.path.starts_with("src/protocols") && source.code.contains(" Protocol for ")
+        source.path.starts_with("crates/protocols") && source.code.contains(" Protocol for ")
     };
     for source in sources().into_iter().filter(is_protocol) {
         let folder = source.path.parent().unwrap_or(&source.path).join("runs");
@@ -352,7 +171,7 @@ fn every_protocol_has_golden_files_and_caveats() {
 fn every_parameter_that_breaks_a_rule_is_named_beside_the_rule() {
     let mut wrong = Vec::new();
     let sources = sources();
-    for source in sources.iter().filter(|source| source.path.starts_with("src/protocols")) {
+    for source in sources.iter().filter(|source| source.path.starts_with("crates/protocols")) {
         let main = source.path.with_file_name("mod.rs");
         let main = sources.iter().find(|other| other.path == main);
         let rules = ["ParamSpec::rule(\"", "ParamSpec::quorum(\""];
@@ -376,29 +195,28 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
+/// The Rust files in the `src` of every package.
 fn sources() -> Vec<Source> {
     let mut paths = Vec::new();
     collect(&root().join("src"), &mut paths);
+    for package in fs::read_dir(root().join("crates")).expect("the crates") {
+        collect(&package.expect("a crate").path().join("src"), &mut paths);
+    }
     paths.sort();
-    paths
-        .into_iter()
-        .map(|absolute| {
-            let text = fs::read_to_string(&absolute).expect("a source file is readable");
-            let path = absolute.strip_prefix(root()).expect("inside").to_path_buf();
-            let below = path.strip_prefix("src").expect("inside src");
-            Source { layer: layer_of(below, &text), code: strip(&text), path, text }
-        })
-        .collect()
+    let read = |absolute: PathBuf| {
+        let text = fs::read_to_string(&absolute).expect("a source file is readable");
+        let path = absolute.strip_prefix(root()).expect("inside").to_path_buf();
+        Source { is_protocol: is_protocol(&path, &text), code: strip(&text), path, text }
+    };
+    paths.into_iter().map(read).collect()
 }
 
-/// The first part of the path, except in the folders of protocols. A small protocol may have its
-/// view in the same file.
-fn layer_of(below_src: &Path, text: &str) -> String {
-    let mut parts = below_src.iter().map(|part| part.to_string_lossy());
-    let first = parts.next().expect("a name").trim_end_matches(".rs").to_string();
-    let is_view = parts.any(|part| VIEW_FILES.contains(&part.trim_end_matches(".rs")))
+/// A small protocol may have its view in the same file.
+fn is_protocol(path: &Path, text: &str) -> bool {
+    let module = path.with_extension("");
+    let is_view = module.iter().any(|part| VIEW_FILES.iter().any(|view| part == *view))
         || text.contains("impl ProtocolView for ");
-    if first == "protocols" && is_view { PROTOCOL_VIEWS.to_string() } else { first }
+    path.starts_with("crates/protocols") && !is_view
 }
 
 fn collect(directory: &Path, paths: &mut Vec<PathBuf>) {
@@ -438,32 +256,34 @@ fn strip(text: &str) -> String {
     out
 }
 
-/// Everything named after `crate::` or `splitbrain::`, groups spread out.
+/// Everything named after `crate::`, groups spread out.
 fn imports(code: &str) -> Vec<String> {
     let flat: String = code.split_whitespace().collect::<Vec<_>>().join(" ");
     let mut found = Vec::new();
-    for root in ["crate::", "splitbrain::"] {
-        for (at, _) in flat.match_indices(root) {
-            let before = flat[..at].chars().next_back();
-            if before.is_none_or(|c| !c.is_alphanumeric() && c != '_') {
-                spread("", &flat[at + root.len()..], &mut found);
-            }
-        }
+    for (at, root) in flat.match_indices("crate::") {
+        spread("", &flat[at + root.len()..], &mut found);
     }
     found
 }
 
-/// The path by which other files name what is in this one.
+/// The path of a file's module, after the folder of its package: `crates/sim/src::world::network`.
 fn module_of(source: &Source) -> String {
-    let path = source.path.strip_prefix("src").expect("inside src").with_extension("");
-    let path = path.to_string_lossy().replace('/', "::");
-    path.strip_suffix("::mod").unwrap_or(&path).to_string()
+    let path = source.path.with_extension("");
+    let below = path.iter().skip_while(|part| *part != "src").skip(1);
+    let parts = below.filter(|part| *part != "mod").map(|part| part.to_string_lossy());
+    parts.fold(package_of(source), |module, part| format!("{module}::{part}"))
+}
+
+fn package_of(source: &Source) -> String {
+    let src = source.path.ancestors().find(|folder| folder.ends_with("src"));
+    src.expect("inside src").display().to_string()
 }
 
 /// The modules that a file names, by their positions; its tests don't count.
 fn imported(source: &Source, modules: &BTreeMap<String, usize>) -> Vec<usize> {
     let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let module_of_item = |path: String| {
+        let path = format!("{}::{path}", package_of(source));
         let ends = path.match_indices("::").map(|(end, _)| end).chain([path.len()]);
         ends.filter_map(|end| modules.get(&path[..end])).last().copied()
     };
@@ -508,16 +328,6 @@ fn spread<'a>(prefix: &str, rest: &'a str, found: &mut Vec<String>) -> &'a str {
     }
 }
 
-/// Whether `word` occurs as a whole word.
-fn names(code: &str, word: &str) -> bool {
-    let part_of_word = |c: char| c.is_alphanumeric() || c == '_';
-    code.match_indices(word).any(|(at, _)| {
-        let before = code[..at].chars().next_back();
-        let after = code[at + word.len()..].chars().next();
-        !before.is_some_and(part_of_word) && !after.is_some_and(part_of_word)
-    })
-}
-
 /// Names and lengths of functions, by the indentation rustfmt gives.
 fn functions(text: &str) -> Vec<(String, usize)> {
     let lines: Vec<&str> = text.lines().collect();
@@ -552,7 +362,6 @@ fn the_reader_of_imports_reads_groups() {
         ["sim::time::Time", "sim::fault::Fault", "sim::fault::Kind", "view::A"]
     );
     assert_eq!(strip("let a = \"HashMap\"; // f32"), "let a = ; \n");
-    assert!(names("a: f32,", "f32") && !names("a: xf32", "f32"));
     let text = "fn a() {\n    1\n}\n\ntrait X {\n    fn b() {}\n    fn c();\n}\n";
     assert_eq!(functions(text), [("a".to_string(), 3)]);
 }

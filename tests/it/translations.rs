@@ -13,7 +13,7 @@ const CONSTRUCTORS: [&str; 2] = ["StaticText::en(", "LocalizedText::en("];
 #[test]
 fn texts_without_a_translation_are_listed() {
     let mut waiting = Vec::new();
-    for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")) {
+    for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("crates")) {
         let text = fs::read_to_string(&path).expect("a readable source");
         let lines = text.lines().take_while(|line| *line != "#[cfg(test)]");
         for (number, line) in lines.enumerate().filter(|(_, line)| awaits(line)) {

@@ -2,8 +2,6 @@
 //! `sim`, checked on 32-bit WebAssembly.
 #![cfg(target_arch = "wasm32")]
 
-/// The page has no reference models.
-#[cfg(not(feature = "split"))]
 mod published_counts;
 /// Built by `make bench` alone: what it measures is the optimised program.
 #[cfg(not(debug_assertions))]

@@ -6,12 +6,12 @@ use std::ops::RangeInclusive;
 
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::lang::Lang;
-use splitbrain::page::figure::{Figure, FigureKind, THEMES, WIDTH};
 use splitbrain::presentation::comparison;
 use splitbrain::presentation::player::{Moment, Player};
 use splitbrain::scenario::imported_trace::TraceLink;
 use splitbrain::scenario::link;
 use splitbrain::sim::time::Time;
+use splitbrain_draw::figure::{Figure, FigureKind, THEMES, WIDTH};
 
 use super::export::check_part;
 use super::foreign::{self, Input};

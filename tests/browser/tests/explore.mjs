@@ -10,7 +10,7 @@ import { PATIENCE_MS } from "../tab.mjs";
 
 const PROGRAM = fileURLToPath(new URL("../../../target/debug/splitbrain", import.meta.url));
 /** The folder with a table of broken rules, `searches.txt`, for each protocol. */
-const PROTOCOLS = fileURLToPath(new URL("../../../src/protocols/", import.meta.url));
+const PROTOCOLS = fileURLToPath(new URL("../../../crates/protocols/src/", import.meta.url));
 
 const DIALOG = "dialog[open]";
 const SEARCH = `${DIALOG} >> role=button|~Search`;

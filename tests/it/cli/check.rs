@@ -144,7 +144,7 @@ fn bad_arguments_have_a_status_of_their_own() {
 /// `tests/it/script/searches.rs`).
 #[test]
 fn the_properties_of_a_script_are_checked_in_every_schedule_that_it_allows() {
-    let lease = fs::read_to_string("src/protocols/own/scripts/lease.sb").expect("a script");
+    let lease = fs::read_to_string("crates/protocols/src/own/scripts/lease.sb").expect("a script");
     let searched = format!("{lease}\nsearch timer=3\n");
     let line = 1 + searched.lines().position(|line| line.starts_with("always")).expect("one");
     let files = [

@@ -8,19 +8,17 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use splitbrain::catalog::{self, PROTOCOLS};
+use splitbrain::catalog::{self};
 use splitbrain::lang::Lang;
-use splitbrain::page::strings::sentences;
-use splitbrain::presentation::comparison;
 use splitbrain::scenario::imported_trace;
-use splitbrain::scenario::link::{self, Comparison};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
+use splitbrain_testkit::docs::{headings, page, path, prose, sealed};
+use splitbrain_testkit::runs;
 
 use crate::docs::reference;
 use crate::docs::stories;
 use crate::docs::verdicts;
-use crate::support::runs;
 
 /// A page about payloads themselves: what it prints between backticks is not followed.
 const LINK_BEGINNINGS: [&str; 3] = ["run=\"", "](../#", "](../../#"];
@@ -50,39 +48,6 @@ fn pages() -> Vec<String> {
     pages
 }
 
-fn path(page: &str, lang: Lang) -> PathBuf {
-    match lang {
-        Lang::En => root().join(format!("{page}.md")),
-        Lang::Zh => root().join("zh").join(format!("{page}.md")),
-    }
-}
-
-pub fn page(page: &str, lang: Lang) -> String {
-    let path = path(page, lang);
-    fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
-}
-
-/// Blocks of code, in which nothing is a heading or a figure.
-#[derive(Default)]
-pub struct CodeFences {
-    is_open: bool,
-}
-
-impl CodeFences {
-    /// Whether the next line of a page belongs to a block of code.
-    pub fn is_code(&mut self, line: &str) -> bool {
-        let is_fence = line.trim_start().starts_with("```");
-        self.is_open ^= is_fence;
-        self.is_open || is_fence
-    }
-}
-
-/// The text without blocks of code.
-pub fn prose(text: &str) -> String {
-    let mut fences = CodeFences::default();
-    text.lines().filter(|line| !fences.is_code(line)).collect::<Vec<_>>().join("\n")
-}
-
 /// Where each payload stands in the text, from and to. A link that is just the name of a story has
 /// no hash.
 fn payloads(text: &str) -> Vec<(usize, usize)> {
@@ -104,31 +69,6 @@ fn payloads(text: &str) -> Vec<(usize, usize)> {
 
 fn scenario(payload: &str) -> Scenario {
     runs::open(&payload.replace("&amp;", "&"))
-}
-
-/// The payload with the length, checksum and hash that it has today.
-pub fn sealed(payload: &str) -> String {
-    let decoded = link::decode(&payload.replace("&amp;", "&"), PROTOCOLS)
-        .unwrap_or_else(|error| panic!("{payload}: {error}"));
-    let hash = comparison::trace_hash(&runs::finished_sides(&decoded.scenario));
-    let same = decoded.provenance.is_none_or(|made| made.compare(hash) != Comparison::Differs);
-    assert!(same, "{payload} shows another run");
-    link::encode(&decoded.scenario, Some(hash), PROTOCOLS).expect("a link")
-}
-
-/// What a heading is called in links: what it says itself, or its words.
-fn anchor(heading: &str) -> String {
-    if let Some((_, rest)) = heading.split_once("{#") {
-        return rest.trim_end_matches('}').to_string();
-    }
-    let words = heading.trim_start_matches('#').to_lowercase();
-    let words = words.split(|c: char| !c.is_alphanumeric() && c != '_');
-    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-")
-}
-
-pub fn headings(text: &str) -> Vec<(usize, String)> {
-    let lines = text.lines().filter(|line| line.starts_with('#'));
-    lines.map(|line| (line.chars().take_while(|c| *c == '#').count(), anchor(line))).collect()
 }
 
 fn values<'a>(text: &'a str, before: &'a str) -> impl Iterator<Item = &'a str> + 'a {
@@ -250,16 +190,6 @@ fn links_from_page_to_page_lead_to_a_heading() {
             }
         }
     }
-}
-
-/// Stories lead to their chapters by addresses that VitePress has to give them.
-#[test]
-fn the_page_knows_the_addresses_of_chapters() {
-    let config = fs::read_to_string(root().join(".vitepress/config.mjs")).expect("the settings");
-    assert!(config.contains("cleanUrls: false"), "addresses end with .html");
-    let address = |lang| sentences::chapter("./docs/", "paxos#duels", lang);
-    assert_eq!(address(Lang::En), "./docs/paxos.html#duels");
-    assert_eq!(address(Lang::Zh), "./docs/zh/paxos.html#duels");
 }
 
 #[test]

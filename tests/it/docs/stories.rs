@@ -3,8 +3,7 @@
 
 use splitbrain::catalog;
 use splitbrain::lang::{Lang, StaticText};
-
-use crate::docs::pages::{CodeFences, headings};
+use splitbrain_testkit::docs::{CodeFences, headings};
 
 const LABEL: StaticText = StaticText::new("**Stories:** ", "**讲解：**");
 

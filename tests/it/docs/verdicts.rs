@@ -3,8 +3,7 @@
 
 use splitbrain::lang::Lang;
 use splitbrain::scenario::comparison;
-
-use crate::support::runs;
+use splitbrain_testkit::runs;
 
 const BEGINS: &str = "<p class=\"broken\">";
 const FIGURE_ENDS: &str = "</split-brain>";

@@ -7,10 +7,10 @@ use splitbrain::explorer::settings::Settings;
 use splitbrain::presentation::violation_search::{SearchScope, TimedFind};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
+use splitbrain_testkit::protocol_files;
+use splitbrain_testkit::runs::{finished, link_of, open, valid, violated};
 
 use crate::cli::commands::printed;
-use crate::support::protocol_files;
-use crate::support::runs::{finished, link_of, open, valid, violated};
 
 /// A line of `searches.txt` that begins with this goes on with a scenario, a budget or `-`, and the
 /// property that the search with running clocks breaks.

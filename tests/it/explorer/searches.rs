@@ -10,12 +10,12 @@ use splitbrain::explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain::presentation::violation_search::{SearchScope, ViolationSearch};
 use splitbrain::sim::params::ParamKind;
 use splitbrain::sim::time::Time;
+use splitbrain_testkit::protocol_files::{self, shown};
+use splitbrain_testkit::runs::{finished, link_of, open, valid, violated_in};
+use splitbrain_testkit::slow;
 
 use crate::cli::commands::printed;
 use crate::explorer::running_clocks::TIMED;
-use crate::support::protocol_files::{self, shown};
-use crate::support::runs::{finished, link_of, open, valid, violated_in};
-use crate::support::slow;
 
 fn hunted(payload: &str, budget: &str) -> Box<dyn ViolationSearch> {
     hunted_from(payload, budget, 0, u64::MAX)

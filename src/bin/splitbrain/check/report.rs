@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use splitbrain::page::figure::write;
+use splitbrain_draw::figure::write;
 
 /// A run that was checked, or a property of a script.
 pub struct Checked {

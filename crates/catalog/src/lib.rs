@@ -1,0 +1,313 @@
+//! The catalog: the one file that names every protocol, and the way from a scenario to its player.
+//! Each protocol is a chunk, which the page loads when one of its scenarios is opened.
+
+use std::any::Any;
+
+use splitbrain_base::chunk;
+use splitbrain_base::chunk::{Chunk, File};
+use splitbrain_explorer::settings::Settings;
+use splitbrain_presentation::comparison::Played;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
+use splitbrain_presentation::dyn_protocol::value::{DebugText, print_whole_values};
+use splitbrain_presentation::playback::{self, Playback};
+use splitbrain_presentation::player::Player;
+use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_presentation::violation_search::{self, SearchScope, ViolationSearch};
+use splitbrain_protocols::atomic_commit::paxos_commit::PaxosCommit;
+use splitbrain_protocols::atomic_commit::three_phase::ThreePhase;
+use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
+use splitbrain_protocols::backup::PrimaryBackup;
+use splitbrain_protocols::chain::ChainReplication;
+use splitbrain_protocols::dynamo::Dynamo;
+use splitbrain_protocols::hash_ring::HashRing;
+use splitbrain_protocols::lock::DistributedLock;
+use splitbrain_protocols::multi_paxos::MultiPaxos;
+use splitbrain_protocols::own::OwnProtocol;
+use splitbrain_protocols::own::program::{MISTAKES, MISTAKES_PART};
+pub use splitbrain_protocols::own::stories as own_scripts;
+use splitbrain_protocols::paxos::Paxos;
+use splitbrain_protocols::raft::Raft;
+use splitbrain_protocols::register::QuorumRegister;
+use splitbrain_protocols::viewstamped::Viewstamped;
+use splitbrain_scenario::challenge::Challenge;
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::file;
+use splitbrain_scenario::file::error::FileError;
+use splitbrain_scenario::gallery::{Entry, Gallery, Topic};
+use splitbrain_scenario::link::error::LinkError;
+use splitbrain_scenario::link::{self, Decoded};
+use splitbrain_scenario::registry::{self, ProtocolInfo};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
+use splitbrain_sim::params::{ParamError, Params};
+use splitbrain_sim::protocol::{Configured, StateValue};
+
+/// A generic function to call for each protocol with its types, for instance a test.
+pub trait ProtocolWork {
+    fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo);
+}
+
+/// Declares the protocols in the order of the page, each with the file that its chunk comes in. A
+/// protocol `beside` another one shares that one's file, as its second, third… part. With
+/// `telling`, its chunk has these stories only.
+macro_rules! protocols {
+    ($(
+        $name:ident: $protocol:ty,
+            in $file:literal $(beside($beside:expr, $nth:literal))? $(telling $stories:expr)?;
+    )*) => {
+        chunk! {$(
+            pub static $name: Part = $file $(beside($beside, $nth))? of Part {
+                info: ProtocolInfo { $(gallery: $stories,)? ..ProtocolInfo::of::<$protocol>() },
+                make: make::<$protocol>,
+            };
+        )*}
+
+        /// Every protocol, in the order of the page.
+        pub const PROTOCOLS: &[ProtocolInfo] = &[$(ProtocolInfo::of::<$protocol>()),*];
+
+        /// How people find each protocol, by the protocol's id. The page has it from
+        /// `crates/page/src/gallery/index.txt`, which needs no chunk.
+        pub const TOPICS: &[(&str, Topic)] =
+            &[$((<$protocol as Gallery>::ID, <$protocol as Gallery>::TOPIC)),*];
+
+        /// Calls `work` for each protocol.
+        pub fn for_each_protocol(work: &mut impl ProtocolWork) {
+            $(work.run::<$protocol>(&ProtocolInfo::of::<$protocol>());)*
+        }
+
+        /// The chunk of every protocol, by the protocol's id.
+        const PARTS: &[(&str, &Chunk<Part>)] = &[$((<$protocol as Gallery>::ID, &$name)),*];
+    };
+}
+
+protocols! {
+    PAXOS: Paxos, in "paxos";
+    COMMIT: TwoPhase, in "commit";
+    THREE_PHASE: ThreePhase, in "commit" beside(COMMIT.file, "1");
+    PAXOS_COMMIT: PaxosCommit, in "commit" beside(COMMIT.file, "2");
+    RING: HashRing, in "ring";
+    REGISTER: QuorumRegister, in "register";
+    LOCK: DistributedLock, in "register" beside(REGISTER.file, "2");
+    BACKUP: PrimaryBackup, in "register" beside(REGISTER.file, "1");
+    CHAIN: ChainReplication, in "register" beside(REGISTER.file, "3");
+    DYNAMO: Dynamo, in "register" beside(REGISTER.file, "4");
+    RAFT: Raft, in "raft";
+    MULTI_PAXOS: MultiPaxos, in "raft" beside(RAFT.file, "1");
+    VIEWSTAMPED: Viewstamped, in "raft" beside(RAFT.file, "2");
+    OWN: OwnProtocol, in "own" telling &[];
+}
+
+chunk! {
+    /// The stories of scripts. Whoever opens a link with a script needs none of them.
+    static SCRIPT_STORIES: &'static [&'static [Entry]] = "scripts" of OwnProtocol::ENTRIES;
+}
+
+chunk! {
+    /// What `Debug` writes of the protocols' values, for exports with types.
+    static DEBUG_TEXT: DebugText = "types" of debug_text;
+}
+
+fn debug_text(value: &dyn Any) -> Option<String> {
+    struct Search<'a>(&'a dyn Any, Option<String>);
+    impl ProtocolWork for Search<'_> {
+        fn run<P: ProtocolView + Configured>(&mut self, _info: &ProtocolInfo) {
+            fn text<T: StateValue>(value: &dyn Any) -> Option<String> {
+                value.downcast_ref().map(|value: &T| format!("{value:?}"))
+            }
+            let Search(value, found) = self;
+            let found = found.take().or_else(|| text::<P::State>(*value));
+            let found = found.or_else(|| text::<P::Durable>(*value));
+            self.1 = found.or_else(|| text::<P::Message>(*value));
+        }
+    }
+    let mut search = Search(value, None);
+    for_each_protocol(&mut search);
+    search.1
+}
+
+/// From now on, exports have the values of protocols with their types. The error is the chunk to
+/// load before that.
+pub fn know_types() -> Result<(), &'static File> {
+    print_whole_values(*DEBUG_TEXT.get().ok_or(DEBUG_TEXT.file)?);
+    Ok(())
+}
+
+/// The protocol of a scenario that names none.
+pub const FIRST: &str = Paxos::ID;
+
+/// The contents of a protocol's chunk.
+pub struct Part {
+    info: ProtocolInfo,
+    /// Makes the protocol of a scenario's parameters.
+    make: fn(&Params) -> Result<DynProtocol, ParamError>,
+}
+
+/// The protocols whose chunks have loaded.
+pub fn protocols() -> Vec<ProtocolInfo> {
+    let mut infos: Vec<ProtocolInfo> = parts().map(|part| part.info).collect();
+    if let Some(stories) = SCRIPT_STORIES.get() {
+        let own = infos.iter_mut().find(|info| info.id == OwnProtocol::ID);
+        own.into_iter().for_each(|info| info.gallery = stories);
+    }
+    infos
+}
+
+fn parts() -> impl Iterator<Item = &'static Part> {
+    PARTS.iter().filter_map(|(_, chunk)| chunk.get())
+}
+
+/// The chunk to load before the protocol or gallery entry `scenario` can be opened; `None` if it
+/// has loaded or no protocol has such an id. A link that was cut may hold only the beginning of an
+/// id, which is enough here.
+pub fn absent(scenario: &str) -> Option<&'static File> {
+    let id = scenario.split('.').next().unwrap_or_default();
+    let exact = PARTS.iter().find(|(known, _)| *known == id);
+    let begun = || PARTS.iter().find(|(known, _)| !id.is_empty() && known.starts_with(id));
+    let (known, chunk) = exact.or_else(begun)?;
+    let more = match scenario {
+        MISTAKES_PART => MISTAKES.file,
+        _ if *known == OwnProtocol::ID && scenario != *known => SCRIPT_STORIES.file,
+        _ => chunk.file,
+    };
+    [chunk.file, more].into_iter().find(|file| !file.is_here())
+}
+
+/// The result of decoding a link or a file.
+pub enum Decoding {
+    Done(Decoded),
+    /// The scenario's protocols are in this chunk. Once it is loaded, decode again.
+    NeedsChunk(&'static File),
+}
+
+/// Decodes a link, or an address with one. `link::decode` knows the protocols that are loaded; this
+/// also knows those that could be.
+pub fn decode_link(link: &str) -> Result<Decoding, LinkError> {
+    let decoded = link::decode(link, &protocols());
+    done_or_needs(decoded, LinkError::unknown)
+}
+
+/// Decodes the text of a scenario file.
+pub fn decode_file(text: &str) -> Result<Decoding, FileError> {
+    done_or_needs(file::from_json(text, &protocols()), FileError::unknown_scenario)
+}
+
+fn done_or_needs<E>(
+    decoded: Result<Decoded, E>,
+    unknown: fn(&E) -> Option<&str>,
+) -> Result<Decoding, E> {
+    match decoded {
+        Ok(decoded) => Ok(Decoding::Done(decoded)),
+        Err(error) => match unknown(&error).and_then(absent) {
+            Some(file) => Ok(Decoding::NeedsChunk(file)),
+            None => Err(error),
+        },
+    }
+}
+
+/// The chunks of protocols that have not loaded.
+pub fn all_absent() -> Vec<&'static File> {
+    let files = PARTS.iter().map(|(_, chunk)| chunk.file).chain([SCRIPT_STORIES.file]);
+    files.filter(|file| !file.is_here()).collect()
+}
+
+/// The gallery's entries for all loaded protocols, in the order of the page.
+pub fn entries() -> impl Iterator<Item = &'static Entry> {
+    protocols().into_iter().flat_map(|info| info.entries())
+}
+
+/// The gallery entry of that id, or of one that was given up for it.
+pub fn entry(id: &str) -> Option<&'static Entry> {
+    registry::entry(&protocols(), id)
+}
+
+/// The challenge that a scenario was made from.
+pub fn challenge_of(scenario: &Scenario) -> Option<(&'static Entry, &'static Challenge)> {
+    let entry = entry(scenario.base?)?;
+    Some((entry, entry.challenge.as_ref()?))
+}
+
+/// Whether a scenario that was made from a challenge is the answer that the explorer has found,
+/// which has a story of its own.
+pub fn is_answer(entry: &Entry, scenario: &Scenario) -> bool {
+    (entry.make)().story != scenario.story
+}
+
+/// The scenario of that gallery entry, or the plain one of that protocol.
+pub fn built_in(id: &str) -> Option<ValidScenario> {
+    ValidScenario::built_in(id, &protocols())
+}
+
+/// Checks the scenario.
+pub fn validate(scenario: Scenario) -> Result<ValidScenario, ScenarioError> {
+    ValidScenario::new(scenario, &protocols())
+}
+
+/// Makes a player for each side of the scenario. No event is simulated yet.
+pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError> {
+    if scenario.compared_with.is_empty() {
+        return Ok(vec![open_alone(scenario)?]);
+    }
+    let mut sides = Vec::new();
+    for part in comparison::parts(scenario, &protocols())? {
+        let player = play(&part.scenario)?;
+        sides.push(Played { part, player });
+    }
+    Ok(sides)
+}
+
+/// Makes the player of a scenario that is compared with nothing. No event is simulated yet.
+pub fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioError> {
+    let part = comparison::only_part(scenario);
+    let player = play(&part.scenario)?;
+    Ok(Played { part, player })
+}
+
+/// Checks the scenario and makes a player for its first side. No event is simulated yet.
+pub fn open(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
+    let scenario = validate(scenario.clone())?;
+    let unknown = || ScenarioError::UnknownProtocol { id: scenario.protocol.to_string() };
+    let first = open_sides(&scenario)?.into_iter().next().ok_or_else(unknown)?;
+    Ok(first.player)
+}
+
+/// Lets an edited run go on from what it has in common with the run before the edit.
+pub fn continue_run(edited: &mut dyn Player, previous: &mut dyn Player) {
+    playback::continue_from::<DynProtocol>(edited, previous);
+}
+
+/// Makes the player of one side, which has to be valid. No event is simulated yet.
+pub fn play(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
+    let unknown = || ScenarioError::UnknownProtocol { id: scenario.protocol.to_string() };
+    let part = parts().find(|part| part.info.id == scenario.protocol).ok_or_else(unknown)?;
+    // All protocols share one player, natively and in the page, so it is compiled once.
+    let protocol = (part.make)(&scenario.params).map_err(ScenarioError::Param)?;
+    let player = Playback::new(registry::setup_of(protocol, scenario)?);
+    Ok(Box::new(player.with_requests(scenario.requests.clone())))
+}
+
+/// Searches every schedule within `scope` for a violation.
+pub fn search_violation(
+    scenario: &ValidScenario,
+    scope: SearchScope,
+    settings: Settings,
+) -> Result<Box<dyn ViolationSearch>, ScenarioError> {
+    let id = scenario.protocol;
+    match parts().find(|part| part.info.id == id) {
+        Some(part) => violation_search::start(&answerable(scenario), part.make, scope, settings),
+        None => Err(ScenarioError::UnknownProtocol { id: id.to_string() }),
+    }
+}
+
+/// The scenario without the gallery entry it was made from, unless that is a challenge or an
+/// exercise: a counterexample is a scenario of its own, but answers are judged by the entry.
+fn answerable(scenario: &Scenario) -> Scenario {
+    let entry = scenario.base.and_then(entry);
+    let entry = entry.filter(|entry| entry.challenge.is_some() || entry.is_exercise);
+    let base = entry.map(|entry| entry.id);
+    Scenario { base, ..scenario.clone() }
+}
+
+/// Makes the protocol and hides its type, so that what uses it is compiled once for all protocols.
+fn make<P: ProtocolView + Configured>(params: &Params) -> Result<DynProtocol, ParamError> {
+    Ok(DynProtocol::new(P::from_params(params)?))
+}

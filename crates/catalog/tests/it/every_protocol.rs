@@ -1,0 +1,186 @@
+//! What the kernel promises a protocol's author, checked for each protocol of the catalog on
+//! generated scenarios. A protocol that is added there is checked here without another line.
+
+use std::fs;
+use std::path::Path;
+
+use splitbrain_catalog::{self as catalog, PROTOCOLS, ProtocolWork};
+use splitbrain_presentation::playback::Playback;
+use splitbrain_presentation::player::Player;
+use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
+use splitbrain_protocols::hash_ring::HashRing;
+use splitbrain_protocols::raft::Raft;
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::gallery::Gallery;
+use splitbrain_scenario::registry::{self, ProtocolInfo};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::protocol::{Configured, Protocol};
+use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
+use splitbrain_sim::time::Time;
+use splitbrain_sim::world::World;
+use splitbrain_sim::world::action::{Action, FaultBudget};
+use splitbrain_testkit::generate::{Plan, anything, scenario};
+use splitbrain_testkit::runs::{finished, link_of};
+use splitbrain_testkit::slow;
+
+use crate::edits::shown;
+
+/// Generated runs of each protocol and property; three times as many with `SLOW_TESTS=1`.
+const RUNS: u64 = 40;
+
+/// Of each protocol.
+const LINKS_FOR_BROWSERS: u64 = 36;
+
+fn plan(info: &ProtocolInfo) -> Plan<'_> {
+    Plan { until: Time::from_ms(400), ..anything(info) }
+}
+
+fn config<P: Configured>(scenario: &Scenario) -> SimulationConfig<P> {
+    registry::setup(scenario).unwrap_or_else(|error| panic!("{error}: {}", link_of(scenario)))
+}
+
+/// Each action of the timed run must be enabled in the untimed relation, and lead to the same
+/// world. Returns the actions.
+pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) -> Vec<Action<P>> {
+    let mut simulation = Simulation::new(config);
+    simulation.record_actions();
+    let requests = config.requests.iter().map(|(_, node, request)| (*node, request.clone()));
+    let (mut world, _) = World::new(&config.protocol, requests, FaultBudget::UNLIMITED);
+    let mut path = Vec::new();
+    while simulation.step(config).is_some() {
+        for action in simulation.take_actions() {
+            // A clock's reading is data that the schedulers supply, not a choice among actions.
+            let is_tick = matches!(action, Action::Tick { .. });
+            assert!(
+                is_tick || world.enabled().contains(&action),
+                "{case}: {action:?} is not enabled after {path:#?}"
+            );
+            world.apply(&config.protocol, &action);
+            path.push(action);
+        }
+    }
+    let mut flying: Vec<_> = simulation.flights().map(|(_, flight)| &flight.envelope).collect();
+    flying.sort();
+    let in_flight =
+        world.in_flight().flat_map(|(envelope, count)| (0..count).map(move |_| envelope));
+    assert_eq!(in_flight.collect::<Vec<_>>(), flying, "{case}");
+    assert_eq!(world.for_timed_run(), *simulation.world(), "{case}");
+    path
+}
+
+/// Takes out one fault after the other: every event before its time must stay as it was.
+pub fn assert_faults_change_nothing_before_them<P: Protocol>(
+    config: &SimulationConfig<P>,
+    case: &str,
+) {
+    let mut simulation = Simulation::new(config);
+    let events: Vec<_> = std::iter::from_fn(|| simulation.step(config)).collect();
+    for index in 0..config.faults.len() {
+        let mut without = config.clone();
+        let removed = without.faults.remove(index);
+        let mut simulation = Simulation::new(&without);
+        let mut step = || simulation.step(&without).filter(|event| event.time < removed.at);
+        for event in events.iter().take_while(|event| event.time < removed.at) {
+            assert_eq!(step().as_ref(), Some(event), "{case}, without fault {index}");
+        }
+        assert_eq!(step(), None, "{case}, without fault {index}");
+    }
+}
+
+/// Compares the player of optimised native programs with the page's, which has forgotten the
+/// protocol's types, and which tests have.
+fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
+    let case = link_of(scenario);
+    let untyped = finished(scenario);
+    let mut typed = Playback::new(registry::setup::<P>(scenario).expect(&case));
+    while !typed.advance(1 << 12).finished {}
+    assert_eq!(untyped.trace_hash(), typed.trace_hash(), "{case}");
+    assert_eq!(shown(&*untyped, scenario.seed), shown(&typed, scenario.seed), "{case}");
+}
+
+#[test]
+fn every_timed_run_is_a_path_of_the_untimed_relation() {
+    struct Included;
+    impl ProtocolWork for Included {
+        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
+            for seed in 0..slow::cases(RUNS) {
+                let scenario = scenario(seed, &plan(info));
+                assert_included(&config::<P>(&scenario), &link_of(&scenario));
+            }
+        }
+    }
+    catalog::for_each_protocol(&mut Included);
+}
+
+#[test]
+fn taking_out_a_fault_changes_nothing_before_it() {
+    struct Unchanged;
+    impl ProtocolWork for Unchanged {
+        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
+            for seed in 0..slow::cases(RUNS) {
+                let scenario = scenario(seed, &plan(info));
+                let config = config::<P>(&scenario);
+                assert_faults_change_nothing_before_them(&config, &link_of(&scenario));
+            }
+        }
+    }
+    catalog::for_each_protocol(&mut Unchanged);
+}
+
+/// Generated runs and all stories of a protocol.
+fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
+    let info = &ProtocolInfo::of::<P>();
+    for seed in 0..slow::cases(RUNS) {
+        assert_same_when_typed::<P>(&scenario(seed, &plan(info)));
+    }
+    for entry in info.entries() {
+        let sides = comparison::parts(&(entry.make)(), PROTOCOLS).expect(entry.id);
+        for side in sides.iter().filter(|side| side.scenario.protocol == info.id) {
+            assert_same_when_typed::<P>(&side.scenario);
+        }
+    }
+}
+
+/// A few protocols are enough for what is written once for all of them, and a player for each would
+/// take long to compile.
+#[test]
+fn a_run_does_not_depend_on_whether_its_types_are_known() {
+    assert_all_same_when_typed::<TwoPhase>();
+    assert_all_same_when_typed::<HashRing>();
+    assert_all_same_when_typed::<Raft>();
+}
+
+/// Generated scenarios say every word that the page offers, and clients are answered.
+#[test]
+fn generated_scenarios_ask_what_each_protocol_understands() {
+    for info in PROTOCOLS {
+        let player = finished(&(info.plain)());
+        let forms = player.cluster().requests.iter();
+        let mut unsaid: Vec<&str> = forms.flat_map(|form| form.offers.clone()).collect();
+        let mut answered = 0;
+        for seed in 0..RUNS {
+            let scenario = scenario(seed, &plan(info));
+            unsaid
+                .retain(|word| scenario.requests.iter().all(|asked| asked.word.as_str() != *word));
+            answered += u64::from(finished(&scenario).timeline().contains("answers "));
+        }
+        assert!(unsaid.is_empty(), "{}: nobody says {unsaid:?}", info.id);
+        assert!(answered > 0, "{}: no client is ever answered", info.id);
+    }
+}
+
+/// Writes `target/tmp/random-links.txt`, a link on each line: the browsers' tests run them as well,
+/// and compare with what the native program prints.
+#[test]
+fn links_for_browsers() {
+    let mut links = String::new();
+    for info in PROTOCOLS {
+        for seed in 0..LINKS_FOR_BROWSERS {
+            links += &link_of(&scenario(seed, &plan(info)));
+            links.push('\n');
+        }
+    }
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("random-links.txt");
+    fs::write(path, links).expect("the folder for the tests' files");
+}

@@ -1,0 +1,13 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod catalog;
+mod edits;
+mod every_protocol;
+mod players;
+mod protocol_search;
+mod search_jobs;
+mod simulation;
+mod story_breaks;
+mod story_lessons;
+mod story_named_messages;
+mod story_notes;

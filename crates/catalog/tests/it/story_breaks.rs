@@ -1,0 +1,70 @@
+//! What the page says where a story breaks a promise: who did what, the rule that is broken, and what
+//! the rule would have done.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::narration::causes::with_causes;
+use splitbrain_presentation::narration::deed::KeptRule;
+use splitbrain_presentation::narration::{Compared, narrate};
+use splitbrain_presentation::player::Player;
+use splitbrain_scenario::gallery::Entry;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_testkit::runs;
+
+/// The first side of the scenario with these rules kept.
+fn keeping(scenario: &Scenario, keys: &[&str]) -> Box<dyn Player> {
+    let mut kept = scenario.clone();
+    let specs = runs::info(scenario.protocol).specs;
+    for spec in specs.iter().filter(|spec| keys.contains(&spec.key)) {
+        runs::set(&mut kept, spec.key, spec.default);
+    }
+    runs::finished_sides(&kept).swap_remove(0).player
+}
+
+/// What is wrong with the explanation of what an entry's run breaks.
+fn complaint(entry: &Entry) -> Option<String> {
+    let scenario = (entry.make)();
+    let player = keeping(&scenario, &[]);
+    let params = player.cluster().params.iter();
+    let mut broken: Vec<_> = params
+        .filter(|param| param.spec.is_rule)
+        .filter(|param| scenario.params.get(&param.spec) != param.spec.default)
+        .collect();
+    broken.sort_by_key(|param| entry.lesson.rule != Some(param.spec.key));
+    let keys: Vec<&str> = broken.iter().map(|param| param.spec.key).collect();
+    let kept: Vec<KeptRule> = broken
+        .iter()
+        .map(|rule| KeptRule { rule, run: keeping(&scenario, &[rule.spec.key]) })
+        .collect();
+    let mended = keeping(&scenario, &keys);
+    let compared = Compared { mended: Some(&*mended), kept: &kept, ..Compared::default() };
+    let told = narrate(&*player, &scenario.story, entry.lesson.property, compared);
+    let violation = told.violation.filter(|_| !broken.is_empty())?;
+    let reason = &violation.reason;
+    let names_rule = broken
+        .iter()
+        .any(|rule| reason.en.contains(rule.title.en) && reason.zh.contains(rule.title.zh));
+    // Lines of a log have the number of a message.
+    let is_log = [&reason.en, &reason.zh].iter().any(|text| text.contains('#'));
+    let is_wrong = !names_rule || is_log || !violation.is_mended_by_rules;
+    is_wrong.then(|| format!("{}: {} {}", entry.id, reason.en, reason.zh))
+}
+
+#[test]
+fn a_broken_promise_is_explained_by_the_rule_that_is_off() {
+    let complaints: Vec<String> = catalog::entries().filter_map(complaint).collect();
+    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+fn a_broken_condition_leads_to_the_events_that_made_it_so() {
+    let scenario =
+        catalog::entries().find(|entry| entry.id == "own.vote").map(|entry| (entry.make)());
+    let player = keeping(&scenario.expect("a story"), &[]);
+    // N1.term = 1, N2.term = 1: each has it on disk shortly before it asks for votes.
+    let violation = &player.violations(Lang::En)[0];
+    let causes = with_causes(&*player, violation);
+    let times = causes.iter().filter_map(|event| player.event(*event, Lang::En));
+    let times: Vec<u64> = times.map(|event| event.time.us()).collect();
+    assert_eq!(times, [102_461, 112_572, 135_645]);
+}

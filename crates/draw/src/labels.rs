@@ -1,0 +1,115 @@
+//! Texts of the drawings, in both languages.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_presentation::player::{ClusterInfo, EventCategory, InFlightMessage, Mark, Unit};
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::violation_shares::ViolationShare;
+
+pub const DIAGRAM: StaticText = StaticText::new(
+    "Space-time diagram. Up and down arrows go from event to event.",
+    "时空图。按上下箭头逐个查看事件。",
+);
+pub const ZOOM_IN: StaticText = StaticText::new("Zoom in", "放大");
+pub const ZOOM_OUT: StaticText = StaticText::new("Zoom out", "缩小");
+pub const ZOOM_ALL: StaticText = StaticText::new("Whole run", "整个运行");
+pub const POSITION: StaticText = StaticText::new("Position in the run", "运行中的位置");
+pub const CROWDED: StaticText = StaticText::new(
+    "Events per moment. Zoom in to see messages.",
+    "各时刻的事件数。放大以查看消息。",
+);
+
+pub fn cut_at(since: Time, lang: Lang) -> String {
+    // Tenths of a millisecond are precise enough to read.
+    let since = Time(since.us() / 100 * 100);
+    match lang {
+        Lang::En => format!("cut at {since} ms"),
+        Lang::Zh => format!("{since} ms 时切断"),
+    }
+}
+
+fn name(cluster: &ClusterInfo, node: NodeId) -> &str {
+    cluster.nodes.get(node.index()).map_or("?", |node| node.name.as_str())
+}
+
+pub fn cut_link(cluster: &ClusterInfo, from: NodeId, to: NodeId, lang: Lang) -> String {
+    let (from, to) = (name(cluster, from), name(cluster, to));
+    match lang {
+        Lang::En => format!("Cut the link {from} – {to}"),
+        Lang::Zh => format!("切断链路 {from} – {to}"),
+    }
+}
+
+/// A message and its state, for screen readers.
+pub fn message(cluster: &ClusterInfo, flying: &InFlightMessage, lang: Lang) -> String {
+    let (from, to) = (name(cluster, flying.from), name(cluster, flying.to));
+    let mut text = format!("{}, {from} → {to}", flying.label);
+    let states = [
+        (flying.lost, StaticText::new("lost", "已丢失")),
+        (flying.waiting, StaticText::new("waiting", "等待中")),
+        (flying.delayed, StaticText::new("delayed", "已延迟")),
+        (flying.duplicate, StaticText::new("duplicate", "重复")),
+        (flying.corrupt, StaticText::new("corrupt", "已损坏")),
+    ];
+    for (_, state) in states.iter().filter(|(on, _)| *on) {
+        text.push_str(", ");
+        text.push_str(state.get(lang));
+    }
+    text
+}
+
+pub fn position(time: Time, until: Time, unit: Unit, lang: Lang) -> String {
+    let unit = unit.suffix();
+    match lang {
+        Lang::En => format!("{time} of {until}{unit}"),
+        Lang::Zh => format!("{time}{unit}，共 {until}{unit}"),
+    }
+}
+
+/// An event, for screen readers and as a tooltip.
+pub fn event(cluster: &ClusterInfo, mark: &Mark, lang: Lang) -> String {
+    let unit = cluster.unit.suffix();
+    let mut text = format!("{}{unit}, {}: ", mark.time, name(cluster, mark.node));
+    text.push_str(what(mark.kind).get(lang));
+    if let Some(kind) =
+        mark.message_kind.and_then(|kind| cluster.message_kinds.get(usize::from(kind)))
+    {
+        text.push(' ');
+        text.push_str(kind.name);
+    }
+    if let Some(label) = &mark.label {
+        text.push_str(", ");
+        text.push_str(if lang == Lang::En { &label.en } else { &label.zh });
+    }
+    text
+}
+
+fn what(kind: EventCategory) -> StaticText {
+    match kind {
+        EventCategory::Start => StaticText::new("starts", "启动"),
+        EventCategory::Request => StaticText::new("client request", "客户端请求"),
+        EventCategory::Deliver => StaticText::new("receives", "收到"),
+        EventCategory::Lost => StaticText::new("message lost", "消息丢失"),
+        EventCategory::Timer => StaticText::new("timer", "定时器"),
+        EventCategory::Synced => StaticText::new("write is on disk", "写盘完成"),
+        EventCategory::Choice => StaticText::new("choice", "选择"),
+        EventCategory::Crash => StaticText::new("crash", "崩溃"),
+        EventCategory::Restart => StaticText::new("restart", "重启"),
+        EventCategory::Pause => StaticText::new("pause", "暂停"),
+        EventCategory::Resume => StaticText::new("resume", "继续"),
+        EventCategory::Cut => StaticText::new("cut", "切断"),
+        EventCategory::Heal => StaticText::new("heal", "恢复"),
+        EventCategory::Tamper => StaticText::new("fault", "故障"),
+        EventCategory::Missed => StaticText::new("fault without effect", "未起作用的故障"),
+        EventCategory::Logged => StaticText::new("logged", "记录"),
+    }
+}
+
+pub fn share(share: ViolationShare, lang: Lang) -> String {
+    let ViolationShare { from, broken, of, .. } = share;
+    match lang {
+        Lang::En => format!("from {from} ms: {broken} of {of} random futures break something"),
+        Lang::Zh => format!("自 {from} ms：{of} 个随机未来中有 {broken} 个违反"),
+    }
+}

@@ -1,0 +1,16 @@
+//! The drawings: cluster, hash ring, space-time diagram and scrubber. They are drawn from plain
+//! data of `presentation::player` and report what people do through callbacks.
+
+pub mod cluster;
+pub mod figure;
+pub mod labels;
+pub mod lanes;
+pub mod memo;
+pub mod ring;
+pub mod ring_labels;
+pub mod scrubber;
+pub mod shapes;
+pub mod spacetime;
+pub mod surface;
+pub mod svg;
+pub mod violation_shares;

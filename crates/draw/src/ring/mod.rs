@@ -1,0 +1,201 @@
+//! The hash ring at the playhead, in a static layer, a moving layer and one for the pointer.
+
+mod moving_layer;
+mod pointer;
+pub mod static_layer;
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_layout::Size;
+use splitbrain_layout::drag_preview::Plan;
+use splitbrain_layout::ring::{Hit, RingMap, turns};
+use splitbrain_layout::ring_keys::key_field;
+use splitbrain_presentation::player::{ClusterInfo, Picture};
+use splitbrain_presentation::ring_data::{KeyPath, RingPicture, RingTransfer};
+use splitbrain_sim::protocol::NodeId;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::cluster::Pressed;
+use crate::memo::{memo, memo_with_hooks};
+use crate::ring::pointer::{DragState, PointerHandlers, valid};
+use crate::ring::static_layer::{StaticLayerProps, middle, static_layer};
+use crate::ring_labels;
+use crate::surface::{SurfaceHandle, use_size};
+use crate::svg::px;
+
+#[derive(Properties, Clone)]
+pub struct RingProps {
+    pub surface: SurfaceHandle,
+    pub lang: Lang,
+    pub cluster: Rc<ClusterInfo>,
+    /// The ring without its transfers, so that it stays equal while they travel.
+    pub picture: Rc<RingPicture>,
+    #[prop_or_default]
+    pub transfers: Rc<Vec<RingTransfer>>,
+    /// The cluster, for the messages that travel across the ring.
+    pub cluster_picture: Rc<Picture>,
+    #[prop_or_default]
+    pub selected: Option<NodeId>,
+    /// The way of the selected key to its replicas.
+    #[prop_or_default]
+    pub path: Option<Rc<KeyPath>>,
+    /// Reduced motion: whole lines with arrowheads instead of travelling dots.
+    #[prop_or_default]
+    pub still: bool,
+    /// The size until the element is measured.
+    #[prop_or((860.0, 470.0))]
+    pub size: (f64, f64),
+    #[prop_or_default]
+    pub on_node: Callback<(NodeId, Pressed)>,
+    #[prop_or_default]
+    pub on_key: Callback<String>,
+    #[prop_or_default]
+    pub on_ground: Callback<()>,
+    /// Called when a point was moved; `None` where the run can't be edited.
+    #[prop_or_default]
+    pub on_move: Option<Callback<Plan>>,
+}
+
+impl PartialEq for RingProps {
+    fn eq(&self, other: &RingProps) -> bool {
+        self.surface == other.surface
+            && (self.lang, self.still, self.size) == (other.lang, other.still, other.size)
+            && Rc::ptr_eq(&self.cluster, &other.cluster)
+            && Rc::ptr_eq(&self.picture, &other.picture)
+            && Rc::ptr_eq(&self.transfers, &other.transfers)
+            && (self.transfers.is_empty()
+                || Rc::ptr_eq(&self.cluster_picture, &other.cluster_picture))
+            && self.selected == other.selected
+            && self.path == other.path
+            && self.on_node == other.on_node
+            && self.on_key == other.on_key
+            && self.on_ground == other.on_ground
+            && self.on_move == other.on_move
+    }
+}
+
+pub fn ring(props: RingProps) -> Html {
+    memo_with_hooks("ring".into(), |props, ctx| use_ring(props).run(ctx), props)
+}
+
+/// A picture and its layout; equal when picture and box are the same.
+#[derive(Clone)]
+struct FramedPicture(Rc<RingPicture>, RingMap);
+
+impl PartialEq for FramedPicture {
+    fn eq(&self, other: &FramedPicture) -> bool {
+        Rc::ptr_eq(&self.0, &other.0) && self.1 == other.1
+    }
+}
+
+/// The handles, and whether the run may be edited.
+#[derive(PartialEq)]
+struct Handles(FramedPicture, bool);
+
+#[hook]
+fn use_ring(props: &RingProps) -> Html {
+    let element = use_node_ref();
+    let size = use_size(&props.surface, &element, props.size);
+    let hover = use_state(|| Hit::Nothing);
+    let drag = use_mut_ref(DragState::default);
+    let redraw = use_force_update();
+    let map = RingMap::new(Size::new(size.0, size.1));
+    // The preview draws the ring as it would be after the move.
+    let plan = drag.borrow().live(&props.picture);
+    let outcome = plan.map(|plan| (plan, plan.outcome(&props.picture)));
+    let (picture, planned) = match &outcome {
+        Some((_, outcome)) => (Rc::new(outcome.picture.clone()), true),
+        None => (props.picture.clone(), false),
+    };
+    let field = use_memo(FramedPicture(picture.clone(), map), |FramedPicture(picture, map)| {
+        key_field(map, picture)
+    });
+    // What was hovered in an earlier picture may be gone from this one.
+    let shown = if planned { Hit::Nothing } else { valid(*hover, &picture) };
+    let status = match &outcome {
+        Some((plan, outcome)) => ring_labels::plan(&props.cluster, plan, outcome, props.lang),
+        None => ring_labels::hit(&props.cluster, &picture, shown, props.lang),
+    };
+    let middle_lines = match &outcome {
+        Some((plan, outcome)) => ring_labels::planned(&props.cluster, plan, outcome, props.lang),
+        None => ring_labels::middle(&props.cluster, &picture, props.lang),
+    };
+    let (element, field, hover) = (&element, &field, &hover);
+    let pointer = PointerHandlers { props, element, map, field, hover, drag, redraw };
+    let class = classes!("ring", "drawing", map.narrow().then_some("narrow"));
+    let framed = FramedPicture(props.picture.clone(), map);
+    let still = StaticLayerProps {
+        lang: props.lang,
+        cluster: props.cluster.clone(),
+        picture,
+        field: field.clone(),
+        map,
+        selected: props.selected,
+        middle: middle_lines,
+    };
+    html! {
+        <div
+            ref={element.clone()} {class}
+            role="group" tabindex="0" aria-label={ring_labels::RING.get(props.lang)}
+            onpointerdown={pointer.pressed_down()} onpointermove={pointer.moved()}
+            onpointerup={pointer.released()} onpointercancel={pointer.cancelled()}
+            onpointerleave={pointer.left()} onclick={pointer.clicked()}
+            onkeydown={pointer.pressed()} onblur={pointer.blurred()}
+        >
+            { memo(static_layer, still.clone()) }
+            <svg
+                class="layer" aria-hidden="true" width={px(map.size.width)}
+                height={px(map.size.height)}
+            >
+                if !planned {
+                    { moving_layer::layer(props, &map, field, shown) }
+                }
+            </svg>
+            { memo(middle, still) }
+            { memo(handles, Handles(framed, props.on_move.is_some())) }
+            <p class={classes!("told", status.is_empty().then_some("nothing"))} role="status">
+                { status }
+            </p>
+        </div>
+    }
+}
+
+/// The drawing for a saved figure: in a box of the given size, without handles.
+pub fn figure(props: &RingProps) -> Html {
+    let map = RingMap::new(Size::new(props.size.0, props.size.1));
+    let picture = props.picture.clone();
+    let field = Rc::new(key_field(&map, &picture));
+    let still = StaticLayerProps {
+        lang: props.lang,
+        cluster: props.cluster.clone(),
+        middle: ring_labels::middle(&props.cluster, &picture, props.lang),
+        picture,
+        field: field.clone(),
+        map,
+        selected: None,
+    };
+    html! {
+        <div class="ring drawing">
+            { static_layer(&still) }
+            <svg class="layer">{ moving_layer::layer(props, &map, &field, Hit::Nothing) }</svg>
+            { middle(&still) }
+        </div>
+    }
+}
+
+/// Handles for dragging points. A finger that starts here drags and elsewhere scrolls the page:
+/// browsers tell the two apart only by HTML elements.
+fn handles(Handles(FramedPicture(picture, map), movable): &Handles) -> Html {
+    let points = &picture.points;
+    if !movable || !map.shows_points(points.len()) {
+        return Html::default();
+    }
+    let movable = points.iter().filter(|point| point.number.is_some());
+    let handles = movable.map(|point| {
+        let at = map.place(turns(point.position), map.radius);
+        html! { <i class="handle" style={format!("left:{}px;top:{}px", px(at.x), px(at.y))} /> }
+    });
+    html! { <>{ for handles }</> }
+}

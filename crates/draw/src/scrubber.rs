@@ -1,0 +1,184 @@
+//! The slider of the transport: the playhead, and marks for notes, faults and violations.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::narration::schedule::TimeScale;
+use splitbrain_presentation::player::Unit;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::labels;
+use crate::memo::{memo, memo_with_hooks};
+use crate::surface::SurfaceHandle;
+
+#[derive(Properties, Clone, PartialEq)]
+pub struct ScrubberProps {
+    pub surface: SurfaceHandle,
+    pub lang: Lang,
+    pub until: Time,
+    pub time: Time,
+    #[prop_or_default]
+    pub unit: Unit,
+    /// Stretches without events are drawn short.
+    #[prop_or_default]
+    pub scale: TimeScale,
+    /// The end of the simulated part of the run.
+    pub simulated: Time,
+    #[prop_or_default]
+    pub faults: Rc<Vec<Time>>,
+    #[prop_or_default]
+    pub notes: Rc<Vec<Time>>,
+    #[prop_or_default]
+    pub violations: Rc<Vec<Time>>,
+    /// Content drawn under the track.
+    #[prop_or_default]
+    pub strip: Html,
+    #[prop_or_default]
+    pub on_seek: Callback<Time>,
+}
+
+pub fn scrubber(props: ScrubberProps) -> Html {
+    memo_with_hooks("scrubber".into(), |props, ctx| use_scrubber(props).run(ctx), props)
+}
+
+#[hook]
+fn use_scrubber(props: &ScrubberProps) -> Html {
+    let element = use_node_ref();
+    let held = use_state(|| false);
+    let seek = {
+        let (surface, element) = (props.surface.clone(), element.clone());
+        let (on_seek, scale) = (props.on_seek.clone(), props.scale.clone());
+        let length = scale.shown(props.until);
+        move |event: &PointerEvent| {
+            let local = surface.local(&element, event);
+            let share = (local.x / local.width.max(1.0)).clamp(0.0, 1.0);
+            on_seek.emit(scale.time(Time((share * length.us() as f64).round() as u64)));
+        }
+    };
+    let down = {
+        let (surface, element) = (props.surface.clone(), element.clone());
+        let (held, seek) = (held.clone(), seek.clone());
+        move |event: PointerEvent| {
+            if event.button() == 0 {
+                surface.capture(&element, &event);
+                held.set(true);
+                seek(&event);
+            }
+        }
+    };
+    let moved = (*held).then(|| Callback::from(move |event: PointerEvent| seek(&event)));
+    let end = {
+        let held = held.clone();
+        move |_: PointerEvent| held.set(false)
+    };
+    let place = |time: Time| percent(props.scale.shown(time), props.scale.shown(props.until));
+    let (now, known) = (place(props.time), place(props.simulated));
+    html! {
+        <div
+            ref={element} class={classes!("scrubber", (*held).then_some("held"))} role="slider"
+            tabindex="0" aria-label={labels::POSITION.get(props.lang)} aria-valuemin="0"
+            aria-valuemax={milliseconds(props.until)} aria-valuenow={milliseconds(props.time)}
+            aria-valuetext={labels::position(props.time, props.until, props.unit, props.lang)}
+            onpointerdown={down} onpointermove={moved} onpointerup={end.clone()}
+            onpointercancel={end} onkeydown={keys(props)}
+        >
+            <svg width="100%" height="26" aria-hidden="true">
+                <rect class="track" x="0" y="11" width="100%" height="4" rx="2" />
+                <rect class="known" x="0" y="11" width={known} height="4" rx="2" />
+                <rect class="done" x="0" y="11" width={now.clone()} height="4" rx="2" />
+                {
+                    memo(ticks, TicksProps {
+                        until: props.until,
+                        scale: props.scale.clone(),
+                        faults: props.faults.clone(),
+                        notes: props.notes.clone(),
+                        violations: props.violations.clone(),
+                    })
+                }
+                { props.strip.clone() }
+                <circle class="handle" cx={now} cy="13" r="7.5" />
+            </svg>
+        </div>
+    }
+}
+
+#[derive(PartialEq)]
+struct TicksProps {
+    until: Time,
+    scale: TimeScale,
+    faults: Rc<Vec<Time>>,
+    notes: Rc<Vec<Time>>,
+    violations: Rc<Vec<Time>>,
+}
+
+/// The marks on the track; they stay while the playhead moves.
+fn ticks(props: &TicksProps) -> Html {
+    let place = |time: Time| percent(props.scale.shown(time), props.scale.shown(props.until));
+    let ticks = |times: &[Time], class: &'static str, from: &'static str, to: &'static str| {
+        let lines: Vec<Html> = times
+            .iter()
+            .map(|time| {
+                let x = place(*time);
+                html! { <line x1={x.clone()} x2={x} y1={from} y2={to} /> }
+            })
+            .collect();
+        html! { <g {class}>{ for lines }</g> }
+    };
+    let violations = props.violations.iter().map(|time| {
+        html! {
+            <svg class="violation" x={place(*time)} y="13" overflow="visible">
+                <path d="M-3.5 -3.5L3.5 3.5M-3.5 3.5L3.5 -3.5" />
+            </svg>
+        }
+    });
+    let skips = props.scale.skips.iter().map(|skip| {
+        html! {
+            <svg class="skip" x={place(skip.from)} y="13" overflow="visible">
+                <path d="M-1 5L3 -5M3 5L7 -5" />
+            </svg>
+        }
+    });
+    // A violation has its own mark. The lines of notes have no length: their round ends are dots.
+    let is_note = |time: &&Time| !props.violations.contains(time);
+    let notes: Vec<Time> = props.notes.iter().filter(is_note).copied().collect();
+    html! {
+        <>
+            { for skips }
+            { ticks(&notes, "notes", "13", "13") }
+            { ticks(&props.faults, "faults", "6", "20") }
+            { for violations }
+        </>
+    }
+}
+
+/// Arrow keys move the playhead by a hundredth of the run, Page keys by a tenth.
+fn keys(props: &ScrubberProps) -> Callback<KeyboardEvent> {
+    let (on_seek, time, until) = (props.on_seek.clone(), props.time.us(), props.until.us());
+    Callback::from(move |event: KeyboardEvent| {
+        let step = (until / 100).max(1) * if event.shift_key() { 10 } else { 1 };
+        let target = match event.key().as_str() {
+            "ArrowRight" | "ArrowUp" => time + step,
+            "ArrowLeft" | "ArrowDown" => time.saturating_sub(step),
+            "PageUp" => time + until / 10,
+            "PageDown" => time.saturating_sub(until / 10),
+            "Home" => 0,
+            "End" => until,
+            _ => return,
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        on_seek.emit(Time(target.min(until)));
+    })
+}
+
+pub fn percent(time: Time, until: Time) -> AttrValue {
+    let share = time.us() as f64 / until.us().max(1) as f64;
+    let thousandths = (share.clamp(0.0, 1.0) * 100_000.0).round() as u64;
+    AttrValue::from(format!("{}.{:03}%", thousandths / 1_000, thousandths % 1_000))
+}
+
+fn milliseconds(time: Time) -> AttrValue {
+    AttrValue::from(time.to_string())
+}

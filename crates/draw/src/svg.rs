@@ -1,0 +1,171 @@
+//! Shapes that several drawings use: glyphs, crosses, texts, numbers as attributes.
+
+use splitbrain_layout::Point;
+use splitbrain_layout::label_placer::{Anchor, Label};
+use splitbrain_presentation::logs::term_hue;
+use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue};
+use yew::prelude::*;
+
+/// A length or coordinate as an attribute, rounded to a tenth of a pixel.
+pub fn px(value: f64) -> AttrValue {
+    let mut text = String::new();
+    add_px(&mut text, value);
+    AttrValue::from(text)
+}
+
+/// Writes digits by itself: a drawing has thousands of numbers, and `format!` is slow.
+fn add_px(text: &mut String, value: f64) {
+    let tenths = (value * 10.0).round() as i32;
+    if tenths < 0 {
+        text.push('-');
+    }
+    let tenths = tenths.unsigned_abs();
+    add_digits(text, tenths / 10);
+    if !tenths.is_multiple_of(10) {
+        text.push('.');
+        add_digits(text, tenths % 10);
+    }
+}
+
+fn add_digits(text: &mut String, number: u32) {
+    if number >= 10 {
+        add_digits(text, number / 10);
+    }
+    text.push(char::from(b'0' + (number % 10) as u8));
+}
+
+/// A path from pieces, each a command and the number that follows it.
+fn path(pieces: &[(&str, f64)]) -> String {
+    let mut path = String::with_capacity(8 * pieces.len());
+    for (command, value) in pieces {
+        path.push_str(command);
+        add_px(&mut path, *value);
+    }
+    path
+}
+
+pub fn at(point: Point) -> String {
+    path(&[("", point.x), (" ", point.y)])
+}
+
+pub fn line(from: Point, to: Point) -> String {
+    polyline(&[from, to])
+}
+
+pub fn polyline(points: &[Point]) -> String {
+    let mut path = String::with_capacity(12 * points.len());
+    for (index, point) in points.iter().enumerate() {
+        path.push(if index == 0 { 'M' } else { 'L' });
+        add_px(&mut path, point.x);
+        path.push(' ');
+        add_px(&mut path, point.y);
+    }
+    path
+}
+
+fn polygon(corners: &[Point]) -> String {
+    polyline(corners) + "z"
+}
+
+/// An arrowhead at the end of a line.
+pub fn head(from: Point, tip: Point, length: f64) -> String {
+    let direction = from.direction(tip);
+    let back = tip.along(direction, -length);
+    let aside = direction.turned();
+    let (left, right) = (back.along(aside, length * 0.45), back.along(aside, -length * 0.45));
+    polygon(&[tip, left, right])
+}
+
+pub fn cross(centre: Point, half: f64) -> String {
+    let corner = |dx: f64, dy: f64| Point::new(centre.x + dx * half, centre.y + dy * half);
+    line(corner(-1.0, -1.0), corner(1.0, 1.0)) + &line(corner(-1.0, 1.0), corner(1.0, -1.0))
+}
+
+/// The outline of a message type's glyph.
+pub fn glyph(glyph: Glyph, centre: Point, half: f64) -> String {
+    let Point { x, y } = centre;
+    let corner = |dx: f64, dy: f64| Point::new(x + dx * half, y + dy * half);
+    match glyph {
+        Glyph::Disc | Glyph::Ring => circle(centre, half),
+        Glyph::Square => {
+            let d = 0.88;
+            polygon(&[corner(-d, -d), corner(d, -d), corner(d, d), corner(-d, d)])
+        }
+        Glyph::Diamond => {
+            let d = 1.22;
+            polygon(&[corner(0., -d), corner(d, 0.), corner(0., d), corner(-d, 0.)])
+        }
+        Glyph::Triangle => polygon(&[corner(0.0, -1.2), corner(1.1, 0.8), corner(-1.1, 0.8)]),
+    }
+}
+
+pub fn circle(centre: Point, radius: f64) -> String {
+    let (left, r, d) = (centre.x - radius, radius, radius * 2.0);
+    let start = [("M", left), (" ", centre.y)];
+    let halves = [("a", r), (" ", r), (" 0 1 0 ", d), (" 0a", r), (" ", r), (" 0 1 0 -", d)];
+    path(&start) + &path(&halves) + " 0z"
+}
+
+pub const fn hue_class(hue: Hue) -> &'static str {
+    match hue {
+        Hue::Blue => "h-blue",
+        Hue::Sky => "h-sky",
+        Hue::Green => "h-green",
+        Hue::Orange => "h-orange",
+        Hue::Red => "h-red",
+        Hue::Pink => "h-pink",
+        Hue::Ink => "h-ink",
+    }
+}
+
+/// The class that colours a value with the name of a colour, alone or among other words.
+pub fn value_class(text: &str) -> Option<&'static str> {
+    [("“blue”", "v-blue"), ("“green”", "v-green"), ("“red”", "v-red")]
+        .into_iter()
+        .find_map(|(value, class)| text.contains(value).then_some(class))
+}
+
+/// Colour and glyph of a message of this kind and term.
+pub fn kind_of(cluster: &ClusterInfo, kind: u8, term: Option<u32>) -> (Hue, Glyph) {
+    let kind = cluster.message_kinds.get(usize::from(kind));
+    kind.map_or((Hue::Ink, Glyph::Disc), |kind| (term.map_or(kind.hue, term_hue), kind.glyph))
+}
+
+pub fn text(label: &Label, class: Classes) -> Html {
+    let anchor = match label.anchor {
+        Anchor::Start => "start",
+        Anchor::Middle => "middle",
+        Anchor::End => "end",
+    };
+    html! {
+        <text {class} x={px(label.at.x)} y={px(label.at.y)} text-anchor={anchor}>
+            { &label.text }
+        </text>
+    }
+}
+
+/// Whether the key presses the focused element, as Enter and Space do.
+pub fn is_press(event: &KeyboardEvent) -> bool {
+    let pressed = matches!(event.key().as_str(), "Enter" | " ");
+    if pressed {
+        event.prevent_default();
+        event.stop_propagation();
+    }
+    pressed
+}
+
+/// The pointer's position on the screen.
+pub fn screen(event: &MouseEvent) -> (f64, f64) {
+    (f64::from(event.client_x()), f64::from(event.client_y()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_short() {
+        let texts = [0.0, 12.0, 12.34, -0.04, -1.25].map(|value| px(value).to_string());
+        assert_eq!(texts, ["0", "12", "12.3", "0", "-1.3"]);
+    }
+}

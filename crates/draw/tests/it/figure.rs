@@ -1,0 +1,72 @@
+//! Figures: the page's drawings as files of their own.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_draw::figure::{Figure, FigureKind, THEMES, WIDTH};
+use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_sim::time::Time;
+use splitbrain_testkit::runs::{finished, open};
+use splitbrain_testkit::svg::elements;
+
+use crate::drawings::golden;
+
+fn figure<'a>(player: &'a dyn Player, of: FigureKind, until: Time, title: &'a str) -> Figure<'a> {
+    let at = Moment { applied: player.events_until(until), time: until };
+    Figure {
+        of,
+        player,
+        at,
+        from: Time::ZERO,
+        width: WIDTH,
+        lang: Lang::En,
+        theme: THEMES[0],
+        title,
+        payload: "paxos?n=3&e=1",
+    }
+}
+
+#[test]
+fn every_picture_of_the_gallery_is_whole_and_needs_no_page() {
+    for entry in catalog::entries() {
+        let scenario = (entry.make)();
+        let player = finished(&scenario);
+        for (index, of) in FigureKind::ALL.into_iter().enumerate() {
+            for part in [1, 2, 3] {
+                let until = Time(scenario.until.us() * part / 3);
+                let mut figure = figure(&*player, of, until, entry.id);
+                figure.theme = THEMES[(index + part as usize) % THEMES.len()];
+                figure.lang = if part == 2 { Lang::Zh } else { Lang::En };
+                let Some(svg) = figure.svg() else {
+                    assert!(of == FigureKind::Ring && scenario.protocol != "ring", "{}", entry.id);
+                    continue;
+                };
+                elements(&svg);
+                let of_a_page = ["var(", "color-mix", "class=", "tabindex", "NaN", "inf"];
+                let found = of_a_page.iter().find(|word| svg.contains(*word));
+                assert_eq!(found, None, "{} {}", entry.id, of.name());
+            }
+        }
+    }
+}
+
+#[test]
+fn pictures_of_a_blocked_commit_look_like_this() {
+    let player = finished(&open("commit.blocked"));
+    for of in [FigureKind::Cluster, FigureKind::Spacetime] {
+        let svg = figure(&*player, of, Time::from_ms(150), "Blocked").svg().expect("a picture");
+        golden(&format!("figure-{}.svg", of.name()), &svg.replace("><", ">\n<"));
+    }
+    let player = finished(&open("ring.join"));
+    let svg =
+        figure(&*player, FigureKind::Ring, Time::from_ms(1_100), "Join").svg().expect("a picture");
+    golden("figure-ring.svg", &svg.replace("><", ">\n<"));
+}
+
+#[test]
+fn what_people_write_stays_text() {
+    let player = finished(&open("paxos.peace"));
+    let title = "</title><script>alert(1)</script>\u{1} & \"x\"";
+    let svg = figure(&*player, FigureKind::Cluster, Time(0), title).svg().expect("a picture");
+    assert!(!elements(&svg).contains("script"));
+    assert!(svg.contains("&lt;script&gt;alert(1)") && !svg.contains('\u{1}'), "{svg}");
+}

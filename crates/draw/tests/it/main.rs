@@ -1,0 +1,5 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod drawings;
+mod figure;
+mod ring_drawings;

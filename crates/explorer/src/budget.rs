@@ -1,0 +1,114 @@
+//! The budget of an exploration: how many faults and timers may happen.
+
+use splitbrain_sim::world::action::FaultBudget;
+
+/// Limits for each kind of fault and for timers. Kinds that are not named are not allowed, except
+/// restarts: as many as there are crashes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Budget {
+    pub faults: FaultBudget,
+    /// The number of timers that may fire. Without a limit, retries would create new states for
+    /// ever.
+    pub timers: u32,
+}
+
+/// The keys of a budget, in the order in which they are shown.
+pub const KEYS: [&str; 9] =
+    ["lose", "duplicate", "crash", "torn", "restart", "disk", "pause", "cut", "timer"];
+
+impl Budget {
+    /// Parses a budget such as `crash=1,lose=2`.
+    pub fn parse(text: &str) -> Result<Budget, String> {
+        let mut budget = Budget { faults: FaultBudget::NO_FAULTS, timers: 0 };
+        let mut restarts = None;
+        for item in text.split(',').filter(|item| !item.is_empty()) {
+            let (key, count) = item
+                .split_once('=')
+                .ok_or_else(|| format!("\"{item}\" is not a budget such as crash=1"))?;
+            let count = count.parse::<u32>().map_err(|_| {
+                format!("{key} is \"{count}\", expected a number from 0 to {}", u32::MAX)
+            })?;
+            match key {
+                "restart" => restarts = Some(count),
+                key => *budget.count(key)? = count,
+            }
+        }
+        let faults = &mut budget.faults;
+        let crashes = faults.crashes.saturating_add(faults.torn_writes);
+        // A restart that finds the disk lost counts as a lost disk.
+        faults.restarts = restarts.unwrap_or(crashes.saturating_sub(faults.lost_disks));
+        Ok(budget)
+    }
+
+    fn count(&mut self, key: &str) -> Result<&mut u32, String> {
+        Ok(match key {
+            "lose" => &mut self.faults.drops,
+            "duplicate" => &mut self.faults.duplicates,
+            "crash" => &mut self.faults.crashes,
+            "torn" => &mut self.faults.torn_writes,
+            "disk" => &mut self.faults.lost_disks,
+            "pause" => &mut self.faults.pauses,
+            "cut" => &mut self.faults.cuts,
+            "timer" => &mut self.timers,
+            _ => return Err(format!("\"{key}\" has no budget (there are {})", KEYS.join(", "))),
+        })
+    }
+
+    /// Makes a budget from counts in the order of [`KEYS`].
+    pub fn from_counts(counts: [u32; KEYS.len()]) -> Budget {
+        let [drops, duplicates, crashes, torn_writes, restarts, lost_disks, pauses, cuts, timers] =
+            counts;
+        let faults = FaultBudget {
+            drops,
+            duplicates,
+            crashes,
+            torn_writes,
+            restarts,
+            lost_disks,
+            pauses,
+            cuts,
+        };
+        Budget { faults, timers }
+    }
+
+    /// The counts in the order of [`KEYS`].
+    pub fn counts(&self) -> [u32; KEYS.len()] {
+        let FaultBudget { drops, duplicates, crashes, torn_writes, .. } = self.faults;
+        let FaultBudget { restarts, lost_disks, pauses, cuts, .. } = self.faults;
+        let timers = self.timers;
+        [drops, duplicates, crashes, torn_writes, restarts, lost_disks, pauses, cuts, timers]
+    }
+
+    /// The budget in the form that [`Budget::parse`] reads.
+    pub fn text(&self) -> String {
+        let items =
+            KEYS.into_iter().zip(self.counts()).map(|(key, count)| format!("{key}={count}"));
+        items.collect::<Vec<_>>().join(",")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_is_printed_is_read_back() {
+        let budget = Budget::parse("crash=2,lose=1,timer=3,disk=1").expect("a budget");
+        assert_eq!(
+            budget.faults,
+            FaultBudget {
+                drops: 1,
+                crashes: 2,
+                lost_disks: 1,
+                restarts: 1,
+                ..FaultBudget::NO_FAULTS
+            }
+        );
+        assert_eq!(budget.timers, 3);
+        assert_eq!(Budget::parse(&budget.text()), Ok(budget));
+        assert_eq!(Budget::from_counts(budget.counts()), budget);
+        assert_eq!(Budget::parse(""), Ok(Budget { faults: FaultBudget::NO_FAULTS, timers: 0 }));
+        assert!(Budget::parse("rain=1").is_err_and(|said| said.starts_with("\"rain\" has no")));
+        assert!(Budget::parse("crash").is_err() && Budget::parse("crash=-1").is_err());
+    }
+}

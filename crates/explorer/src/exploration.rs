@@ -1,0 +1,155 @@
+//! An exploration of a model in progress, with what it has found out about each property.
+
+use splitbrain_sim::protocol::Protocol;
+
+use crate::model::{Expectation, Model, Property};
+use crate::protocol_model::ProtocolModel;
+use crate::protocol_search::ProtocolSearch;
+use crate::settings::{Counts, Order, Reductions, SearchStatus, Settings, WalkSettings};
+use crate::strategies::Strategy;
+use crate::strategies::breadth_first::{Advance, BreadthFirst, on_threads};
+use crate::strategies::depth_first::DepthFirst;
+use crate::strategies::liveness::WithLiveness;
+use crate::strategies::random_walk::RandomWalks;
+
+/// An exploration without the type of its model: counts, and counterexamples as text.
+pub trait Exploration {
+    /// Explores up to `states` more states on `threads` threads. The result depends on neither.
+    fn advance(&mut self, states: usize, threads: usize);
+    fn status(&self) -> SearchStatus;
+    fn counts(&self) -> Counts;
+    /// The findings so far, one for each property.
+    fn findings(&self) -> Vec<Finding>;
+    /// What the search of a protocol does to explore fewer states.
+    fn reductions(&self) -> Reductions;
+}
+
+/// The result for one property.
+pub struct Finding {
+    pub property: &'static str,
+    pub expectation: Expectation,
+    /// The steps of a counterexample, or of an example for a property that should hold sometimes. A
+    /// breadth-first search finds a shortest one.
+    pub run: Option<Vec<String>>,
+    /// If the run ends in a cycle: the number of steps before the cycle.
+    pub loop_start: Option<usize>,
+}
+
+impl Finding {
+    pub fn is_violation(&self) -> bool {
+        self.run.is_some() && self.expectation != Expectation::Sometimes
+    }
+}
+
+/// Starts to explore a model without properties that should hold eventually.
+pub fn explore<M>(model: M, settings: Settings) -> Box<dyn Exploration>
+where
+    M: Model + Sync + 'static,
+    M::State: Send + Sync,
+{
+    Box::new(TypedExploration::new(model, settings))
+}
+
+/// Starts to explore a model, and looks for runs on which a property never holds that should hold
+/// eventually. For each model this takes as much to compile as all the rest of the search.
+pub fn explore_with_liveness<M>(model: M, settings: Settings) -> Box<dyn Exploration>
+where
+    M: Model + Sync + 'static,
+    M::State: Send + Sync,
+{
+    Box::new(match settings.order {
+        Order::Breadth => TypedExploration(Box::new(WithLiveness::new(model, settings))),
+        _ => TypedExploration::new(model, settings),
+    })
+}
+
+/// An exploration that knows the type of its model.
+pub struct TypedExploration<M: Model>(Box<dyn Strategy<M>>);
+
+impl<M: Model + 'static> TypedExploration<M> {
+    pub fn new(model: M, settings: Settings) -> TypedExploration<M>
+    where
+        M: Sync,
+        M::State: Send + Sync,
+    {
+        TypedExploration::with(model, settings, on_threads)
+    }
+
+    /// Explores on one thread, for models whose states can't be sent to other threads.
+    pub fn on_one_thread(model: M, settings: Settings) -> TypedExploration<M> {
+        TypedExploration::with(model, settings, |search, states, _| search.advance(states))
+    }
+
+    fn with(model: M, settings: Settings, advance: Advance<M>) -> TypedExploration<M> {
+        match settings.order {
+            Order::Breadth => {
+                TypedExploration(Box::new(BreadthFirst::new(model, settings, advance)))
+            }
+            Order::Depth => TypedExploration::deep(model, settings),
+            Order::Walks(walks) => TypedExploration::at_random(model, settings, walks),
+        }
+    }
+
+    fn deep(model: M, settings: Settings) -> TypedExploration<M> {
+        TypedExploration(Box::new(DepthFirst::new(model, settings)))
+    }
+
+    fn at_random(model: M, settings: Settings, walks: WalkSettings) -> TypedExploration<M> {
+        TypedExploration(Box::new(RandomWalks::new(model, settings, walks)))
+    }
+
+    pub fn model(&self) -> &M {
+        self.0.model()
+    }
+
+    /// The counterexample or example for a property, if one is known.
+    pub fn run(&self, property: usize) -> Option<Vec<M::Action>> {
+        self.0.run(property)
+    }
+}
+
+impl<P: Protocol> TypedExploration<ProtocolModel<P>> {
+    /// Explores the schedules of a protocol, which need not be fit for other threads.
+    pub fn of_protocol(model: ProtocolModel<P>, settings: Settings) -> Self {
+        match settings.order {
+            Order::Breadth => TypedExploration(Box::new(ProtocolSearch::new(model, settings))),
+            Order::Depth => TypedExploration::deep(model, settings),
+            Order::Walks(walks) => TypedExploration::at_random(model, settings, walks),
+        }
+    }
+}
+
+impl<M: Model> Exploration for TypedExploration<M> {
+    fn advance(&mut self, states: usize, threads: usize) {
+        self.0.advance(states, threads);
+    }
+
+    fn status(&self) -> SearchStatus {
+        self.0.status()
+    }
+
+    fn counts(&self) -> Counts {
+        self.0.counts()
+    }
+
+    fn reductions(&self) -> Reductions {
+        self.0.reductions()
+    }
+
+    fn findings(&self) -> Vec<Finding> {
+        let properties = self.0.properties().iter().enumerate();
+        let judged = properties.filter(|(_, property)| {
+            property.expectation != Expectation::Eventually || self.0.checks_liveness()
+        });
+        let findings = judged.map(|(index, property)| {
+            let words = |run: Vec<M::Action>| {
+                run.iter().map(|action| self.0.model().describe(action)).collect()
+            };
+            let run = self.0.run(index).map(words);
+            let loop_start = self.0.loop_start(index);
+            let Property { name: property, expectation, .. } = *property;
+            Finding { property, expectation, run, loop_start }
+        });
+        findings.collect()
+    }
+}

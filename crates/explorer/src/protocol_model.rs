@@ -1,0 +1,148 @@
+//! The model of a protocol: its real code under every schedule and every fault that a budget
+//! allows.
+
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::world::World;
+use splitbrain_sim::world::action::{Action, Envelope, FaultBudget};
+
+use crate::budget::Budget;
+use crate::model::{Model, Property};
+
+/// A protocol, the requests of its clients, and the budget of faults.
+#[derive(Clone)]
+pub struct ProtocolModel<P: Protocol> {
+    pub protocol: P,
+    pub requests: Vec<(NodeId, P::Request)>,
+    pub budget: Budget,
+    /// The names of the safety properties.
+    pub properties: Vec<&'static str>,
+    /// The only property to check; `None` checks all of them.
+    pub only_property: Option<usize>,
+    /// Steps that every run begins with. They cost nothing of the budget.
+    pub prefix: Vec<Action<P>>,
+    start: State<P>,
+}
+
+/// A world with its observer.
+#[derive(Clone, PartialEq, Eq, Hash)]
+pub struct State<P: Protocol> {
+    pub world: World<P>,
+    pub observer: P::Observer,
+    /// The properties broken so far: a bit for each, in the order of the model's list.
+    pub broken: u64,
+    pub timers_left: u32,
+}
+
+impl<P: Protocol> ProtocolModel<P> {
+    pub fn new(
+        protocol: P,
+        requests: Vec<(NodeId, P::Request)>,
+        budget: Budget,
+        properties: Vec<&'static str>,
+        prefix: Vec<Action<P>>,
+    ) -> ProtocolModel<P> {
+        let (world, _) = World::new(&protocol, requests.iter().cloned(), FaultBudget::UNLIMITED);
+        let observer = P::Observer::default();
+        let mut start = State { world, observer, broken: 0, timers_left: budget.timers };
+        start.observe(&protocol, &properties);
+        for action in &prefix {
+            start.world.apply(&protocol, action);
+            start.observe(&protocol, &properties);
+        }
+        start.world.set_fault_budget(budget.faults);
+        ProtocolModel { protocol, requests, budget, properties, only_property: None, prefix, start }
+    }
+
+    /// The state after the prefix, with which every run begins.
+    pub fn start(&self) -> &State<P> {
+        &self.start
+    }
+}
+
+impl<P: Protocol> State<P> {
+    /// Lets the observer look at the world, and records what it finds broken.
+    pub fn observe(&mut self, protocol: &P, properties: &[&'static str]) {
+        let mut found = Vec::new();
+        protocol.observe(&mut self.observer, &self.world, &mut found);
+        for property in found.iter().filter_map(|observation| observation.violates) {
+            if let Some(index) = properties.iter().position(|name| *name == property.name) {
+                self.broken |= 1 << index;
+            }
+        }
+    }
+}
+
+impl<P: Protocol> Model for ProtocolModel<P> {
+    type State = State<P>;
+    type Action = Action<P>;
+
+    fn initial(&self) -> Vec<State<P>> {
+        vec![self.start.clone()]
+    }
+
+    fn actions(&self, state: &State<P>, out: &mut Vec<Action<P>>) {
+        let enabled = state.world.enabled().into_iter();
+        out.extend(
+            enabled
+                .filter(|action| state.timers_left > 0 || !matches!(action, Action::Fire { .. })),
+        );
+    }
+
+    fn next(&self, state: &State<P>, action: &Action<P>) -> Option<State<P>> {
+        let mut next = state.clone();
+        next.world.apply(&self.protocol, action);
+        if matches!(action, Action::Fire { .. }) {
+            next.timers_left -= 1;
+        }
+        next.observe(&self.protocol, &self.properties);
+        Some(next)
+    }
+
+    fn properties(&self) -> Vec<Property<ProtocolModel<P>>> {
+        let names = self.properties.iter().enumerate();
+        let properties = names.map(|(index, name)| {
+            Property::always(name, move |model: &ProtocolModel<P>, state: &State<P>| {
+                let is_checked =
+                    model.only_property.is_none_or(|only_property| only_property == index);
+                !is_checked || state.broken >> index & 1 == 0
+            })
+        });
+        properties.collect()
+    }
+
+    fn heap_bytes(&self, state: &State<P>) -> usize {
+        state.world.unshared_bytes()
+    }
+
+    fn describe(&self, action: &Action<P>) -> String {
+        let name = |node: &NodeId| self.protocol.name(*node);
+        let message = |envelope: &Envelope<P>| {
+            format!("{} {}→{}", envelope.message, name(&envelope.from), name(&envelope.to))
+        };
+        match action {
+            Action::Deliver(envelope) => format!("deliver {}", message(envelope)),
+            Action::Drop(envelope) => format!("lose {}", message(envelope)),
+            Action::Duplicate(envelope) => format!("duplicate {}", message(envelope)),
+            Action::Fire { node, timer } => format!("{} timer {timer}", name(node)),
+            Action::Sync { node } => format!("{} disk done", name(node)),
+            Action::Choose { node, choice } => format!("{} chooses {choice}", name(node)),
+            Action::Request { node, request } => format!("{} is asked {request}", name(node)),
+            Action::Refuse { node, request } => {
+                format!("{} is down, refuses {request}", name(node))
+            }
+            Action::Crash { node, torn: false } => format!("{} crashes", name(node)),
+            Action::Crash { node, torn: true } => {
+                format!("{} crashes, the write is torn", name(node))
+            }
+            Action::Restart { node, disk_lost: false } => format!("{} restarts", name(node)),
+            Action::Restart { node, disk_lost: true } => {
+                format!("{} restarts, the disk is lost", name(node))
+            }
+            Action::Pause { node } => format!("{} pauses", name(node)),
+            Action::Resume { node } => format!("{} resumes", name(node)),
+            Action::Cut((from, to)) => format!("cut {}→{}", name(from), name(to)),
+            Action::Heal((from, to)) => format!("heal {}→{}", name(from), name(to)),
+            Action::Tick { node, clock_us } => format!("{} clock shows {clock_us} µs", name(node)),
+        }
+    }
+}

@@ -1,0 +1,218 @@
+//! Breadth-first search over packed states. It is compiled once for all protocols.
+
+use crate::property_check::Found;
+use crate::protocol_search::frontier::{Chunk, Frontier, PackedState};
+use crate::protocol_search::successors::{Successor, Successors};
+use crate::protocol_search::tables::{Complete, NONE, Tables, fingerprint_of};
+use crate::settings::{Counts, SearchStatus, Settings};
+use crate::visited::{NO_PARENT, Visited};
+
+/// Of so many states the steps are found before they are looked for among the visited ones.
+const STATES_AT_ONCE: usize = 8;
+
+pub struct Levels {
+    settings: Settings,
+    pub tables: Tables,
+    pub visited: Visited,
+    /// The states at the current distance from the start that have yet to be explored.
+    pub level: Frontier,
+    /// The states at the next distance.
+    pub next: Frontier,
+    /// The distance of `level` from the start.
+    pub steps: u32,
+    pub generated: u64,
+    /// The properties that are checked, as bits.
+    pub checked: u64,
+    /// For each property, the first state that breaks it.
+    pub found: Vec<Option<Found>>,
+    bytes_max: u64,
+    status: SearchStatus,
+    successors: Successors,
+    builder: Builder,
+}
+
+impl Levels {
+    /// Begins with one state, whose parts are in the tables.
+    pub fn new(
+        tables: Tables,
+        first: PackedState<'_>,
+        properties: usize,
+        checked: u64,
+        settings: Settings,
+    ) -> Levels {
+        let node_count = first.nodes.len();
+        let mut levels = Levels {
+            settings,
+            tables,
+            visited: Visited::default(),
+            level: Frontier::new(node_count),
+            next: Frontier::new(node_count),
+            steps: 0,
+            generated: 1,
+            checked,
+            found: vec![None; properties],
+            bytes_max: 0,
+            status: SearchStatus::Running,
+            successors: Successors::default(),
+            builder: Builder::default(),
+        };
+        let fingerprint = fingerprint_of(first.sum);
+        levels.visited.insert(fingerprint, NO_PARENT);
+        let broken = levels.tables.observers[first.observer as usize].broken & checked;
+        record(broken, Found { fingerprint, steps: 0 }, &mut levels.found);
+        levels.level.push(first);
+        levels.update_status(0);
+        levels
+    }
+
+    pub fn status(&self) -> SearchStatus {
+        self.status
+    }
+
+    pub fn counts(&self) -> Counts {
+        Counts {
+            distinct: self.visited.len(),
+            generated: self.generated,
+            depth: self.steps + 1 + u32::from(!self.next.is_empty()),
+            waiting: (self.level.len() + self.next.len()) as u64,
+            bytes: self.bytes_max,
+        }
+    }
+
+    /// Explores up to `states` more states. The result does not depend on the number of threads.
+    pub fn advance(&mut self, states: usize, threads: usize, values: &mut dyn Complete) {
+        if self.status != SearchStatus::Running {
+            return;
+        }
+        let chunks = self.level.take(states);
+        self.explore_on(threads, &chunks, values);
+        drop(chunks);
+        if self.level.is_empty() && !self.next.is_empty() {
+            std::mem::swap(&mut self.level, &mut self.next);
+            self.steps += 1;
+        }
+        self.update_status(values.bytes());
+    }
+
+    /// Browsers have one thread for a search.
+    #[cfg(target_family = "wasm")]
+    fn explore_on(&mut self, _threads: usize, chunks: &[Chunk], values: &mut dyn Complete) {
+        self.explore(chunks, values);
+    }
+
+    /// Explores these states on one thread.
+    pub fn explore(&mut self, chunks: &[Chunk], values: &mut dyn Complete) {
+        let mut successors = std::mem::take(&mut self.successors);
+        let (mut steps, mut are_known) = (Vec::new(), Vec::new());
+        let mut states = chunks.iter().flat_map(Chunk::states).peekable();
+        while states.peek().is_some() {
+            steps.clear();
+            for (_, state) in states.by_ref().take(STATES_AT_ONCE) {
+                successors.find_all(&mut self.tables, values, &state);
+                let found = successors.list.iter();
+                steps.extend(found.map(|successor| (state, successors.parent, *successor)));
+            }
+            self.generated += steps.len() as u64;
+            let fingerprints = steps.iter().map(|(.., successor)| successor.fingerprint);
+            are_known.clear();
+            are_known.extend(fingerprints.map(|one| self.visited.is_in_first_slot(one)));
+            for ((state, parent, successor), is_known) in steps.iter().zip(&are_known) {
+                if !is_known && self.visited.insert(successor.fingerprint, *parent) {
+                    let distance = self.steps + 1;
+                    check(&self.tables, self.checked, successor, distance, &mut self.found);
+                    self.builder.push(&self.tables, state, successor, &mut self.next);
+                }
+            }
+        }
+        self.successors = successors;
+    }
+
+    fn update_status(&mut self, value_bytes: u64) {
+        let states = self.visited.bytes() + self.level.bytes() + self.next.bytes();
+        self.bytes_max = self.bytes_max.max(states + self.tables.bytes() + value_bytes);
+        let counts = self.counts();
+        let is_violated = self.found.iter().any(Option::is_some);
+        self.status = if self.settings.stop_at_violation && is_violated {
+            SearchStatus::StoppedAtViolation
+        } else if counts.waiting == 0 {
+            SearchStatus::Exhausted
+        } else {
+            self.settings.status(counts)
+        };
+    }
+}
+
+/// Records the properties that are broken in a new state.
+pub fn check(
+    tables: &Tables,
+    checked: u64,
+    successor: &Successor,
+    steps: u32,
+    found: &mut [Option<Found>],
+) {
+    let broken = tables.observers[successor.observer as usize].broken & checked;
+    if broken != 0 {
+        record(broken, Found { fingerprint: successor.fingerprint, steps }, found);
+    }
+}
+
+fn record(broken: u64, state: Found, found: &mut [Option<Found>]) {
+    for (property, found) in found.iter_mut().enumerate() {
+        if broken >> property & 1 == 1 && found.is_none() {
+            *found = Some(state);
+        }
+    }
+}
+
+/// Builds states, with lists that are used again for each of them.
+#[derive(Default)]
+pub struct Builder {
+    nodes: Vec<u32>,
+    messages: Vec<u32>,
+}
+
+impl Builder {
+    /// Adds the state after a step to the frontier.
+    pub fn push(
+        &mut self,
+        tables: &Tables,
+        state: &PackedState<'_>,
+        successor: &Successor,
+        frontier: &mut Frontier,
+    ) {
+        let Builder { nodes, messages } = self;
+        nodes.clear();
+        nodes.extend(state.nodes);
+        messages.clear();
+        messages.extend(state.messages);
+        if successor.removed != NONE {
+            messages.remove(successor.removed as usize);
+        }
+        if successor.added != NONE {
+            insert(tables, messages, successor.added);
+        }
+        if successor.reaction != NONE {
+            let reaction = &tables.reactions[successor.reaction as usize];
+            nodes[successor.place as usize] = reaction.node;
+            for message in &reaction.sent {
+                insert(tables, messages, *message);
+            }
+        }
+        if tables.relevance.is_some() {
+            messages.retain(|message| {
+                let to = usize::from(tables.messages[*message as usize].to);
+                tables.matters(nodes[to], *message) != Some(false)
+            });
+        }
+        let Successor { sum, surroundings, observer, .. } = *successor;
+        frontier.push(PackedState { sum, surroundings, observer, nodes, messages });
+    }
+}
+
+/// Inserts a message where its rank belongs.
+fn insert(tables: &Tables, messages: &mut Vec<u32>, message: u32) {
+    let rank = |message: u32| tables.message_ranks[message as usize];
+    let own = rank(message);
+    let place = messages.partition_point(|other| rank(*other) <= own);
+    messages.insert(place, message);
+}

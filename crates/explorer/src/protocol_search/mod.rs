@@ -1,0 +1,184 @@
+//! Breadth-first search through every schedule of a protocol. It finds the same states and the same
+//! runs as [`Search`](crate::search::Search) finds in a [`ProtocolModel`], ten times as
+//! fast and in a tenth of the memory, because it takes states apart.
+//!
+//! Millions of states consist of a few thousand different nodes and messages. Each of them is kept
+//! once and has a number, and a state is a short list of numbers ([`frontier`]). What a node does
+//! at a message is worked out once ([`values`]) and looked up from then on ([`tables`]), and so is
+//! what the observer makes of the nodes. A step changes the fingerprint of a state by a few
+//! additions ([`successors`]), so that known states are recognised before they are built
+//! ([`levels`]).
+//!
+//! Where a protocol names nodes that are interchangeable, one of all states that differ by an
+//! exchange of them is explored ([`exchange`]), and messages that no longer matter are left out
+//! ([`relevance`]). Both are checked while the search goes on. If it turns out that the nodes are
+//! not interchangeable after all, or that a message mattered, the search begins again.
+
+pub mod escape;
+mod exchange;
+mod frontier;
+mod levels;
+mod numbered;
+mod orders;
+mod relevance;
+mod successors;
+mod surroundings;
+mod tables;
+#[cfg(not(target_family = "wasm"))]
+mod threads;
+mod values;
+
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::world::action::Action;
+
+use crate::model::{Model, Property};
+use crate::property_check::Found;
+use crate::protocol_model::{ProtocolModel, State};
+use crate::protocol_search::frontier::PackedState;
+use crate::protocol_search::levels::Levels;
+use crate::protocol_search::relevance::Review;
+use crate::protocol_search::tables::Tables;
+use crate::protocol_search::values::Values;
+use crate::settings::{Counts, Reductions, SearchStatus, Settings};
+use crate::strategies::Strategy;
+use crate::visited::Part;
+
+pub struct ProtocolSearch<P: Protocol> {
+    values: Values<P>,
+    properties: Vec<Property<ProtocolModel<P>>>,
+    levels: Levels,
+    settings: Settings,
+    /// The number of reactions at which the messages left out are reviewed next.
+    next_review: usize,
+}
+
+impl<P: Protocol> ProtocolSearch<P> {
+    pub fn new(model: ProtocolModel<P>, settings: Settings) -> ProtocolSearch<P> {
+        let properties = model.properties();
+        let (mut values, mut tables) = (Values::new(model), Tables::default());
+        // Steps that were taken before may have told nodes apart, and have sent messages.
+        let start = values.model.start();
+        if values.model.prefix.is_empty() && start.world.in_flight().next().is_none() {
+            tables.relevance = settings.relevant_only.then(Part::default);
+            if settings.symmetry {
+                let start = start.clone();
+                let (_, observer, nodes, _) = values.numbers_of(&mut tables, &start);
+                values.exchange_nodes(&mut tables, observer, &nodes);
+            }
+        }
+        let levels = begin(&mut values, tables, settings);
+        ProtocolSearch { values, properties, levels, settings, next_review: 0 }
+    }
+
+    /// Begins again if it turns out that states were taken for equal that are not.
+    fn review(&mut self) {
+        let tables = &self.levels.tables;
+        if tables.symmetry.as_ref().is_some_and(|symmetry| !symmetry.holds) {
+            return self.restart(Settings { symmetry: false, ..self.settings });
+        }
+        let reactions = tables.reactions.len();
+        let is_due = reactions >= self.next_review || self.status() != SearchStatus::Running;
+        if tables.relevance.is_some() && is_due {
+            match self.values.review_relevance(tables) {
+                Review::Right => self.next_review = reactions * 3 / 2,
+                Review::Wrong => {
+                    let mut tables = std::mem::take(&mut self.levels.tables);
+                    tables.relevance = Some(Part::default());
+                    self.values.begin_again();
+                    self.levels = begin(&mut self.values, tables, self.settings);
+                    return;
+                }
+                Review::Unclear => {
+                    return self.restart(Settings { relevant_only: false, ..self.settings });
+                }
+            }
+        }
+        let is_reduced = self.settings.symmetry || self.settings.relevant_only;
+        let mut found = self.levels.found.iter().enumerate();
+        let has_run = |(property, found): (usize, &Option<Found>)| {
+            found.is_none_or(|found| self.run_to(found.fingerprint, property).is_some())
+        };
+        if is_reduced && !found.all(has_run) {
+            self.restart(Settings { symmetry: false, relevant_only: false, ..self.settings });
+        }
+    }
+
+    fn restart(&mut self, settings: Settings) {
+        *self = ProtocolSearch::new(self.values.model.clone(), settings);
+    }
+
+    /// A shortest run to a visited state that breaks a property.
+    fn run_to(&self, fingerprint: u64, property: usize) -> Option<Vec<Action<P>>> {
+        let parent = |at: &u64| self.levels.visited.parent(*at);
+        let mut way: Vec<u64> = std::iter::successors(Some(fingerprint), parent).collect();
+        way.reverse();
+        let mut at = self.values.model.start().clone();
+        let mut run = Vec::new();
+        for next in &way[1..] {
+            let (action, state) = self.step_to(&at, *next)?;
+            run.push(action);
+            at = state;
+        }
+        (at.broken >> property & 1 == 1).then_some(run)
+    }
+
+    fn step_to(&self, from: &State<P>, fingerprint: u64) -> Option<(Action<P>, State<P>)> {
+        let (model, tables) = (&self.values.model, &self.levels.tables);
+        let mut actions = Vec::new();
+        model.actions(from, &mut actions);
+        let mut steps = actions.into_iter().filter_map(|action| {
+            let state = model.next(from, &action)?;
+            Some((action, self.values.with_relevant_messages(tables, state)))
+        });
+        steps.find(|(_, state)| self.values.fingerprint_of(tables, state) == Some(fingerprint))
+    }
+}
+
+/// Begins at the start of the model.
+fn begin<P: Protocol>(values: &mut Values<P>, mut tables: Tables, settings: Settings) -> Levels {
+    let start = values.model.start().clone();
+    let (surroundings, observer, nodes, messages) = values.numbers_of(&mut tables, &start);
+    let sum = Values::sum_of(&start);
+    let first = PackedState { sum, surroundings, observer, nodes: &nodes, messages: &messages };
+    let checked = values.model.only_property.map_or(u64::MAX, |property| 1 << property);
+    Levels::new(tables, first, values.model.properties.len(), checked, settings)
+}
+
+impl<P: Protocol> Strategy<ProtocolModel<P>> for ProtocolSearch<P> {
+    fn advance(&mut self, states: usize, threads: usize) {
+        self.levels.advance(states, threads, &mut self.values);
+        self.review();
+    }
+
+    fn model(&self) -> &ProtocolModel<P> {
+        &self.values.model
+    }
+
+    fn properties(&self) -> &[Property<ProtocolModel<P>>] {
+        &self.properties
+    }
+
+    fn status(&self) -> SearchStatus {
+        self.levels.status()
+    }
+
+    fn counts(&self) -> Counts {
+        self.levels.counts()
+    }
+
+    fn run(&self, property: usize) -> Option<Vec<Action<P>>> {
+        self.run_to(self.levels.found[property]?.fingerprint, property)
+    }
+
+    fn reductions(&self) -> Reductions {
+        let (protocol, tables) = (&self.values.model.protocol, &self.levels.tables);
+        let moves = |place: &u16| {
+            tables.symmetry.as_ref().is_some_and(|symmetry| symmetry.orders.moves(*place))
+        };
+        let moved = (0..protocol.nodes()).filter(moves);
+        Reductions {
+            interchangeable: moved.map(|place| protocol.name(NodeId(place))).collect(),
+            relevant_only: tables.relevance.is_some(),
+        }
+    }
+}

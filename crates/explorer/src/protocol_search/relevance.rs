@@ -1,0 +1,160 @@
+//! Messages that no longer matter. A third promise, or an answer that comes too late, is ignored
+//! whenever it arrives; while it is in flight it only doubles the number of states. Such messages
+//! are left out.
+//!
+//! At first a message counts as irrelevant if its receiver would ignore it now. That may be wrong,
+//! for the receiver could take it into account later. So all that was left out is checked against
+//! every later state of its receiver that the search has met. Where a message does matter after
+//! all, this is remembered, and the search begins again.
+
+use std::collections::BTreeSet;
+
+use splitbrain_sim::protocol::Protocol;
+use splitbrain_sim::world::World;
+use splitbrain_sim::world::action::{Action, Envelope};
+
+use crate::protocol_model::State;
+use crate::protocol_search::numbered::{MESSAGE, NODE, hash_of};
+use crate::protocol_search::tables::{Tables, reaction_key};
+use crate::protocol_search::values::Values;
+
+/// The most states of receivers to look at in all checks together.
+const WORK_MAX: usize = 200_000;
+
+/// A message and a state of its receiver.
+type Pair = (u32, u32);
+
+#[derive(Default)]
+pub struct Relevance {
+    /// The messages left out.
+    left_out: Vec<Pair>,
+    /// Messages that were found to matter, now or later.
+    lasting: BTreeSet<Pair>,
+    /// Whether the observer has changed its mind without anything having happened. Then even a
+    /// message that is ignored makes a difference.
+    pub is_restless: bool,
+    work: usize,
+}
+
+/// Whether messages have been left out rightly.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Review {
+    Right,
+    Wrong,
+    /// It would take too long to find out.
+    Unclear,
+}
+
+impl<P: Protocol> Values<P> {
+    /// Decides whether a message matters to a node, as far as that can be seen now.
+    pub fn decide_relevance(&mut self, tables: &mut Tables, node: u32, message: u32) {
+        let matters = self.seems_to_matter(node, message);
+        let Some(relevance) = &mut tables.relevance else { return };
+        if relevance.insert(reaction_key(node, message), matters.into()) && !matters {
+            self.relevance.left_out.push((message, node));
+        }
+    }
+
+    fn seems_to_matter(&self, node: u32, message: u32) -> bool {
+        self.relevance.lasting.contains(&(message, node)) || !self.is_ignored(node, message)
+    }
+
+    /// Whether a node neither changes at a message nor sends anything.
+    fn is_ignored(&self, node: u32, message: u32) -> bool {
+        let (id, before) = &self.nodes.values[node as usize];
+        let mut world = self.alone(*id, before);
+        let envelope = self.messages.values[message as usize].clone();
+        world.apply(&self.model.protocol, &Action::Deliver(envelope));
+        world.node_arc(*id) == before && world.in_flight().next().is_none()
+    }
+
+    /// Checks all messages left out so far against the later states of their receivers.
+    pub fn review_relevance(&mut self, tables: &Tables) -> Review {
+        let count = tables.nodes.len();
+        let (mut later, mut earlier) = (vec![Vec::new(); count], vec![Vec::new(); count]);
+        for reaction in tables.reactions.iter().filter(|reaction| reaction.node != reaction.before)
+        {
+            later[reaction.before as usize].push(reaction.node);
+            earlier[reaction.node as usize].push(reaction.before);
+        }
+        let mut left_out = std::mem::take(&mut self.relevance.left_out);
+        left_out.sort_unstable();
+        let mut review = Review::Right;
+        for pairs in left_out.chunk_by(|one, other| one.0 == other.0) {
+            let message = pairs[0].0;
+            let receivers = reach(&later, pairs.iter().map(|(_, node)| *node));
+            self.relevance.work += receivers.len();
+            if self.relevance.work > WORK_MAX || self.relevance.is_restless {
+                return Review::Unclear;
+            }
+            let heeds = |node: &u32| {
+                tables.nodes[*node as usize].can_step && !self.is_ignored(*node, message)
+            };
+            let heeding: Vec<u32> = receivers.into_iter().filter(heeds).collect();
+            let lasting = reach(&earlier, heeding.into_iter());
+            if pairs.iter().any(|(_, node)| lasting.contains(node)) {
+                review = Review::Wrong;
+            }
+            lasting.iter().for_each(|node| self.remember(tables, message, *node));
+        }
+        self.relevance.left_out = left_out;
+        review
+    }
+
+    /// Remembers that a message matters to a node, and so it does with both in any other order.
+    fn remember(&mut self, tables: &Tables, message: u32, node: u32) {
+        self.relevance.lasting.insert((message, node));
+        let images = tables
+            .symmetry
+            .as_ref()
+            .and_then(|symmetry| Some((symmetry.messages.of(message)?, symmetry.nodes.of(node)?)));
+        if let Some((messages, nodes)) = images {
+            self.relevance.lasting.extend(messages.iter().copied().zip(nodes.iter().copied()));
+        }
+    }
+
+    /// Forgets what was left out, before the search begins again.
+    pub fn begin_again(&mut self) {
+        self.relevance.left_out.clear();
+    }
+
+    /// The state without the messages that don't matter.
+    pub fn with_relevant_messages(&self, tables: &Tables, mut state: State<P>) -> State<P> {
+        if tables.relevance.is_none() {
+            return state;
+        }
+        let budget = state.world.fault_budget();
+        let all = state.world.in_flight();
+        let left_out: Vec<(Envelope<P>, u32)> = all
+            .filter(|(envelope, _)| !self.matters_in(tables, &state.world, envelope))
+            .map(|(envelope, count)| (envelope.clone(), count))
+            .collect();
+        for (envelope, count) in left_out {
+            for _ in 0..count {
+                state.world.apply(&self.model.protocol, &Action::Drop(envelope.clone()));
+            }
+        }
+        state.world.set_fault_budget(budget);
+        state
+    }
+
+    fn matters_in(&self, tables: &Tables, world: &World<P>, envelope: &Envelope<P>) -> bool {
+        let receiver = (envelope.to, world.node_arc(envelope.to).clone());
+        let node = self.nodes.find(hash_of(NODE, &receiver), &receiver);
+        let message = self.messages.find(hash_of(MESSAGE, envelope), envelope);
+        let (Some(node), Some(message)) = (node, message) else { return true };
+        tables.matters(node, message).unwrap_or_else(|| self.seems_to_matter(node, message))
+    }
+}
+
+/// All that can be reached from these nodes, themselves included.
+fn reach(next: &[Vec<u32>], from: impl Iterator<Item = u32>) -> BTreeSet<u32> {
+    let mut left: Vec<u32> = from.collect();
+    let mut reached = BTreeSet::new();
+    while let Some(node) = left.pop() {
+        if reached.insert(node) {
+            left.extend(&next[node as usize]);
+        }
+    }
+    reached
+}

@@ -1,0 +1,211 @@
+//! What the search knows about nodes, messages and reactions as plain numbers, without their types.
+//! Its threads only read these tables. What is missing in them is a [`Missing`], which
+//! [`Complete`] works out.
+
+use crate::protocol_search::orders::Symmetry;
+use crate::visited::{NO_PARENT, Part};
+
+/// In place of a number where there is none.
+pub const NONE: u32 = u32::MAX;
+
+/// What a step takes from the budget.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Cost {
+    Nothing,
+    Drop,
+    Duplicate,
+    Crash,
+    TornWrite,
+    Restart,
+    LostDisk,
+    Pause,
+    Timer,
+}
+
+/// Every cost in the order of its declaration, by which tables are indexed.
+pub const COSTS: [Cost; 9] = [
+    Cost::Nothing,
+    Cost::Drop,
+    Cost::Duplicate,
+    Cost::Crash,
+    Cost::TornWrite,
+    Cost::Restart,
+    Cost::LostDisk,
+    Cost::Pause,
+    Cost::Timer,
+];
+
+/// The kinds of steps that a node takes by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StepKind {
+    Fire,
+    Sync,
+    Choose,
+    Crash,
+    Restart,
+    Pause,
+    Resume,
+}
+
+impl StepKind {
+    /// One bit for each kind.
+    pub fn bit(self) -> u8 {
+        1 << self as u8
+    }
+}
+
+/// A node at its place.
+pub struct NodeRow {
+    pub hash: u64,
+    pub is_up: bool,
+    pub can_step: bool,
+    /// Steps that it takes by itself if the budget allows them, in order, and their kinds as bits.
+    pub steps: Box<[NodeStep]>,
+    pub kinds: u8,
+}
+
+pub struct NodeStep {
+    pub kind: StepKind,
+    pub cost: Cost,
+    pub stimulus: u32,
+}
+
+pub struct MessageRow {
+    pub hash: u64,
+    pub from: u16,
+    pub to: u16,
+    /// Its delivery.
+    pub stimulus: u32,
+}
+
+/// All of a state but nodes, messages and observer.
+pub struct SurroundingsRow {
+    pub hash: u64,
+    /// A hash of the part that an observer sees.
+    pub seen: u64,
+    /// Cut links.
+    pub cuts: Box<[(u16, u16)]>,
+    /// What can follow; worked out when it is first needed.
+    pub next: Option<NextSurroundings>,
+}
+
+pub struct NextSurroundings {
+    /// By cost; [`NONE`] where nothing is left to spend.
+    pub spent: [u32; COSTS.len()],
+    /// The requests still to come, in order.
+    pub requests: Box<[RequestStep]>,
+    /// One more link cut, or one healed.
+    pub links: Box<[u32]>,
+}
+
+pub struct RequestStep {
+    pub to: u16,
+    pub stimulus: u32,
+    /// The surroundings after it.
+    pub next: u32,
+}
+
+pub struct ObserverRow {
+    pub hash: u64,
+    /// The properties broken so far, as bits.
+    pub broken: u64,
+}
+
+/// What a node does at a stimulus.
+pub struct Reaction {
+    pub before: u32,
+    /// The node after it.
+    pub node: u32,
+    /// The difference that this makes to the sum of the nodes' hashes.
+    pub node_change: u64,
+    /// The messages sent, and the sum of their hashes.
+    pub sent: Box<[u32]>,
+    pub sent_sum: u64,
+}
+
+#[derive(Default)]
+pub struct Tables {
+    pub nodes: Vec<NodeRow>,
+    pub messages: Vec<MessageRow>,
+    /// The rank of each message among all messages: numbers depend on when a message was first
+    /// seen, the order of steps must not.
+    pub message_ranks: Vec<u32>,
+    pub surroundings: Vec<SurroundingsRow>,
+    pub observers: Vec<ObserverRow>,
+    pub reactions: Vec<Reaction>,
+    /// Reactions by [`reaction_key`].
+    pub reaction_numbers: Part,
+    /// Observers by [`observation_key`] of what they saw.
+    pub observations: Part,
+    /// Whether messages still matter to nodes, by [`reaction_key`]; `None` if all of them count.
+    pub relevance: Option<Part>,
+    /// What nodes become that are exchanged, if any are interchangeable.
+    pub symmetry: Option<Symmetry>,
+}
+
+/// Something that the tables lack.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Missing {
+    NextSurroundings(u32),
+    Reaction { node: u32, stimulus: u32 },
+    Relevance { node: u32, message: u32 },
+    Observation { key: u64, observer: u32, surroundings: u32, nodes: Box<[u32]> },
+}
+
+/// Works out what the tables lack.
+pub trait Complete {
+    fn complete(&mut self, tables: &mut Tables, missing: &Missing);
+    /// The memory that it uses itself.
+    fn bytes(&self) -> u64;
+}
+
+/// The key of the reaction of a node to a stimulus, different for each pair.
+pub fn reaction_key(node: u32, stimulus: u32) -> u64 {
+    // Zero is the only number that stays as it is, and no key.
+    mix((u64::from(node) + 1) << 32 | u64::from(stimulus))
+}
+
+/// The key of what an observer sees: its own hash, the sum of the nodes' hashes, and what it sees
+/// of the surroundings.
+pub fn observation_key(observer: u64, nodes: u64, surroundings: u64) -> u64 {
+    mix(observer ^ mix(nodes.wrapping_add(surroundings))).max(1)
+}
+
+/// Spreads every bit over all others (the last step of SplitMix64), so that sums of hashes don't
+/// cancel each other out. Different numbers stay different.
+pub fn mix(number: u64) -> u64 {
+    let mixed = (number ^ (number >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    mixed ^ (mixed >> 31)
+}
+
+/// The fingerprint of a state, from the sum of the hashes of its parts.
+pub fn fingerprint_of(sum: u64) -> u64 {
+    mix(sum).max(NO_PARENT + 1)
+}
+
+impl Tables {
+    /// Whether a message still matters to a node; `None` if that is not decided yet.
+    pub fn matters(&self, node: u32, message: u32) -> Option<bool> {
+        match &self.relevance {
+            // A node that is busy or down may need it later.
+            Some(relevance) if self.nodes[node as usize].can_step => {
+                relevance.get(reaction_key(node, message)).map(|matters| matters != 0)
+            }
+            _ => Some(true),
+        }
+    }
+
+    /// The memory of the tables.
+    pub fn bytes(&self) -> u64 {
+        let rows = self.nodes.capacity() * size_of::<NodeRow>()
+            + self.messages.capacity() * (size_of::<MessageRow>() + size_of::<u32>())
+            + self.surroundings.capacity() * size_of::<SurroundingsRow>()
+            + self.observers.capacity() * size_of::<ObserverRow>()
+            + self.reactions.capacity() * size_of::<Reaction>();
+        let symmetry = self.symmetry.as_ref().map_or(0, Symmetry::bytes);
+        let relevance = self.relevance.as_ref().map_or(0, Part::bytes);
+        let tables = self.reaction_numbers.bytes() + self.observations.bytes() + relevance;
+        rows as u64 + tables + symmetry
+    }
+}

@@ -1,0 +1,316 @@
+//! The nodes, messages and observers behind the numbers of [`Tables`], and the one place where the
+//! protocol itself is asked: each reaction once, by the transition relation of the simulator.
+
+use std::sync::Arc;
+
+use splitbrain_sim::fingerprint;
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::world::action::{Action, Envelope, FaultBudget};
+use splitbrain_sim::world::{Node, World};
+
+use crate::protocol_model::{ProtocolModel, State};
+use crate::protocol_search::numbered::{
+    MESSAGE, NODE, Numbered, OBSERVER, STIMULUS, SURROUNDINGS, hash_of,
+};
+use crate::protocol_search::relevance::Relevance;
+use crate::protocol_search::surroundings::Surroundings;
+use crate::protocol_search::tables::{
+    COSTS, Complete, Cost, MessageRow, Missing, NONE, NextSurroundings, NodeRow, NodeStep,
+    ObserverRow, Reaction, RequestStep, StepKind, SurroundingsRow, Tables, mix, reaction_key,
+};
+
+/// The memory of one value of a script.
+const SCRIPT_VALUE_BYTES: u64 = 16;
+
+pub struct Values<P: Protocol> {
+    pub model: ProtocolModel<P>,
+    /// A world without nodes in which every fault may happen.
+    unlimited: World<P>,
+    /// All nodes as they start.
+    started: Vec<Arc<Node<P>>>,
+    pub nodes: Numbered<(NodeId, Arc<Node<P>>)>,
+    pub messages: Numbered<Envelope<P>>,
+    /// The numbers of all messages in the order of the messages.
+    message_order: Vec<u32>,
+    /// Whatever a node reacts to.
+    pub stimuli: Numbered<Action<P>>,
+    pub surroundings: Numbered<Surroundings<P>>,
+    /// Observers with the properties broken so far.
+    pub observers: Numbered<(P::Observer, u64)>,
+    pub relevance: Relevance,
+    /// The number of a script's values in all of these. Their hashes don't tell their sizes.
+    script_values: u64,
+}
+
+impl<P: Protocol> Values<P> {
+    pub fn new(model: ProtocolModel<P>) -> Values<P> {
+        let (world, _) = World::new(&model.protocol, [], FaultBudget::UNLIMITED);
+        Values {
+            model,
+            unlimited: world.without_nodes(),
+            started: world.nodes().map(|(id, _)| world.node_arc(id).clone()).collect(),
+            nodes: Numbered::new(),
+            messages: Numbered::new(),
+            message_order: Vec::new(),
+            stimuli: Numbered::new(),
+            surroundings: Numbered::new(),
+            observers: Numbered::new(),
+            relevance: Relevance::default(),
+            script_values: 0,
+        }
+    }
+
+    /// The sum of the hashes of all parts of a state.
+    pub fn sum_of(state: &State<P>) -> u64 {
+        let nodes = state.world.nodes().map(|(id, _)| (id, state.world.node_arc(id)));
+        let nodes = nodes.map(|node| hash_of(NODE, &node));
+        let messages = state.world.in_flight();
+        let messages =
+            messages.map(|(envelope, count)| hash_of(MESSAGE, envelope).wrapping_mul(count.into()));
+        let surroundings = hash_of(SURROUNDINGS, &Surroundings::of(state));
+        let observer = hash_of(OBSERVER, &(&state.observer, state.broken));
+        let parts = nodes.chain(messages).chain([surroundings, observer]);
+        parts.fold(0, u64::wrapping_add)
+    }
+
+    /// The numbers of a state's parts: surroundings, observer, nodes and messages.
+    pub fn numbers_of(
+        &mut self,
+        tables: &mut Tables,
+        state: &State<P>,
+    ) -> (u32, u32, Vec<u32>, Vec<u32>) {
+        let ids = (0..self.model.protocol.nodes()).map(NodeId);
+        let nodes = ids.map(|id| self.node(tables, id, state.world.node_arc(id))).collect();
+        let messages = self.sent(tables, &state.world);
+        let surroundings = self.surroundings(tables, Surroundings::of(state));
+        let observer = self.observer(tables, (state.observer.clone(), state.broken));
+        (surroundings, observer, nodes, messages)
+    }
+
+    fn node(&mut self, tables: &mut Tables, id: NodeId, node: &Arc<Node<P>>) -> u32 {
+        let hash = hash_of(NODE, &(id, node));
+        let number = match self.nodes.add(hash, (id, node.clone())) {
+            Ok(number) => number,
+            Err(known) => return known,
+        };
+        self.script_values += node.values(&self.model.protocol);
+        let mut actions = Vec::new();
+        self.unlimited.enabled_at(id, node, &mut actions);
+        actions.sort();
+        let steps: Box<[NodeStep]> = actions
+            .into_iter()
+            .filter_map(|action| {
+                let (kind, cost) = kind_and_cost(&action)?;
+                Some(NodeStep { kind, cost, stimulus: self.stimulus(action) })
+            })
+            .collect();
+        let kinds = steps.iter().fold(0, |kinds, step| kinds | step.kind.bit());
+        let (is_up, can_step) = (node.is_up(), node.can_step());
+        tables.nodes.push(NodeRow { hash, is_up, can_step, steps, kinds });
+        number
+    }
+
+    /// The numbers of the messages in flight in this world, in order, every copy on its own.
+    fn sent(&mut self, tables: &mut Tables, world: &World<P>) -> Vec<u32> {
+        let mut numbers = Vec::new();
+        for (envelope, count) in world.in_flight() {
+            let number = self.message(tables, envelope);
+            numbers.extend((0..count).map(|_| number));
+        }
+        numbers
+    }
+
+    fn message(&mut self, tables: &mut Tables, envelope: &Envelope<P>) -> u32 {
+        let hash = hash_of(MESSAGE, envelope);
+        let number = match self.messages.add(hash, envelope.clone()) {
+            Ok(number) => number,
+            Err(known) => return known,
+        };
+        self.script_values += u64::from(self.model.protocol.values_in(&envelope.message));
+        let stimulus = self.stimulus(Action::Deliver(envelope.clone()));
+        let (from, to) = (envelope.from.0, envelope.to.0);
+        tables.messages.push(MessageRow { hash, from, to, stimulus });
+        let is_before = |known: &u32| self.messages.values[*known as usize] < *envelope;
+        let rank = self.message_order.partition_point(is_before);
+        self.message_order.insert(rank, number);
+        tables.message_ranks.push(0);
+        for (rank, number) in self.message_order.iter().enumerate().skip(rank) {
+            tables.message_ranks[*number as usize] = rank as u32;
+        }
+        number
+    }
+
+    pub fn stimulus(&mut self, action: Action<P>) -> u32 {
+        let (Ok(number) | Err(number)) = self.stimuli.add(hash_of(STIMULUS, &action), action);
+        number
+    }
+
+    fn surroundings(&mut self, tables: &mut Tables, value: Surroundings<P>) -> u32 {
+        let hash = hash_of(SURROUNDINGS, &value);
+        let seen = mix(fingerprint::of(&value.world.seen_beside_nodes()));
+        let cuts = value.world.cuts().map(|(from, to)| (from.0, to.0)).collect();
+        match self.surroundings.add(hash, value) {
+            Ok(number) => {
+                tables.surroundings.push(SurroundingsRow { hash, seen, cuts, next: None });
+                if let Some(symmetry) = &mut tables.symmetry {
+                    let value = &self.surroundings.values[number as usize];
+                    symmetry.surroundings.set_hashes(number, value.hashes(&symmetry.orders));
+                }
+                number
+            }
+            Err(known) => known,
+        }
+    }
+
+    fn observer(&mut self, tables: &mut Tables, value: (P::Observer, u64)) -> u32 {
+        let hash = hash_of(OBSERVER, &(&value.0, value.1));
+        let broken = value.1;
+        match self.observers.add(hash, value) {
+            Ok(number) => {
+                let (observer, _) = &self.observers.values[number as usize];
+                self.script_values += u64::from(self.model.protocol.values_in(observer));
+                tables.observers.push(ObserverRow { hash, broken });
+                number
+            }
+            Err(known) => known,
+        }
+    }
+
+    fn add_next_surroundings(&mut self, tables: &mut Tables, number: u32) {
+        let now = self.surroundings.values[number as usize].clone();
+        let mut spent = [NONE; COSTS.len()];
+        for cost in COSTS {
+            if let Some(after) = now.pay(cost) {
+                spent[cost as usize] = self.surroundings(tables, after);
+            }
+        }
+        let requests: Vec<_> = now.world.upcoming().map(|(to, r)| (to, r.clone())).collect();
+        let requests = requests.into_iter().map(|(node, request)| {
+            let refused = Action::Refuse { node, request: request.clone() };
+            let next = self.surroundings(tables, now.after(&self.model.protocol, &refused));
+            let stimulus = self.stimulus(Action::Request { node, request });
+            RequestStep { to: node.0, stimulus, next }
+        });
+        let requests = requests.collect();
+        // Links are cut and healed whatever the nodes do.
+        let links = now.world.with_nodes(self.started.clone()).enabled().into_iter();
+        let links = links
+            .filter(|action| matches!(action, Action::Cut(_) | Action::Heal(_)))
+            .map(|action| self.surroundings(tables, now.after(&self.model.protocol, &action)));
+        let links = links.collect();
+        let next = NextSurroundings { spent, requests, links };
+        tables.surroundings[number as usize].next = Some(next);
+    }
+
+    /// The number of what a node does at a stimulus.
+    pub fn reaction(&mut self, tables: &mut Tables, node: u32, stimulus: u32) -> u32 {
+        let key = reaction_key(node, stimulus);
+        if let Some(known) = tables.reaction_numbers.get(key) {
+            return known as u32;
+        }
+        let (id, before) = self.nodes.values[node as usize].clone();
+        let mut world = self.alone(id, &before);
+        world.apply(&self.model.protocol, &self.stimuli.values[stimulus as usize]);
+        let after = self.node(tables, id, world.node_arc(id));
+        let sent = self.sent(tables, &world);
+        let hash = |node: u32| tables.nodes[node as usize].hash;
+        let node_change = hash(after).wrapping_sub(hash(node));
+        let hashes = sent.iter().map(|message| tables.messages[*message as usize].hash);
+        let sent_sum = hashes.fold(0, u64::wrapping_add);
+        let number = tables.reactions.len() as u32;
+        let (before, node, sent) = (node, after, sent.into());
+        tables.reactions.push(Reaction { before, node, node_change, sent, sent_sum });
+        tables.reaction_numbers.insert(key, number.into());
+        number
+    }
+
+    /// A world in which only this node takes part.
+    pub fn alone(&self, id: NodeId, node: &Arc<Node<P>>) -> World<P> {
+        // It can stand at the places before its own as well.
+        self.unlimited.with_nodes(vec![node.clone(); id.index() + 1])
+    }
+
+    /// Lets the observer look at these nodes in these surroundings; returns its number afterwards.
+    pub fn observe(
+        &mut self,
+        tables: &mut Tables,
+        observer: u32,
+        surroundings: &Surroundings<P>,
+        nodes: &[u32],
+    ) -> u32 {
+        let nodes = nodes.iter().map(|node| self.nodes.values[*node as usize].1.clone());
+        let (observer, broken) = self.observers.values[observer as usize].clone();
+        let world = surroundings.world.with_nodes(nodes.collect());
+        let timers_left = surroundings.timers_left;
+        let mut state = State { world, observer, broken, timers_left };
+        state.observe(&self.model.protocol, &self.model.properties);
+        self.observer(tables, (state.observer, state.broken))
+    }
+}
+
+impl<P: Protocol> Complete for Values<P> {
+    fn complete(&mut self, tables: &mut Tables, missing: &Missing) {
+        match missing {
+            Missing::NextSurroundings(number) => {
+                if tables.surroundings[*number as usize].next.is_none() {
+                    self.add_next_surroundings(tables, *number);
+                }
+            }
+            Missing::Reaction { node, stimulus } => {
+                if tables.reaction_numbers.get(reaction_key(*node, *stimulus)).is_some() {
+                    return;
+                }
+                self.reaction(tables, *node, *stimulus);
+                if let Some(mut symmetry) = tables.symmetry.take() {
+                    self.relate_reaction(tables, &mut symmetry, *node, *stimulus);
+                    tables.symmetry = Some(symmetry);
+                }
+            }
+            Missing::Relevance { node, message } => {
+                self.decide_relevance(tables, *node, *message);
+            }
+            Missing::Observation { key, observer, surroundings, nodes } => {
+                if tables.observations.get(*key).is_some() {
+                    return;
+                }
+                let surroundings = self.surroundings.values[*surroundings as usize].clone();
+                let after = self.observe(tables, *observer, &surroundings, nodes);
+                tables.observations.insert(*key, after.into());
+                if tables.relevance.is_some() {
+                    let again = self.observe(tables, after, &surroundings, nodes);
+                    self.relevance.is_restless |= again != after;
+                }
+                if let Some(mut symmetry) = tables.symmetry.take() {
+                    let seen = (*observer, &surroundings, &nodes[..]);
+                    self.relate_observation(tables, &mut symmetry, seen, after);
+                    tables.symmetry = Some(symmetry);
+                }
+            }
+        }
+    }
+
+    fn bytes(&self) -> u64 {
+        self.nodes.bytes()
+            + self.messages.bytes()
+            + self.stimuli.bytes()
+            + self.surroundings.bytes()
+            + self.observers.bytes()
+            + self.script_values * SCRIPT_VALUE_BYTES
+    }
+}
+
+/// The kind of a node's own step, and what it takes from the budget.
+fn kind_and_cost<P: Protocol>(action: &Action<P>) -> Option<(StepKind, Cost)> {
+    Some(match action {
+        Action::Fire { .. } => (StepKind::Fire, Cost::Timer),
+        Action::Sync { .. } => (StepKind::Sync, Cost::Nothing),
+        Action::Choose { .. } => (StepKind::Choose, Cost::Nothing),
+        Action::Crash { torn: false, .. } => (StepKind::Crash, Cost::Crash),
+        Action::Crash { torn: true, .. } => (StepKind::Crash, Cost::TornWrite),
+        Action::Restart { disk_lost: false, .. } => (StepKind::Restart, Cost::Restart),
+        Action::Restart { disk_lost: true, .. } => (StepKind::Restart, Cost::LostDisk),
+        Action::Pause { .. } => (StepKind::Pause, Cost::Pause),
+        Action::Resume { .. } => (StepKind::Resume, Cost::Nothing),
+        _ => return None,
+    })
+}

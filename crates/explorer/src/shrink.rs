@@ -1,0 +1,147 @@
+//! Shrinking of counterexamples: removes every fault and request that is not needed to violate the
+//! same property.
+
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::Protocol;
+use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::scheduler::SimulationConfig;
+use splitbrain_sim::time::Time;
+use splitbrain_sim::world::action::Action;
+
+use crate::protocol_model::ProtocolModel;
+use crate::timed_run::{self, ScriptStyle};
+
+/// Message latencies to try, in µs. With a shorter latency, more can happen before a timer fires.
+const LATENCIES_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
+/// The number of seeds to try; they determine when timers fire.
+const SEEDS: u64 = 32;
+/// Of more faults than this, stretches are removed before single ones: each try is a whole run.
+const MANY_FAULTS: usize = 200;
+/// The time that a script goes on after the violation.
+const AFTERMATH_US: u64 = 20_000;
+
+/// Finds a small timed script that violates the property in the same way as these steps.
+pub fn shortest_script<P: Protocol>(
+    model: &ProtocolModel<P>,
+    steps: &[Action<P>],
+    property: &str,
+) -> Option<SimulationConfig<P>> {
+    let mut scripts = styles().filter_map(|style| {
+        let setup = timed_run::script_for(model, steps, style)?;
+        first_violation(&setup, property)?;
+        Some(setup)
+    });
+    Some(smallest(scripts.next()?, &|setup| first_violation(setup, property)))
+}
+
+/// Says when a script shows what is looked for, if it does.
+pub type Shows<'a, P> = &'a dyn Fn(&SimulationConfig<P>) -> Option<Time>;
+
+/// Takes all out of a script that it does not need to show the same.
+pub fn smallest<P: Protocol>(setup: SimulationConfig<P>, shows: Shows<P>) -> SimulationConfig<P> {
+    round_times(shrink(setup, shows), shows)
+}
+
+fn styles() -> impl Iterator<Item = ScriptStyle> {
+    let orders = [(false, false), (true, false), (false, true), (true, true)];
+    // Slow clocks, and then late requests, are the last resort.
+    let variants = [false, true].into_iter();
+    let variants =
+        variants.flat_map(move |slow| orders.into_iter().map(move |order| (slow, order)));
+    let variants =
+        variants.flat_map(|way| LATENCIES_US.into_iter().map(move |latency| (way, latency)));
+    let styles = variants.flat_map(|((slow, (in_order, late)), latency_us)| {
+        (1..=SEEDS).map(move |seed| ScriptStyle {
+            seed,
+            latency_us,
+            in_order,
+            late,
+            late_requests: false,
+            slow,
+        })
+    });
+    let late = styles.clone().filter(|style| style.late && !style.slow);
+    styles.chain(late.map(|style| ScriptStyle { late_requests: true, ..style }))
+}
+
+/// When the script's run first breaks the property.
+pub fn first_violation<P: Protocol>(setup: &SimulationConfig<P>, property: &str) -> Option<Time> {
+    let run = Run::new(setup.clone()).finish();
+    let mut observations = run.trace().observations.iter();
+    let (event, _) = observations
+        .find(|(_, found)| found.violates.is_some_and(|broken| broken.name == property))?;
+    Some(run.trace().events[*event as usize].time)
+}
+
+fn shrink<P: Protocol>(mut setup: SimulationConfig<P>, shows: Shows<P>) -> SimulationConfig<P> {
+    remove_stretches(&mut setup, shows);
+    loop {
+        let before = setup.faults.len() + setup.requests.len();
+        for index in (0..setup.faults.len()).rev() {
+            let mut smaller = setup.clone();
+            smaller.faults.remove(index);
+            keep_if_violated(&mut setup, smaller, shows);
+        }
+        for index in (0..setup.requests.len()).rev() {
+            let mut smaller = setup.clone();
+            smaller.requests.remove(index);
+            keep_if_violated(&mut setup, smaller, shows);
+        }
+        if setup.faults.len() + setup.requests.len() == before {
+            break;
+        }
+    }
+    setup
+}
+
+/// Tries to do without all faults, then without each half, each quarter, and so on.
+fn remove_stretches<P: Protocol>(setup: &mut SimulationConfig<P>, shows: Shows<P>) {
+    let mut length = setup.faults.len();
+    while length > 1 && setup.faults.len() > MANY_FAULTS {
+        for start in (0..setup.faults.len()).step_by(length).rev() {
+            let mut smaller = setup.clone();
+            smaller.faults.drain(start..setup.faults.len().min(start + length));
+            keep_if_violated(setup, smaller, shows);
+        }
+        length /= 2;
+    }
+}
+
+fn keep_if_violated<P: Protocol>(
+    setup: &mut SimulationConfig<P>,
+    smaller: SimulationConfig<P>,
+    shows: Shows<P>,
+) {
+    if shows(&smaller).is_some() {
+        *setup = smaller;
+    }
+}
+
+/// Whole milliseconds, wherever they do as well.
+fn round_times<P: Protocol>(
+    mut setup: SimulationConfig<P>,
+    shows: Shows<P>,
+) -> SimulationConfig<P> {
+    let up = |us: u64| us.div_ceil(1_000) * 1_000;
+    for index in 0..setup.requests.len() {
+        let mut round = setup.clone();
+        round.requests[index].0 = Time(up(round.requests[index].0.us()));
+        round.requests.sort_by_key(|(at, ..)| *at);
+        keep_if_violated(&mut setup, round, shows);
+    }
+    for index in 0..setup.faults.len() {
+        let mut round = setup.clone();
+        if let Fault::Delay { by_us, .. } = &mut round.faults[index].fault {
+            *by_us = up(*by_us);
+        }
+        keep_if_violated(&mut setup, round, shows);
+        let mut round = setup.clone();
+        round.faults[index].at = Time(up(round.faults[index].at.us()));
+        round.faults.sort_by_key(|timed| timed.at);
+        keep_if_violated(&mut setup, round, shows);
+    }
+    if let Some(at) = shows(&setup) {
+        setup.until = Time(up(at.us() + AFTERMATH_US));
+    }
+    setup
+}

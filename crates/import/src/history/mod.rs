@@ -1,0 +1,5 @@
+//! Client histories of real systems: [`read`] parses their files, and [`view`] judges them and
+//! explains the verdicts.
+
+pub mod read;
+pub mod view;

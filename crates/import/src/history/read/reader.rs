@@ -1,0 +1,242 @@
+//! Reads Extensible Data Notation and JSON. What JSON has besides the other one, colons behind the
+//! names of fields, is passed over, so one reader is enough for both.
+
+use splitbrain_base::lang::StaticText;
+
+use crate::history::read::form::{Form, Map};
+
+/// Values in values, at most: a longer chain would be no history.
+const DEPTH_MAX: usize = 64;
+
+/// An event has about so many fields.
+const FIELDS_USUAL: usize = 8;
+/// The keywords that stand in nearly every line.
+const USUAL: [&str; 14] = [
+    "process", "type", "f", "value", "time", "index", "invoke", "ok", "info", "fail", "read",
+    "write", "cas", "txn",
+];
+
+/// What is wrong with a text, and at which byte.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct SyntaxError {
+    pub at: usize,
+    pub problem: StaticText,
+}
+
+pub struct Reader<'a> {
+    text: &'a str,
+    at: usize,
+    /// How many values the present one stands in.
+    depth: usize,
+}
+
+impl<'a> Reader<'a> {
+    pub fn new(text: &'a str, at: usize) -> Reader<'a> {
+        Reader { text, at, depth: 0 }
+    }
+
+    pub fn at(&self) -> usize {
+        self.at
+    }
+
+    /// The next character that means something; `None` at the end. Passes over spaces, commas,
+    /// comments and discarded values.
+    pub fn peek(&mut self) -> Result<Option<char>, SyntaxError> {
+        loop {
+            // Mostly it is a plain character behind plain spaces, which is found much faster.
+            let bytes = self.text.as_bytes();
+            while matches!(bytes.get(self.at), Some(b' ' | b',' | b'\n')) {
+                self.at += 1;
+            }
+            if let Some(plain @ b'!'..=b'~') = bytes.get(self.at)
+                && !matches!(plain, b';' | b'#')
+            {
+                return Ok(Some(char::from(*plain)));
+            }
+            let rest = &self.text[self.at..];
+            let trimmed = rest.trim_start_matches(|c: char| c.is_whitespace() || c == ',');
+            self.at += rest.len() - trimmed.len();
+            if trimmed.starts_with(';') {
+                self.at += trimmed.find('\n').unwrap_or(trimmed.len());
+            } else if trimmed.starts_with("#_") {
+                self.at += 2;
+                self.form()?;
+            } else {
+                return Ok(trimmed.chars().next());
+            }
+        }
+    }
+
+    /// Passes over the character that was peeked at.
+    pub fn skip(&mut self) {
+        self.at += self.text[self.at..].chars().next().map_or(0, char::len_utf8);
+    }
+
+    pub fn form(&mut self) -> Result<Form, SyntaxError> {
+        if self.depth == DEPTH_MAX {
+            return Err(self.error("too many values in one another", "嵌套过深"));
+        }
+        self.depth += 1;
+        let form = self.tagged();
+        self.depth -= 1;
+        form
+    }
+
+    /// Passes over tags, such as #inst, and over what is said about a value.
+    fn tagged(&mut self) -> Result<Form, SyntaxError> {
+        loop {
+            match self.peek()? {
+                Some('#') if self.text[self.at..].starts_with("#{") => {
+                    self.skip();
+                    return self.list('}').map(Form::List);
+                }
+                Some('#') => drop(self.token()),
+                Some('^') => {
+                    self.skip();
+                    self.form()?;
+                }
+                Some('[') => return self.list(']').map(Form::List),
+                Some('(') => return self.list(')').map(Form::List),
+                Some('{') => return self.map(),
+                Some('"') => return self.text().map(Form::Text),
+                Some(']' | ')' | '}') => {
+                    return Err(self.error(
+                        "a value is expected before this bracket",
+                        "这个括号之前应有一个值",
+                    ));
+                }
+                Some(_) => return Ok(atom(self.token())),
+                None => return Err(self.error("a value is missing at the end", "末尾缺少一个值")),
+            }
+        }
+    }
+
+    fn list(&mut self, close: char) -> Result<Vec<Form>, SyntaxError> {
+        let begin = self.at;
+        self.skip();
+        let mut forms = Vec::new();
+        loop {
+            match self.peek()? {
+                Some(next) if next == close => break,
+                Some(_) => forms.push(self.form()?),
+                None => return Err(unclosed(begin)),
+            }
+        }
+        self.skip();
+        Ok(forms)
+    }
+
+    fn map(&mut self) -> Result<Form, SyntaxError> {
+        let at = self.at;
+        self.skip();
+        let mut fields = Vec::with_capacity(FIELDS_USUAL);
+        loop {
+            match self.peek()? {
+                Some('}') => break,
+                Some(_) => {}
+                None => return Err(unclosed(at)),
+            }
+            let key = self.form()?;
+            if matches!(key, Form::Text(_)) {
+                self.skip_colon()?;
+            }
+            if self.peek()? == Some('}') {
+                return Err(self.error("the last name has no value", "最后一个名称没有值"));
+            }
+            fields.push((key, self.form()?));
+        }
+        self.skip();
+        Ok(Form::Map(Map { at, fields }))
+    }
+
+    /// Passes over the colon behind a name in JSON. One that stands before a word is a keyword's.
+    fn skip_colon(&mut self) -> Result<(), SyntaxError> {
+        let is_next = self.text[self.at..].starts_with(':');
+        if self.peek()? == Some(':') {
+            let after = self.text[self.at + 1..].chars().next();
+            if is_next || after.is_none_or(|c| c.is_whitespace() || "\"[{-0123456789".contains(c)) {
+                self.skip();
+            }
+        }
+        Ok(())
+    }
+
+    fn text(&mut self) -> Result<String, SyntaxError> {
+        let begin = self.at;
+        let rest = &self.text[begin + 1..];
+        let plain = rest.bytes().take_while(|byte| !matches!(byte, b'"' | b'\\')).count();
+        let mut text = rest[..plain].to_string();
+        let mut chars = rest[plain..].char_indices();
+        while let Some((at, c)) = chars.next() {
+            match c {
+                '"' => {
+                    self.at = begin + 1 + plain + at + 1;
+                    return Ok(text);
+                }
+                '\\' => match chars.next().map(|(_, escaped)| escaped) {
+                    Some('n') => text.push('\n'),
+                    Some('t') => text.push('\t'),
+                    Some('r') => text.push('\r'),
+                    Some('b') => text.push('\u{8}'),
+                    Some('f') => text.push('\u{c}'),
+                    Some('u') => {
+                        let digits: String = chars.by_ref().take(4).map(|(_, c)| c).collect();
+                        let code = u32::from_str_radix(&digits, 16).ok();
+                        // Half of a pair stays as it is written.
+                        match code.and_then(char::from_u32) {
+                            Some(c) => text.push(c),
+                            None => text.extend(["\\u", &digits]),
+                        }
+                    }
+                    Some(escaped) => text.push(escaped),
+                    None => break,
+                },
+                c => text.push(c),
+            }
+        }
+        let problem = StaticText::new("this text has no end", "这段文字没有结束引号");
+        Err(SyntaxError { at: begin, problem })
+    }
+
+    /// Takes what stands before the next space or bracket; at least one character.
+    fn token(&mut self) -> &'a str {
+        let rest = &self.text[self.at..];
+        let is_end = |c: char| {
+            matches!(c, ',' | ';' | '"' | '[' | ']' | '(' | ')' | '{' | '}') || c.is_whitespace()
+        };
+        let first = rest.chars().next().map_or(0, char::len_utf8);
+        let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
+        let plain =
+            first + rest.as_bytes()[first..].iter().take_while(|byte| is_plain(byte)).count();
+        let end = rest[plain..].find(is_end).map_or(rest.len(), |end| plain + end);
+        self.at += end;
+        &rest[..end]
+    }
+
+    fn error(&self, en: &'static str, zh: &'static str) -> SyntaxError {
+        SyntaxError { at: self.at, problem: StaticText::new(en, zh) }
+    }
+}
+
+fn unclosed(at: usize) -> SyntaxError {
+    let problem = StaticText::new("this bracket is never closed", "这个括号没有闭合");
+    SyntaxError { at, problem }
+}
+
+fn atom(token: &str) -> Form {
+    if let Some(name) = token.strip_prefix(':') {
+        let usual = USUAL.iter().find(|usual| **usual == name);
+        return Form::Keyword(
+            usual.map_or_else(|| name.to_string().into(), |usual| (*usual).into()),
+        );
+    }
+    match token {
+        "nil" | "null" => Form::Nil,
+        "true" => Form::Bool(true),
+        "false" => Form::Bool(false),
+        _ => match token.trim_end_matches('N').parse() {
+            Ok(number) => Form::Whole(number),
+            Err(_) => Form::Other(token.to_string()),
+        },
+    }
+}

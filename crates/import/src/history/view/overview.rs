@@ -1,0 +1,127 @@
+//! What a picture of an imported history shows: how many operations there were over time, and those
+//! around the first break.
+
+use std::ops::Range;
+
+use crate::history::read::Place;
+use crate::history::view::proof::{Proof, answer};
+use crate::history::view::{ImportedHistory, Key};
+
+/// How much longer than the proof the time around it is, in percent.
+const SPAN_PERCENT: u64 = 120;
+/// How much more is shown before an answer for which there are no steps.
+const BEFORE: u64 = 12;
+
+/// A part of a history in which an answer has no explanation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CloseUp {
+    /// In the unit of [`ImportedHistory::time`].
+    pub span: Range<u64>,
+    /// The lanes of the proof first, and in each the operations of the key by their places.
+    pub lanes: Vec<Lane>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lane {
+    /// As operations name it.
+    pub number: u32,
+    pub is_of_proof: bool,
+    pub operations: Vec<usize>,
+}
+
+impl ImportedHistory {
+    /// Nanoseconds if the file has times, otherwise lines. If several questions and answers stand
+    /// in a line, these are counted.
+    pub fn time(&self, place: Place) -> u64 {
+        match (place.time_ns, self.has_times, self.has_lines) {
+            (Some(ns), true, _) => ns,
+            (_, _, true) => place.line.into(),
+            _ => place.event.into(),
+        }
+    }
+
+    /// Finds out when operations were asked and answered, as soon as the unit of time is known.
+    pub(super) fn measure(&mut self) {
+        let span = |one| {
+            let ended = answer(one).map_or(u64::MAX, |end| self.time(end));
+            self.time(one.asked)..ended
+        };
+        self.spans = self.history.operations.iter().map(span).collect();
+        let ends = self.spans.iter().flat_map(|span| [span.start, span.end]);
+        let times = ends.filter(|time| *time < u64::MAX);
+        self.span = times.clone().min().unwrap_or(0)..times.max().unwrap_or(0);
+    }
+
+    /// From the question to the answer of each operation. What has no answer ends with `u64::MAX`.
+    pub fn spans(&self) -> &[Range<u64>] {
+        &self.spans
+    }
+
+    /// From the first question or answer to the last one.
+    pub fn span(&self) -> Range<u64> {
+        self.span.clone()
+    }
+
+    /// From the question to the answer. An operation without one is as long as its surroundings.
+    pub fn span_of(&self, operation: usize) -> Range<u64> {
+        let operation = &self.history.operations[operation];
+        let asked = self.time(operation.asked);
+        let whole = self.span();
+        let open = || (asked + (whole.end - whole.start) / 50).min(whole.end);
+        asked..answer(operation).map_or_else(open, |place| self.time(place)).max(asked)
+    }
+
+    /// How many operations of a key were asked for in each of so many equal parts of the span.
+    pub fn density(&self, key: &Key, bins: usize) -> Vec<u32> {
+        let span = self.span();
+        let length = u128::from(span.end - span.start) + 1;
+        let mut density = vec![0; bins];
+        for operation in &key.operations {
+            let asked = self.time(self.history.operations[*operation].asked);
+            let passed = u128::from(asked.saturating_sub(span.start));
+            if let Some(bin) = density.get_mut((passed * bins as u128 / length) as usize) {
+                *bin += 1;
+            }
+        }
+        density
+    }
+
+    /// The time of a proof and a little more.
+    pub fn span_around(&self, proof: &Proof) -> Range<u64> {
+        let operation = &self.history.operations[proof.operation];
+        let end = self.time(answer(operation).unwrap_or(operation.asked));
+        let begins = proof.operations.iter().map(|at| &self.history.operations[*at]);
+        let begin = begins.map(|one| self.time(one.asked)).min().unwrap_or(end).min(end);
+        let margin = (end - begin) / 100 * (SPAN_PERCENT - 100) / 2;
+        // Without steps that prove it, one looks for the reason in what was before.
+        let before = if proof.steps.is_empty() { BEFORE * (end - begin) } else { margin };
+        begin.saturating_sub(before)..end.saturating_add(margin.max(1))
+    }
+
+    /// The operations of a key around its first answer without an explanation, if it has one.
+    pub fn close_up(&self, key: &Key) -> Option<CloseUp> {
+        let proof = key.standing.proof()?;
+        let operations = &self.history.operations;
+        let span = self.span_around(proof);
+        let mut lanes: Vec<Lane> = Vec::new();
+        for at in key.operations.iter().copied() {
+            let operation = &operations[at];
+            let ended = answer(operation).map_or(u64::MAX, |end| self.time(end));
+            if self.time(operation.asked) >= span.end || ended < span.start {
+                continue;
+            }
+            let number = operation.lane;
+            let lane = match lanes.iter().position(|lane| lane.number == number) {
+                Some(lane) => lane,
+                None => {
+                    lanes.push(Lane { number, is_of_proof: false, operations: Vec::new() });
+                    lanes.len() - 1
+                }
+            };
+            lanes[lane].operations.push(at);
+            lanes[lane].is_of_proof |= proof.operations.contains(&at);
+        }
+        lanes.sort_by_key(|lane| (!lane.is_of_proof, lane.number));
+        Some(CloseUp { span, lanes })
+    }
+}

@@ -1,0 +1,221 @@
+//! Why no order explains an answer of an imported history: the operations that suffice to see it,
+//! and sentences that name processes, times and lines of the file.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_judge::search::Answers;
+use splitbrain_judge::verdict::{Break, Reason};
+use splitbrain_presentation::lanes::explanation::{OperationText, explain};
+
+use crate::history::read::{End, Form, Operation, Place};
+use crate::history::view::ImportedHistory;
+use crate::history::view::actions::{is_read, written};
+
+/// Longer values are cut.
+const VALUE_CHARS_MAX: usize = 40;
+const BAR_CHARS_MAX: usize = 14;
+/// So much of what several values have in common is shown in front of their difference.
+const COMMON_CHARS: usize = 8;
+
+/// Operations are named by their places in the history.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Proof {
+    /// The operation whose answer has no explanation.
+    pub operation: usize,
+    /// What was there before what: an arrow each.
+    pub steps: Vec<Step>,
+    /// The operations that suffice, in the order in which they were asked.
+    pub operations: Vec<usize>,
+    pub sentences: Vec<LocalizedText>,
+}
+
+/// One operation had been answered when another one was asked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub answered: usize,
+    pub asked: usize,
+}
+
+/// Tells of some operations of a history, which the judge numbers from 0.
+pub struct Teller<'a> {
+    pub operations: &'a [Operation],
+    pub chosen: &'a [usize],
+}
+
+impl Teller<'_> {
+    /// `answers` could have been given instead of the one that has no explanation.
+    pub fn proof(&self, broken: &Break, answers: Option<Answers<String>>) -> Proof {
+        let mut steps = Vec::new();
+        let mut named = vec![broken.operation];
+        match &broken.reason {
+            Reason::BothBefore(both) => {
+                for step in both {
+                    named.extend(step.answered);
+                    named.push(step.asked);
+                    steps.extend(step.answered.map(|answered| Step {
+                        answered: self.chosen[answered],
+                        asked: self.chosen[step.asked],
+                    }));
+                }
+            }
+            Reason::Outdated { newer, known_by, shown_by } => {
+                named.extend([newer, known_by]);
+                named.extend(shown_by);
+            }
+            Reason::HeldBy(other) | Reason::FailedWrite(other) => named.push(*other),
+            Reason::Circle(circle) => named.extend(circle),
+            Reason::NeverWritten | Reason::NoOrder => {}
+        }
+        let mut operations: Vec<usize> = named.into_iter().map(|at| self.chosen[at]).collect();
+        operations.sort_unstable();
+        operations.dedup();
+        let answers = answers.filter(|answers| !answers.some.is_empty());
+        let sentences = match (&broken.reason, answers) {
+            (Reason::NoOrder, Some(answers)) => vec![self.instead(broken.operation, answers)],
+            _ => explain(broken.operation, &broken.reason, &|at| self.text(at)),
+        };
+        Proof { operation: self.chosen[broken.operation], steps, operations, sentences }
+    }
+
+    fn text(&self, at: usize) -> OperationText {
+        let operation = &self.operations[self.chosen[at]];
+        let is_read = is_read(&operation.function);
+        let value = if is_read { &operation.output } else { written(operation) };
+        OperationText {
+            who: who(operation),
+            value: shorten(&value.to_string(), 0),
+            is_read,
+            asked: when(operation.asked),
+            answered: answer(operation).map(when).unwrap_or_default(),
+        }
+    }
+
+    /// Says what could have been answered.
+    fn instead(&self, at: usize, answers: Answers<String>) -> LocalizedText {
+        let operation = &self.operations[self.chosen[at]];
+        let when = answer(operation).map(when).unwrap_or_default();
+        let told = match (operation.function.as_str(), &operation.input) {
+            ("cas", Form::List(pair)) if pair.len() == 2 => pair[0].to_string(),
+            _ => operation.output.to_string(),
+        };
+        let common = common_chars(&told, &answers.some);
+        let told = shorten(&told, common);
+        let (en, zh) = match operation.function.as_str() {
+            "cas" if operation.output == Form::Bool(false) => {
+                (format!("did not find {told}"), format!("没有找到 {told}"))
+            }
+            "cas" => (format!("found {told}"), format!("找到了 {told}")),
+            _ => (format!("was told {told}"), format!("得到 {told}")),
+        };
+        let others: Vec<String> =
+            answers.some.iter().map(|answer| shorten(answer, common)).collect();
+        let list = match others.split_last() {
+            Some((last, [_, ..])) => format!("{} or {last}", others[..others.len() - 1].join(", ")),
+            _ => others.concat(),
+        };
+        let (who, list_zh) = (who(operation), others.join("、"));
+        if answers.are_all {
+            return LocalizedText::new(
+                format!("{who} {en} ({when}), but only {list} can be explained."),
+                format!("{who} {zh}（{when}），但只有 {list_zh} 能得到解释。"),
+            );
+        }
+        LocalizedText::new(
+            format!("{who} {en} ({when}), where {list} could be explained."),
+            format!("{who} {zh}（{when}），而 {list_zh} 等才能得到解释。"),
+        )
+    }
+}
+
+/// What an operation wrote or found, as far as there is room for it.
+pub fn value_text(operation: &Operation) -> String {
+    let found = matches!(operation.function.as_str(), "dequeue" | "deq" | "pop" | "len");
+    let value = match found || is_read(&operation.function) {
+        true => &operation.output,
+        false => written(operation),
+    };
+    cut(&value.to_string())
+}
+
+/// Cuts a value that is too long for a bar.
+pub fn cut(text: &str) -> String {
+    match text.char_indices().nth(BAR_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_string(),
+    }
+}
+
+/// The text on a bar: an arrow to the data or from them, and the value.
+pub fn bar_text(operation: &Operation) -> String {
+    let value = value_text(operation);
+    match operation.function.as_str() {
+        "acquire" | "release" => operation.function.clone(),
+        "cas" => format!("⇄{value}"),
+        "dequeue" | "deq" | "pop" | "len" => format!("→{value}"),
+        function if is_read(function) => format!("→{value}"),
+        _ => format!("←{value}"),
+    }
+}
+
+/// An answer with its line, as in `the answer in line 7 (process 2, read 3)`.
+pub fn describe(judged: &ImportedHistory, operation: usize) -> LocalizedText {
+    let operation = &judged.history.operations[operation];
+    let line = answer(operation).unwrap_or(operation.asked).line;
+    let value = if operation.output == Form::Nil { &operation.input } else { &operation.output };
+    let (who, function) = (who(operation), &operation.function);
+    let value = shorten(&value.to_string(), 0);
+    LocalizedText::new(
+        format!("the answer in line {line} ({who}, {function} {value})"),
+        format!("第 {line} 行的答复（{who}，{function} {value}）"),
+    )
+}
+
+fn who(operation: &Operation) -> String {
+    format!("process {}", operation.process)
+}
+
+/// The place of an operation's answer.
+pub fn answer(operation: &Operation) -> Option<Place> {
+    match operation.end {
+        End::Ok(at) | End::Failed(at) => Some(at),
+        End::Unknown => None,
+    }
+}
+
+/// The time, if the file has times, and the line.
+pub fn when(place: Place) -> String {
+    match place.time_ns {
+        Some(ns) => format!("{}, line {}", seconds(ns), place.line),
+        None => format!("line {}", place.line),
+    }
+}
+
+pub fn seconds(ns: u64) -> String {
+    if (1..1_000_000).contains(&ns) {
+        return format!("{ns} ns");
+    }
+    let ms = ns / 1_000_000;
+    format!("{}.{:03} s", ms / 1_000, ms % 1_000)
+}
+
+/// How many characters all of these texts begin with.
+fn common_chars(told: &str, others: &[String]) -> usize {
+    let common = others.iter().map(|other| {
+        told.chars().zip(other.chars()).take_while(|(one, other)| one == other).count()
+    });
+    common.min().unwrap_or(0)
+}
+
+/// Cuts a long text, and its beginning if that is common to others.
+fn shorten(text: &str, common: usize) -> String {
+    if text.chars().count() <= VALUE_CHARS_MAX {
+        return text.to_string();
+    }
+    let left_out = common.saturating_sub(COMMON_CHARS);
+    let mut rest = text.chars().skip(left_out);
+    let mut short = String::from(if left_out > 0 { "…" } else { "" });
+    short.extend(rest.by_ref().take(VALUE_CHARS_MAX));
+    if rest.next().is_some() {
+        short.push('…');
+    }
+    short
+}

@@ -1,0 +1,230 @@
+//! Finds the causes of events in their vector clocks (Fidge 1988, Mattern 1989), and the messages:
+//! one is drawn where an event's clock holds news of another host that no earlier event and no
+//! other message can have brought. Events with impossible clocks are left out.
+
+use crate::trace::read::left_out::LeftOut;
+use crate::trace::read::limits::HOSTS_MAX;
+use crate::trace::read::names::Names;
+use crate::trace::read::order::{Placing, Unplaced, placed};
+use crate::trace::read::problem::{Problem, TraceError};
+use crate::trace::read::trace::{Fact, Order, Trace};
+
+/// An event as it stands in the log. Hosts are numbers of names.
+#[derive(Clone, Debug, Default)]
+pub struct Logged {
+    pub host: u32,
+    pub clock: Vec<(u32, u64)>,
+    pub line: u32,
+    pub text: String,
+    pub fields: Vec<(String, String)>,
+    pub facts: Vec<Fact>,
+    /// The log's own time, in ns.
+    pub time: Option<u64>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Log {
+    pub names: Names,
+    pub events: Vec<Logged>,
+    pub left_out: LeftOut,
+    /// The log has no clocks. Then an event depends only on those before it at its host.
+    pub is_without_clocks: bool,
+}
+
+/// A log whose hosts are numbered in the order of their first events.
+struct Chains {
+    hosts: Vec<String>,
+    /// For each host, its events in the order of their own counts.
+    events: Vec<Vec<usize>>,
+}
+
+/// Makes a trace of a log. If more events are wrong than right, the first reason is the error.
+pub fn trace(mut log: Log, placing: Placing) -> Result<Trace, TraceError> {
+    let hosts = number_hosts(&mut log)?;
+    let chains = chains(&mut log, hosts);
+    let right: usize = chains.events.iter().map(Vec::len).sum();
+    if right <= log.left_out.events as usize && (right == 0 || log.left_out.events > 2) {
+        let nothing = || TraceError::whole(Problem::NothingFound);
+        return Err(log.left_out.first.take().unwrap_or_else(nothing));
+    }
+    let unplaced = with_causes(&mut log, &chains);
+    let lines: Vec<u32> = unplaced.iter().map(|event| event.line).collect();
+    let of: Vec<u16> = unplaced.iter().map(|event| event.host).collect();
+    let (mut trace, contradictory) = placed(chains.hosts, unplaced, Order::Hosts, placing);
+    for event in contradictory {
+        let host = trace.hosts[usize::from(of[event])].clone();
+        log.left_out.add(TraceError::at(lines[event] as usize, Problem::Circle { host }));
+    }
+    trace.left_out = log.left_out;
+    Ok(trace)
+}
+
+/// Numbers the hosts in the order of their first events, in events and clocks. Other names in
+/// clocks are taken out.
+fn number_hosts(log: &mut Log) -> Result<Vec<String>, TraceError> {
+    const ABSENT: u32 = u32::MAX;
+    let mut numbers = vec![ABSENT; log.names.len()];
+    let mut hosts: Vec<String> = Vec::new();
+    for event in &mut log.events {
+        let number = &mut numbers[event.host as usize];
+        if *number == ABSENT {
+            if hosts.len() == HOSTS_MAX {
+                let problem = Problem::TooManyHosts { max: HOSTS_MAX };
+                return Err(TraceError::at(event.line as usize, problem));
+            }
+            *number = hosts.len() as u32;
+            hosts.push(log.names.name(event.host).to_string());
+        }
+        event.host = *number;
+    }
+    let mut is_named = vec![false; numbers.len()];
+    for event in &mut log.events {
+        event.clock.retain_mut(|(host, count)| {
+            is_named[*host as usize] |= *count > 0;
+            *host = numbers[*host as usize];
+            *host != ABSENT && *count > 0
+        });
+        event.clock.sort_unstable();
+    }
+    let absent = (0..numbers.len()).filter(|name| is_named[*name] && numbers[*name] == ABSENT);
+    log.left_out.hosts = absent.map(|name| log.names.name(name as u32).to_string()).collect();
+    Ok(hosts)
+}
+
+/// The count of a host in a clock, which is sorted.
+fn count_of(clock: &[(u32, u64)], host: u32) -> u64 {
+    clock.binary_search_by_key(&host, |(host, _)| *host).map_or(0, |at| clock[at].1)
+}
+
+/// Sorts the events of each host, and leaves out those whose clocks can't be true.
+fn chains(log: &mut Log, hosts: Vec<String>) -> Chains {
+    let mut chains: Vec<Vec<(u64, usize)>> = vec![Vec::new(); hosts.len()];
+    for (index, event) in log.events.iter().enumerate() {
+        let own = match log.is_without_clocks {
+            true => index as u64 + 1,
+            false => count_of(&event.clock, event.host),
+        };
+        if own > 0 {
+            chains[event.host as usize].push((own, index));
+            continue;
+        }
+        let problem = Problem::NotInOwnClock { host: hosts[event.host as usize].clone() };
+        log.left_out.add(TraceError::at(event.line as usize, problem));
+    }
+    let mut events = Vec::with_capacity(chains.len());
+    for chain in &mut chains {
+        chain.sort_unstable();
+        let mut kept: Vec<usize> = Vec::with_capacity(chain.len());
+        for (own, index) in chain.iter() {
+            let before = kept.last().map(|before| &log.events[*before]);
+            let event = &log.events[*index];
+            match before.and_then(|before| contradiction(&hosts, before, event, *own)) {
+                None => {
+                    let last = before.map(|before| count_of(&before.clock, event.host));
+                    if let Some(last) = last.filter(|_| !log.is_without_clocks) {
+                        log.left_out.add_unlogged(&hosts[event.host as usize], last, *own);
+                    }
+                    kept.push(*index);
+                }
+                Some(problem) => log.left_out.add(TraceError::at(event.line as usize, problem)),
+            }
+        }
+        events.push(kept);
+    }
+    Chains { hosts, events }
+}
+
+/// Why an event can't follow another one of the same host.
+fn contradiction(hosts: &[String], before: &Logged, event: &Logged, own: u64) -> Option<Problem> {
+    let name = |host: u32| hosts[host as usize].clone();
+    if event.clock.is_empty() {
+        return None;
+    }
+    if count_of(&before.clock, event.host) == own {
+        let (host, line) = (name(event.host), before.line as usize);
+        return Some(Problem::Twice { host, count: own, line });
+    }
+    let back = |(of, was): &(u32, u64)| {
+        let is = count_of(&event.clock, *of);
+        let problem = || Problem::GoesBack { host: name(event.host), of: name(*of), was: *was, is };
+        (is < *was).then(problem)
+    };
+    before.clock.iter().find_map(back)
+}
+
+/// The events that are left, in the order of the log, with the causes that their clocks tell.
+fn with_causes(log: &mut Log, chains: &Chains) -> Vec<Unplaced> {
+    let mut kept: Vec<usize> = chains.events.iter().flatten().copied().collect();
+    kept.sort_unstable();
+    let mut place = vec![u32::MAX; log.events.len()];
+    kept.iter().zip(0..).for_each(|(event, index)| place[*event] = index);
+    let mut unplaced = vec![Unplaced::default(); kept.len()];
+    for events in &chains.events {
+        // The latest event of each host that this one has heard of.
+        let mut known: Vec<Option<usize>> = vec![None; chains.hosts.len()];
+        let mut before: Option<usize> = None;
+        for event in events {
+            let news = news(log, chains, *event, before, &mut known);
+            let direct = news.iter().filter(|cause| !is_told(log, &news, **cause));
+            let mut causes: Vec<u32> = direct.map(|cause| place[*cause]).collect();
+            causes.sort_unstable();
+            let slot = &mut unplaced[place[*event] as usize];
+            slot.previous = before.map(|before| place[before]);
+            slot.causes = causes;
+            before = Some(*event);
+        }
+    }
+    for (slot, event) in unplaced.iter_mut().zip(kept) {
+        let logged = std::mem::take(&mut log.events[event]);
+        slot.host = logged.host as u16;
+        slot.line = logged.line;
+        slot.text = logged.text;
+        slot.fields = logged.fields;
+        slot.facts = logged.facts;
+        slot.time = logged.time;
+        slot.clock = logged.clock.iter().map(|(host, count)| (*host as u16, *count)).collect();
+    }
+    unplaced
+}
+
+/// The events of other hosts of which this one is the first of its host to know. Clocks may skip
+/// numbers, because not every event is logged.
+fn news(
+    log: &mut Log,
+    chains: &Chains,
+    event: usize,
+    before: Option<usize>,
+    known: &mut [Option<usize>],
+) -> Vec<usize> {
+    let mut news = Vec::new();
+    let of = &log.events[event];
+    let was: &[(u32, u64)] = before.map_or(&[], |before| &log.events[before].clock);
+    for entry in of.clock.iter().filter(|(host, _)| *host != of.host) {
+        if was.binary_search(entry).is_ok() {
+            continue;
+        }
+        let (host, count) = (entry.0 as usize, entry.1);
+        let own = |other: &usize| count_of(&log.events[*other].clock, entry.0);
+        let upto = chains.events[host].partition_point(|other| own(other) <= count);
+        if upto == chains.events[host].len() && chains.events[host].last().map(own) < Some(count) {
+            let name = &chains.hosts[host];
+            if !log.left_out.hosts.contains(name) {
+                log.left_out.hosts.push(name.clone());
+            }
+        }
+        let latest = upto.checked_sub(1).map(|at| chains.events[host][at]);
+        if latest != known[host] {
+            known[host] = latest;
+            news.extend(latest);
+        }
+    }
+    news
+}
+
+/// Whether another one of these events knew of this one already.
+fn is_told(log: &Log, news: &[usize], cause: usize) -> bool {
+    let of = &log.events[cause];
+    let own = count_of(&of.clock, of.host);
+    let knew = |other: &usize| count_of(&log.events[*other].clock, of.host) >= own;
+    news.iter().any(|other| *other != cause && knew(other))
+}

@@ -1,0 +1,59 @@
+//! Vector clocks that are lists, such as `[2, 0, 1]`. The number at the end of a host's name tells
+//! its place in them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::trace::read::clocks::Log;
+use crate::trace::read::problem::{Problem, TraceError};
+
+pub struct ListedClock {
+    /// The position of its event in the log.
+    pub event: usize,
+    /// The field in which it stands.
+    pub path: String,
+    pub counts: Vec<u64>,
+}
+
+/// Gives events their clocks. If the places of the hosts are not certain, the lists stay fields,
+/// and an error is returned for each.
+pub fn assign(log: &mut Log, clocks: &[ListedClock]) -> Vec<TraceError> {
+    let (first, mut hosts) = match [0, 1].map(|first| hosts_by_place(log, clocks, first)) {
+        [Some(hosts), None] => (0, hosts),
+        [None, Some(hosts)] => (1, hosts),
+        _ => return clocks.iter().map(|clock| error(log, clock)).collect(),
+    };
+    for clock in clocks {
+        let event = &mut log.events[clock.event];
+        event.fields.retain(|(path, _)| *path != clock.path);
+        for (place, count) in clock.counts.iter().enumerate().filter(|(_, count)| **count > 0) {
+            let absent = || log.names.number(&(place + first).to_string());
+            event.clock.push((*hosts.entry(place).or_insert_with(absent), *count));
+        }
+    }
+    Vec::new()
+}
+
+/// The host of each place, if hosts are counted from `first`. `None` unless every event then has a
+/// count of its own.
+fn hosts_by_place(log: &Log, clocks: &[ListedClock], first: usize) -> Option<BTreeMap<usize, u32>> {
+    let (mut hosts, mut counted) = (BTreeMap::new(), BTreeSet::new());
+    for clock in clocks {
+        let host = log.events[clock.event].host;
+        let digits = log.names.name(host).rsplit(|c: char| !c.is_ascii_digit()).next()?;
+        let place = digits.parse::<usize>().ok()?.checked_sub(first)?;
+        let own = *clock.counts.get(place)?;
+        if own == 0 || !counted.insert((place, own)) || *hosts.entry(place).or_insert(host) != host
+        {
+            return None;
+        }
+    }
+    Some(hosts)
+}
+
+fn error(log: &Log, clock: &ListedClock) -> TraceError {
+    let problem = Problem::Clock { text: format!("{:?}", clock.counts) };
+    match log.events[clock.event].line {
+        0 => TraceError::whole(problem),
+        line => TraceError::at(line as usize, problem),
+    }
+}

@@ -1,0 +1,145 @@
+//! The formats of traces: for each its name, how a text is recognised, and its reader. A new format
+//! is a file here and a row of [`FORMATS`].
+
+mod clock_log;
+mod executions;
+mod itf;
+mod jaeger;
+mod json_lines;
+mod listed_clocks;
+mod otlp;
+mod own_events;
+mod ruled_log;
+mod tla_value;
+mod tlc;
+mod zipkin;
+
+use crate::trace::read::left_out::LeftOut;
+use crate::trace::read::order::Placing;
+use crate::trace::read::origin::Origin;
+use crate::trace::read::problem::{Problem, TraceError, is_of_clients};
+use crate::trace::read::text_json::{self, JsonFault, Lines, TextJson, Wanted};
+use crate::trace::read::trace::Trace;
+
+/// The lane of a log that names no hosts.
+const ONLY_HOST: &str = "log";
+
+/// The expressions by which a log is read, as ShiViz has them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Rule {
+    /// It finds an event with the groups `host`, `event` and `clock`.
+    pub expression: String,
+    /// It separates executions; may be empty.
+    pub delimiter: String,
+}
+
+impl Rule {
+    /// The rule by which every line is an event. It opens any log, until there is a better one.
+    pub fn lines() -> Rule {
+        Rule { expression: "(?<event>.+)".to_string(), delimiter: String::new() }
+    }
+}
+
+/// What a reader gets.
+pub struct Input<'a> {
+    /// The text, with line breaks as on Unix.
+    pub text: &'a str,
+    /// The part that is wanted, if the text has several.
+    pub part: Option<&'a str>,
+    pub rule: Option<&'a Rule>,
+    pub placing: Placing,
+}
+
+pub struct Format {
+    pub origin: Origin,
+    looks: fn(&str) -> bool,
+    read: fn(&Input) -> Result<Trace, TraceError>,
+}
+
+/// The first format whose look a text has is its own.
+pub const FORMATS: &[Format] = &[
+    Format { origin: Origin::ShiViz, looks: ruled_log::looks, read: ruled_log::read },
+    Format { origin: Origin::Events, looks: own_events::looks, read: own_events::read },
+    Format { origin: Origin::Otlp, looks: otlp::looks, read: otlp::read },
+    Format { origin: Origin::Jaeger, looks: jaeger::looks, read: jaeger::read },
+    Format { origin: Origin::Zipkin, looks: zipkin::looks, read: zipkin::read },
+    Format { origin: Origin::Itf, looks: itf::looks, read: itf::read },
+    Format { origin: Origin::JsonLines, looks: json_lines::looks, read: json_lines::read },
+    Format { origin: Origin::Tlc, looks: tlc::looks, read: tlc::read },
+    Format { origin: Origin::ShiViz, looks: clock_log::looks, read: clock_log::read },
+];
+
+/// Reads a text in the format it has, or only in the one that is named.
+pub fn read(input: &Input, origin: Option<Origin>) -> Result<Trace, TraceError> {
+    let is_wanted = |format: &&Format| origin.is_none_or(|origin| format.origin == origin);
+    let format = match input.rule {
+        Some(_) => FORMATS.first(),
+        None => FORMATS.iter().filter(is_wanted).find(|format| (format.looks)(input.text)),
+    };
+    // A named format that the text does not look like still says best what is wrong.
+    let format = format.or_else(|| FORMATS.iter().rfind(|format| origin == Some(format.origin)));
+    let Some(format) = format else { return Err(unknown(input.text)) };
+    let trace = (format.read)(input)?;
+    Ok(Trace { origin: format.origin, ..trace })
+}
+
+/// Whether a text begins as a JSON list of objects or texts does. The lines of many logs begin with
+/// a bracket, too.
+fn is_list(text: &str) -> bool {
+    let inside = text.trim_start_matches(|c: char| c == '[' || c.is_whitespace());
+    text.trim_start().starts_with('[') && (inside.is_empty() || inside.starts_with(['{', '"']))
+}
+
+/// Why a text has no known format.
+fn unknown(text: &str) -> TraceError {
+    if !text.trim_start().starts_with('{') && !is_list(text) && text_json::parse(text).is_err() {
+        return TraceError::whole(Problem::NothingFound);
+    }
+    let mut end = 0;
+    match text_json::next(text, &mut end) {
+        Err(fault) => json_error(text, fault),
+        Ok(json) => {
+            let json = json.unwrap_or(TextJson::Null);
+            let object = json.list().first().unwrap_or(&json);
+            let fields = object.fields().iter().take(5).map(|(name, _)| name.to_string());
+            let fields: Vec<String> = fields.collect();
+            // An expression can read a log that has a value in each line.
+            let is_log = !text[..end].trim().contains('\n') && !text[end..].trim().is_empty();
+            TraceError::whole(match is_log && !is_of_clients(&fields) {
+                true => Problem::NothingFound,
+                false => Problem::UnknownJson { fields },
+            })
+        }
+    }
+}
+
+fn json_error(text: &str, fault: JsonFault) -> TraceError {
+    let line = executions::line_number(text, fault.at.min(text.len()));
+    match fault.wanted {
+        Wanted::Less => TraceError::whole(Problem::TooDeep),
+        _ => TraceError::at(line, Problem::Json(fault)),
+    }
+}
+
+/// Reads all JSON values of a text, one after the other. Behind a damaged one it goes on in the
+/// next line that begins with a bracket.
+fn documents<'a>(
+    text: &'a str,
+    lines: &Lines,
+    left_out: &mut LeftOut,
+    mut take: impl FnMut(TextJson<'a>),
+) {
+    let mut at = 0;
+    loop {
+        match text_json::next(text, &mut at) {
+            Ok(None) => return,
+            Ok(Some(json)) => take(json),
+            Err(fault) => {
+                left_out.add(TraceError::at(lines.line(fault.at) as usize, Problem::Json(fault)));
+                let next = text[fault.at.min(text.len())..].find("\n{");
+                let Some(next) = next else { return };
+                at = fault.at + next + 1;
+            }
+        }
+    }
+}

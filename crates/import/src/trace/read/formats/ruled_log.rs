@@ -1,0 +1,221 @@
+//! Reads logs by an expression, as ShiViz does. Its groups `host` and `event` find the events, and
+//! `clock` their vector clocks; all other groups are fields. The expression may stand in the first
+//! line of the log; the second line is then a delimiter that separates executions, or empty.
+
+use crate::trace::read::clock_text;
+use crate::trace::read::clocks::{self, Log, Logged};
+use crate::trace::read::formats::executions::{Execution, Executions, line_number};
+use crate::trace::read::formats::{Input, ONLY_HOST, Rule};
+use crate::trace::read::limits::EVENTS_MAX;
+use crate::trace::read::names::Names;
+use crate::trace::read::pattern::{Found, Pattern, StepBudget, TooSlow};
+use crate::trace::read::problem::{Problem, TraceError};
+use crate::trace::read::stamp;
+use crate::trace::read::trace::Trace;
+
+const GROUPS: [&str; 3] = ["event", "host", "clock"];
+/// Groups that usually hold the log's own time.
+const TIMES: [&str; 5] = ["timestamp", "time", "date", "datetime", "ts"];
+
+/// The expressions by which a log is read.
+struct Compiled {
+    pattern: Pattern,
+    delimiter: Option<Pattern>,
+    /// The position at which the log itself begins.
+    start: usize,
+}
+
+/// Whether the first line is an expression.
+pub fn looks(text: &str) -> bool {
+    let first = text.trim_start().split('\n').next().unwrap_or_default();
+    first.contains("(?<event>") || first.contains("(?<clock>") || first.contains("(?P<event>")
+}
+
+/// Reads one execution of a log: the one that is wanted, or the first.
+pub fn read(input: &Input) -> Result<Trace, TraceError> {
+    let text = input.text;
+    let rule = match input.rule {
+        Some(rule) => given(text, rule)?,
+        None => in_first_lines(text)?,
+    };
+    let executions = divide(text, &rule)?;
+    let (position, execution) = executions.choose(input.part)?;
+    let log = events(text, &rule, execution)?;
+    let trace = clocks::trace(log, input.placing)?;
+    Ok(executions.named_in(trace, position))
+}
+
+/// The rule that was written beside the log.
+fn given(text: &str, rule: &Rule) -> Result<Compiled, TraceError> {
+    let whole = |error| TraceError::whole(Problem::Rule(error));
+    let pattern = Pattern::new(rule.expression.trim()).map_err(whole)?;
+    check(&pattern).map_err(TraceError::whole)?;
+    let delimiter = match rule.delimiter.trim() {
+        "" => None,
+        delimiter => Some(Pattern::new(delimiter).map_err(whole)?),
+    };
+    // A log that brings an expression of its own begins below it.
+    let start = if looks(text) { in_first_lines(text).map_or(0, |own| own.start) } else { 0 };
+    Ok(Compiled { pattern, delimiter, start })
+}
+
+fn in_first_lines(text: &str) -> Result<Compiled, TraceError> {
+    let start = text.len() - text.trim_start().len();
+    let first = line_at(text, start);
+    let line = line_number(text, start);
+    let at_line = |problem| TraceError::at(line, problem);
+    let pattern = Pattern::new(first.trim()).map_err(|error| at_line(Problem::Rule(error)))?;
+    check(&pattern).map_err(at_line)?;
+    let second_at = (start + first.len() + 1).min(text.len());
+    let second = line_at(text, second_at);
+    let below = (second_at + second.len() + 1).min(text.len());
+    let mut rule = Compiled { pattern, delimiter: None, start: second_at };
+    if second.trim().is_empty() {
+        rule.start = below;
+    } else if let Ok(delimiter) = Pattern::new(second.trim()) {
+        // An expression that separates nothing is a line of the log.
+        let rest = &text[below..];
+        let divides = delimiter.find(rest, 0, &mut StepBudget::of(rest)).map_err(too_slow)?;
+        if divides.is_some_and(|found| found.range().0 < found.range().1) {
+            rule.start = below;
+            rule.delimiter = Some(delimiter);
+        }
+    }
+    Ok(rule)
+}
+
+/// A log without clocks is still a log of hosts with events, and one without hosts has one lane.
+fn check(pattern: &Pattern) -> Result<(), Problem> {
+    let is_there = |name: &str| pattern.names().any(|own| own == name);
+    match (is_there("event"), is_there("host"), is_there("clock")) {
+        (false, ..) => Err(Problem::NoGroup { name: "event" }),
+        (_, false, true) => Err(Problem::NoGroup { name: "host" }),
+        _ => Ok(()),
+    }
+}
+
+fn too_slow(_: TooSlow) -> TraceError {
+    TraceError::whole(Problem::TooSlow)
+}
+
+fn line_at(text: &str, at: usize) -> &str {
+    text[at..].split('\n').next().unwrap_or_default()
+}
+
+/// Splits the log at its delimiters. The name of an execution is the group `trace` of the
+/// delimiter before it, or else a number.
+fn divide(text: &str, rule: &Compiled) -> Result<Executions, TraceError> {
+    let mut executions = Executions::default();
+    let (mut from, mut label, mut patience) = (rule.start, None, StepBudget::of(text));
+    if let Some(delimiter) = &rule.delimiter {
+        let mut at = from;
+        while let Some(found) = delimiter.find(text, at, &mut patience).map_err(too_slow)? {
+            let (start, end) = found.range();
+            if start < end {
+                executions.add(text, label, from, start);
+                label = delimiter.group(&found, "trace", text).map(str::to_string);
+                from = end;
+            }
+            at = after(text, (start, end));
+        }
+    }
+    executions.add(text, label, from, text.len());
+    Ok(executions)
+}
+
+/// The position at which to search for the next match. Behind an empty match it is one character
+/// on.
+fn after(text: &str, (start, end): (usize, usize)) -> usize {
+    if start < end {
+        return end;
+    }
+    end + text.get(end..).and_then(|rest| rest.chars().next()).map_or(1, char::len_utf8)
+}
+
+/// The events of an execution. Lines between them belong to none.
+fn events(text: &str, rule: &Compiled, execution: &Execution) -> Result<Log, TraceError> {
+    let within = &text[..execution.to];
+    let mut patience = StepBudget::of(&text[execution.from..execution.to]);
+    let (mut at, mut line_from) = (execution.from, execution.from);
+    let mut line = line_number(text, execution.from);
+    let is_without_clocks = rule.pattern.names().all(|name| name != "clock");
+    let mut log = Log { is_without_clocks, ..Log::default() };
+    let mut end = execution.from;
+    while let Some(found) = rule.pattern.find(within, at, &mut patience).map_err(too_slow)? {
+        let range = found.range();
+        leave_out(&mut log, text, (end, range.0));
+        line += text[line_from..range.0].bytes().filter(|byte| *byte == b'\n').count();
+        line_from = range.0;
+        at = after(within, range);
+        end = range.1;
+        if range.0 == range.1 {
+            continue;
+        }
+        if log.events.len() == EVENTS_MAX {
+            return Err(TraceError::at(line, Problem::TooManyEvents { max: EVENTS_MAX }));
+        }
+        match event(within, rule, &found, line, &mut log.names) {
+            Ok(event) => log.events.push(event),
+            Err(error) => log.left_out.add(error),
+        }
+    }
+    leave_out(&mut log, text, (end.min(execution.to), execution.to));
+    Ok(log)
+}
+
+/// Counts the lines between two events.
+fn leave_out(log: &mut Log, text: &str, (from, to): (usize, usize)) {
+    let between = text.get(from..to).unwrap_or_default();
+    let is_told = |line: &&str| !line.trim().is_empty();
+    let count = between.split('\n').filter(is_told).count();
+    if count == 0 {
+        return;
+    }
+    let blanks = between.len() - between.trim_start().len();
+    // Only the first place is kept, and to find it takes a walk through the text.
+    let first = if log.left_out.lines == 0 { line_number(text, from + blanks) } else { 0 };
+    log.left_out.add_lines(first, count as u32);
+}
+
+fn event(
+    text: &str,
+    rule: &Compiled,
+    found: &Found,
+    line: usize,
+    names: &mut Names,
+) -> Result<Logged, TraceError> {
+    let group = |name: &str| rule.pattern.group(found, name, text).unwrap_or_default();
+    let line_of = |name: &str| {
+        let at = group(name).as_ptr() as usize;
+        let start = text.as_ptr() as usize + found.range().0;
+        // A group that took no part in the match has no position.
+        let before = at.checked_sub(start).and_then(|len| text.get(found.range().0..)?.get(..len));
+        line + before.map_or(0, |before| before.bytes().filter(|byte| *byte == b'\n').count())
+    };
+    let has = |name: &str| rule.pattern.names().any(|own| own == name);
+    let clock = group("clock");
+    let line = line_of(if clock.is_empty() { "event" } else { "clock" });
+    let host = if has("host") { group("host").trim() } else { ONLY_HOST };
+    if host.is_empty() {
+        return Err(TraceError::at(line, Problem::NoHost));
+    }
+    let start = clock.find('{').unwrap_or_default();
+    let counts = match has("clock") {
+        true => clock_text::read(clock, start, names)
+            .map_err(|_| TraceError::at(line, Problem::Clock { text: clock.to_string() }))?,
+        false => Default::default(),
+    };
+    let others = rule.pattern.names().filter(|name| !GROUPS.contains(name));
+    let fields = others.map(|name| (name.to_string(), group(name).to_string()));
+    let text = group("event").trim();
+    let own_time = TIMES.into_iter().map(group).find(|time| !time.is_empty());
+    Ok(Logged {
+        host: names.number(host),
+        clock: counts.0,
+        line: line as u32,
+        text: text.to_string(),
+        fields: fields.filter(|(_, value)| !value.is_empty()).collect(),
+        time: own_time.and_then(stamp::time_in).or_else(|| stamp::time_in(text)),
+        ..Logged::default()
+    })
+}

@@ -1,0 +1,165 @@
+//! What a trace names but does not show.
+
+use splitbrain_base::lang::LocalizedText;
+
+use crate::trace::read::problem::{TraceError, shorten};
+use crate::trace::read::trace::{FileStart, place};
+
+/// The number of hosts that a sentence names at most.
+const HOSTS_NAMED: usize = 5;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LeftOut {
+    /// The number of lines that belong to no event.
+    pub lines: u32,
+    /// The first of them, from 1.
+    pub first_line: u32,
+    /// The number of events that could not be read.
+    pub events: u32,
+    /// Why the first of them could not be read.
+    pub first: Option<TraceError>,
+    /// Hosts that clocks name, although the trace has no event of them.
+    pub hosts: Vec<String>,
+    /// The number of events that clocks count between others of the same host, and that the trace
+    /// does not have.
+    pub unlogged: u32,
+    /// The first of them: its host, and its number there.
+    pub first_unlogged: Option<(String, u64)>,
+    /// The number of spans whose parent the trace does not have.
+    pub orphans: u32,
+    /// The first of them: its service and its name.
+    pub first_orphan: Option<(String, String)>,
+}
+
+impl LeftOut {
+    /// Counts an event that can't be shown, and keeps the first reason.
+    pub fn add(&mut self, error: TraceError) {
+        self.events += 1;
+        self.first.get_or_insert(error);
+    }
+
+    /// Counts lines that belong to no event, from this one on.
+    pub fn add_lines(&mut self, first: usize, count: u32) {
+        if self.lines == 0 && count > 0 {
+            self.first_line = first as u32;
+        }
+        self.lines += count;
+    }
+
+    /// Counts the events of a host between two that the trace has.
+    pub fn add_unlogged(&mut self, host: &str, before: u64, after: u64) {
+        let count = after.saturating_sub(before + 1);
+        if count > 0 {
+            self.first_unlogged.get_or_insert_with(|| (host.to_string(), before + 1));
+            self.unlogged = self.unlogged.saturating_add(u32::try_from(count).unwrap_or(u32::MAX));
+        }
+    }
+
+    /// A sentence for each kind of thing that is left out.
+    pub fn sentences(&self, files: &[FileStart]) -> Vec<LocalizedText> {
+        [
+            self.say_lines(files),
+            self.say_events(),
+            self.say_unlogged(),
+            self.say_hosts(),
+            self.say_orphans(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
+    }
+
+    fn say_lines(&self, files: &[FileStart]) -> Option<LocalizedText> {
+        let (file, line) = place(files, self.first_line);
+        let file = file.map(|file| format!("{}, ", shorten(file))).unwrap_or_default();
+        Some(match self.lines {
+            0 => return None,
+            1 => LocalizedText::new(
+                format!("1 line belongs to no event: {file}line {line}."),
+                format!("1 行不属于任何事件：{file}第 {line} 行。"),
+            ),
+            lines => LocalizedText::new(
+                format!("{lines} lines belong to no event. The first: {file}line {line}."),
+                format!("{lines} 行不属于任何事件，第一个：{file}第 {line} 行。"),
+            ),
+        })
+    }
+
+    fn say_events(&self) -> Option<LocalizedText> {
+        let first = self.first.as_ref()?.message();
+        Some(match self.events {
+            0 => return None,
+            1 => LocalizedText::new(
+                format!("1 event is wrong. {}.", first.en),
+                format!("1 个事件有误。{}。", first.zh),
+            ),
+            events => LocalizedText::new(
+                format!("{events} events are wrong. The first: {}.", first.en),
+                format!("{events} 个事件有误，第一个：{}。", first.zh),
+            ),
+        })
+    }
+
+    fn say_unlogged(&self) -> Option<LocalizedText> {
+        let (host, number) = self.first_unlogged.as_ref()?;
+        let host = shorten(host);
+        Some(match self.unlogged {
+            1 => LocalizedText::new(
+                format!(
+                    "Event {number} of {host} is not in the log. An arrow from it begins at the \
+                     event before."
+                ),
+                format!("日志中没有 {host} 的第 {number} 个事件；由它发出的箭头从前一个事件画起。"),
+            ),
+            unlogged => LocalizedText::new(
+                format!(
+                    "Clocks count {unlogged} events that are not in the log, the first of them \
+                     event {number} of {host}. An arrow from one begins at the event before."
+                ),
+                format!(
+                    "时钟计入的事件中有 {unlogged} 个不在日志里，第一个是 {host} 的第 {number} \
+                     个事件；由它们发出的箭头从前一个事件画起。"
+                ),
+            ),
+        })
+    }
+
+    fn say_orphans(&self) -> Option<LocalizedText> {
+        let (service, name) = self.first_orphan.as_ref()?;
+        let (service, name) = (shorten(service), shorten(name));
+        Some(match self.orphans {
+            1 => LocalizedText::new(
+                format!(
+                    "The parent of the span \"{name}\" of {service} is missing. Open the spans of \
+                     all services together."
+                ),
+                format!("{service} 的 span“{name}”缺少父 span。请同时打开所有服务的 span。"),
+            ),
+            orphans => LocalizedText::new(
+                format!(
+                    "The parents of {orphans} spans are missing, first that of \"{name}\" of \
+                     {service}. Open the spans of all services together."
+                ),
+                format!(
+                    "{orphans} 个 span 缺少父 span，第一个是 {service} 的“{name}”。\
+                     请同时打开所有服务的 span。"
+                ),
+            ),
+        })
+    }
+
+    fn say_hosts(&self) -> Option<LocalizedText> {
+        if self.hosts.is_empty() {
+            return None;
+        }
+        let hosts: Vec<String> =
+            self.hosts.iter().take(HOSTS_NAMED).map(|host| shorten(host)).collect();
+        Some(LocalizedText::new(
+            format!(
+                "Clocks name events of {} that are not here. Open the files of all hosts together.",
+                hosts.join(", ")
+            ),
+            format!("时钟提到 {} 的事件，但此处没有。请同时打开所有主机的文件。", hosts.join("、")),
+        ))
+    }
+}

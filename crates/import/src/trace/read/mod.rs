@@ -1,0 +1,44 @@
+//! Imported traces: what engineers have of their own systems. Logs with vector clocks, JSON lines,
+//! spans, and sequences of states of model checkers are read into one form. A trace is no scenario:
+//! it can be viewed and searched, but not run, and no faults can be injected. Its link holds all of
+//! its text.
+
+#![warn(clippy::disallowed_macros, clippy::disallowed_types)]
+
+pub mod axis;
+mod beside;
+mod clock_text;
+mod clocks;
+mod encoding;
+mod formats;
+mod left_out;
+mod limits;
+mod link;
+mod midnight;
+mod names;
+mod order;
+mod origin;
+pub mod pattern;
+mod pattern_reader;
+mod problem;
+pub mod search;
+mod source;
+mod spans;
+mod stamp;
+mod states;
+mod text_json;
+mod trace;
+mod value;
+mod view;
+
+pub use crate::trace::read::formats::Rule;
+pub use crate::trace::read::left_out::LeftOut;
+pub use crate::trace::read::limits::{
+    EACH, EVENTS_MAX, EVENTS_SHOWN_MAX, HOSTS_MAX, TRACE_BYTES_MAX,
+};
+pub use crate::trace::read::link::{EncodeError, TraceLink, decode, encode, is_linked};
+pub use crate::trace::read::origin::Origin;
+pub use crate::trace::read::problem::{Problem, TraceError};
+pub use crate::trace::read::source::Source;
+pub use crate::trace::read::trace::{Event, Fact, FileStart, Message, Order, Trace};
+pub use crate::trace::read::view::View;

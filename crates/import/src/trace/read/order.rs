@@ -1,0 +1,197 @@
+//! Puts events in an order in which none comes before its causes: otherwise as in the log, or by
+//! the log's own time.
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+use crate::trace::read::axis::{self, Axis};
+use crate::trace::read::midnight::dated_times;
+use crate::trace::read::stamp;
+use crate::trace::read::trace::{Event, Fact, Message, Order, Trace};
+
+/// An event that has no place yet. It names others by their positions in the log.
+#[derive(Clone, Debug, Default)]
+pub struct Unplaced {
+    pub host: u16,
+    pub line: u32,
+    pub text: String,
+    pub fields: Vec<(String, String)>,
+    pub clock: Vec<(u16, u64)>,
+    pub facts: Vec<Fact>,
+    /// The log's own time, in ns.
+    pub time: Option<u64>,
+    /// The event before this one at the same host, if it depends on that.
+    pub previous: Option<u32>,
+    /// All other events that this one depends on directly.
+    pub causes: Vec<u32>,
+}
+
+/// How the events are to be placed.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Placing {
+    /// By their own time, if they have one.
+    pub by_time: bool,
+    /// The log consists of several files, so its order means nothing.
+    pub is_joined: bool,
+}
+
+impl Unplaced {
+    fn all_causes(&self) -> impl Iterator<Item = usize> + '_ {
+        self.previous.iter().chain(&self.causes).map(|cause| *cause as usize)
+    }
+}
+
+/// The time of an event is on the axis, so its text need not begin with it.
+fn take_out_time(event: &mut Unplaced) {
+    let found = event.time.and_then(|time| stamp::taken_out(&event.text, time));
+    if let Some((text, time)) = found {
+        event.text = text;
+        event.fields.push(("time".to_string(), time));
+    }
+}
+
+/// A trace of these events, and the positions of those whose causes contradict each other.
+pub fn placed(
+    hosts: Vec<String>,
+    mut events: Vec<Unplaced>,
+    order: Order,
+    placing: Placing,
+) -> (Trace, Vec<usize>) {
+    let (mut sequence, contradictory) = causal_sequence(&mut events);
+    let times = own_times(&events, &sequence, placing);
+    let has_time = times.is_some();
+    let times = times.filter(|_| placing.by_time);
+    if let Some(times) = &times {
+        sequence.sort_by_key(|event| times[*event]);
+        events.iter_mut().for_each(take_out_time);
+    } else if placing.is_joined {
+        let depths = depths(&events, &sequence);
+        sequence.sort_by_key(|event| depths[*event]);
+    }
+    let (axis, places) = match times {
+        Some(times) => {
+            axis::places(&sequence.iter().map(|event| times[*event]).collect::<Vec<_>>())
+        }
+        None => (Axis::Steps, (1..=sequence.len() as u64).map(|step| step * 1_000).collect()),
+    };
+    let mut place = vec![0_u32; sequence.len()];
+    for (index, event) in sequence.iter().enumerate() {
+        place[*event] = index as u32;
+    }
+    let mut trace = Trace { hosts, order, axis, has_time, ..Trace::default() };
+    let host_of: Vec<u16> = events.iter().map(|event| event.host).collect();
+    let mut messages = Vec::new();
+    for (index, (event, at)) in sequence.iter().zip(places).enumerate() {
+        let event = std::mem::take(&mut events[*event]);
+        let (near, far): (Vec<u32>, Vec<u32>) = match event.causes.is_empty() {
+            true => Default::default(),
+            false => event.causes.iter().partition(|cause| host_of[**cause as usize] == event.host),
+        };
+        let message = |cause: u32| Message { from: place[cause as usize], to: index as u32 };
+        messages.extend(far.into_iter().map(message));
+        trace.events.push(Event {
+            host: event.host,
+            step: index as u32 + 1,
+            number: index as u32,
+            at,
+            line: event.line,
+            text: event.text,
+            fields: event.fields,
+            clock: event.clock,
+            facts: event.facts,
+            after: near.into_iter().map(|cause| place[cause as usize]).collect(),
+            ..Event::default()
+        });
+    }
+    trace.tie(messages);
+    (trace, contradictory)
+}
+
+/// The positions of all events, causes first and otherwise as in the log. Causes that would put an
+/// event behind itself are taken away; the second list has the events that lost one.
+fn causal_sequence(events: &mut [Unplaced]) -> (Vec<usize>, Vec<usize>) {
+    let in_order = |(index, event): (usize, &Unplaced)| event.all_causes().all(|by| by < index);
+    if events.iter().enumerate().all(in_order) {
+        return ((0..events.len()).collect(), Vec::new());
+    }
+    let mut contradictory = Vec::new();
+    let mut lost_all = false;
+    loop {
+        let (sequence, left) = sorted(events);
+        if sequence.len() == events.len() {
+            return (sequence, contradictory);
+        }
+        for index in (0..events.len()).filter(|index| left[*index]) {
+            let event = &mut events[index];
+            let count = event.causes.len();
+            event.causes.retain(|by| !left[*by as usize] || (!lost_all && (*by as usize) < index));
+            contradictory.extend((event.causes.len() < count).then_some(index));
+        }
+        contradictory.sort_unstable();
+        contradictory.dedup();
+        // The events of a host alone are in an order already, so the third round is the last.
+        lost_all = true;
+    }
+}
+
+/// Kahn's algorithm. If the causes form a circle, some events are left, and are marked.
+fn sorted(events: &[Unplaced]) -> (Vec<usize>, Vec<bool>) {
+    let mut starts = vec![0_usize; events.len() + 1];
+    events.iter().flat_map(Unplaced::all_causes).for_each(|cause| starts[cause + 1] += 1);
+    for index in 1..starts.len() {
+        starts[index] += starts[index - 1];
+    }
+    let mut led_to = vec![0_usize; starts[events.len()]];
+    let mut filled = starts.clone();
+    let mut waits = vec![0_u32; events.len()];
+    for (index, event) in events.iter().enumerate() {
+        for cause in event.all_causes() {
+            led_to[filled[cause]] = index;
+            filled[cause] += 1;
+            waits[index] += 1;
+        }
+    }
+    let free = (0..events.len()).filter(|index| waits[*index] == 0);
+    let mut free: BinaryHeap<Reverse<usize>> = free.map(Reverse).collect();
+    let mut sequence = Vec::with_capacity(events.len());
+    let mut left = vec![true; events.len()];
+    while let Some(Reverse(index)) = free.pop() {
+        sequence.push(index);
+        left[index] = false;
+        for next in &led_to[starts[index]..starts[index + 1]] {
+            waits[*next] -= 1;
+            if waits[*next] == 0 {
+                free.push(Reverse(*next));
+            }
+        }
+    }
+    (sequence, left)
+}
+
+/// The length of the longest path of causes to each event: Lamport's clock.
+fn depths(events: &[Unplaced], sequence: &[usize]) -> Vec<u32> {
+    let mut depths = vec![0_u32; events.len()];
+    for event in sequence {
+        let deepest = events[*event].all_causes().map(|cause| depths[cause] + 1).max();
+        depths[*event] = deepest.unwrap_or(0);
+    }
+    depths
+}
+
+/// The time of each event in ns, at least that of its causes: clocks of hosts differ a little.
+/// `None` if a tenth of the events has no time, or all have the same.
+fn own_times(events: &[Unplaced], sequence: &[usize], placing: Placing) -> Option<Vec<u64>> {
+    let dated = dated_times(events, sequence, placing.is_joined);
+    let known = dated.iter().flatten().copied();
+    let (first, last) = (known.clone().min()?, known.clone().max()?);
+    if first == last || known.count() * 10 < events.len() * 9 {
+        return None;
+    }
+    let mut times = vec![0_u64; events.len()];
+    for index in sequence {
+        let event = &events[*index];
+        let caused = event.all_causes().map(|cause| times[cause]).max().unwrap_or(0);
+        times[*index] = dated[*index].map_or(0, |time| time - first).max(caused);
+    }
+    Some(times)
+}

@@ -1,0 +1,326 @@
+//! Makes a trace of a sequence of states, as model checkers write them. States have no processes.
+//! If several variables map from the same names, each name becomes a lane, with an event wherever
+//! its values change.
+
+use litemap::LiteMap;
+
+use crate::trace::read::axis;
+use crate::trace::read::limits::{EACH, EVENTS_MAX, HOSTS_MAX};
+use crate::trace::read::order::Placing;
+use crate::trace::read::problem::{Problem, TraceError};
+use crate::trace::read::trace::{Event, Fact, Order, Trace};
+use crate::trace::read::value::Value;
+
+/// The lane of variables that belong to no name.
+const OTHER: &str = "other";
+/// Names of variables that usually hold the last action, the most telling first.
+const ACTIONS: [&str; 7] = [
+    "mbt::actionTaken",
+    "action_taken",
+    "actionTaken",
+    "action",
+    "lastAction",
+    "last_action",
+    "event",
+];
+/// Variables that Quint adds to those of the specification begin with this.
+const ADDED: &str = "mbt::";
+/// The variable with the time of each state, in µs.
+const TIME: &str = "time_us";
+/// The number of changes in the text of an event at most.
+const TOLD_MAX: usize = 3;
+
+/// The values of all variables in one state.
+type State = Vec<Value>;
+
+#[derive(Clone, Debug, Default)]
+pub struct States {
+    pub vars: Vec<String>,
+    pub states: Vec<State>,
+    pub loops_to: Option<u32>,
+    /// The action that led to each state, if the format has them beside the variables.
+    pub actions: Vec<String>,
+    /// The line of each state, from 1, if it is known.
+    pub lines: Vec<u32>,
+    /// Lists are functions of 1, 2, 3 …, as in TLA+.
+    pub has_indexed_lists: bool,
+}
+
+/// Makes a trace. `part` is the variable whose keys become lanes, or [`EACH`].
+pub fn trace(mut read: States, part: Option<&str>, placing: Placing) -> Result<Trace, TraceError> {
+    read.vars = without_shared_path(&read.vars);
+    let read = &read;
+    let with_lanes = (0..read.vars.len()).filter(|var| lanes_of(read, *var).is_some());
+    let mut parts: Vec<String> = with_lanes.map(|var| read.vars[var].clone()).collect();
+    parts.push(EACH.to_string());
+    let usual = usual_part(read).unwrap_or_else(|| EACH.to_string());
+    let part = part.unwrap_or(&usual);
+    // Older links name variables with their whole path.
+    let is_part = |known: &String| {
+        known == part || part.strip_suffix(known.as_str()).is_some_and(|path| path.ends_with("::"))
+    };
+    let position = parts.iter().position(is_part);
+    let no_part = || TraceError::whole(Problem::NoSuchPart { part: part.to_string() });
+    let position = position.ok_or_else(no_part)?;
+    let mut trace = drawn(read, &parts[position])?;
+    trace.parts = parts;
+    trace.part = position;
+    trace.loops_to = read.loops_to;
+    trace.order = Order::Steps;
+    set_places(read, &mut trace, placing.by_time);
+    trace.tie(Vec::new());
+    Ok(trace)
+}
+
+/// The names of variables without the modules that all of them lie in.
+fn without_shared_path(vars: &[String]) -> Vec<String> {
+    let mut own = vars.iter().filter(|name| !name.starts_with(ADDED));
+    let path = |name: &String| name.rfind("::").map_or("", |end| &name[..end + 2]).to_string();
+    let Some(mut shared) = own.next().map(path) else { return vars.to_vec() };
+    for name in own {
+        while !name.starts_with(&shared) {
+            let outer = shared.trim_end_matches("::").rfind("::");
+            shared.truncate(outer.map_or(0, |end| end + 2));
+        }
+    }
+    vars.iter().map(|name| name.strip_prefix(&shared).unwrap_or(name).to_string()).collect()
+}
+
+/// Places the events by the time of their states if there is one, otherwise step by step.
+fn set_places(read: &States, trace: &mut Trace, by_time: bool) {
+    let time = read.vars.iter().position(|name| name == TIME);
+    let ns = |state: &State| match &state[time?] {
+        Value::Plain(us) => us.parse::<u64>().ok()?.checked_mul(1_000),
+        _ => None,
+    };
+    let times: Option<Vec<u64>> = read.states.iter().map(ns).collect();
+    let is_time = |times: &Vec<u64>| times.is_sorted() && times.first() != times.last();
+    let times = times.filter(is_time);
+    trace.has_time = times.is_some();
+    let Some(times) = times.filter(|_| by_time) else {
+        trace.events.iter_mut().for_each(|event| event.at = u64::from(event.step) * 1_000);
+        return;
+    };
+    let (axis, places) = axis::places(&times);
+    trace.axis = axis;
+    trace.events.iter_mut().for_each(|event| event.at = places[event.step as usize]);
+}
+
+/// All keys of a variable that is a map in every state; `None` for other variables.
+fn lanes_of(read: &States, var: usize) -> Option<Vec<String>> {
+    let Some(Value::List(first)) = read.states.first().map(|state| &state[var]) else {
+        return keys_of(read, var);
+    };
+    // A list that grows or shrinks is a queue.
+    let is_same =
+        |state: &State| matches!(&state[var], Value::List(now) if now.len() == first.len());
+    let is_function = read.has_indexed_lists && (2..=HOSTS_MAX).contains(&first.len());
+    let is_function = is_function && read.states.iter().all(is_same);
+    is_function.then(|| (1..=first.len()).map(|index| index.to_string()).collect())
+}
+
+fn keys_of(read: &States, var: usize) -> Option<Vec<String>> {
+    let mut lanes: Vec<String> = Vec::new();
+    for state in &read.states {
+        for key in state[var].keys()? {
+            if !lanes.contains(&key) {
+                lanes.push(key);
+            }
+        }
+        if lanes.len() > HOSTS_MAX {
+            return None;
+        }
+    }
+    (!lanes.is_empty()).then_some(lanes)
+}
+
+/// The variable whose keys should become lanes: the first with those keys that most variables
+/// share. Maps count double, because the fields of a record are often no processes.
+fn usual_part(read: &States) -> Option<String> {
+    let mut counted: LiteMap<Vec<String>, (usize, usize)> = LiteMap::new();
+    for var in 0..read.vars.len() {
+        let Some(mut lanes) = lanes_of(read, var) else { continue };
+        lanes.sort();
+        let is_map = matches!(read.states[0][var], Value::Map(_));
+        let (count, _) = counted.entry(lanes).or_insert_with(|| (0, var));
+        *count += 1 + usize::from(is_map);
+    }
+    let best = counted
+        .iter()
+        .max_by_key(|(lanes, (count, var))| (*count, lanes.len(), std::cmp::Reverse(*var)))?;
+    Some(read.vars[best.1.1].clone())
+}
+
+/// The state of a lane, as names and values.
+type Lane<'a> = Vec<(String, &'a Value)>;
+
+/// How the variables are shared out among the lanes.
+struct Plan {
+    lanes: Vec<String>,
+    /// Variables whose keys are the lanes' names.
+    mapped: Vec<usize>,
+    /// The variable that holds the last action.
+    action: Option<usize>,
+    /// Other variables that change at every step, such as counters. They are not mentioned.
+    ticking: Vec<usize>,
+    other: Vec<usize>,
+}
+
+fn plan(read: &States, part: &str) -> Plan {
+    let vars = 0..read.vars.len();
+    let is_plain =
+        |var: usize| read.states.iter().all(|state| matches!(state[var], Value::Plain(_)));
+    let named = |name: &str| read.vars.iter().position(|var| var == name);
+    let action = ACTIONS.iter().find_map(|name| named(name).filter(|var| is_plain(*var)));
+    let action = action.filter(|_| read.actions.is_empty());
+    let lanes = named(part).and_then(|var| lanes_of(read, var)).unwrap_or_default();
+    let mut sorted = lanes.clone();
+    sorted.sort();
+    let is_mapped = |var: &usize| {
+        lanes_of(read, *var).is_some_and(|mut own| {
+            own.sort();
+            own == sorted
+        })
+    };
+    let mapped: Vec<usize> = match part {
+        EACH => Vec::new(),
+        _ => vars.clone().filter(is_mapped).collect(),
+    };
+    let always = |var: &usize| {
+        let mut pairs = read.states.windows(2);
+        read.states.len() > 2 && is_plain(*var) && pairs.all(|pair| pair[0][*var] != pair[1][*var])
+    };
+    let left: Vec<usize> =
+        vars.filter(|var| !mapped.contains(var) && action != Some(*var)).collect();
+    let (ticking, other) = left.into_iter().partition(always);
+    Plan { lanes, mapped, action, ticking, other }
+}
+
+fn drawn(read: &States, part: &str) -> Result<Trace, TraceError> {
+    let plan = plan(read, part);
+    let (mut hosts, each) = match part {
+        EACH => {
+            let of = plan.other.iter().chain(&plan.ticking).copied();
+            (Vec::new(), of.collect::<Vec<usize>>())
+        }
+        _ => (plan.lanes.clone(), Vec::new()),
+    };
+    hosts.extend(each.iter().map(|var| read.vars[*var].clone()));
+    if hosts.len() > HOSTS_MAX {
+        return Err(TraceError::whole(Problem::TooManyHosts { max: HOSTS_MAX }));
+    }
+    let shares = hosts.len();
+    let mut trace = Trace::default();
+    let mut last: Vec<Lane> = vec![Vec::new(); shares + 1];
+    for (step, state) in read.states.iter().enumerate() {
+        let lane = |host: usize| match part {
+            EACH => share(&read.vars[each[host]], &state[each[host]]),
+            _ => lane_state(read, &plan, state, &hosts[host]),
+        };
+        let mut now: Vec<Lane> = (0..shares).map(lane).collect();
+        let of_other = match part {
+            EACH => Lane::new(),
+            _ => plan.other.iter().flat_map(|var| share(&read.vars[*var], &state[*var])).collect(),
+        };
+        now.push(of_other);
+        let mut changed: Vec<usize> =
+            (0..=shares).filter(|host| now[*host] != last[*host]).collect();
+        if step == 0 {
+            changed = (0..shares).collect();
+            changed.extend((!now[shares].is_empty()).then_some(shares));
+        }
+        if changed.is_empty() {
+            changed.push(shares);
+        }
+        for host in changed {
+            if trace.events.len() == EVENTS_MAX {
+                return Err(TraceError::whole(Problem::TooManyEvents { max: EVENTS_MAX }));
+            }
+            let number = trace.events.len() as u32;
+            let of = (host, step, number);
+            trace.events.push(event(read, &plan, of, &last[host], &now[host]));
+        }
+        last = now;
+    }
+    if trace.events.iter().any(|event| usize::from(event.host) == shares) {
+        hosts.push(OTHER.to_string());
+    }
+    trace.hosts = hosts;
+    Ok(trace)
+}
+
+/// The state of one lane, from all variables.
+fn lane_state<'a>(read: &States, plan: &Plan, state: &'a State, name: &str) -> Lane<'a> {
+    let mut lane = Lane::new();
+    for var in &plan.mapped {
+        let value = match &state[*var] {
+            Value::List(values) => {
+                name.parse::<usize>().ok().and_then(|index| values.get(index.checked_sub(1)?))
+            }
+            other => other.get(name),
+        };
+        let Some(value) = value else { continue };
+        match (value.parts(), plan.mapped.len()) {
+            // The name of the only variable is left out.
+            (Some(parts), 1) => {
+                lane.extend(parts.into_iter().flat_map(|(name, value)| share(&name, value)));
+            }
+            _ => lane.extend(share(&read.vars[*var], value)),
+        }
+    }
+    lane
+}
+
+/// A value as rows of a table: one for each part with a name, or else one for the whole.
+fn share<'a>(name: &str, value: &'a Value) -> Lane<'a> {
+    match value.parts() {
+        Some(parts) => {
+            parts.into_iter().map(|(part, value)| (format!("{name}.{part}"), value)).collect()
+        }
+        None => vec![(name.to_string(), value)],
+    }
+}
+
+fn event(
+    read: &States,
+    plan: &Plan,
+    (host, step, number): (usize, usize, u32),
+    before: &Lane,
+    now: &Lane,
+) -> Event {
+    let state = &read.states[step];
+    let old = |label: &str| before.iter().find(|(known, _)| known == label).map(|(_, old)| *old);
+    let fact = |(label, value): &(String, &Value)| {
+        let old = old(label).filter(|_| step > 0);
+        let changed = step > 0 && old != Some(*value);
+        let change = old.filter(|_| changed).and_then(|old| value.change_since(old));
+        let change = change.unwrap_or_default();
+        Fact { label: label.clone(), value: value.told(), changed, change }
+    };
+    let facts: Vec<Fact> = now.iter().map(fact).collect();
+    let of_variable = plan.action.map(|var| state[var].told());
+    let action = read.actions.get(step).cloned().or(of_variable).filter(|text| !text.is_empty());
+    let told = |fact: &Fact| match old(&fact.label).filter(|_| step > 0) {
+        Some(_) if !fact.change.is_empty() => format!("{}: {}", fact.label, fact.change),
+        Some(old) => format!("{}: {} → {}", fact.label, old.told(), fact.value),
+        None => format!("{} = {}", fact.label, fact.value),
+    };
+    let news: Vec<&Fact> = facts.iter().filter(|fact| fact.changed || step == 0).collect();
+    let mut lines: Vec<String> = news.iter().take(TOLD_MAX).map(|fact| told(fact)).collect();
+    let gone = before.iter().filter(|(label, _)| now.iter().all(|(known, _)| known != label));
+    lines.extend(gone.take(TOLD_MAX).map(|(label, _)| format!("{label} = ∅")));
+    if news.len() > TOLD_MAX {
+        lines.push("…".to_string());
+    }
+    let fields = plan.ticking.iter().chain(&plan.action);
+    Event {
+        host: host as u16,
+        step: step as u32,
+        number,
+        line: read.lines.get(step).copied().unwrap_or_default(),
+        text: action.unwrap_or_else(|| lines.join(", ")),
+        fields: fields.map(|var| (read.vars[*var].clone(), state[*var].told())).collect(),
+        facts,
+        ..Event::default()
+    }
+}

@@ -1,0 +1,74 @@
+//! Details of an imported event, and the state of its host.
+
+use std::borrow::Cow;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::player::Fact;
+
+use crate::trace::read::Event;
+use crate::trace::view::{ImportedTracePlayer, LINE_CHARS_MAX, short};
+
+impl ImportedTracePlayer {
+    pub(super) fn details(&self, event: &Event, lang: Lang) -> Vec<String> {
+        let mut details = Vec::new();
+        if event.line > 0 {
+            let (file, line) = self.trace.place(event.line);
+            let file = file.map(|name| format!("{name} ")).unwrap_or_default();
+            details.push(match lang {
+                Lang::En => format!("{file}line {line}"),
+                Lang::Zh => format!("{file}第 {line} 行"),
+            });
+        }
+        for (name, value) in &event.fields {
+            details.push(format!("{name}: {}", short(value, LINE_CHARS_MAX)));
+        }
+        let told = |(host, count): &(u16, u64)| {
+            format!("{} {count}", self.cluster.nodes[usize::from(*host)].name)
+        };
+        let clock: Vec<String> = event.clock.iter().map(told).collect();
+        if !clock.is_empty() {
+            details.push(format!("{{{}}}", clock.join(", ")));
+        }
+        for fact in event.facts.iter().filter(|fact| fact.changed) {
+            details.push(match fact.change.as_str() {
+                "" => format!("{} = {}", fact.label, fact.value),
+                change => format!("{}: {change}", fact.label),
+            });
+        }
+        details
+    }
+
+    /// The state after an event: for hosts with clocks, the clock and the fields of the event.
+    pub(super) fn facts(&self, event: &Event) -> Vec<Fact> {
+        if !event.facts.is_empty() {
+            let facts = event.facts.iter().map(|fact| Fact {
+                label: Cow::Owned(fact.label.clone()),
+                label_zh: "",
+                value: fact.value.clone(),
+                value_zh: String::new(),
+                changed: fact.changed,
+            });
+            return facts.collect();
+        }
+        let before = event.previous.and_then(|before| self.at(before));
+        let was = |host: u16| {
+            let clock = before.map_or(&[][..], |before| &before.clock);
+            clock.iter().find(|(known, _)| *known == host).map_or(0, |(_, count)| *count)
+        };
+        let clock = event.clock.iter().map(|(host, count)| Fact {
+            label: Cow::Owned(self.cluster.nodes[usize::from(*host)].name.clone()),
+            label_zh: "",
+            value: count.to_string(),
+            value_zh: String::new(),
+            changed: *count != was(*host),
+        });
+        let fields = event.fields.iter().map(|(name, value)| Fact {
+            label: Cow::Owned(name.clone()),
+            label_zh: "",
+            value: short(value, LINE_CHARS_MAX),
+            value_zh: String::new(),
+            changed: false,
+        });
+        clock.chain(fields).collect()
+    }
+}

@@ -1,0 +1,330 @@
+//! The player for imported traces. Events happen in their order, one per step; nothing can be
+//! simulated or injected.
+
+mod cluster;
+mod events;
+
+use std::fmt::Write;
+use std::hash::Hasher;
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::costs::Costs;
+use splitbrain_presentation::player::*;
+use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
+use splitbrain_sim::fault::MessageName;
+use splitbrain_sim::fingerprint::Fingerprint;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::trace::read::{Event, Order, Trace};
+use crate::trace::view::cluster::cluster;
+
+/// The number of slots in which the events of a window are counted.
+const DENSITY_SLOTS: u64 = 240;
+/// The most characters of an event's text beside its dot or its host.
+const NOTE_CHARS: usize = 26;
+const MESSAGE_CHARS: usize = 40;
+/// The most characters of an event's text in the event list.
+const LINE_CHARS_MAX: usize = 400;
+
+/// The number of events that fit a screen with room to spare, and at most.
+const SCREEN_EVENTS: usize = 24;
+const SCREEN_EVENTS_MAX: usize = 30;
+
+/// The moment at which a trace opens: the end of a counterexample or of a short trace, and
+/// otherwise what fits a screen, so that there is something to see.
+pub fn first_moment(trace: &Trace) -> Moment {
+    let is_whole = trace.order == Order::Steps || trace.events.len() <= SCREEN_EVENTS_MAX;
+    let last = if is_whole { trace.events.last() } else { trace.events.get(SCREEN_EVENTS - 1) };
+    let time = last.map_or(Time::ZERO, when);
+    let applied = trace.events.partition_point(|event| when(event) <= time);
+    Moment { applied: applied as u32, time }
+}
+
+pub struct ImportedTracePlayer {
+    trace: Rc<Trace>,
+    cluster: ClusterInfo,
+    /// For each host, the indices of its events.
+    by_host: Vec<Vec<u32>>,
+    hash: u64,
+}
+
+impl ImportedTracePlayer {
+    pub fn new(trace: Rc<Trace>) -> ImportedTracePlayer {
+        let mut by_host = vec![Vec::new(); trace.hosts.len()];
+        let mut hash = Fingerprint::default();
+        for (index, event) in trace.events.iter().enumerate() {
+            by_host[usize::from(event.host)].push(index as u32);
+            hash.add(&(event.host, event.step, &event.text, &event.fields, &event.received));
+        }
+        let cluster = cluster(&trace);
+        ImportedTracePlayer { cluster, by_host, hash: hash.finish(), trace }
+    }
+
+    fn at(&self, index: u32) -> Option<&Event> {
+        self.trace.events.get(index as usize)
+    }
+
+    fn time(&self, index: u32) -> Time {
+        self.at(index).map_or(Time::ZERO, when)
+    }
+
+    fn is_receipt(event: &Event) -> bool {
+        !event.received.is_empty()
+    }
+
+    fn view(&self, id: u32) -> Option<MessageView> {
+        let message = *self.trace.messages.get(id as usize)?;
+        let (from, to) = (self.at(message.from)?, self.at(message.to)?);
+        let (sent_at, at) = (when(from), when(to));
+        Some(MessageView {
+            id,
+            name: MessageName { from: node(from), to: node(to), nth: id + 1 },
+            kind: 0,
+            term: None,
+            label: short(&to.text, MESSAGE_CHARS),
+            sent_at,
+            sent_by: message.from,
+            end: MessageEnd::Delivered { at, arrived: at, event: message.to },
+            duplicate: false,
+            delayed_us: 0,
+            corrupt: false,
+        })
+    }
+
+    fn mark(&self, index: u32) -> Option<Mark> {
+        let event = self.at(index)?;
+        let is_receipt = Self::is_receipt(event);
+        let text = short(&event.text, NOTE_CHARS);
+        Some(Mark {
+            event: index,
+            time: when(event),
+            node: node(event),
+            kind: if is_receipt { EventCategory::Deliver } else { EventCategory::Logged },
+            term: None,
+            message_kind: is_receipt.then_some(0),
+            label: Some(LocalizedText { en: text.clone(), zh: text }),
+            records: Vec::new(),
+        })
+    }
+
+    /// The latest event of a host among the first `applied` events.
+    fn latest(&self, host: usize, applied: u32) -> Option<&Event> {
+        let events = self.by_host.get(host)?;
+        let upto = events.partition_point(|event| *event < applied);
+        self.at(events[upto.checked_sub(1)?])
+    }
+}
+
+fn when(event: &Event) -> Time {
+    Time(event.at)
+}
+
+fn node(event: &Event) -> NodeId {
+    NodeId(event.host)
+}
+
+fn short(text: &str, chars: usize) -> String {
+    let line = text.lines().next().unwrap_or_default();
+    match line.char_indices().nth(chars) {
+        Some((end, _)) => format!("{}…", line[..end].trim_end()),
+        None => line.to_string(),
+    }
+}
+
+impl Player for ImportedTracePlayer {
+    fn advance(&mut self, _: u32) -> Progress {
+        self.progress()
+    }
+
+    fn progress(&self) -> Progress {
+        let last = self.trace.events.len().saturating_sub(1) as u32;
+        Progress { simulated: self.time(last), finished: true, quiet: true }
+    }
+
+    fn cluster(&self) -> &ClusterInfo {
+        &self.cluster
+    }
+
+    fn event_count(&self) -> u32 {
+        self.trace.events.len() as u32
+    }
+
+    fn events_until(&self, time: Time) -> u32 {
+        self.trace.events.partition_point(|event| when(event) <= time) as u32
+    }
+
+    fn event(&self, index: u32, lang: Lang) -> Option<EventView> {
+        let event = self.at(index)?;
+        let is_receipt = Self::is_receipt(event);
+        Some(EventView {
+            index,
+            time: when(event),
+            node: Some(node(event)),
+            kind: if is_receipt { EventCategory::Deliver } else { EventCategory::Logged },
+            fault: None,
+            message: event.received.first().copied(),
+            sent: event.sent.clone(),
+            text: short(&event.text, LINE_CHARS_MAX),
+            details: self.details(event, lang),
+            notes: Vec::new(),
+        })
+    }
+
+    fn message(&self, id: u32) -> Option<MessageView> {
+        self.view(id)
+    }
+
+    fn find_message(&self, name: MessageName, _: Moment) -> Option<u32> {
+        name.nth.checked_sub(1)
+    }
+
+    fn picture(&self, at: Moment) -> Picture {
+        let look = |host: usize| NodeLook {
+            status: Status::Up,
+            ring: Outline::Plain,
+            badge: None,
+            badge_fresh: false,
+            caption: self.latest(host, at.applied).map(|event| {
+                let text = short(&event.text, NOTE_CHARS);
+                Caption { text: LocalizedText { en: text.clone(), zh: text }, chip: false }
+            }),
+            timer: None,
+            slow: false,
+            clock_off: false,
+            locks: Vec::new(),
+            blocked: None,
+        };
+        Picture {
+            nodes: (0..self.trace.hosts.len()).map(look).collect(),
+            flying: self.flying(at),
+            cuts: Vec::new(),
+            partition: None,
+        }
+    }
+
+    fn node(&self, id: NodeId, at: Moment) -> NodeView {
+        let latest = self.latest(id.index(), at.applied);
+        NodeView {
+            status: Status::Up,
+            status_text: LocalizedText { en: String::new(), zh: String::new() },
+            memory: latest.map(|event| self.facts(event)).unwrap_or_default(),
+            locks: Vec::new(),
+            disk: Vec::new(),
+            unsynced: Vec::new(),
+            timers: Vec::new(),
+            clock_us: latest.map_or(0, |event| when(event).us()),
+        }
+    }
+
+    fn ring(&self, _: Option<NodeId>, _: Moment) -> Option<Rc<RingPicture>> {
+        None
+    }
+
+    fn transfers(&self, _: Moment) -> Vec<RingTransfer> {
+        Vec::new()
+    }
+
+    fn ring_key(&self, _: &str, _: Option<NodeId>, _: Moment) -> Option<KeyPath> {
+        None
+    }
+
+    fn comparison(&self, _: Option<NodeId>, _: Moment) -> Option<Box<dyn Comparing>> {
+        None
+    }
+
+    fn costs(&self, _: Moment) -> Costs {
+        Costs::default()
+    }
+
+    fn properties(&self, _: Moment, _: Lang) -> Vec<PropertyView> {
+        Vec::new()
+    }
+
+    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
+        let first = self.trace.events.partition_point(|event| when(event) < from) as u32;
+        let last = self.events_until(to);
+        let marks: Vec<Mark> =
+            (first..last).take(marks_max + 1).filter_map(|index| self.mark(index)).collect();
+        let mut messages = Vec::new();
+        for (id, message) in self.trace.messages.iter().enumerate() {
+            let (sent, got) = (self.time(message.from), self.time(message.to));
+            if sent <= to && got >= from && messages.len() <= marks_max {
+                messages.extend(self.view(id as u32));
+            }
+        }
+        let slot_us = (to.since(from) / DENSITY_SLOTS).max(1);
+        let until = |slot: u64| self.events_until(from + slot * slot_us);
+        Window {
+            crowded: messages.len() > marks_max || marks.len() > marks_max,
+            messages,
+            marks,
+            bands: Vec::new(),
+            density: (0..DENSITY_SLOTS).map(|slot| until(slot + 1) - until(slot)).collect(),
+        }
+    }
+
+    fn cone(&self, event: u32) -> Cone {
+        let (past, future) = self.trace.cone(event);
+        Cone { past, future }
+    }
+
+    fn fault_outcomes(&self) -> Vec<FaultOutcome> {
+        Vec::new()
+    }
+
+    fn violations(&self, _: Lang) -> Vec<ViolationView> {
+        Vec::new()
+    }
+
+    fn trace_hash(&self) -> u64 {
+        self.hash
+    }
+
+    fn timeline(&self) -> String {
+        let width = self.cluster.nodes.iter().map(|node| node.name.chars().count()).max();
+        let width = width.unwrap_or_default();
+        let mut text = String::new();
+        for event in &self.trace.events {
+            let name = &self.cluster.nodes[usize::from(event.host)].name;
+            let line = short(&event.text, LINE_CHARS_MAX);
+            let _ = write!(text, "{:>6}  {name:width$}  {line}", event.step);
+            for id in &event.received {
+                let from = self.trace.messages[*id as usize].from as usize;
+                let _ = write!(text, "  <- {}", self.trace.events[from].step);
+            }
+            text.push('\n');
+        }
+        let _ = writeln!(text, "trace {:016x}", self.hash);
+        text
+    }
+}
+
+impl ImportedTracePlayer {
+    fn flying(&self, at: Moment) -> Vec<InFlightMessage> {
+        let mut flying = Vec::new();
+        for (id, message) in self.trace.messages.iter().enumerate() {
+            let (sent, got) = (self.time(message.from), self.time(message.to));
+            let on_its_way = message.from < at.applied && message.to >= at.applied;
+            let Some(view) = self.view(id as u32).filter(|_| on_its_way) else { continue };
+            let whole = got.since(sent).max(1) as f32;
+            flying.push(InFlightMessage {
+                message: id as u32,
+                from: view.name.from,
+                to: view.name.to,
+                kind: 0,
+                term: None,
+                label: short(&view.label, NOTE_CHARS),
+                fraction: (at.time.since(sent) as f32 / whole).min(1.0),
+                lost: false,
+                duplicate: false,
+                delayed: false,
+                corrupt: false,
+                waiting: false,
+                delivered: false,
+            });
+        }
+        flying
+    }
+}

@@ -1,0 +1,8 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod everyday_logs;
+mod history_derived;
+mod history_formats;
+mod history_view;
+mod trace;
+mod trace_formats;

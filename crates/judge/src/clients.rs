@@ -1,0 +1,227 @@
+//! Watches clients that are nodes of their own and judges each answer as it comes, without a clock,
+//! so that the explorer can do it in every schedule.
+
+use std::collections::BTreeSet;
+
+use crate::number::UntimedNumber;
+use crate::operation::{Action, Value};
+use crate::session::{Access, Session, SessionStep};
+use crate::untimed::{Contradiction, UntimedRegister, insert};
+
+/// The observer's memory of all clients and registers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct WatchedClients {
+    /// Each client's session as it was seen last.
+    sessions: Vec<Option<Session>>,
+    registers: Vec<(u8, WatchedRegister)>,
+}
+
+/// A register's history, for both of the promises that are judged.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct WatchedRegister {
+    history: History,
+    /// Somebody has added to the value, or swapped it. Which values are replaced is not followed
+    /// from then on.
+    has_updates: bool,
+    /// The value of each write that was begun and has not ended, sorted.
+    unfinished: Vec<Value>,
+    /// Values whose write has ended.
+    written: BTreeSet<Value>,
+    /// Those of them that were not replaced: no write that began after theirs had ended has ended.
+    current: Vec<Value>,
+    /// Sorted by client.
+    open: Vec<OpenOperation>,
+}
+
+/// What judges whether a register is linearizable.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+enum History {
+    /// Each value tells which write it is from.
+    Register(UntimedRegister),
+    /// A value was written twice, or changed.
+    Number(UntimedNumber),
+    /// An answer could not be explained, or there were too many orders to look at.
+    NotJudged,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct OpenOperation {
+    client: u16,
+    action: Action,
+    /// The values that were not replaced when it began.
+    current: Vec<Value>,
+    /// The values whose write has ended since.
+    since: Vec<Value>,
+}
+
+/// An answer that breaks a promise.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct BrokenAnswer {
+    pub client: u16,
+    pub access: Access,
+    pub why: Broken,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Broken {
+    /// No single order explains this answer and all earlier ones.
+    NoOrder(Contradiction),
+    /// The value had been replaced before the client asked.
+    Replaced,
+}
+
+impl WatchedClients {
+    /// Looks at a client after a step; `None` while it is down. Returns what its answer breaks.
+    pub fn look(&mut self, client: u16, now: Option<&Session>) -> Vec<BrokenAnswer> {
+        let index = usize::from(client);
+        if self.sessions.len() <= index {
+            self.sessions.resize(index + 1, None);
+        }
+        let before = &mut self.sessions[index];
+        if before.as_ref() == now {
+            return Vec::new();
+        }
+        let steps = Session::steps(before.as_ref(), now);
+        *before = now.cloned();
+        let mut broken = Vec::new();
+        for step in steps {
+            match step {
+                SessionStep::Begun(access) => self.register(access.key).begun(client, access),
+                SessionStep::Answered(access) => {
+                    let found = self.register(access.key).answered(client, access);
+                    broken.extend(found.into_iter().map(|why| BrokenAnswer {
+                        client,
+                        access,
+                        why,
+                    }));
+                }
+                SessionStep::Ended => {
+                    for (_, register) in &mut self.registers {
+                        register.ended(client);
+                    }
+                }
+            }
+        }
+        broken
+    }
+
+    /// A running client's session as it was seen last.
+    pub fn seen(&self, client: u16) -> Option<&Session> {
+        self.sessions.get(usize::from(client))?.as_ref()
+    }
+
+    /// Whether any running client waits for an answer.
+    pub fn is_waiting(&self) -> bool {
+        self.sessions.iter().flatten().any(|session| session.open.is_some())
+    }
+
+    fn register(&mut self, key: u8) -> &mut WatchedRegister {
+        let found = self.registers.binary_search_by_key(&key, |(known, _)| *known);
+        let place = found.unwrap_or_else(|place| {
+            self.registers.insert(place, (key, WatchedRegister::new()));
+            place
+        });
+        &mut self.registers[place].1
+    }
+}
+
+impl WatchedRegister {
+    fn new() -> WatchedRegister {
+        WatchedRegister {
+            history: History::Register(UntimedRegister::new(None)),
+            has_updates: false,
+            unfinished: Vec::new(),
+            written: BTreeSet::from([None]),
+            current: vec![None],
+            open: Vec::new(),
+        }
+    }
+
+    fn begun(&mut self, client: u16, Access { action, .. }: Access) {
+        match action {
+            Action::Read(_) => {}
+            Action::Write(value) => {
+                if self.written.contains(&value) || self.unfinished.contains(&value) {
+                    self.judge_as_number();
+                }
+                let place = self.unfinished.partition_point(|other| *other < value);
+                self.unfinished.insert(place, value);
+            }
+            Action::Update(..) => {
+                self.has_updates = true;
+                self.judge_as_number();
+            }
+        }
+        let (current, since) = (self.current.clone(), Vec::new());
+        insert(&mut self.open, OpenOperation { client, action, current, since });
+        let session = u32::from(client);
+        match (&mut self.history, action) {
+            (History::Register(it), Action::Write(value)) => it.write_asked(session, value),
+            (History::Register(register), _) => register.read_asked(session),
+            (History::Number(number), _) => number.asked(session, action),
+            (History::NotJudged, _) => {}
+        }
+    }
+
+    fn judge_as_number(&mut self) {
+        if let History::Register(register) = &self.history {
+            let open = self.open.iter().map(|open| (u32::from(open.client), open.action));
+            let number = UntimedNumber::new(register.clone(), open.collect());
+            self.history = number.map_or(History::NotJudged, History::Number);
+        }
+    }
+
+    fn answered(&mut self, client: u16, access: Access) -> Vec<Broken> {
+        let open = self.open.iter().position(|open| open.client == client);
+        let Some(at) = open else { return Vec::new() };
+        let OpenOperation { current, since, .. } = self.open.remove(at);
+        let mut broken = Vec::new();
+        match access.action {
+            Action::Read(value) if !self.has_updates => {
+                let may_be_there = [&current, &since, &self.unfinished];
+                let may_be_there = may_be_there.iter().any(|values| values.contains(&value));
+                let was_replaced = self.written.contains(&value) && !may_be_there;
+                broken.extend(was_replaced.then_some(Broken::Replaced));
+            }
+            Action::Write(value) => {
+                if let Ok(place) = self.unfinished.binary_search(&value) {
+                    self.unfinished.remove(place);
+                }
+                self.written.insert(value);
+                self.current.retain(|other| since.binary_search(other).is_ok());
+                insert(&mut self.current, value);
+                self.open.iter_mut().for_each(|open| insert(&mut open.since, value));
+            }
+            Action::Read(_) | Action::Update(..) => {}
+        }
+        let contradiction = self.history.answered(u32::from(client), access.action.value());
+        broken.extend(contradiction.map(Broken::NoOrder));
+        broken
+    }
+
+    fn ended(&mut self, client: u16) {
+        self.open.retain(|open| open.client != client);
+        match &mut self.history {
+            History::Register(register) => register.session_ended(u32::from(client)),
+            History::Number(number) => number.session_ended(u32::from(client)),
+            History::NotJudged => {}
+        }
+    }
+}
+
+impl History {
+    /// Takes an answer, and returns why no order explains it, if that is so.
+    fn answered(&mut self, session: u32, value: Value) -> Option<Contradiction> {
+        let contradiction = match self {
+            History::Register(register) => Some(register.answered(session, value).err()?),
+            History::Number(number) => match number.answered(session, value) {
+                Some(true) => return None,
+                Some(false) => Some(Contradiction::NoWay),
+                None => None,
+            },
+            History::NotJudged => None,
+        };
+        *self = History::NotJudged;
+        contradiction
+    }
+}

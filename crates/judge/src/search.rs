@@ -1,0 +1,376 @@
+//! The general search for an order that explains a history of any object: Wing and Gong, "Testing
+//! and Verifying Concurrent Objects", 1993, with Lowe's memory of what has been tried ("Testing for
+//! Linearizability", 2017), key by key (Horn and Kroening, 2015). The problem is NP-complete, so
+//! the search may be given up.
+
+mod by_answers;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::lookahead::Lookahead;
+use crate::object::Object;
+use crate::operation::{Operation, Outcome, history_until};
+use crate::verdict::{Break, Reason, Verdict};
+
+/// A search is given up when it has met so many points, or so many for each operation.
+const POINTS_MAX: usize = 100_000;
+const POINTS_PER_OPERATION: usize = 4;
+
+/// Whether one order explains all answers and keeps operations that do not overlap in place.
+/// `initial` has what keys hold at first; all others are empty.
+pub fn linearizable<O: Object>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+) -> Verdict {
+    let mut first: Option<(u32, Break)> = None;
+    let mut is_decided = true;
+    for (names, operations) in by_key(operations) {
+        match judge(&operations, initial, true) {
+            Verdict::Holds => {}
+            Verdict::NotDecided => is_decided = false,
+            Verdict::Broken(Break { operation, reason }) => {
+                let place = answered(&operations[operation]).unwrap_or(u32::MAX);
+                if first.as_ref().is_none_or(|(first, _)| place < *first) {
+                    first = Some((place, Break { operation: names[operation], reason }));
+                }
+            }
+        }
+    }
+    match first {
+        Some((_, broken)) => Verdict::Broken(broken),
+        None if is_decided => Verdict::Holds,
+        None => Verdict::NotDecided,
+    }
+}
+
+/// Whether one order explains all answers and keeps each session's operations in place.
+pub fn sequential<O: Object>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+) -> Verdict {
+    judge(operations, initial, false)
+}
+
+/// An order that explains all answers, the operations of each key in turn; as much of it as was
+/// found.
+pub(super) fn order<O: Object>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+) -> Vec<usize> {
+    let mut order = Vec::new();
+    for (names, operations) in by_key(operations) {
+        if let Found::Order(found) = Search::new(&operations, true).run(initial) {
+            order.extend(found.into_iter().map(|operation| names[operation]));
+        }
+    }
+    order
+}
+
+/// Answers that would have an explanation where the given one has none.
+pub struct Answers<T> {
+    pub some: Vec<T>,
+    /// Whether there are no others.
+    pub are_all: bool,
+}
+
+/// What an operation can have been answered, if all other answers until then have an explanation:
+/// at most `count` different ones. `answer` has what it would be told in a state. All operations
+/// are of one key.
+pub fn answers_at<O: Object, T: PartialEq>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+    operation: usize,
+    count: usize,
+    answer: impl Fn(&O::State) -> T,
+) -> Answers<T> {
+    let mut answers = Answers { some: Vec::new(), are_all: false };
+    let place = answered(&operations[operation]).unwrap_or(u32::MAX);
+    let history = history_until(operations, place);
+    while answers.some.len() < count {
+        let mut search = Search::new(&history, true);
+        let is_refused = |state: &O::State| answers.some.contains(&answer(state));
+        search.free = Some(Free { operation, is_refused: &is_refused });
+        let order = match search.decide(initial) {
+            Found::Order(order) => order,
+            found => {
+                answers.are_all = matches!(found, Found::Nothing { .. });
+                break;
+            }
+        };
+        let mut state = initial.get(&operations[operation].key).cloned().unwrap_or_default();
+        for earlier in order.into_iter().take_while(|earlier| *earlier != operation) {
+            state = O::apply(&history[earlier], &state).unwrap_or(state);
+        }
+        answers.some.push(answer(&state));
+    }
+    answers
+}
+
+/// The operations of each key, with their places in the history.
+fn by_key<O: Clone>(operations: &[Operation<O>]) -> Vec<(Vec<usize>, Vec<Operation<O>>)> {
+    let mut by_key: BTreeMap<u32, (Vec<usize>, Vec<Operation<O>>)> = BTreeMap::new();
+    for (at, operation) in operations.iter().enumerate() {
+        let (names, operations) = by_key.entry(operation.key).or_default();
+        names.push(at);
+        operations.push(operation.clone());
+    }
+    by_key.into_values().collect()
+}
+
+/// Finds the first answer that no order explains, by bisection. What a later answer tells of an
+/// operation that is still open counts only from that answer on.
+fn judge<O: Object>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+    is_timed: bool,
+) -> Verdict {
+    let furthest = match Search::new(operations, is_timed).decide(initial) {
+        Found::Order(_) | Found::SomeOrder => return Verdict::Holds,
+        Found::GaveUp => return Verdict::NotDecided,
+        Found::Nothing { furthest } => furthest,
+    };
+    let mut answers: Vec<(u32, usize)> = Vec::new();
+    for (at, operation) in operations.iter().enumerate() {
+        answers.extend(answered(operation).map(|place| (place, at)));
+    }
+    answers.sort_unstable();
+    let is_broken = |at: usize| {
+        let history = history_until(operations, answers[at].0);
+        matches!(Search::new(&history, is_timed).decide(initial), Found::Nothing { .. })
+    };
+    // Mostly it is the one that the search did not get past.
+    let mut start = answers.partition_point(|answer| *answer < furthest);
+    let mut end = if is_broken(start) { start } else { answers.len() - 1 };
+    while start < end {
+        let middle = start.midpoint(end);
+        if is_broken(middle) {
+            end = middle;
+        } else {
+            start = middle + 1;
+        }
+    }
+    Verdict::Broken(Break { operation: answers[end].1, reason: Reason::NoOrder })
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Found {
+    Order(Vec<usize>),
+    /// There is an order, but it was not kept.
+    SomeOrder,
+    /// There is no order. None of those that keep their places in time gets past this answer.
+    Nothing {
+        furthest: (u32, usize),
+    },
+    GaveUp,
+}
+
+/// Operations of which each ends before the next begins.
+struct Lane {
+    operations: Vec<usize>,
+    /// The lane begins when another one has come so far.
+    after: Option<(usize, usize)>,
+}
+
+struct Search<'a, O: Object> {
+    operations: &'a [Operation<O>],
+    lanes: Vec<Lane>,
+    /// The keys, sorted, as their states are.
+    keys: Vec<u32>,
+    /// Whether operations that do not overlap keep their places.
+    is_timed: bool,
+    lookahead: Lookahead,
+    free: Option<Free<'a, O::State>>,
+}
+
+/// An operation that may have any answer, but not in these states.
+struct Free<'a, S> {
+    operation: usize,
+    is_refused: &'a dyn Fn(&S) -> bool,
+}
+
+/// What has been done, and what became of it.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Point<S> {
+    /// By lane: how many of its operations have been done.
+    done: Vec<usize>,
+    states: Vec<S>,
+}
+
+impl<'a, O: Object> Search<'a, O> {
+    fn new(operations: &'a [Operation<O>], is_timed: bool) -> Search<'a, O> {
+        let lanes = if is_timed { lanes_by_time(operations) } else { lanes_by_session(operations) };
+        let in_lanes: Vec<&[usize]> = lanes.iter().map(|lane| &lane.operations[..]).collect();
+        let lookahead = Lookahead::new(operations, &in_lanes);
+        let mut keys: Vec<u32> = operations.iter().map(|operation| operation.key).collect();
+        keys.sort_unstable();
+        keys.dedup();
+        Search { operations, lanes, keys, is_timed, lookahead, free: None }
+    }
+
+    /// Nothing has been done yet.
+    fn start(&self, initial: &BTreeMap<u32, O::State>) -> Point<O::State> {
+        let states = self.keys.iter().map(|key| initial.get(key).cloned().unwrap_or_default());
+        Point { done: vec![0; self.lanes.len()], states: states.collect() }
+    }
+
+    /// Finds out whether there is an order. In depth that is soon found if there is one.
+    fn decide(&self, initial: &BTreeMap<u32, O::State>) -> Found {
+        match self.run(initial) {
+            Found::GaveUp if self.is_timed => by_answers::run(self, initial),
+            found => found,
+        }
+    }
+
+    /// Searches depth first.
+    fn run(&self, initial: &BTreeMap<u32, O::State>) -> Found {
+        let mut point = self.start(initial);
+        let mut met = BTreeSet::new();
+        let mut furthest = (0, 0);
+        let mut order = Vec::new();
+        // What could come first, and then after each operation of the order.
+        let mut choices = Vec::new();
+        while let Some(answer) = self.next_answer(&point) {
+            furthest = if self.is_timed { answer.max(furthest) } else { furthest };
+            choices.push(self.next(&point));
+            point = loop {
+                let Some(choice) = choices.last_mut() else { return Found::Nothing { furthest } };
+                match choice.pop() {
+                    Some((operation, next)) if met.insert(next.clone()) => {
+                        order.push(operation);
+                        break next;
+                    }
+                    Some(_) => {}
+                    None => {
+                        choices.pop();
+                        order.pop();
+                    }
+                }
+            };
+            if met.len() > POINTS_MAX.max(POINTS_PER_OPERATION * self.operations.len()) {
+                return Found::GaveUp;
+            }
+        }
+        Found::Order(order)
+    }
+
+    /// The first answer that is still to come, and its operation.
+    fn next_answer(&self, point: &Point<O::State>) -> Option<(u32, usize)> {
+        let next = self.lanes.iter().zip(&point.done);
+        let next = next.filter_map(|(lane, done)| lane.operations.get(*done));
+        next.filter_map(|next| Some((answered(&self.operations[*next])?, *next))).min()
+    }
+
+    fn apply(&self, chosen: usize, state: &O::State) -> Option<O::State> {
+        let operation = &self.operations[chosen];
+        match &self.free {
+            Some(free) if free.operation == chosen => {
+                let unanswered = Operation { outcome: Outcome::Unknown, ..operation.clone() };
+                if (free.is_refused)(state) { None } else { O::apply(&unanswered, state) }
+            }
+            _ => O::apply(operation, state),
+        }
+    }
+
+    /// Whether some answer that is still to come can't be found any more.
+    fn is_lost(&self, point: &Point<O::State>) -> bool {
+        let mut reads = self.lookahead.next_reads(&point.done);
+        reads.any(|read| {
+            let Operation { key, action, .. } = &self.operations[read];
+            let key = self.keys.partition_point(|other| other < key);
+            let is_free = self.free.as_ref().is_some_and(|free| free.operation == read);
+            !is_free
+                && !action.may_come_from(&point.states[key])
+                && !self.lookahead.may_begin_anew(read, &point.done)
+        })
+    }
+
+    /// What can be done next, and what becomes of it. An operation that only reads stands in no
+    /// other's way, so it comes at once. One without an answer need not come while it changes
+    /// nothing.
+    fn next(&self, point: &Point<O::State>) -> Vec<(usize, Point<O::State>)> {
+        let first_answer = self.next_answer(point).filter(|_| self.is_timed);
+        let mut next: Vec<(usize, Point<O::State>)> = Vec::new();
+        for (at, lane) in self.lanes.iter().enumerate() {
+            let Some(chosen) = lane.operations.get(point.done[at]).copied() else { continue };
+            let operation = &self.operations[chosen];
+            let is_late = first_answer.is_some_and(|(place, _)| operation.asked > place);
+            if is_late || lane.after.is_some_and(|(other, done)| point.done[other] < done) {
+                continue;
+            }
+            let key = self.keys.partition_point(|key| *key < operation.key);
+            let Some(state) = self.apply(chosen, &point.states[key]) else { continue };
+            let is_answered = operation.outcome != Outcome::Unknown;
+            // Of several equal ones, any will do.
+            let is_double = |(other, after): &(usize, Point<O::State>)| {
+                let other = &self.operations[*other];
+                other.outcome == Outcome::Unknown
+                    && (other.key, &other.action) == (operation.key, &operation.action)
+                    && after.states[key] == state
+            };
+            if !is_answered && (state == point.states[key] || next.iter().any(is_double)) {
+                continue;
+            }
+            let mut after = point.clone();
+            after.done[at] += 1;
+            after.states[key] = state;
+            if is_answered && operation.action.only_reads() {
+                return vec![(chosen, after)];
+            }
+            if self.is_lost(&after) {
+                continue;
+            }
+            next.push((chosen, after));
+        }
+        // The last one is tried first: the one whose answer comes soonest.
+        next.sort_by_key(|(chosen, _)| answered(&self.operations[*chosen]).map(Reverse));
+        next
+    }
+}
+
+/// As few lanes as there are operations at the same time. One without an answer never ends.
+fn lanes_by_time<O>(operations: &[Operation<O>]) -> Vec<Lane> {
+    let mut lanes: Vec<Lane> = Vec::new();
+    for (at, operation) in operations.iter().enumerate().filter(|(_, next)| can_happen(next)) {
+        let has_ended = |lane: &&mut Lane| {
+            let last = lane.operations.last().and_then(|last| answered(&operations[*last]));
+            last.is_some_and(|place| place < operation.asked)
+        };
+        match lanes.iter_mut().find(has_ended) {
+            Some(lane) => lane.operations.push(at),
+            None => lanes.push(Lane { operations: vec![at], after: None }),
+        }
+    }
+    lanes
+}
+
+/// A lane for each session, and one for each operation without an answer: the session may have gone
+/// on before that happened.
+fn lanes_by_session<O>(operations: &[Operation<O>]) -> Vec<Lane> {
+    let mut lanes: Vec<Lane> = Vec::new();
+    let mut by_session = BTreeMap::new();
+    for (at, operation) in operations.iter().enumerate().filter(|(_, next)| can_happen(next)) {
+        let session = *by_session.entry(operation.session).or_insert_with(|| {
+            lanes.push(Lane { operations: Vec::new(), after: None });
+            lanes.len() - 1
+        });
+        if operation.outcome == Outcome::Unknown {
+            let after = Some((session, lanes[session].operations.len()));
+            lanes.push(Lane { operations: vec![at], after });
+        } else {
+            lanes[session].operations.push(at);
+        }
+    }
+    lanes
+}
+
+fn can_happen<O>(operation: &Operation<O>) -> bool {
+    !matches!(operation.outcome, Outcome::Failed(_))
+}
+
+fn answered<O>(operation: &Operation<O>) -> Option<u32> {
+    match operation.outcome {
+        Outcome::Ok(place) => Some(place),
+        Outcome::Failed(_) | Outcome::Unknown => None,
+    }
+}

@@ -1,0 +1,96 @@
+//! The operations of a client that is a node of its own: the client keeps them in its state, and
+//! whoever watches it learns from two looks what was asked and answered in between.
+
+use crate::operation::{Action, Value};
+
+/// What an operation does, and to which key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Access {
+    pub key: u8,
+    /// A read has found nothing until it is answered.
+    pub action: Action,
+}
+
+/// The operations of a client since it started. It has one open at a time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Session {
+    /// The number of operations that were begun.
+    pub begun: u16,
+    pub open: Option<Access>,
+    /// The latest operation that was answered, with what it found.
+    pub answered: Option<Access>,
+}
+
+/// What happened to a session between two looks at it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SessionStep {
+    Answered(Access),
+    Begun(Access),
+    /// The client crashed. If it had an operation open, nobody will hear its answer.
+    Ended,
+}
+
+impl Session {
+    pub fn begin(&mut self, access: Access) {
+        self.begun = self.begun.saturating_add(1);
+        self.open = Some(access);
+    }
+
+    /// Ends the open operation, with the value that it found unless it is a write.
+    pub fn answer(&mut self, found: Value) {
+        if let Some(Access { key, action }) = self.open.take() {
+            self.answered = Some(Access { key, action: action.finding(found) });
+        }
+    }
+
+    /// The part of `sessions`, how a client stood one after another, that comes after `known`.
+    pub fn after<'s, 'a>(
+        known: Option<&Session>,
+        sessions: &'s [&'a Session],
+    ) -> &'s [&'a Session] {
+        let place = sessions.iter().rposition(|session| Some(*session) == known);
+        &sessions[place.map_or(0, |place| place + 1)..]
+    }
+
+    /// What happened since the session was as in `before`, in order. `None` stands for a client
+    /// that is down.
+    pub fn steps(before: Option<&Session>, now: Option<&Session>) -> Vec<SessionStep> {
+        let Some(now) = now else {
+            return before.map(|_| SessionStep::Ended).into_iter().collect();
+        };
+        let was_begun = before.map_or(0, |before| before.begun);
+        let was_open = before.is_some_and(|before| before.open.is_some());
+        let is_next = now.begun != was_begun;
+        let answered = now.answered.filter(|_| was_open && (is_next || now.open.is_none()));
+        let begun = now.open.filter(|_| is_next);
+        let answered = answered.map(SessionStep::Answered).into_iter();
+        answered.chain(begun.map(SessionStep::Begun)).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_looks_tell_what_was_asked_and_answered() {
+        let write = Access { key: 0, action: Action::Write(Some(1)) };
+        let read = |found| Access { key: 0, action: Action::Read(found) };
+        let idle = Session::default();
+        let mut writes = idle.clone();
+        writes.begin(write);
+        let mut reads = writes.clone();
+        reads.answer(None);
+        reads.begin(read(None));
+        let mut done = reads.clone();
+        done.answer(Some(1));
+        let steps = |before, now| Session::steps(Some(before), now);
+        assert_eq!(steps(&idle, Some(&writes)), [SessionStep::Begun(write)]);
+        let both = [SessionStep::Answered(write), SessionStep::Begun(read(None))];
+        assert_eq!(steps(&writes, Some(&reads)), both);
+        assert_eq!(steps(&reads, Some(&reads)), []);
+        assert_eq!(steps(&reads, Some(&done)), [SessionStep::Answered(read(Some(1)))]);
+        assert_eq!(steps(&reads, None), [SessionStep::Ended]);
+        assert_eq!(Session::steps(None, Some(&idle)), []);
+    }
+}

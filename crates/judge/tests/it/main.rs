@@ -1,0 +1,9 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod definitions;
+mod generated;
+mod numbers;
+mod objects;
+mod published;
+mod recorded;
+mod transactions;

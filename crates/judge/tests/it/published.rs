@@ -1,0 +1,131 @@
+//! The judge against histories whose verdicts others have published or an exhaustive search found.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value as Json;
+use splitbrain_judge::judge;
+use splitbrain_judge::locks::judge_locks;
+use splitbrain_judge::object::{CasRegister, Lock, Object, Queue, Stack};
+use splitbrain_judge::operation::{Operation, Outcome};
+use splitbrain_judge::search;
+use splitbrain_judge::verdict::{Level, Verdict};
+use splitbrain_testkit::histories::{Published, published};
+
+const LEVELS: [(&str, Level); 7] = [
+    ("linearizable", Level::Linearizable),
+    ("sequential", Level::Sequential),
+    ("causal", Level::Causal),
+    ("read_your_writes", Level::ReadsOwnWrites),
+    ("monotonic_reads", Level::NeverBackwards),
+    ("monotonic_writes", Level::WritesInOrder),
+    ("writes_follow_reads", Level::WritesFollowReads),
+];
+
+#[test]
+fn published_histories_of_registers_have_their_verdicts() {
+    let mut wrong = Vec::new();
+    let mut judged = 0;
+    for history in published().iter().filter(|history| history.model() == "register") {
+        let operations = history.registers();
+        let verdicts = judge(&operations, &history.initial());
+        compare(history, &operations, verdicts.of(Level::Linearizable), &mut wrong);
+        for (name, level) in LEVELS {
+            let Some(holds) = history.verdict(name) else { continue };
+            judged += 1;
+            if *verdicts.of(level) == Verdict::NotDecided
+                || holds != (*verdicts.of(level) == Verdict::Holds)
+            {
+                wrong.push(format!("{}, {name}: {:?}", history.name(), verdicts.of(level)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    assert!(judged > 2_000, "{judged} verdicts");
+}
+
+#[test]
+fn published_histories_of_other_objects_have_their_verdicts() {
+    let mut wrong = Vec::new();
+    for history in published() {
+        match history.model() {
+            "register" => search_for(&history, history.registers(), history.initial(), &mut wrong),
+            "queue" => {
+                search_for(&history, history.operations(queue), BTreeMap::new(), &mut wrong);
+            }
+            "vec" => search_for(&history, history.operations(stack), BTreeMap::new(), &mut wrong),
+            "cas-register" => {
+                let operations = history.operations(cas_register);
+                search_for(&history, operations, history.initial(), &mut wrong);
+            }
+            "lock" => {
+                let operations = history.operations(lock);
+                compare(&history, &operations, &judge_locks(&operations), &mut wrong);
+                search_for(&history, operations, BTreeMap::new(), &mut wrong);
+            }
+            model => panic!("a model without a judge: {model}"),
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+fn search_for<O: Object>(
+    history: &Published,
+    operations: Vec<Operation<O>>,
+    initial: BTreeMap<u32, O::State>,
+    wrong: &mut Vec<String>,
+) {
+    compare(history, &operations, &search::linearizable(&operations, &initial), wrong);
+    let sequential = search::sequential(&operations, &initial);
+    if history.verdict("sequential") != Some(sequential == Verdict::Holds) {
+        wrong.push(format!("{}, sequential: {sequential:?}", history.name()));
+    }
+}
+
+/// Holds a verdict on linearizability against the file's first unexplained answer.
+fn compare<O>(
+    history: &Published,
+    operations: &[Operation<O>],
+    verdict: &Verdict,
+    wrong: &mut Vec<String>,
+) {
+    let first = verdict.broken().and_then(|broken| match operations[broken.operation].outcome {
+        Outcome::Ok(place) => Some((broken.operation, place)),
+        Outcome::Failed(_) | Outcome::Unknown => None,
+    });
+    let is_decided = *verdict != Verdict::NotDecided;
+    if !is_decided || first != history.first_unexplained() {
+        wrong.push(format!("{}, linearizable: {verdict:?}", history.name()));
+    }
+}
+
+fn queue(function: &str, operation: &Json) -> Queue {
+    match function {
+        "enq" => Queue::Enqueue(operation["v"].as_i64().expect("an item")),
+        _ => Queue::Dequeue(operation["v"].as_i64()),
+    }
+}
+
+fn stack(function: &str, operation: &Json) -> Stack {
+    match function {
+        "push" => Stack::Push(operation["v"].as_i64().expect("an item")),
+        "pop" => Stack::Pop(operation["v"].as_i64()),
+        _ => Stack::Length(operation["v"].as_u64().expect("a length") as usize),
+    }
+}
+
+fn cas_register(function: &str, operation: &Json) -> CasRegister {
+    let value = &operation["v"];
+    match function {
+        "read" => CasRegister::Read(value.as_i64()),
+        "write" => CasRegister::Write(value.as_i64()),
+        _ => CasRegister::CompareAndSet {
+            from: value[0].as_i64(),
+            to: value[1].as_i64(),
+            succeeded: operation["r"].as_bool().expect("a result"),
+        },
+    }
+}
+
+fn lock(function: &str, _: &Json) -> Lock {
+    if function == "acquire" { Lock::Acquire } else { Lock::Release }
+}

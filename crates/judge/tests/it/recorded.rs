@@ -1,0 +1,55 @@
+//! The judge against recorded runs of etcd and of a key-value store.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value as Json;
+use splitbrain_judge::object::Text;
+use splitbrain_judge::operation::{Operation, Outcome};
+use splitbrain_judge::search;
+use splitbrain_judge::verdict::Verdict;
+use splitbrain_testkit::histories::read;
+
+use crate::generated::broken;
+
+#[path = "../../../../benches/judge/recorded.rs"]
+mod recorded_runs;
+
+#[test]
+fn recorded_runs_of_etcd_break_at_the_known_answer() {
+    let culprits = read("etcd_culprits.json");
+    let culprits = culprits["first_unexplained"].as_array().expect("a list");
+    assert_eq!(culprits.len(), 52);
+    for culprit in culprits {
+        let name = culprit["name"].as_str().expect("a name");
+        let operations = recorded_runs::etcd(&read(&format!("recorded/{name}.json")));
+        let verdict = search::linearizable(&operations, &BTreeMap::new());
+        let first = broken(&verdict);
+        let place = first.map(|first| match operations[first].outcome {
+            Outcome::Ok(place) => u64::from(place),
+            outcome => panic!("{name}: {outcome:?} needs no explanation"),
+        });
+        assert_eq!(first.map(|first| first as u64), culprit["op"].as_u64(), "{name}");
+        assert_eq!(place, culprit["event"].as_u64(), "{name}");
+    }
+}
+
+#[test]
+fn recorded_runs_of_a_key_value_store_have_their_verdicts() {
+    for name in ["kv-c01-ok", "kv-c01-bad", "kv-c10-ok", "kv-c10-bad"] {
+        let file = read(&format!("recorded/{name}.json"));
+        let operations = recorded_runs::key_value(&file);
+        let mut bad_keys = Vec::new();
+        for key in 0..10 {
+            let of_key = |operation: &&Operation<Text>| operation.key == key;
+            let operations: Vec<_> = operations.iter().filter(of_key).cloned().collect();
+            if broken(&search::linearizable(&operations, &BTreeMap::new())).is_some() {
+                bad_keys.push(key.to_string());
+            }
+        }
+        let expected = file["bad_keys"].as_array().into_iter().flatten();
+        let expected: Vec<&str> = expected.filter_map(Json::as_str).collect();
+        assert_eq!(bad_keys, expected, "{name}");
+        let all = search::linearizable(&operations, &BTreeMap::new());
+        assert_eq!(all == Verdict::Holds, file["valid"] == true, "{name}: {all:?}");
+    }
+}

@@ -1,0 +1,247 @@
+//! The drawing of a window of a run: lanes, bands, arrows, dots and labels with their positions. It
+//! doesn't depend on the playhead, so that it stays the same while the run plays.
+
+mod arrows;
+mod dots;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::player::{BandKind, ClusterInfo, Cone, Window};
+use splitbrain_presentation::window::LABELLED_MAX;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::Rect;
+use crate::axes::Axes;
+pub use crate::diagram::arrows::{Arrow, ArrowEnd, arrow_at};
+pub use crate::diagram::dots::{Dot, DotShape};
+use crate::label_placer::{Label, LabelPlacer};
+
+const LANE_BAND: f64 = 9.0;
+
+/// Events to highlight.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Highlight {
+    pub selected: Option<u32>,
+    pub cone: Cone,
+    pub culprits: Vec<u32>,
+    /// Events that match the current search, sorted.
+    pub found: Vec<u32>,
+    /// Events that a bar on the lane tells of already, sorted.
+    pub on_bars: Vec<u32>,
+    /// Where buttons lie over the drawing.
+    pub covered: Option<Rect>,
+}
+
+impl Highlight {
+    /// Neither a cause nor an effect of the selected event.
+    fn is_unrelated(&self, event: u32) -> bool {
+        self.selected.is_some_and(|selected| {
+            selected != event && !self.is_past(event) && !self.is_future(event)
+        })
+    }
+
+    fn is_past(&self, event: u32) -> bool {
+        self.cone.past.binary_search(&event).is_ok()
+    }
+
+    fn is_future(&self, event: u32) -> bool {
+        self.cone.future.binary_search(&event).is_ok()
+    }
+}
+
+/// The level of detail.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Detail {
+    #[default]
+    Full,
+    /// Arrows are thin lines that can't be clicked.
+    Lines,
+    /// Only the number of events over time.
+    Density,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Diagram {
+    pub detail: Detail,
+    pub bands: Vec<BandBox>,
+    pub cones: Vec<(Rect, ConeSide)>,
+    pub lanes: Vec<LaneLine>,
+    pub arrows: Vec<Arrow>,
+    pub dots: Vec<Dot>,
+    pub notes: Vec<Note>,
+    /// Bars for the number of events, from the bottom of the plot.
+    pub density: Vec<Rect>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct BandBox {
+    pub kind: BandKind,
+    pub rect: Rect,
+    pub node: NodeId,
+    /// Its name, at the visible beginning of the band.
+    pub label: Option<Label>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ConeSide {
+    Past,
+    Future,
+}
+
+/// A part of a lane during which the node is up.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct LaneLine {
+    pub lane: usize,
+    pub from: f64,
+    pub to: f64,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Note {
+    pub label: Label,
+    pub fault: bool,
+    pub unrelated: bool,
+}
+
+/// Draws the window.
+pub fn draw(
+    axes: &Axes,
+    window: &Window,
+    cluster: &ClusterInfo,
+    highlight: &Highlight,
+    lang: Lang,
+) -> Diagram {
+    let detail = if window.crowded {
+        Detail::Density
+    } else if window.messages.len() > LABELLED_MAX || window.marks.len() > 2 * LABELLED_MAX {
+        Detail::Lines
+    } else {
+        Detail::Full
+    };
+    let mut placer = LabelPlacer::new(axes.plot());
+    let mut diagram = Diagram { detail, ..Diagram::default() };
+    diagram.lanes = lanes(axes, window);
+    diagram.cones = cones(axes, window, highlight);
+    if detail == Detail::Density {
+        diagram.density = density(axes, window);
+    } else {
+        diagram.arrows = arrows::arrows(axes, window, cluster, highlight, lang);
+        diagram.dots = dots::dots(axes, window, highlight);
+    }
+    if detail == Detail::Full {
+        let plot = axes.plot();
+        for (from, to, _) in axes.breaks(lang).into_iter().filter(|_| !axes.down) {
+            placer.reserve(Rect::new(from, plot.top, to - from, plot.height()));
+        }
+        highlight.covered.iter().for_each(|covered| placer.reserve(*covered));
+        for dot in &diagram.dots {
+            placer.reserve(Rect::around(dot.at, 9.0, 9.0));
+        }
+        for arrow in diagram.arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost) {
+            placer.reserve(Rect::around(arrow.to, 9.0, 9.0));
+        }
+        diagram.notes = dots::notes(axes, window, cluster, &mut placer, highlight, lang);
+    }
+    diagram.bands = bands(axes, window, &mut placer, lang);
+    diagram
+}
+
+fn visible_range(axes: &Axes, from: Time, to: Option<Time>) -> (f64, f64) {
+    let end = to.map_or(axes.end, |to| axes.along(to));
+    (axes.along(from).clamp(axes.start, axes.end), end.clamp(axes.start, axes.end))
+}
+
+fn bands(axes: &Axes, window: &Window, placer: &mut LabelPlacer, lang: Lang) -> Vec<BandBox> {
+    let wide = (axes.lane_gap() * 0.36).clamp(LANE_BAND - 3.0, 18.0);
+    let narrow = LANE_BAND.min(wide);
+    let mut bands = Vec::new();
+    for band in &window.bands {
+        let half = match band.kind {
+            BandKind::CutOff => wide,
+            BandKind::Crashed | BandKind::Paused | BandKind::Blocked => narrow,
+            BandKind::Writing => 2.5,
+        };
+        let lane = axes.across(band.node.index());
+        let along = visible_range(axes, band.from, band.to);
+        if along.1 - along.0 < 0.5 && band.kind != BandKind::Writing {
+            continue;
+        }
+        let rect = axes.rect(along, (lane - half, lane + half));
+        let label = dots::band_label(axes, band.kind, along, (lane, half), placer, lang);
+        bands.push(BandBox { kind: band.kind, rect, node: band.node, label });
+    }
+    bands
+}
+
+/// Lanes have gaps where their node is down.
+fn lanes(axes: &Axes, window: &Window) -> Vec<LaneLine> {
+    let mut lines = Vec::new();
+    for lane in 0..axes.lanes.len() {
+        let mut from = axes.start;
+        let crashed = window
+            .bands
+            .iter()
+            .filter(|band| band.kind == BandKind::Crashed && band.node.index() == lane);
+        for band in crashed {
+            let along = visible_range(axes, band.from, band.to);
+            if along.0 > from {
+                lines.push(LaneLine { lane, from, to: along.0 });
+            }
+            from = from.max(along.1);
+        }
+        if from < axes.end {
+            lines.push(LaneLine { lane, from, to: axes.end });
+        }
+    }
+    lines
+}
+
+/// For each lane, the areas of possible causes and possible effects of the selected event.
+fn cones(axes: &Axes, window: &Window, highlight: &Highlight) -> Vec<(Rect, ConeSide)> {
+    let Some(selected) = highlight.selected else { return Vec::new() };
+    let half = (axes.lane_gap() * 0.3).min(13.0);
+    let mut boxes = Vec::new();
+    for lane in 0..axes.lanes.len() {
+        let here = || window.marks.iter().filter(move |mark| mark.node.index() == lane);
+        let across = (axes.across(lane) - half, axes.across(lane) + half);
+        let past =
+            here().rev().find(|mark| mark.event == selected || highlight.is_past(mark.event));
+        if let Some(last) = past {
+            let to = axes.along(last.time);
+            boxes.push((axes.rect((axes.start, to), across), ConeSide::Past));
+        }
+        let future = here().find(|mark| mark.event == selected || highlight.is_future(mark.event));
+        if let Some(first) = future {
+            let from = axes.along(first.time);
+            boxes.push((axes.rect((from, axes.end), across), ConeSide::Future));
+        }
+    }
+    boxes
+}
+
+fn density(axes: &Axes, window: &Window) -> Vec<Rect> {
+    let most = window.density.iter().copied().max().unwrap_or(0).max(1);
+    let slot = (axes.end - axes.start) / window.density.len().max(1) as f64;
+    let plot = axes.plot();
+    let (foot, tallest) =
+        if axes.down { (plot.left, plot.width()) } else { (plot.bottom, plot.height()) };
+    let bars = window.density.iter().enumerate().filter(|(_, count)| **count > 0);
+    bars.map(|(index, count)| {
+        let along = axes.start + slot * index as f64;
+        let height = tallest * 0.9 * f64::from(*count) / f64::from(most);
+        let across = if axes.down { (foot, foot + height) } else { (foot - height, foot) };
+        axes.rect((along, along + slot), across)
+    })
+    .collect()
+}
+
+/// The next or previous event that can be selected, for the keyboard.
+pub fn neighbours(window: &Window, event: Option<u32>, forward: bool) -> Option<u32> {
+    let events = window.marks.iter().map(|mark| mark.event);
+    match (event, forward) {
+        (Some(event), true) => events.filter(|other| *other > event).min(),
+        (Some(event), false) => events.filter(|other| *other < event).max(),
+        (None, true) => events.min(),
+        (None, false) => events.max(),
+    }
+}

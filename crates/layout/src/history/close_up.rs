@@ -1,0 +1,307 @@
+//! A part of a history: the operations of one key as bars on the lanes of their clients. The lanes
+//! of the proof come first and are large, and what clients did with other keys is grey.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use splitbrain_import::history::read::{End, Operation};
+use splitbrain_import::history::view::accesses::{Access, accesses};
+use splitbrain_import::history::view::proof::Proof;
+use splitbrain_import::history::view::{ImportedHistory, Key};
+
+use crate::history::TimeAxis;
+use crate::label_placer::{Anchor, Label};
+use crate::lane_bars::{BarEnd, COLOURS, OperationBar, ProofLine};
+use crate::lane_crowd::{is_crowded, joined};
+use crate::{Point, Rect, text_width};
+
+/// Above the lanes.
+pub const HEAD: f64 = 30.0;
+const LARGE: f64 = 38.0;
+const SMALL: f64 = 14.0;
+const HALF: f64 = 11.0;
+const SMALL_HALF: f64 = 3.0;
+const FONT_PX: f64 = 12.0;
+const WIDTH_MIN: f64 = 3.0;
+/// The room on both sides of a text on a bar.
+const LABEL_ROOM: f64 = 12.0;
+/// So many lanes are large if there is no proof, or one without steps.
+const LARGE_MAX: usize = 8;
+/// More lanes than that are drawn as one.
+const SMALL_MAX: usize = 20;
+/// So many operations are looked at for values that get a colour.
+const COLOURED_MAX: usize = 120;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct LaneRow {
+    /// Empty for all lanes that are drawn as one.
+    pub name: String,
+    pub middle: f64,
+    pub is_large: bool,
+    /// From where to where the client waited for an answer: for one of other keys, and for one of
+    /// this key where that has no bar.
+    pub elsewhere: Vec<Rect>,
+    pub crowded: Vec<Rect>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct CloseUpPicture {
+    pub lanes: Vec<LaneRow>,
+    pub bars: Vec<OperationBar>,
+    pub proof: Vec<ProofLine>,
+    /// How many lanes the last row stands for, if it is for several.
+    pub lanes_in_one: usize,
+    pub height: f64,
+}
+
+/// A lane with its operations in view: those of the key, and others.
+struct Lane {
+    number: u32,
+    is_of_proof: bool,
+    mine: Vec<usize>,
+    others: Vec<usize>,
+}
+
+/// `proof` tells why an answer to one of the key's operations has no explanation. The operation
+/// that is `picked` always has a bar.
+pub fn draw(
+    judged: &ImportedHistory,
+    key: &Key,
+    proof: Option<&Proof>,
+    picked: Option<usize>,
+    axis: &TimeAxis,
+) -> CloseUpPicture {
+    let of_proof = proof.map_or(&[][..], |proof| &proof.operations);
+    let mut lanes = lanes_in_view(judged, key, of_proof, &axis.span);
+    let first = |lane: &Lane| of_proof.iter().position(|at| lane.mine.contains(at));
+    lanes.sort_by_key(|lane| (first(lane).unwrap_or(usize::MAX), lane.number));
+    let has_steps = proof.is_some_and(|proof| !proof.steps.is_empty());
+    let has_proof = has_steps && lanes.iter().any(|lane| lane.is_of_proof);
+    let is_picked = |at: &usize| picked == Some(*at);
+    let is_large = |at: usize, lane: &Lane| match has_proof {
+        _ if lane.mine.iter().any(is_picked) => true,
+        true => lane.is_of_proof,
+        false => at < LARGE_MAX,
+    };
+    let is_crowded = has_crowd(judged, &lanes, axis);
+    let mut picture = CloseUpPicture::default();
+    let mut top = HEAD;
+    let small = lanes.iter().enumerate().filter(|(at, lane)| !is_large(*at, lane)).count();
+    let palette = palette(judged, of_proof, &lanes);
+    let mut in_one = Lane { number: 0, is_of_proof: false, mine: vec![], others: vec![] };
+    for (at, lane) in lanes.into_iter().enumerate() {
+        let is_large = is_large(at, &lane);
+        if !is_large && small > SMALL_MAX {
+            in_one.others.extend(lane.mine.into_iter().chain(lane.others));
+            continue;
+        }
+        let height = if is_large { LARGE } else { SMALL };
+        let middle = top + height / 2.0;
+        top += height;
+        let has_bar =
+            |at: &usize| is_large && (!is_crowded || of_proof.contains(at) || is_picked(at));
+        let (bars, rest): (Vec<usize>, Vec<usize>) = lane.mine.iter().partition(|at| has_bar(at));
+        let half = if is_large { HALF } else { SMALL_HALF };
+        for at in &bars {
+            picture.bars.extend(parts(judged, proof, axis, *at, (middle, half), &palette));
+        }
+        let client = lane.mine.first().or(lane.others.first());
+        picture.lanes.push(LaneRow {
+            name: client
+                .map(|at| judged.history.operations[*at].process.clone())
+                .unwrap_or_default(),
+            middle,
+            is_large,
+            elsewhere: merged(judged, &lane.others, axis, middle, SMALL_HALF + 1.0),
+            crowded: merged(judged, &rest, axis, middle, if is_large { 7.0 } else { half }),
+        });
+    }
+    if small > SMALL_MAX {
+        let middle = top + SMALL;
+        top += 2.0 * SMALL;
+        in_one.others.sort_unstable();
+        picture.lanes_in_one = small;
+        picture.lanes.push(LaneRow {
+            name: String::new(),
+            middle,
+            is_large: false,
+            elsewhere: merged(judged, &in_one.others, axis, middle, 5.0),
+            crowded: Vec::new(),
+        });
+    }
+    picture.proof = proof.map(|proof| arrows(proof, &picture.bars)).unwrap_or_default();
+    picture.height = top + 8.0;
+    picture
+}
+
+fn lanes_in_view(
+    judged: &ImportedHistory,
+    key: &Key,
+    of_proof: &[usize],
+    span: &Range<u64>,
+) -> Vec<Lane> {
+    let mut lanes: BTreeMap<u32, Lane> = BTreeMap::new();
+    let spans = judged.spans().iter().enumerate();
+    for (at, one) in spans.filter(|(_, one)| one.start <= span.end && one.end >= span.start) {
+        let is_mine = key.operations.binary_search(&at).is_ok() || of_proof.contains(&at);
+        // What was never answered is shown for its own key alone.
+        if !is_mine && one.end == u64::MAX {
+            continue;
+        }
+        let number = judged.history.operations[at].lane;
+        let lane = lanes.entry(number).or_insert_with(|| Lane {
+            number,
+            is_of_proof: false,
+            mine: Vec::new(),
+            others: Vec::new(),
+        });
+        lane.is_of_proof |= of_proof.contains(&at);
+        if is_mine { lane.mine.push(at) } else { lane.others.push(at) }
+    }
+    lanes.into_values().collect()
+}
+
+/// Whether the operations of the key can't be told apart as bars.
+fn has_crowd(judged: &ImportedHistory, lanes: &[Lane], axis: &TimeAxis) -> bool {
+    let mine = lanes.iter().flat_map(|lane| &lane.mine);
+    let widths = mine.clone().map(|at| span_of(judged, *at, axis)).map(|(from, to)| to - from);
+    is_crowded(mine.count(), widths.sum())
+}
+
+/// From where to where an operation is drawn.
+fn span_of(judged: &ImportedHistory, at: usize, axis: &TimeAxis) -> (f64, f64) {
+    let span = &judged.spans()[at];
+    let from = axis.x(span.start);
+    // What has no answer goes on to the end of the picture.
+    (from, axis.x(span.end).max(from + WIDTH_MIN))
+}
+
+/// Operations as thin bars. Those that touch each other are one.
+fn merged(
+    judged: &ImportedHistory,
+    operations: &[usize],
+    axis: &TimeAxis,
+    middle: f64,
+    half: f64,
+) -> Vec<Rect> {
+    let spans = operations.iter().map(|at| span_of(judged, *at, axis));
+    joined(spans.map(|(from, to)| Rect::new(from, middle - half, to - from, 2.0 * half)), false)
+}
+
+/// The values that have a colour, as texts: those of the proof, or else the first ones in view.
+fn palette(judged: &ImportedHistory, of_proof: &[usize], lanes: &[Lane]) -> Vec<String> {
+    let mut in_view = of_proof.to_vec();
+    if of_proof.is_empty() {
+        let mine = lanes.iter().flat_map(|lane| lane.mine.iter().copied());
+        in_view.extend(mine.take(COLOURED_MAX));
+    }
+    in_view.sort_unstable();
+    let mut values = Vec::new();
+    for at in in_view {
+        for Access { value, .. } in accesses(&judged.history.operations[at]) {
+            if !values.contains(&value) {
+                values.push(value);
+            }
+        }
+        if values.len() >= COLOURS {
+            break;
+        }
+    }
+    values.truncate(COLOURS);
+    values
+}
+
+/// An operation as a bar. A transaction has a part for each of its reads and writes, if there is
+/// room for their texts.
+fn parts(
+    judged: &ImportedHistory,
+    proof: Option<&Proof>,
+    axis: &TimeAxis,
+    at: usize,
+    (middle, half): (f64, f64),
+    palette: &[String],
+) -> Vec<OperationBar> {
+    let (from, to) = span_of(judged, at, axis);
+    let accesses = accesses(&judged.history.operations[at]);
+    let room = |access: &Access| text_width(&access.text, FONT_PX) + LABEL_ROOM;
+    let needed: f64 = accesses.iter().map(room).sum();
+    let bar = |rect: Rect, text: &str, value: &str| {
+        let colour = palette.iter().position(|known| known == value).map_or(0, |place| place + 1);
+        bar(judged, proof, axis, at, rect, text, colour)
+    };
+    if accesses.len() == 1 || needed > to - from {
+        let texts: Vec<&str> = accesses.iter().map(|access| access.text.as_str()).collect();
+        let value = if accesses.len() == 1 { accesses[0].value.as_str() } else { "" };
+        let rect = Rect::new(from, middle - half, to - from, 2.0 * half);
+        return vec![bar(rect, &texts.join(" "), value)];
+    }
+    let (mut left, last) = (from, accesses.len() - 1);
+    let parts = accesses.iter().enumerate().map(|(place, access)| {
+        let width = room(access) / needed * (to - from);
+        let rect = Rect::new(left, middle - half, width, 2.0 * half);
+        left += width;
+        let part = bar(rect, &access.text, &access.value);
+        // The cross stands at the answer.
+        OperationBar { is_culprit: part.is_culprit && place == last, ..part }
+    });
+    parts.collect()
+}
+
+fn bar(
+    judged: &ImportedHistory,
+    proof: Option<&Proof>,
+    axis: &TimeAxis,
+    at: usize,
+    rect: Rect,
+    text: &str,
+    colour: usize,
+) -> OperationBar {
+    let operation: &Operation = &judged.history.operations[at];
+    let middle = rect.centre().y;
+    let width = text_width(text, FONT_PX);
+    let is_label_inside = width + LABEL_ROOM <= rect.width() + 0.1;
+    let x = if is_label_inside { rect.left + 8.0 } else { rect.right + 5.0 };
+    let fits = is_label_inside || x + width <= axis.right;
+    let label = Label::new(text, Point::new(x, middle + 4.0), Anchor::Start, FONT_PX);
+    let until = proof.and_then(|proof| judged.answered(proof));
+    OperationBar {
+        operation: at,
+        rect,
+        colour,
+        end: match operation.end {
+            End::Ok(_) => BarEnd::Answered,
+            End::Failed(_) => BarEnd::Failed,
+            End::Unknown => BarEnd::Unknown,
+        },
+        label: fits.then_some(label),
+        is_label_inside,
+        down: false,
+        is_culprit: proof.is_some_and(|proof| proof.operation == at),
+        is_unjudged: until.is_some_and(|until| operation.asked.event > until.event),
+    }
+}
+
+/// An arrow for each step of the proof whose operations are in view.
+fn arrows(proof: &Proof, bars: &[OperationBar]) -> Vec<ProofLine> {
+    let rect = |at: usize| {
+        let mut parts = bars.iter().filter(|bar| bar.operation == at).map(|bar| bar.rect);
+        let first = parts.next()?;
+        Some(parts.fold(first, |whole, part| Rect { right: part.right, ..whole }))
+    };
+    let lines = proof.steps.iter().zip(1..).filter_map(|(step, number)| {
+        let (from, to) = (rect(step.answered)?, rect(step.asked)?);
+        let turn = from.right + (to.left - from.right).max(0.0) * 0.7;
+        let (start, end) = (from.centre().y, to.centre().y);
+        // The line leaves on the side of the other lane, and beside the bars of its own.
+        let side = if end < start { -HALF } else { HALF };
+        let end = if end == start { start + side } else { end };
+        let points = [
+            Point::new(from.right, start + side),
+            Point::new(turn, start + side),
+            Point::new(turn, end),
+            Point::new(to.left, end),
+        ];
+        Some(ProofLine { points, number })
+    });
+    lines.collect()
+}

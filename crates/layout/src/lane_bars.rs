@@ -1,0 +1,336 @@
+//! Bars on the lanes of the space-time diagram: operations of clients from question to answer, and
+//! what nodes hold. Each value has one colour and texture wherever it is.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_judge::operation::{Action, Update, Value};
+use splitbrain_judge::verdict::{Precedence, Reason};
+use splitbrain_presentation::lanes::{ClientOperation, HeldSpan, Lanes, OperationEnd, value_text};
+use splitbrain_sim::time::Time;
+
+use crate::axes::Axes;
+use crate::label_placer::{Anchor, Label};
+use crate::lane_crowd::{bands, is_crowded};
+use crate::{Point, Rect, text_width};
+
+/// Half of the height of an operation's bar, if lanes are far enough apart.
+const HALF: f64 = 12.0;
+const HELD_HALF: f64 = 5.0;
+const LABELLED_HALF: f64 = 9.0;
+const FONT_PX: f64 = 12.0;
+const WIDTH_MIN: f64 = 3.0;
+/// The number of values that have a colour of their own. All others are grey.
+pub const COLOURS: usize = 5;
+
+/// The values with a colour, in order of appearance: the first has colour 1.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Palette(Vec<i64>);
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct OperationBar {
+    /// The position of the operation in the history.
+    pub operation: usize,
+    pub rect: Rect,
+    /// 0 is grey.
+    pub colour: usize,
+    pub end: BarEnd,
+    pub label: Option<Label>,
+    /// The label stands on the bar, not beside it.
+    pub is_label_inside: bool,
+    /// Whether time runs down.
+    pub down: bool,
+    /// No order explains this answer.
+    pub is_culprit: bool,
+    /// The operation began after such an answer, and is not judged.
+    pub is_unjudged: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BarEnd {
+    Answered,
+    /// It has not happened and never will.
+    Failed,
+    /// Nobody knows whether it happened, or will.
+    Unknown,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct HeldBar {
+    pub rect: Rect,
+    pub colour: usize,
+    pub term: Option<u32>,
+    pub is_belief: bool,
+    pub label: Option<Label>,
+}
+
+/// A line from an answer to a later question, with its number.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ProofLine {
+    pub points: [Point; 4],
+    pub number: usize,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct LaneBars {
+    pub operations: Vec<OperationBar>,
+    /// Bands in place of bars that can't be told apart.
+    pub crowd: Vec<Rect>,
+    pub held: Vec<HeldBar>,
+    pub proof: Vec<ProofLine>,
+}
+
+impl OperationBar {
+    /// The lines that mark question and answer.
+    pub fn end_lines(&self) -> ([Point; 2], [Point; 2]) {
+        let Rect { left, top, right, bottom } = self.rect;
+        let corner = Point::new;
+        if self.down {
+            ([corner(left, top), corner(right, top)], [corner(right, bottom), corner(left, bottom)])
+        } else {
+            ([corner(left, top), corner(left, bottom)], [corner(right, top), corner(right, bottom)])
+        }
+    }
+}
+
+impl Palette {
+    pub fn of(lanes: &Lanes) -> Palette {
+        let mut seen: Vec<(u32, i64)> = Vec::new();
+        let written = lanes.operations.iter().filter_map(|one| match one.access.action {
+            Action::Write(value) => Some((one.asked.event, value?)),
+            action @ Action::Update(..) => Some((one.answered()?.event, action.result()?)),
+            Action::Read(_) => None,
+        });
+        seen.extend(written);
+        let held = lanes.held.iter();
+        seen.extend(held.filter_map(|span| Some((span.from.event, span.holding.value?))));
+        seen.sort_by_key(|(event, _)| *event);
+        let mut values = Vec::new();
+        for (_, value) in seen {
+            if !values.contains(&value) {
+                values.push(value);
+            }
+        }
+        values.truncate(COLOURS);
+        Palette(values)
+    }
+
+    pub fn colour(&self, value: Value) -> usize {
+        let place = self.0.iter().position(|known| Some(*known) == value);
+        place.map_or(0, |place| place + 1)
+    }
+}
+
+/// What a diagram shows of the lanes.
+pub struct Shown<'a> {
+    pub lanes: &'a Lanes,
+    pub lang: Lang,
+    /// Answers after this time are not told yet.
+    pub until: Option<Time>,
+    /// The operation that no order explains, and why, if that has happened.
+    pub broken: Option<(usize, &'a Reason)>,
+    /// More bars than that are drawn as bands, even if they could be told apart.
+    pub bars_max: Option<usize>,
+}
+
+/// Draws what of the lanes is within the axes.
+pub fn draw(axes: &Axes, shown: &Shown) -> LaneBars {
+    // Colours mean one thing: where they stand for terms, values have none.
+    let has_terms = shown.lanes.held.first().is_some_and(|span| span.holding.term.is_some());
+    let palette = if has_terms { Palette::default() } else { Palette::of(shown.lanes) };
+    let operations = shown.lanes.operations.iter().enumerate();
+    let operations =
+        operations.filter_map(|(place, one)| operation_bar(axes, shown, &palette, place, one));
+    let held = shown.lanes.held.iter();
+    let held = held.filter_map(|span| held_bar(axes, shown, &palette, span));
+    let (operations, crowd) = told_apart(axes, shown, operations.collect());
+    LaneBars { operations, crowd, held: held.collect(), proof: proof(axes, shown) }
+}
+
+/// The bars that can be told apart, and bands for the others. Those of the proof stay bars.
+fn told_apart(
+    axes: &Axes,
+    shown: &Shown,
+    bars: Vec<OperationBar>,
+) -> (Vec<OperationBar>, Vec<Rect>) {
+    let length = |bar: &OperationBar| {
+        if axes.down { bar.rect.height() } else { bar.rect.width() }
+    };
+    let are_few = shown.bars_max.is_none_or(|most| bars.len() <= most);
+    if are_few && !is_crowded(bars.len(), bars.iter().map(length).sum()) {
+        return (bars, Vec::new());
+    }
+    let mut of_proof = Vec::new();
+    if let Some((culprit, reason)) = shown.broken {
+        of_proof.push(culprit);
+        if let Reason::BothBefore(steps) = reason {
+            of_proof.extend(
+                steps.iter().flat_map(|step| step.answered.into_iter().chain([step.asked])),
+            );
+        }
+    }
+    let (bars, others): (Vec<OperationBar>, Vec<OperationBar>) =
+        bars.into_iter().partition(|bar| of_proof.contains(&bar.operation));
+    (bars, bands(others.into_iter().map(|bar| bar.rect), axes.down))
+}
+
+fn operation_bar(
+    axes: &Axes,
+    shown: &Shown,
+    palette: &Palette,
+    place: usize,
+    operation: &ClientOperation,
+) -> Option<OperationBar> {
+    if shown.until.is_some_and(|until| operation.asked.time > until) {
+        return None;
+    }
+    let (answered, has_failed) = match operation.end {
+        OperationEnd::Answered(at) => (Some(at.time), false),
+        OperationEnd::Failed(at) => (Some(at.time), true),
+        OperationEnd::Open | OperationEnd::Abandoned(_) => (None, false),
+    };
+    let answered = answered.filter(|at| shown.until.is_none_or(|until| *at <= until));
+    let from = axes.along(operation.asked.time);
+    let to = answered.map_or(axes.end, |at| axes.along(at).max(from + WIDTH_MIN));
+    if to < axes.start || from > axes.end {
+        return None;
+    }
+    let (from, to) = (from.max(axes.start), to.min(axes.end));
+    let lane = axes.across(operation.client.index());
+    let half = HALF.min(axes.lane_gap() * 0.4);
+    let rect = axes.rect((from, to), (lane - half, lane + half));
+    let (text, value) = text_of(shown.lanes, operation, answered.is_some());
+    let (label, is_label_inside) = label(axes, &text, &rect, to);
+    let broken_at = shown.broken.and_then(|(at, _)| shown.lanes.operations[at].answered());
+    let is_culprit = shown.broken.is_some_and(|(at, _)| at == place);
+    Some(OperationBar {
+        operation: place,
+        rect,
+        colour: palette.colour(value),
+        end: match answered {
+            Some(_) if has_failed => BarEnd::Failed,
+            Some(_) => BarEnd::Answered,
+            None => BarEnd::Unknown,
+        },
+        label,
+        is_label_inside,
+        down: axes.down,
+        is_culprit,
+        is_unjudged: broken_at.is_some_and(|broken| operation.asked.time > broken.time),
+    })
+}
+
+/// What was asked and told, as it stands on a bar, and the value that gives the bar its colour.
+pub fn text_of(lanes: &Lanes, operation: &ClientOperation, is_answered: bool) -> (String, Value) {
+    let has_failed = matches!(operation.end, OperationEnd::Failed(_));
+    let (text, value) = match operation.access.action {
+        Action::Read(_) if is_answered && has_failed => (String::from("→?"), None),
+        Action::Write(value) => (format!("←{}", value_text(value)), value),
+        Action::Read(found) if is_answered => (format!("→{}", value_text(found)), found),
+        Action::Read(_) => (String::from("→"), None),
+        Action::Update(update, _) if !is_answered => (update_text(update), None),
+        action @ Action::Update(update, _) => {
+            let value = action.result();
+            (format!("{}→{}", update_text(update), value_text(value)), value)
+        }
+    };
+    (format!("{}{text}", lanes.key_name(operation.access.key)), value)
+}
+
+fn update_text(update: Update) -> String {
+    match update {
+        Update::Add(addend) => format!("+{addend}"),
+        Update::Swap { from, to } => format!(" {from}⇄{to}"),
+    }
+}
+
+/// The text on the bar if it fits, else after its end. Where time runs down there is no room beside
+/// a lane.
+fn label(axes: &Axes, text: &str, rect: &Rect, end: f64) -> (Option<Label>, bool) {
+    let width = text_width(text, FONT_PX);
+    let middle = rect.top + rect.height() / 2.0 + 4.0;
+    if axes.down {
+        let at = Point::new(rect.left + rect.width() / 2.0, rect.top + 14.0);
+        let fits = rect.height() >= 18.0 && width <= rect.width() + 8.0;
+        return (fits.then(|| Label::new(text, at, Anchor::Middle, FONT_PX)), true);
+    }
+    if width + 18.0 <= rect.width() {
+        let left = behind_breaks(axes, rect.left + 14.0, width);
+        let label = Label::new(text, Point::new(left, middle), Anchor::Start, FONT_PX);
+        return ((left + width <= rect.right).then_some(label), true);
+    }
+    let fits = end + width + 6.0 <= axes.end;
+    let at = Point::new(rect.right + 4.0, middle);
+    (fits.then(|| Label::new(text, at, Anchor::Start, FONT_PX)), false)
+}
+
+/// Where a text of this width is not cut by a stretch that is left out.
+fn behind_breaks(axes: &Axes, left: f64, width: f64) -> f64 {
+    let breaks = axes.breaks(Lang::En).into_iter();
+    breaks.fold(
+        left,
+        |left, (from, to, _)| {
+            if left < to && left + width > from { to + 6.0 } else { left }
+        },
+    )
+}
+
+fn held_bar(axes: &Axes, shown: &Shown, palette: &Palette, span: &HeldSpan) -> Option<HeldBar> {
+    let is_known = |time: &Time| shown.until.is_none_or(|until| *time <= until);
+    if !is_known(&span.from.time) {
+        return None;
+    }
+    // What has not ended yet goes on under the playhead.
+    let to = span.end().filter(is_known).map_or(axes.end, |to| axes.along(to)).min(axes.end);
+    let from = axes.along(span.from.time).max(axes.start);
+    if to <= from {
+        return None;
+    }
+    let lane = axes.across(span.node.index());
+    let text = span.holding.text.get(shown.lang);
+    let is_labelled = shown.lanes.is_named(span);
+    let half = if is_labelled { LABELLED_HALF } else { HELD_HALF };
+    let half = half.min(axes.lane_gap() * 0.3);
+    let rect = axes.rect((from, to), (lane - half, lane + half));
+    let label = match span.holding.term {
+        // Beside its bar, the text would stand on the next term. Its number alone may fit.
+        Some(term) => {
+            let labels = [text, &term.to_string()].map(|text| label(axes, text, &rect, to));
+            labels.into_iter().find(|(label, is_inside)| *is_inside && label.is_some())
+        }
+        None => is_labelled.then(|| label(axes, text, &rect, to)),
+    };
+    Some(HeldBar {
+        rect,
+        colour: palette.colour(span.holding.value),
+        term: span.holding.term,
+        is_belief: span.holding.is_belief,
+        label: label.and_then(|(label, _)| label),
+    })
+}
+
+/// The two steps that contradict each other, each as a line along a lane and across to another.
+fn proof(axes: &Axes, shown: &Shown) -> Vec<ProofLine> {
+    let Some((_, Reason::BothBefore(steps))) = shown.broken else { return Vec::new() };
+    let lines = steps.iter().zip(1..);
+    lines.filter_map(|(step, number)| proof_line(axes, shown.lanes, step, number)).collect()
+}
+
+fn proof_line(axes: &Axes, lanes: &Lanes, step: &Precedence, number: usize) -> Option<ProofLine> {
+    let (earlier, later) = (&lanes.operations[step.answered?], &lanes.operations[step.asked]);
+    let from = axes.along(earlier.answered()?.time);
+    let to = axes.along(later.asked.time);
+    if from < axes.start || to > axes.end {
+        return None;
+    }
+    let half = HALF.min(axes.lane_gap() * 0.4);
+    let (start, end) = (axes.across(earlier.client.index()), axes.across(later.client.index()));
+    // The line leaves on the side of the other lane and turns half way to the question.
+    let side = if end < start { -half } else { half };
+    let turn = from + (to - from) * 0.5;
+    let points = [
+        axes.place(from, start + side),
+        axes.place(turn, start + side),
+        axes.place(turn, end - side * 0.2),
+        axes.place(to, end - side * 0.2),
+    ];
+    Some(ProofLine { points, number })
+}

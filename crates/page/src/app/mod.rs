@@ -1,0 +1,157 @@
+//! The root of the page: a view of the store, drawn anew after every message. Views whose data is
+//! the same are not drawn again.
+
+mod frame;
+pub mod full_page;
+pub mod modal;
+pub mod panels;
+pub mod pictures;
+pub mod ring;
+pub mod sides;
+
+use std::rc::Rc;
+
+use splitbrain_draw::memo::DrawQueueHandle;
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_presentation::player::Window;
+use splitbrain_scenario::comparison::ROWS_MAX;
+use yew::prelude::*;
+
+use crate::context::{DrawingCallbacks, UiContext};
+use crate::derived::DerivedState;
+use crate::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
+use crate::msg::{Msg, StoryMsg};
+use crate::store::StoreHandle;
+
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    pub store: StoreHandle,
+}
+
+pub struct App {
+    send: Callback<Msg>,
+    /// Puts a view into the queue of the store.
+    queued: Callback<Html, Html>,
+    /// One for every side that a scenario may have.
+    sides: [(DerivedState, DrawingCallbacks); ROWS_MAX],
+}
+
+const NO_WINDOW: Window = Window {
+    messages: Vec::new(),
+    marks: Vec::new(),
+    bands: Vec::new(),
+    crowded: false,
+    density: Vec::new(),
+};
+
+impl Component for App {
+    /// The model has changed.
+    type Message = ();
+    type Properties = AppProps;
+
+    fn create(ctx: &Context<App>) -> App {
+        let store = ctx.props().store.clone();
+        store.0.set_refresh(ctx.link().callback(|()| ()));
+        let sides = std::array::from_fn(|side| (DerivedState::default(), callbacks(&store, side)));
+        let mut app = App { send: sender(&store), queued: queued(&store), sides };
+        app.refresh(&store);
+        app
+    }
+
+    fn update(&mut self, ctx: &Context<App>, (): ()) -> bool {
+        self.refresh(&ctx.props().store);
+        true
+    }
+
+    fn view(&self, ctx: &Context<App>) -> Html {
+        let store = &ctx.props().store.0;
+        let (Some(platform), Some(surface)) = (store.platform(), store.surface()) else {
+            return Html::default();
+        };
+        let link = store.link();
+        let model = store.model();
+        let ui = UiContext {
+            lang: model.lang,
+            send: self.send.clone(),
+            platform,
+            surface,
+            draw_queue: DrawQueueHandle(model.has_script().then(|| self.queued.clone())),
+            editable: model.editable(),
+        };
+        frame::page(&ui, &model, link.as_ref(), &self.sides, lazy::loaded_views())
+    }
+}
+
+impl App {
+    /// Brings up to date what is derived from the model, as far as its chunks have loaded.
+    fn refresh(&mut self, store: &StoreHandle) {
+        let model = store.0.model();
+        for (side, (derived, _)) in self.sides.iter_mut().enumerate() {
+            derived.refresh(&model, side);
+            let Some(run) = model.runs.get(side) else { continue };
+            if let Some(ring) = RING.get() {
+                (ring.refresh)(&mut derived.ring, &model, run);
+            }
+            if let Some(lanes) = LANES.get() {
+                (lanes.refresh)(&mut derived.lanes, &model, run);
+            }
+            if let Some(logs) = LOGS.get() {
+                (logs.refresh)(&mut derived.logs, &model, run);
+            }
+            if let Some(full_page) = FULL_PAGE.get() {
+                (full_page.refresh)(derived, &model, run);
+            }
+        }
+        let history = model.imported_history.clone();
+        drop(model);
+        store.0.work(|has_time| {
+            self.sides.iter_mut().all(|(derived, _)| derived.ring.compare(has_time))
+                && !self.sides.iter().any(|(derived, _)| derived.lacks_rows())
+                && history.is_none_or(|page| page.borrow_mut().work(has_time))
+        });
+    }
+}
+
+fn queued(store: &StoreHandle) -> Callback<Html, Html> {
+    let store = store.clone();
+    Callback::from(move |view| store.0.queued(view))
+}
+
+fn sender(store: &StoreHandle) -> Callback<Msg> {
+    let store = store.clone();
+    Callback::from(move |msg| store.0.dispatch(msg))
+}
+
+/// The handlers of one side's drawings. Whoever acts on a side gives it the focus.
+fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
+    let focused = store.clone();
+    let send = Callback::from(move |msg| {
+        if focused.0.model().side != side {
+            focused.0.dispatch(Msg::SidePicked { side });
+        }
+        focused.0.dispatch(msg);
+    });
+    let viewed = store.clone();
+    let window = Callback::from(move |wanted: WindowRequest| {
+        let model = viewed.0.model();
+        let window = model.runs.get(side).map(|run| {
+            run.in_view.set((wanted.from, wanted.to));
+            run.player.borrow().window(wanted.from, wanted.to, wanted.marks_max)
+        });
+        Rc::new(window.unwrap_or(NO_WINDOW))
+    });
+    DrawingCallbacks {
+        on_node: send.reform(|(node, at)| Msg::NodeClicked { node, at }),
+        on_node_pointed: sender(store).reform(|node| Msg::Story(StoryMsg::NodePointed { node })),
+        on_message: send.reform(|(message, at)| Msg::MessageClicked { message, at }),
+        on_cut: send.reform(|side| Msg::CutDrawn { side }),
+        on_cut_link: send.reform(|(a, b)| Msg::LinkCut { a, b }),
+        on_key: ring::on_key(&send),
+        on_move: ring::on_move(&send),
+        on_ground: send.reform(|()| Msg::Deselected),
+        on_event: send.reform(|event| Msg::EventClicked { event }),
+        on_arrow: send.reform(|(message, at)| Msg::ArrowClicked { message, at }),
+        on_seek: sender(store).reform(|time| Msg::SoughtTo { time }),
+        window,
+    }
+}

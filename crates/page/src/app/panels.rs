@@ -1,0 +1,285 @@
+//! The panels, each with the part of the model that it is drawn from.
+
+use splitbrain_draw::memo::memo;
+use yew::prelude::*;
+
+use crate::app::pictures;
+use crate::context::{RenderContext, UiContext};
+use crate::controls::asked_for::asked_for;
+use crate::model::{LowerPane, Model, Run, Selection, Tab};
+use crate::msg::Msg;
+use crate::options::{Layer, View};
+use crate::panels::branches;
+use crate::panels::costs;
+use crate::panels::faults;
+use crate::panels::header;
+use crate::panels::inspector;
+use crate::panels::log;
+use crate::panels::properties;
+use crate::panels::rules;
+use crate::panels::setup;
+use crate::panels::stage;
+use crate::panels::story;
+use crate::panels::transport;
+use crate::panels::undo;
+use crate::panels::violations;
+use crate::strings;
+
+pub fn title(model: &Model, run: &Run) -> String {
+    let title = run.scenario.story.title.get(model.lang);
+    if title.is_empty() {
+        return run.cluster.protocol.get(model.lang).to_string();
+    }
+    title.to_string()
+}
+
+pub fn header(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    // The name of a script is already the title of its run.
+    let own = context.editor().map(|_| strings::editor::OWN_PROTOCOL);
+    memo(
+        header::header,
+        header::HeaderProps {
+            ui: ui.clone(),
+            protocol: ui.t(own.unwrap_or(run.cluster.protocol)).into(),
+            title: title(model, run).into(),
+            is_log: model.imported_trace.is_some(),
+            theme: model.theme,
+            layout: model.layout,
+            mode: model.story.mode,
+            tag: model.story.tag.get(ui.lang).to_string().into(),
+        },
+    )
+}
+
+pub fn story(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let experiment = model.story.facts.lesson.experiment;
+    let experiment = experiment.filter(|_| ui.editable && !model.story.is_changed());
+    memo(
+        story::story,
+        story::StoryProps {
+            ui: ui.clone(),
+            scenario: run.scenario.clone(),
+            narration: model.story.narration.clone(),
+            now: model.story.note,
+            title: title(model, run).into(),
+            experiment: experiment.map(|experiment| experiment.button),
+            more: context.editing(|views| views.challenge),
+        },
+    )
+}
+
+/// The author's note, until the run can be told. Empty if the notes are of another run.
+pub fn note_bar(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let story = &run.scenario.story;
+    if !model.story.is_original || !story.tells() {
+        return Html::default();
+    }
+    let note = story.notes.iter().rev().find(|note| note.at <= run.playhead.time);
+    let text = note.map_or(&story.summary, |note| &note.text);
+    html! {
+        <section class="told-note" aria-label={ui.t(strings::STORY)}>
+            <p>{ text.get(ui.lang).to_string() }</p>
+        </section>
+    }
+}
+
+pub fn violations(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, derived, .. } = *context;
+    memo(
+        violations::violations,
+        violations::ViolationsProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            violations: derived.violations.clone(),
+            applied: run.playhead.applied,
+        },
+    )
+}
+
+pub fn rules(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let panel = memo(
+        rules::rules,
+        rules::RulesProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            scenario: run.scenario.clone(),
+            shown: model.rule_shown,
+        },
+    );
+    let is_asked_for = model.tab == Tab::Rules && model.rule_shown.is_none();
+    asked_for("rules", &ui.platform, is_asked_for, panel)
+}
+
+pub fn setup(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    html! {
+        <>
+            {
+                memo(setup::setup, setup::SetupProps {
+                    ui: ui.clone(),
+                    cluster: run.cluster.clone(),
+                    scenario: run.scenario.clone(),
+                })
+            }
+            {
+                setup::caveats(&setup::CaveatsProps {
+                    ui: ui.clone(),
+                    cluster: run.cluster.clone(),
+                })
+            }
+        </>
+    }
+}
+
+pub fn faults(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let panel = faults::faults(faults::FaultsProps {
+        ui: ui.clone(),
+        cluster: run.cluster.clone(),
+        scenario: run.script().clone(),
+        fault_effects: derived.fault_effects.clone(),
+        requests_left_out: run.script_mapping.requests_left_out.clone(),
+        labels: derived.fault_labels.clone(),
+        undo: undo::undo(context),
+        redo: undo::redo(context),
+    });
+    asked_for("faults", &ui.platform, model.tab == Tab::Faults, panel)
+}
+
+pub fn branches(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    memo(
+        branches::branches,
+        branches::BranchesProps { ui: ui.clone(), branches: model.branches.clone() },
+    )
+}
+
+pub fn inspector(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let selected = match model.selection {
+        Selection::Node(node) => Some(node),
+        Selection::Event(_) => derived.event_node,
+        _ => None,
+    };
+    memo(
+        inspector::inspector,
+        inspector::InspectorProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            nodes: derived.nodes.clone(),
+            selected,
+        },
+    )
+}
+
+pub fn properties(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    memo(
+        properties::property_list,
+        properties::PropertiesProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            scenario: run.scenario.clone(),
+            properties: derived.properties.clone(),
+            shown: model.violation_shown,
+            culprits: derived.culprits.clone(),
+            // The editor has a button of its own for that.
+            may_search: ui.editable && context.editor().is_none(),
+        },
+    )
+}
+
+pub fn costs(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, derived, .. } = *context;
+    let Some(costs) = derived.costs.clone() else { return Html::default() };
+    memo(costs::costs, costs::CostsProps { ui: ui.clone(), cluster: run.cluster.clone(), costs })
+}
+
+pub fn log(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let selected = match model.selection {
+        Selection::Event(event) => Some(event),
+        _ => None,
+    };
+    memo(
+        log::log,
+        log::LogProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            page: derived.log.clone(),
+            applied: run.playhead.applied,
+            selected,
+            culprits: derived.culprits.clone(),
+            found: model.found(),
+        },
+    )
+}
+
+pub fn palette(ui: &UiContext, model: &Model) -> Html {
+    memo(stage::palette, stage::PaletteProps { ui: ui.clone(), tool: model.tool })
+}
+
+pub fn legend(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    memo(stage::legend, stage::LegendProps { ui: ui.clone(), cluster: run.cluster.clone() })
+}
+
+pub fn lower_pane_switch(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, derived, .. } = *context;
+    let panes = [
+        (LowerPane::Comparison, strings::ring::COMPARISON),
+        (LowerPane::Diagram, strings::DIAGRAM),
+        (LowerPane::Log, strings::LOG),
+    ];
+    let has_ring = derived.ring.picture.is_some();
+    let offered = panes.into_iter().filter(|(pane, _)| has_ring || *pane != LowerPane::Comparison);
+    let panes = offered.map(|(pane, label)| {
+        html! {
+            <button
+                type="button" aria-pressed={(pane == model.lower_pane).to_string()}
+                onclick={ui.on_click(Msg::LowerPanePicked { pane })}
+            >
+                { ui.t(label) }
+            </button>
+        }
+    });
+    html! {
+        <div class="segmented" role="group" aria-label={ui.t(strings::VIEWS)}>{ for panes }</div>
+    }
+}
+
+pub fn transport(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let embedded = model.options.embed && model.layer() != Layer::Full;
+    let open_full = model.options.embed.then(|| {
+        let address = ui.platform.address();
+        format!("{address}?t={}#{}", run.playhead.time, context.payload()).into()
+    });
+    let open_full: Option<AttrValue> = open_full;
+    memo(
+        transport::transport,
+        transport::TransportProps {
+            ui: ui.clone(),
+            playing: model.playing,
+            time: run.playhead.time,
+            until: model.end_of(run),
+            unit: run.cluster.unit,
+            speed: model.speed,
+            pace: model.story.is_story().then_some(model.story.pace),
+            layout: model.layout,
+            embedded,
+            open_full,
+            scrubber: pictures::scrubber(context),
+            simulating: !run.finished,
+        },
+    )
+}
+
+/// Whether the view options ask for a diagram or a table in place of the picture.
+pub fn shows_no_picture(model: &Model) -> bool {
+    matches!(model.options.view, View::Spacetime | View::Table)
+}

@@ -1,0 +1,239 @@
+//! The drawings with the data they are drawn from, and the menu and button over them.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::cluster::{self, ClusterProps};
+use splitbrain_draw::memo::memo;
+use splitbrain_draw::scrubber::{self, ScrubberProps};
+use splitbrain_draw::spacetime::lane_layer::LaneLayer;
+use splitbrain_draw::spacetime::{SpacetimeProps, spacetime};
+use splitbrain_draw::violation_shares::violation_shares;
+use splitbrain_presentation::player::MessageEnd;
+use splitbrain_sim::time::Time;
+use yew::prelude::*;
+
+use crate::context::RenderContext;
+use crate::controls::icon::{Icon, picture};
+use crate::model::{Layout, Model, Run, Selection, Tool};
+use crate::msg::Msg;
+use crate::panels::menu::{MenuProps, Subject, act_menu};
+use crate::panels::ring_tools;
+use crate::strings;
+use crate::strings::faults::node_name;
+use crate::strings::rounds::in_words;
+
+/// Space in pixels at the upper and lower edge: palette and legend are outside of the drawing, only
+/// the hint of a tool is over it.
+const INSETS: (f64, f64) = (20.0, 10.0);
+/// A diagram leaves this part of a run's length free after its last event.
+const ROOM_AFTER: u64 = 8;
+/// A run that ends at once is still shown for so long.
+const END_MIN: Time = Time(40_000);
+
+pub fn cluster(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+    let told = model.story.picture.as_ref().filter(|(at, _)| *at == run.playhead);
+    let told = told.filter(|_| context.has_focus()).map(|(_, picture)| picture);
+    let Some(picture) = told.or(derived.picture.as_ref()) else { return Html::default() };
+    let in_chinese = match ui.lang {
+        Lang::En => None,
+        Lang::Zh => run.cluster.in_chinese(picture).map(Rc::new),
+    };
+    let picture = in_chinese.as_ref().unwrap_or(picture);
+    let (selected_node, selected_message) = match model.selection {
+        Selection::Node(node) => (Some(node), None),
+        Selection::Message(message) if context.has_focus() => (None, Some(message)),
+        Selection::Nothing | Selection::Event(_) | Selection::Message(_) => (None, None),
+    };
+    let props = yew::props!(ClusterProps {
+        surface: ui.surface.clone(),
+        lang: ui.lang,
+        cluster: run.cluster.clone(),
+        picture: picture.clone(),
+        named: model.story.named.clone(),
+        selected_node,
+        selected_message,
+        cutting: model.tool == Tool::Cut && ui.editable,
+        tells_roles: model.story.is_story(),
+        still: model.reduced_motion(),
+        insets: INSETS,
+        on_node: callbacks.on_node.clone(),
+        on_node_pointed: model.story.is_story().then(|| callbacks.on_node_pointed.clone()),
+        on_message: callbacks.on_message.clone(),
+        on_cut: callbacks.on_cut.clone(),
+        on_cut_link: callbacks.on_cut_link.clone(),
+        on_ground: callbacks.on_ground.clone(),
+    });
+    let canvas = html! {
+        <div class="canvas">
+            { ui.draw_queue.draw(cluster::cluster(props)) }
+        </div>
+    };
+    if derived.logs.logs.is_none() || model.layout == Layout::Narrow {
+        return canvas;
+    }
+    html! { <div class="beside-logs">{ canvas }{ logs(context) }</div> }
+}
+
+/// The logs of the servers, for protocols that replicate one.
+pub fn logs(context: &RenderContext) -> Html {
+    context.loaded.logs.map_or_else(Html::default, |logs| logs(context))
+}
+
+pub fn diagram(context: &RenderContext) -> Html {
+    diagram_called(context, context.ui.t(strings::DIAGRAM).into())
+}
+
+/// The diagram with a name of its own, for pages with several.
+pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, side, .. } = *context;
+    let whole = model.end_of(run);
+    let until = end_of_events(model).unwrap_or(whole).min(whole);
+    let (selected, selected_message) = match model.selection {
+        Selection::Event(event) if context.has_focus() => (Some(event), None),
+        Selection::Message(message) if context.has_focus() => (None, Some(message)),
+        _ => (None, None),
+    };
+    // As in the picture, messages light up where play waits.
+    let told = model.story.picture.as_ref().filter(|_| context.has_focus());
+    let props = yew::props!(SpacetimeProps {
+        surface: ui.surface.clone(),
+        draw_queue: ui.draw_queue.clone(),
+        lang: ui.lang,
+        cluster: run.cluster.clone(),
+        until,
+        scale: model.story.scale(),
+        hides_future: model.story.hides_future(),
+        named: model.story.named.clone(),
+        told: told.map(|_| model.story.messages.clone()),
+        time: run.playhead.time.min(until),
+        window: callbacks.window.clone(),
+        revision: derived.marks.revision,
+        selected,
+        selected_message,
+        cone: derived.cone.clone(),
+        culprits: derived.culprit_events.clone(),
+        found: model.found(),
+        faults: derived.marks.faults.clone(),
+        lanes: lane_layer(context, selected),
+        down: model.layout == Layout::Narrow,
+        id: format!("spacetime-{side}"),
+        on_event: callbacks.on_event.clone(),
+        on_message: callbacks.on_arrow.clone(),
+        on_seek: callbacks.on_seek.clone(),
+    });
+    html! {
+        <section class="time" aria-label={name}>
+            { context.loaded.lanes.map(|views| (views.verdicts)(context)).unwrap_or_default() }
+            { ui.draw_queue.draw(spacetime(props)) }
+        </section>
+    }
+}
+
+/// What the diagram draws on the lanes of this side; nothing until that has loaded.
+fn lane_layer(context: &RenderContext, selected: Option<u32>) -> Option<LaneLayer> {
+    let state = &context.derived.lanes;
+    Some(LaneLayer {
+        draw: context.loaded.lanes?.layer,
+        judged: state.judged.clone()?,
+        explained: state.explained,
+        shows_order: context.model.shows_order,
+        is_script: context.model.has_script(),
+        selected,
+        on_event: context.callbacks.on_event.clone(),
+    })
+}
+
+/// The time soon after the last event of all sides: diagrams leave out what is empty after it.
+/// `None` while a run is simulated.
+fn end_of_events(model: &Model) -> Option<Time> {
+    let last = |run: &Run| run.player.borrow().outline(run.events.checked_sub(1)?);
+    let last = model.runs.iter().filter_map(last).map(|event| event.time).max()?;
+    let end = last + last.us() / ROOM_AFTER;
+    model.finished().then_some(end.max(END_MIN))
+}
+
+pub fn strip(context: &RenderContext) -> Html {
+    let strip = context.model.explorer.strip.clone().filter(|_| context.has_focus());
+    let Some(strip) = strip else { return Html::default() };
+    memo(violation_shares, (context.run.until(), context.ui.lang, strip))
+}
+
+pub fn scrubber(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+    scrubber::scrubber(yew::props!(ScrubberProps {
+        surface: ui.surface.clone(),
+        lang: ui.lang,
+        until: model.end_of(run),
+        time: run.playhead.time,
+        unit: run.cluster.unit,
+        scale: model.story.scale(),
+        simulated: run.simulated,
+        faults: derived.marks.fault_times.clone(),
+        notes: model.story.note_times(),
+        violations: derived.marks.violation_times.clone(),
+        strip: context.editing(|views| views.strip),
+        on_seek: callbacks.on_seek.clone()
+    }))
+}
+
+/// The open menu beside the clicked node or message.
+pub fn menu(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let Some(menu) = model.menu else { return Html::default() };
+    let (title, subject) = match menu.of {
+        Selection::Node(node) => {
+            let Some(picture) = &derived.picture else { return Html::default() };
+            let Some(look) = picture.nodes.get(node.index()) else { return Html::default() };
+            let cut_off = picture.cuts.iter().any(|(a, b)| *a == node || *b == node);
+            let askable = run.cluster.askable.contains(&node);
+            let ring = derived.ring.picture.as_ref();
+            let member = ring.map(|ring| ring_tools::is_member(ring, node));
+            let (status, slow) = (look.status, look.slow);
+            let subject = Subject::Node { node, status, slow, cut_off, askable, member };
+            (node_name(&run.cluster, node), subject)
+        }
+        Selection::Message(id) => {
+            let Some(message) = run.player.borrow().message(id) else { return Html::default() };
+            let over = match message.end {
+                MessageEnd::InFlight { .. } => None,
+                MessageEnd::Delivered { at, .. } | MessageEnd::Lost { at, .. } => Some(at),
+            };
+            let now = run.playhead.time;
+            let in_flight = message.sent_at <= now && over.is_none_or(|over| over > now);
+            let subject = Subject::Message { name: message.name, in_flight };
+            (in_words(&message.label, ui.lang), subject)
+        }
+        Selection::Nothing | Selection::Event(_) => return Html::default(),
+    };
+    act_menu(MenuProps { ui: ui.clone(), title: title.into(), subject, at: menu.at })
+}
+
+pub fn play_overlay(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let idle = !model.playing;
+    html! {
+        <>
+            <button
+                type="button" class={classes!("overlay", idle.then_some("idle"))}
+                aria-label={ui.t(strings::CLICK_TO_PLAY)} onclick={ui.on_click(Msg::PlayToggled)}
+            >
+                if idle {
+                    <span class="tbtn play">{ picture(Icon::Play) }</span>
+                }
+            </button>
+            <a class="open-full corner" href={full_address(context)} target="_blank"
+                rel="noopener"
+            >
+                { ui.t(strings::OPEN_FULL) }
+            </a>
+        </>
+    }
+}
+
+/// The address of the full page with this run at this moment.
+fn full_address(context: &RenderContext) -> String {
+    let RenderContext { ui, run, .. } = *context;
+    format!("{}?t={}#{}", ui.platform.address(), run.playhead.time, context.payload())
+}

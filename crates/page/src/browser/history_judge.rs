@@ -1,0 +1,68 @@
+//! Judges the weaker promises to the clients of an imported history in a worker: that may take
+//! seconds, in which the page goes on.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
+
+use crate::browser::explorer::{SCRIPT, addresses};
+use crate::browser::worker::{FAILED, HISTORY, READY};
+use crate::imported_history::HistoryMsg;
+use crate::msg::Msg;
+use crate::store::Store;
+
+thread_local! {
+    /// Only the latest request is of interest.
+    static WORKER: RefCell<Option<Worker>> = const { RefCell::new(None) };
+}
+
+/// Sends the reply to the store; an empty one if no worker can judge, so that the page does it.
+pub fn judge(store: &Rc<Store>, request: String) {
+    stop();
+    let worker = start(store, request);
+    if worker.is_none() {
+        reply(store, "");
+    }
+    WORKER.set(worker);
+}
+
+fn stop() {
+    if let Some(worker) = WORKER.take() {
+        worker.terminate();
+    }
+}
+
+fn reply(store: &Rc<Store>, text: &str) {
+    let reply = text.to_string();
+    store.dispatch(Msg::ImportedHistory(HistoryMsg::LevelsJudged { reply }));
+}
+
+fn start(store: &Rc<Store>, request: String) -> Option<Worker> {
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    let worker = Worker::new_with_options(SCRIPT, &options).ok()?;
+    let (target, judged) = (worker.clone(), store.clone());
+    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        match event.data().as_string().as_deref() {
+            Some(READY) => {
+                let _ = target.post_message(&JsValue::from_str(&format!("{HISTORY}{request}")));
+            }
+            text => {
+                stop();
+                reply(&judged, text.filter(|text| *text != FAILED).unwrap_or_default());
+            }
+        }
+    });
+    worker.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
+    let judged = store.clone();
+    let on_error = Closure::<dyn Fn()>::new(move || {
+        stop();
+        reply(&judged, "");
+    });
+    worker.set_onerror(Some(on_error.into_js_value().unchecked_ref()));
+    worker.post_message(&JsValue::from_str(&addresses()?)).ok()?;
+    Some(worker)
+}

@@ -1,0 +1,73 @@
+//! Positions and sizes of elements, for the drawings.
+
+use std::any::Any;
+
+use splitbrain_draw::surface::{Local, Surface};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, HtmlElement, MouseEvent, PointerEvent, ResizeObserver};
+use yew::{Callback, NodeRef};
+
+pub struct BrowserSurface;
+
+impl Surface for BrowserSurface {
+    fn local(&self, element: &NodeRef, event: &MouseEvent) -> Local {
+        let Some(element) = element.cast::<Element>() else { return Local::default() };
+        let bounds = element.get_bounding_client_rect();
+        let times = magnified(&element, bounds.width());
+        Local {
+            x: (f64::from(event.client_x()) - bounds.left()) / times,
+            y: (f64::from(event.client_y()) - bounds.top()) / times,
+            width: bounds.width() / times,
+            height: bounds.height() / times,
+        }
+    }
+
+    fn capture(&self, element: &NodeRef, event: &PointerEvent) {
+        if let Some(element) = element.cast::<Element>() {
+            // Fails only if the pointer is gone already.
+            let _ = element.set_pointer_capture(event.pointer_id());
+        }
+    }
+
+    fn watch_size(&self, element: &NodeRef, on_size: Callback<(f64, f64)>) -> Box<dyn Any> {
+        let Some(element) = element.cast::<Element>() else { return Box::new(()) };
+        let watched = element.clone();
+        let emit = on_size.clone();
+        let changed = Closure::<dyn Fn()>::new(move || {
+            emit.emit(inner_size(&watched));
+        });
+        on_size.emit(inner_size(&element));
+        let Ok(observer) = ResizeObserver::new(changed.as_ref().unchecked_ref()) else {
+            return Box::new(());
+        };
+        observer.observe(&element);
+        Box::new(SizeObserver { observer, _changed: changed })
+    }
+}
+
+fn inner_size(element: &Element) -> (f64, f64) {
+    let bounds = element.get_bounding_client_rect();
+    let times = magnified(element, bounds.width());
+    (bounds.width() / times, bounds.height() / times)
+}
+
+/// How many times larger than laid out the element is drawn. A presentation magnifies the picture.
+fn magnified(element: &Element, drawn: f64) -> f64 {
+    let laid_out = element.dyn_ref::<HtmlElement>().map_or(0, HtmlElement::offset_width);
+    let times = drawn / f64::from(laid_out.max(1));
+    // Widths that are laid out are whole numbers.
+    if laid_out > 0 && times > 1.1 { times } else { 1.0 }
+}
+
+/// Observes the size of an element until it is dropped.
+struct SizeObserver {
+    observer: ResizeObserver,
+    _changed: Closure<dyn Fn()>,
+}
+
+impl Drop for SizeObserver {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}

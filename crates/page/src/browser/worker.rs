@@ -1,0 +1,68 @@
+//! The program in a worker: it has no document and carries out one search.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use splitbrain_presentation::search_job::Report;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
+
+use crate::browser::time_slices::TimeSlices;
+use crate::explorer::engine::Engine;
+use crate::imported_history::open::judge_levels;
+use crate::lazy::EXPLORE;
+
+/// The time between two reports.
+const SLICE_MS: f64 = 100.0;
+/// Messages from the page besides its request.
+pub const PAUSE: &str = "pause";
+pub const RESUME: &str = "resume";
+/// Begins the request to judge an imported history.
+pub const HISTORY: &str = "history ";
+/// Messages to the page besides reports.
+pub const READY: &str = "ready";
+pub const FAILED: &str = "failed";
+
+pub fn serve() {
+    let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return };
+    // The chunk with the search also writes reports as text.
+    EXPLORE.file.fetch(move |_| match EXPLORE.get() {
+        Some(engine) => listen(scope, engine),
+        None => post(&scope, FAILED),
+    });
+}
+
+fn listen(scope: DedicatedWorkerGlobalScope, engine: &'static Engine) {
+    let slices: RefCell<Option<Rc<TimeSlices>>> = RefCell::new(None);
+    let replies = scope.clone();
+    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+        let text = event.data().as_string().unwrap_or_default();
+        if let Some(request) = text.strip_prefix(HISTORY) {
+            let (scope, request) = (replies.clone(), request.to_string());
+            judge_levels(request, move |reply| post(&scope, &reply.unwrap_or(FAILED.into())));
+            return;
+        }
+        let running = slices.borrow().clone();
+        match (running, text.as_str()) {
+            (Some(slices), PAUSE) => slices.set_paused(true),
+            (Some(slices), RESUME) => slices.set_paused(false),
+            _ => {
+                let Some(request) = (engine.read_request)(&text) else { return };
+                let scope = replies.clone();
+                let on_report = Rc::new(move |report: Option<Report>| match report {
+                    Some(report) => post(&scope, &(engine.write_report)(&report)),
+                    None => post(&scope, FAILED),
+                });
+                *slices.borrow_mut() = Some(TimeSlices::begin(request, SLICE_MS, on_report));
+            }
+        }
+    });
+    scope.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
+    post(&scope, READY);
+}
+
+fn post(scope: &DedicatedWorkerGlobalScope, text: &str) {
+    // Posting text does not fail.
+    let _ = scope.post_message(&JsValue::from_str(text));
+}

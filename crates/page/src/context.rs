@@ -1,0 +1,251 @@
+//! What every view is drawn from: the language, a way to send messages, the platform, the model
+//! with what is derived from it, and the views of those chunks that have loaded.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_draw::cluster::Pressed;
+use splitbrain_draw::memo::DrawQueueHandle;
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_draw::spacetime::lane_layer::LaneLayerProps;
+use splitbrain_draw::surface::SurfaceHandle;
+use splitbrain_layout::drag_preview::Plan;
+use splitbrain_presentation::player::{LocalizedText, Window};
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+use yew::prelude::*;
+
+use crate::derived::DerivedState;
+use crate::model::{Model, Problem, Run};
+use crate::msg::Msg;
+use crate::platform::PlatformHandle;
+
+/// What views need besides their data. Equal as long as language and permissions stay the same, so
+/// that a view with the same data is not drawn again.
+#[derive(Clone, PartialEq)]
+pub struct UiContext {
+    pub lang: Lang,
+    pub send: Callback<Msg>,
+    pub platform: PlatformHandle,
+    pub surface: SurfaceHandle,
+    pub draw_queue: DrawQueueHandle,
+    pub editable: bool,
+}
+
+/// All that a view of one run may be drawn from.
+pub struct RenderContext<'a> {
+    pub ui: &'a UiContext,
+    pub model: &'a Model,
+    pub run: &'a Run,
+    /// The run's position among the sides of the scenario.
+    pub side: usize,
+    pub derived: &'a DerivedState,
+    pub callbacks: &'a DrawingCallbacks,
+    pub link: Option<&'a Link>,
+    pub loaded: LoadedViews,
+}
+
+/// The payload of the link to the present scenario, or why no link can hold it.
+pub type Link = Result<AttrValue, LocalizedText>;
+
+/// Handlers of what people do to the drawings of one side; made once, so that equal props are
+/// equal.
+pub struct DrawingCallbacks {
+    pub on_node: Callback<(NodeId, Pressed)>,
+    pub on_node_pointed: Callback<Option<NodeId>>,
+    pub on_message: Callback<(u32, Pressed)>,
+    pub on_cut: Callback<Vec<NodeId>>,
+    pub on_cut_link: Callback<(NodeId, NodeId)>,
+    pub on_ground: Callback<()>,
+    pub on_event: Callback<u32>,
+    pub on_arrow: Callback<(u32, Pressed)>,
+    pub on_seek: Callback<Time>,
+    pub on_key: Callback<String>,
+    pub on_move: Callback<Plan>,
+    pub window: Callback<WindowRequest, Rc<Window>>,
+}
+
+/// Draws a part of the page for one side.
+pub type DrawSide = fn(&RenderContext) -> Html;
+/// Draws a part of the page for all sides together.
+pub type DrawSides = fn(&[RenderContext]) -> Html;
+
+/// Draws a page without a run.
+pub type DrawPage = fn(&UiContext, &Model) -> Html;
+
+/// The views of each chunk; `None` until its file has loaded.
+#[derive(Clone, Copy, Default)]
+pub struct LoadedViews {
+    pub editing: Option<&'static EditingViews>,
+    pub full_page: Option<&'static FullPageViews>,
+    pub ring: Option<&'static RingViews>,
+    pub lanes: Option<&'static LaneViews>,
+    /// The logs of the servers.
+    pub logs: Option<DrawSide>,
+    pub imported_trace: Option<&'static ImportedTraceViews>,
+    /// The front door.
+    pub start: Option<&'static DrawSide>,
+    pub gallery: Option<&'static GalleryViews>,
+    pub editor: Option<&'static EditorViews>,
+    /// The page of imported histories.
+    pub imported_history: Option<&'static DrawPage>,
+}
+
+/// Views of the chunk `acts`: dialogs, menus, and panels that the first picture does without.
+pub struct EditingViews {
+    pub dialog: fn(&UiContext, &Model, &DerivedState, Option<&Link>) -> Html,
+    /// The flag says whether there is a run to go back to.
+    pub problem: fn(&UiContext, &Problem, bool) -> Html,
+    pub menu: DrawSide,
+    pub challenge: DrawSide,
+    pub costs: DrawSide,
+    pub setup: DrawSide,
+    /// Forms for writing a story, and for the note at the playhead.
+    pub writing: DrawSide,
+    pub note_form: DrawSide,
+    /// What the present note of a story is about, and the band that a broken promise has.
+    pub about_note: DrawSide,
+    pub violation: DrawSide,
+    /// In the band: what comes before a note, and what comes after the end of the run.
+    pub above_note: DrawSide,
+    pub after_end: DrawSide,
+    /// Panels of the workbench: a story does without them.
+    pub inspector: DrawSide,
+    pub rules: DrawSide,
+    pub notes: DrawSide,
+    pub faults: DrawSide,
+    pub branches: DrawSide,
+    /// Under the scrubber: how many futures of each moment break a property.
+    pub strip: DrawSide,
+}
+
+/// Views of the chunk `around`: all of the page but one picture and the transport.
+pub struct FullPageViews {
+    /// The whole page, from the side with the focus and all sides.
+    pub full: fn(&RenderContext, &[RenderContext]) -> Html,
+    pub pictures: DrawSides,
+    /// The diagram or the table that a figure may show in place of pictures.
+    pub diagram_or_table: DrawSides,
+    pub switch: DrawSides,
+    /// The note under the picture.
+    pub band: DrawSide,
+}
+
+/// Views of the hash ring.
+pub struct RingViews {
+    pub drawing: DrawSide,
+    pub palette: DrawSide,
+    pub bar: DrawSide,
+    pub legend: DrawSide,
+    pub load: DrawSide,
+    pub comparison: DrawSide,
+}
+
+/// Views of what clients saw.
+pub struct LaneViews {
+    /// The promises that hold so far, and why the strongest does not.
+    pub verdicts: DrawSide,
+    /// The bars on the lanes of the diagram.
+    pub layer: fn(&LaneLayerProps) -> Html,
+    /// Whether compared sides are shown as rows, and the rows.
+    pub has_rows: fn(&[RenderContext]) -> bool,
+    pub rows: DrawSides,
+}
+
+/// Views of the chunk `gallery`.
+pub struct GalleryViews {
+    pub stories: fn(&UiContext, &Model, LoadedViews) -> Html,
+    pub search: fn(&UiContext, &Model) -> Html,
+}
+
+/// Views of the editor for protocols of one's own.
+pub struct EditorViews {
+    /// The script in place of the column that is given, with a switch between the two.
+    pub column: fn(&RenderContext, Html) -> Html,
+    /// The script alone.
+    pub script: DrawSide,
+    /// Over the picture while it is not that of the text in the editor.
+    pub stale: DrawSide,
+}
+
+pub struct ImportedTraceViews {
+    pub panel: DrawSide,
+}
+
+impl UiContext {
+    pub fn t(&self, text: StaticText) -> &'static str {
+        text.get(self.lang)
+    }
+
+    pub fn localized<'a>(&self, prose: &'a LocalizedText) -> &'a str {
+        prose.get(self.lang)
+    }
+
+    pub fn on_click(&self, msg: Msg) -> Callback<MouseEvent> {
+        let send = self.send.clone();
+        Callback::from(move |_| send.emit(msg.clone()))
+    }
+
+    /// For fields: acts on the text that was entered, if it fits.
+    pub fn on_entry(&self, act: impl Fn(String) + 'static) -> Callback<Event> {
+        let platform = self.platform.clone();
+        Callback::from(move |event: Event| {
+            if let Some(text) = platform.fitting_value(&event) {
+                act(text);
+            }
+        })
+    }
+
+    /// For fields: makes a message of the text that was entered, if it means anything.
+    pub fn on_value(&self, make: impl Fn(String) -> Option<Msg> + 'static) -> Callback<Event> {
+        let send = self.send.clone();
+        self.on_entry(move |text| {
+            if let Some(msg) = make(text) {
+                send.emit(msg);
+            }
+        })
+    }
+}
+
+impl RenderContext<'_> {
+    /// Whether the selection belongs to this side.
+    pub fn has_focus(&self) -> bool {
+        self.side == self.model.side
+    }
+
+    /// The payload of the run's link; empty while there is none.
+    pub fn payload(&self) -> &str {
+        self.link.and_then(|link| link.as_deref().ok()).unwrap_or_default()
+    }
+
+    /// A view of the chunk `acts`; nothing until that has loaded.
+    pub fn editing(&self, view: fn(&EditingViews) -> DrawSide) -> Html {
+        self.loaded.editing.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// A view of the hash ring; nothing until its chunk has loaded.
+    pub fn ring(&self, view: fn(&RingViews) -> DrawSide) -> Html {
+        self.loaded.ring.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// The editor, if the run is that of a script.
+    pub fn editor(&self) -> Option<&'static EditorViews> {
+        self.loaded.editor.filter(|_| self.run.is_script())
+    }
+
+    /// The panel beside an imported trace; nothing until its chunk has loaded.
+    pub fn imported_trace(&self) -> Html {
+        self.loaded.imported_trace.map_or_else(Html::default, |views| (views.panel)(self))
+    }
+}
+
+impl LoadedViews {
+    /// A view of the chunk `around`; nothing until that has loaded.
+    pub fn full_page(
+        &self,
+        view: fn(&FullPageViews) -> DrawSides,
+        sides: &[RenderContext],
+    ) -> Html {
+        self.full_page.map_or_else(Html::default, |views| view(views)(sides))
+    }
+}

@@ -1,0 +1,152 @@
+//! Data derived from a run at the playhead. It is kept until it changes, immutable and shared by
+//! pointer, so that views whose data is the same are not drawn again.
+
+pub mod lanes;
+pub mod logs;
+pub mod panels;
+pub mod ring;
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::spacetime::FaultMark;
+use splitbrain_presentation::costs::Costs;
+use splitbrain_presentation::player::{
+    Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView,
+};
+use splitbrain_sim::protocol::{NodeId, PropertyKind};
+use splitbrain_sim::time::Time;
+
+use crate::derived::lanes::LaneState;
+use crate::derived::logs::LogState;
+use crate::derived::ring::RingState;
+use crate::model::{Model, Run};
+
+/// The number of events that the log shows at once; it moves on by a third of that.
+pub const LOG_ROWS: u32 = 90;
+const STRIDE: u32 = 25_000;
+
+#[derive(Default)]
+pub struct DerivedState {
+    run_key: Option<RunKey>,
+    script_key: Option<RunKey>,
+    state_key: Option<StateKey>,
+    log_key: Option<(RunKey, u32)>,
+    costs_key: Option<(RunKey, Moment)>,
+    pub costs: Option<Rc<Costs>>,
+    picture_key: Option<(RunKey, Moment)>,
+    pub picture: Option<Rc<Picture>>,
+    pub ring: RingState,
+    pub lanes: LaneState,
+    pub logs: LogState,
+    pub nodes: Rc<Vec<(NodeId, Rc<NodeView>)>>,
+    pub properties: Rc<Vec<PropertyView>>,
+    /// The effect of each fault of the script on this side.
+    pub fault_effects: Rc<Vec<FaultEffect>>,
+    pub violations: Rc<Vec<ViolationView>>,
+    pub fault_labels: Rc<Vec<Option<String>>>,
+    pub marks: Marks,
+    pub log: Rc<LogPage>,
+    culprits_key: Option<(RunKey, usize)>,
+    /// The events that the explained violation rests on.
+    pub culprits: Rc<Vec<Rc<EventView>>>,
+    pub culprit_events: Rc<Vec<u32>>,
+    cone_key: Option<(RunKey, u32)>,
+    /// Causes and effects of the selected event.
+    pub cone: Option<Rc<Cone>>,
+    /// The node of the selected event.
+    pub event_node: Option<NodeId>,
+}
+
+/// The effect of a fault of the script on one side.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultEffect {
+    Applied,
+    NoEffect,
+    /// The fault names a node or message that this side does not have.
+    NotOnThisSide,
+}
+
+/// Identifies the run, how far it is simulated, and the language.
+#[derive(Clone, Copy, PartialEq)]
+pub struct RunKey {
+    generation: u32,
+    events: u32,
+    finished: bool,
+    lang: Lang,
+    focused: bool,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+struct StateKey {
+    run: RunKey,
+    applied: u32,
+    /// `None` while playing: texts about the state change with events, not with every frame.
+    time: Option<Time>,
+    /// The only node whose state is shown, in a large cluster.
+    alone: Option<Option<NodeId>>,
+}
+
+/// Marks of the whole run on scrubber and diagram.
+#[derive(Clone, Default)]
+pub struct Marks {
+    /// A number that changes whenever the run does.
+    pub revision: u64,
+    pub fault_times: Rc<Vec<Time>>,
+    pub violation_times: Rc<Vec<Time>>,
+    pub faults: Rc<Vec<FaultMark>>,
+}
+
+/// A page of the event list.
+#[derive(Debug, Default, PartialEq)]
+pub struct LogPage {
+    pub first: u32,
+    pub total: u32,
+    pub rows: Vec<Rc<EventView>>,
+}
+
+impl DerivedState {
+    /// Brings the picture and the marks of a side up to date.
+    pub fn refresh(&mut self, model: &Model, side: usize) {
+        let Some(run) = model.runs.get(side) else {
+            *self = DerivedState::default();
+            return;
+        };
+        let focused = side == model.side;
+        let key = RunKey {
+            generation: model.generation,
+            // While a long run is simulated, texts about all of it are renewed in steps.
+            events: if run.finished { run.events } else { run.events / STRIDE },
+            finished: run.finished,
+            lang: model.lang,
+            focused,
+        };
+        if self.run_key != Some(key) {
+            self.refresh_run(run, model.lang);
+            self.run_key = Some(key);
+        }
+        let at = run.playhead;
+        if self.picture_key != Some((key, at)) {
+            self.picture = Some(Rc::new(run.player.borrow().picture(at)));
+            self.picture_key = Some((key, at));
+        }
+    }
+
+    /// Whether the event list has more rows to come, in the next frames.
+    pub fn lacks_rows(&self) -> bool {
+        let LogPage { first, total, rows } = &*self.log;
+        let is_shown = self.run_key.is_some_and(|key| key.focused);
+        is_shown && (rows.len() as u32) < LOG_ROWS.min(total.saturating_sub(*first))
+    }
+
+    fn refresh_run(&mut self, run: &Run, lang: Lang) {
+        self.violations = Rc::new(run.player.borrow().violations(lang));
+        let faults = &run.scenario.faults;
+        self.marks.fault_times = Rc::new(faults.iter().map(|timed| timed.at).collect());
+        // A goal that is not reached is no violation.
+        let kind = |found: &&ViolationView| run.cluster.properties[found.property].property.kind;
+        let broken = self.violations.iter().filter(|found| kind(found) == PropertyKind::Safety);
+        self.marks.violation_times = Rc::new(broken.map(|found| found.at).collect());
+        self.marks.revision += 1;
+    }
+}

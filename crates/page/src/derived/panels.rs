@@ -1,0 +1,180 @@
+//! Data of the panels around the picture: state and properties as text, the log, costs, causes.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::spacetime::FaultMark;
+use splitbrain_presentation::allowance::Allowance;
+use splitbrain_presentation::narration::causes::with_causes;
+use splitbrain_presentation::player::{EventView, FaultOutcome, Moment};
+use splitbrain_scenario::fault_table::FaultParts;
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey, StateKey};
+use crate::model::{Model, Run, Selection};
+use crate::strings::faults;
+
+/// The number of events up to which costs are counted again at each event.
+const COUNTED_EVENTS_MAX: u32 = 20_000;
+/// The number of nodes up to which all states are shown; of more only the selected node's is.
+const CROWD: usize = 64;
+
+/// Brings up to date what the panels show, after [`DerivedState::refresh`].
+pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
+    let Some(key) = derived.run_key else { return };
+    if derived.script_key != Some(key) {
+        derived.refresh_script(run, model.lang);
+        derived.script_key = Some(key);
+    }
+    let at = run.playhead;
+    let selected = model.selection.node();
+    let alone = (run.cluster.nodes.len() > CROWD).then_some(selected);
+    let alone = if key.focused { alone } else { Some(None) };
+    let time = (!model.playing).then_some(at.time);
+    let state = StateKey { run: key, applied: at.applied, time, alone };
+    if derived.state_key != Some(state) {
+        derived.refresh_state(run, model.lang, alone);
+        derived.state_key = Some(state);
+    }
+    let third = LOG_ROWS / 3;
+    let first = (at.applied / third).saturating_sub(1) * third;
+    if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {
+        derived.refresh_log(run, model.lang, (key, first));
+    }
+    derived.refresh_costs(run, (key, at));
+    if key.focused {
+        derived.refresh_culprits(model, run, key);
+        derived.refresh_cone(model, run, key);
+    } else {
+        derived.forget_selection();
+    }
+}
+
+impl DerivedState {
+    fn refresh_script(&mut self, run: &Run, lang: Lang) {
+        let player = run.player.borrow();
+        self.fault_effects = Rc::new(fault_effects(run, &player.fault_outcomes()));
+        let label = |timed: &TimedFault| {
+            let name = FaultParts::of(&timed.fault).message()?;
+            let at = Moment { applied: player.events_until(timed.at), time: timed.at };
+            let id = player.find_message(name, at)?;
+            player.message(id).map(|message| message.label)
+        };
+        let labels = run.script().faults.iter().map(label).collect();
+        self.fault_labels = Rc::new(labels);
+        let words = |(index, timed): (usize, &TimedFault)| {
+            let label =
+                run.script_mapping.faults.get(index).and_then(|at| self.fault_labels.get(*at));
+            let label = label.and_then(Option::as_deref);
+            FaultMark {
+                at: timed.at,
+                node: FaultParts::of(&timed.fault).nodes().next(),
+                word: faults::describe(&run.cluster, &timed.fault, label, lang),
+            }
+        };
+        let faults = run.scenario.faults.iter().enumerate();
+        self.marks.faults = Rc::new(faults.map(words).collect());
+    }
+
+    /// Costs are counted in short runs with transactions only.
+    fn refresh_costs(&mut self, run: &Run, key: (RunKey, Moment)) {
+        if self.costs_key == Some(key) {
+            return;
+        }
+        self.costs_key = Some(key);
+        let costs = (run.events <= COUNTED_EVENTS_MAX).then(|| run.player.borrow().costs(key.1));
+        let costs = costs.filter(|costs| !costs.works.is_empty());
+        if self.costs.as_deref() != costs.as_ref() {
+            self.costs = costs.map(Rc::new);
+        }
+    }
+
+    /// The selection belongs to another side.
+    fn forget_selection(&mut self) {
+        (self.culprits_key, self.cone_key) = (None, None);
+        if self.cone.is_some() || !self.culprit_events.is_empty() {
+            (self.cone, self.event_node) = (None, None);
+            self.culprits = Rc::default();
+            self.culprit_events = Rc::default();
+        }
+    }
+
+    fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
+        let wanted = model.violation_shown.map(|property| (key, property));
+        if self.culprits_key == wanted {
+            return;
+        }
+        self.culprits_key = wanted;
+        let shown = wanted
+            .and_then(|(_, property)| self.violations.iter().find(|v| v.property == property));
+        let player = run.player.borrow();
+        let events = shown.map(|violation| with_causes(&**player, violation)).unwrap_or_default();
+        let culprits =
+            events.iter().filter_map(|event| player.event(*event, model.lang)).map(Rc::new);
+        let culprits: Vec<Rc<EventView>> = culprits.collect();
+        self.culprit_events = Rc::new(events);
+        self.culprits = Rc::new(culprits);
+    }
+
+    fn refresh_cone(&mut self, model: &Model, run: &Run, key: RunKey) {
+        let wanted = match model.selection {
+            Selection::Event(event) if event < run.events => Some((key, event)),
+            _ => None,
+        };
+        if self.cone_key != wanted {
+            self.cone_key = wanted;
+            let player = run.player.borrow();
+            self.cone = wanted.map(|(_, event)| Rc::new(player.cone(event)));
+            let event = wanted.and_then(|(_, event)| player.outline(event));
+            self.event_node = event.and_then(|event| event.node);
+        }
+    }
+
+    fn refresh_state(&mut self, run: &Run, lang: Lang, alone: Option<Option<NodeId>>) {
+        let player = run.player.borrow();
+        let shown =
+            run.cluster.nodes.iter().filter(|node| alone.is_none_or(|a| a == Some(node.id)));
+        let derived = shown.map(|node| {
+            let fresh = player.node(node.id, run.playhead);
+            // Equal data keeps its pointer.
+            match self.nodes.iter().find(|(id, _)| *id == node.id) {
+                Some((_, old)) if **old == fresh => (node.id, old.clone()),
+                _ => (node.id, Rc::new(fresh)),
+            }
+        });
+        self.nodes = Rc::new(derived.collect());
+        let properties = player.properties(run.playhead, lang);
+        if *self.properties != properties {
+            self.properties = Rc::new(properties);
+        }
+    }
+
+    /// Adds rows to the event list, as many as one allowance is enough for.
+    fn refresh_log(&mut self, run: &Run, lang: Lang, (key, first): (RunKey, u32)) {
+        let is_same_run = self.log_key.replace((key, first)).is_some_and(|(of, _)| of == key);
+        let known = if is_same_run { &self.log.rows[..] } else { &[] };
+        let player = run.player.borrow();
+        let allowance = Allowance::small(&**player);
+        let row = |index: u32| match known.get(index.wrapping_sub(self.log.first) as usize) {
+            Some(row) => Some(row.clone()),
+            None => allowance.is_left().then(|| player.event(index, lang))?.map(Rc::new),
+        };
+        let rows = (first..run.events.min(first + LOG_ROWS)).map_while(row).collect();
+        self.log = Rc::new(LogPage { first, total: run.events, rows });
+    }
+}
+
+/// The effect of each fault of the script. The list is shorter than the script while the run is not
+/// simulated that far.
+fn fault_effects(run: &Run, strikes: &[FaultOutcome]) -> Vec<FaultEffect> {
+    let mut struck = strikes.iter();
+    let fate = |index: usize| {
+        if run.script_mapping.faults_left_out.contains(&index) {
+            return Some(FaultEffect::NotOnThisSide);
+        }
+        let strike = struck.next()?;
+        Some(if strike.event.is_some() { FaultEffect::Applied } else { FaultEffect::NoEffect })
+    };
+    (0..run.script().faults.len()).map_while(fate).collect()
+}

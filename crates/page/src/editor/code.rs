@@ -1,0 +1,267 @@
+//! The field of the editor: its text is transparent and lies over the same text in colours, with
+//! what ran and what is wrong.
+
+use std::rc::Rc;
+
+use splitbrain_draw::memo::{memo_in_list, memo_with_hooks};
+use splitbrain_presentation::player::RanPart;
+use splitbrain_script::error::{LineStarts, ScriptError, position};
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::context::UiContext;
+use crate::editor::lines::{BLOCK_LINES, Line, Remarks, Violation, lines};
+use crate::editor::typing::Typing;
+use crate::editor::{EditorMsg, FIELD};
+use crate::model::SharedPlayer;
+use crate::msg::{Msg, Point};
+use crate::strings::editor as words;
+
+/// The ids of what is said of the field.
+const KEYS: &str = "script-keys";
+const KEYS_AND_ERROR: &str = "script-error script-keys";
+/// So many events back something is looked for that ran, in so many events of the node.
+const EVENTS_BACK: usize = 16;
+const REPLAYED_MAX: usize = 3;
+/// A script with more lines or bytes is shown only when somebody asks for it. A browser takes long
+/// to lay it out, and nobody's link is to hold the page up.
+const UNASKED_LINES_MAX: usize = 300;
+const UNASKED_BYTES_MAX: usize = 12_000;
+/// A script with more lines is not shown at all. Within 32 KB, its lines are 16 bytes or less
+/// on average.
+const ASKED_LINES_MAX: usize = 2_000;
+
+#[derive(PartialEq)]
+pub struct CodeProps {
+    pub ui: UiContext,
+    pub script: AttrValue,
+    /// Whether the script was written or changed in the field.
+    pub is_typed: bool,
+    pub error: Option<ScriptError>,
+    /// The event whose lines are marked; `None` if the script is not the one that ran.
+    pub step: Option<Step>,
+    /// Those of the run, if it is that of the script.
+    pub violations: Vec<Violation>,
+}
+
+/// An event of a run.
+pub struct Step {
+    pub player: SharedPlayer,
+    pub event: u32,
+}
+
+impl Step {
+    /// What ran in the event. When a disk is done, nothing runs: then it is what the node did last.
+    fn ran(&self) -> Vec<RanPart> {
+        let player = self.player.borrow();
+        let node = |event: u32| player.outline(event).and_then(|event| event.node);
+        let own = node(self.event);
+        let events = (0..=self.event).rev().take(EVENTS_BACK).filter(|event| node(*event) == own);
+        let events = events.take(REPLAYED_MAX);
+        let ran = events.map(|event| player.ran(event));
+        ran.into_iter().find(|ran| !ran.is_empty()).unwrap_or_default()
+    }
+}
+
+/// Every edit makes a new player.
+impl PartialEq for Step {
+    fn eq(&self, other: &Step) -> bool {
+        self.event == other.event && Rc::ptr_eq(&self.player, &other.player)
+    }
+}
+
+pub fn code(props: CodeProps) -> Html {
+    memo_with_hooks("code".into(), |props, ctx| use_code(props).run(ctx), props)
+}
+
+#[hook]
+fn use_code(props: &CodeProps) -> Html {
+    let CodeProps { ui, script, error, .. } = props;
+    let on_key = use_on_key(ui);
+    let asked_for = use_state(AttrValue::default);
+    let send = ui.send.clone();
+    use_effect_with((*asked_for).clone(), move |asked_for| {
+        if !asked_for.is_empty() {
+            send.emit(Msg::Editor(EditorMsg::TypingAsked { typing: Typing::GoToStart }));
+        }
+    });
+    let line_count = script.lines().count();
+    let is_short = line_count <= UNASKED_LINES_MAX && script.len() <= UNASKED_BYTES_MAX;
+    let is_shown = is_short || props.is_typed || *asked_for == *script;
+    let field = if is_shown {
+        field(props, on_key)
+    } else {
+        let script = script.clone();
+        folded(ui, line_count, Callback::from(move |_| asked_for.set(script.clone())))
+    };
+    let can_mend = is_shown && ui.editable;
+    let complaint = error.as_ref().map(|error| complaint(ui, script, error, can_mend));
+    // Both always have a place. Otherwise the field would be made anew, without its focus, when a
+    // complaint comes or goes.
+    html! { <>{ field }{ complaint.unwrap_or_default() }</> }
+}
+
+/// What stands in place of a long script until it is asked for.
+fn folded(ui: &UiContext, line_count: usize, show: Callback<MouseEvent>) -> Html {
+    html! {
+        <div class="code folded">
+            if line_count > ASKED_LINES_MAX {
+                <p>{ words::too_many_lines(line_count, ui.lang) }</p>
+            } else {
+                <p>{ words::long_script(line_count, ui.lang) }</p>
+                <button type="button" onclick={show}>{ ui.t(words::SHOW_SCRIPT) }</button>
+            }
+        </div>
+    }
+}
+
+fn field(props: &CodeProps, on_key: Callback<KeyboardEvent>) -> Html {
+    let CodeProps { ui, script, error, step, violations, .. } = props;
+    let on_input = {
+        let ui = ui.clone();
+        Callback::from(move |event: InputEvent| {
+            let text = ui.platform.value(&event);
+            ui.send.emit(Msg::Editor(EditorMsg::Written { text }));
+        })
+    };
+    let seek = {
+        let send = ui.send.clone();
+        Callback::from(move |at: Option<Point>| {
+            send.emit(Msg::Editor(EditorMsg::LineSought { at }));
+        })
+    };
+    let by_caret = seek.reform(|()| None);
+    let leave =
+        ui.send.reform(|_: PointerEvent| Msg::Editor(EditorMsg::LinePointed { line: None }));
+    let ran = step.as_ref().map(Step::ran).unwrap_or_default();
+    let remarks = Remarks { ran: &ran, error: error.as_ref(), violations };
+    let mut lines = lines(script, &remarks).into_iter().enumerate();
+    let blocks = std::iter::from_fn(|| {
+        let block: Vec<(usize, Line)> = lines.by_ref().take(BLOCK_LINES).collect();
+        let first = block.first()?.0 as u32;
+        Some(ui.draw_queue.draw(memo_in_list(first, draw_block, Block(block))))
+    });
+    html! {
+        <div class="code" data-scroll="y">
+            <div class="text">
+                <textarea
+                    id={FIELD} value={script.clone()} aria-label={ui.t(words::SCRIPT)}
+                    aria-describedby={if error.is_some() { KEYS_AND_ERROR } else { KEYS }}
+                    aria-invalid={error.is_some().to_string()} spellcheck="false"
+                    autocomplete="off" autocapitalize="off" autocorrect="off"
+                    readonly={!ui.editable} oninput={on_input} onkeydown={on_key}
+                    onkeyup={by_caret.reform(|_: KeyboardEvent| ())}
+                    onpointermove={seek.reform(|event: PointerEvent| {
+                        Some((event.client_x().into(), event.client_y().into()))
+                    })}
+                    onpointerleave={leave}
+                />
+                <div>{ for blocks }</div>
+            </div>
+            <p id={KEYS} class="hidden">{ ui.t(words::KEYS) }</p>
+            { told(ui, script, &ran) }
+        </div>
+    }
+}
+
+/// Tab indents. After Escape it leaves the field, as everywhere.
+#[hook]
+fn use_on_key(ui: &UiContext) -> Callback<KeyboardEvent> {
+    let leaves = use_mut_ref(|| false);
+    let ui = ui.clone();
+    Callback::from(move |event: KeyboardEvent| {
+        let is_chord = event.ctrl_key() || event.alt_key() || event.meta_key();
+        if is_chord || event.is_composing() || !ui.editable {
+            return;
+        }
+        let key = event.key();
+        // Shift is pressed before Tab.
+        let may_leave = *leaves.borrow();
+        leaves.replace(key == "Escape" || key == "Shift" && may_leave);
+        let typing = match key.as_str() {
+            // The page would let go of the selected event.
+            "Escape" => return event.prevent_default(),
+            "Tab" if may_leave => return,
+            "Tab" if event.shift_key() => Typing::Outdent,
+            "Tab" => Typing::Indent,
+            "Enter" => Typing::Break,
+            _ => return,
+        };
+        event.prevent_default();
+        ui.send.emit(Msg::Editor(EditorMsg::TypingAsked { typing }));
+    })
+}
+
+/// Lines with their indices.
+#[derive(PartialEq)]
+struct Block(Vec<(usize, Line)>);
+
+fn draw_block(Block(lines): &Block) -> Html {
+    html! { <div>{ for lines.iter().map(|(index, line)| drawn(*index, line)) }</div> }
+}
+
+/// A line in colours, which is hidden from those who read the field.
+fn drawn(index: usize, line: &Line) -> Html {
+    let class = classes!(
+        "line",
+        line.has_run.then_some("ran"),
+        line.is_wrong.then_some("wrong"),
+        line.is_broken.then_some("broken"),
+    );
+    let pieces = line.pieces.iter().map(|piece| {
+        if piece.class.is_empty() && !piece.is_wrong {
+            return html! { { &piece.text } };
+        }
+        let class = classes!(piece.class, piece.is_wrong.then_some("mistake"));
+        html! { <span {class}>{ &piece.text }</span> }
+    });
+    let number = if line.is_broken { "✗".to_string() } else { (index + 1).to_string() };
+    let values = line.failure.clone().unwrap_or_else(|| line.values.join(" · "));
+    html! {
+        <div {class}>
+            <span class="number" aria-hidden="true">{ number }</span>
+            <code aria-hidden="true">{ for pieces }{ "\n" }</code>
+            if !values.is_empty() {
+                <span class="values" aria-hidden="true">{ values }</span>
+            }
+        </div>
+    }
+}
+
+/// What is wrong, with a button that mends it. It stands below the script and covers no line.
+fn complaint(ui: &UiContext, script: &str, error: &ScriptError, can_mend: bool) -> Html {
+    let line = position(script, error.range.start).line;
+    let mend = error.mend.as_ref().filter(|_| can_mend).map(|text| {
+        let typing = Typing::Replace { range: error.range, text: text.clone() };
+        html! {
+            <button
+                type="button" class="small"
+                onclick={ui.on_click(Msg::Editor(EditorMsg::TypingAsked { typing }))}
+            >
+                { words::mend(text, ui.lang) }
+            </button>
+        }
+    });
+    html! {
+        <div class="complaint">
+            <p id="script-error" role="status">
+                <b>{ words::at_line(line, ui.lang) }</b>
+                { words::error(error, ui.lang) }
+            </p>
+            { for mend }
+        </div>
+    }
+}
+
+/// The marked lines for those who can't see them.
+fn told(ui: &UiContext, script: &str, ran: &[RanPart]) -> Html {
+    if ran.is_empty() {
+        return Html::default();
+    }
+    let starts = LineStarts::of(script);
+    let parts = ran.iter().map(|part| {
+        let line = words::at_line(starts.index(part.range.0) + 1, ui.lang);
+        html! { <li>{ line }{ part.value.clone() }</li> }
+    });
+    html! { <ul class="hidden" aria-label={ui.t(words::RAN)}>{ for parts }</ul> }
+}

@@ -1,0 +1,40 @@
+//! The functions of the chunk `explore`: they carry out a search, in a worker or in the page, and
+//! write its requests and reports as text for the way between the two.
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::search_job::{Job, JobRequest, Report};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+
+/// Searches for so many milliseconds by this clock, and reports how far it has come.
+pub type Work = Box<dyn FnMut(&dyn Fn() -> f64, f64) -> Report>;
+
+pub struct Engine {
+    pub begin: fn(JobRequest, &'static ScenarioLinks) -> Work,
+    pub write_request: fn(&JobRequest) -> String,
+    pub read_request: fn(&str) -> Option<JobRequest>,
+    pub write_report: fn(&Report) -> String,
+    pub read_report: fn(&str) -> Option<Report>,
+}
+
+/// Scenarios from and to links. Handed in, because a function that two chunks name would move into
+/// a file that both wait for.
+pub struct ScenarioLinks {
+    pub read: fn(&str) -> Result<ValidScenario, String>,
+    pub write: fn(&Scenario) -> Option<String>,
+}
+
+pub fn begin(request: JobRequest, links: &'static ScenarioLinks) -> Work {
+    match job(request, links) {
+        Ok(mut job) => Box::new(move |now_ms, for_ms| job.work(now_ms, for_ms)),
+        Err(why) => Box::new(move |_, _| Report::failed(why.clone())),
+    }
+}
+
+fn job(request: JobRequest, links: &ScenarioLinks) -> Result<Job, String> {
+    let scenario = (links.read)(&request.payload)?;
+    let begin = move |scope, settings| {
+        catalog::search_violation(&scenario, scope, settings).map_err(|error| error.to_string())
+    };
+    Ok(Job::new(request, Box::new(begin), links.write))
+}

@@ -1,0 +1,28 @@
+//! The chunks with the drawings of saved and printed figures.
+
+use splitbrain_base::chunk;
+use splitbrain_base::chunk::File;
+use splitbrain_catalog as catalog;
+use splitbrain_draw::figure::{DrawDiagram, DrawRing, Drawings, LanesAt};
+use splitbrain_draw::{lanes, ring, spacetime};
+
+chunk! {
+    static DIAGRAM: DrawDiagram = "around" of spacetime::figure;
+    static RING: DrawRing = "ring" beside(catalog::RING.file, "2") of ring::figure;
+    static LANES_AT: LanesAt = "lanes" of lanes::layer_at;
+}
+
+/// The file with the diagram, which also holds the rest of the page around the picture.
+pub static AROUND_FILE: &File = DIAGRAM.file;
+
+/// The file of all that judges clients and draws what they saw.
+pub static LANES_FILE: &File = LANES_AT.file;
+
+/// Returns the drawings whose chunks have loaded.
+pub fn loaded_drawings() -> Drawings {
+    Drawings {
+        diagram: DIAGRAM.get().copied(),
+        ring: RING.get().copied(),
+        lanes: LANES_AT.get().copied(),
+    }
+}

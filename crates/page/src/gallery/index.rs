@@ -1,0 +1,137 @@
+//! All stories in the order of the gallery, from files that a test generates
+//! (`tests/it/page/gallery_index.rs`).
+
+use splitbrain_base::lang::StaticText;
+
+use crate::editor::OWN;
+use crate::progress::has_seen;
+
+const INDEX: &str = include_str!("index.txt");
+/// So much of the index as the front door shows: stories of a path have no titles here. It is part
+/// of the first download, which the whole index is not.
+const FRONT_DOOR: &str = include_str!("front_door.txt");
+
+/// Only exercises follow it.
+const FIRST_EXERCISE: &str = "own.again";
+
+/// A question with the protocol that answers it, and the protocol's stories.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Topic {
+    /// The id of the protocol.
+    pub id: &'static str,
+    /// The protocol's name.
+    pub name: StaticText,
+    pub question: StaticText,
+    pub answer: StaticText,
+    /// Other names, separated by `|`.
+    pub names: &'static str,
+    /// Those of the path come first.
+    pub stories: Vec<Story>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Story {
+    pub id: &'static str,
+    pub kind: Kind,
+    pub seconds: u32,
+    pub title: StaticText,
+    /// The faults that a challenge allows.
+    pub allowed: StaticText,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A step of the topic's path.
+    Path,
+    More,
+    Challenge,
+}
+
+pub fn topics() -> Vec<Topic> {
+    read(INDEX)
+}
+
+/// The topics with what the front door shows of them.
+pub fn topics_of_front_door() -> Vec<Topic> {
+    read(FRONT_DOOR)
+}
+
+/// The number of all stories, which the front door's file begins with.
+pub fn story_count() -> usize {
+    FRONT_DOOR.lines().next().and_then(|line| line.parse().ok()).unwrap_or_default()
+}
+
+fn read(index: &'static str) -> Vec<Topic> {
+    let mut topics: Vec<Topic> = Vec::new();
+    for line in index.lines() {
+        let columns: Vec<&'static str> = line.split('\t').collect();
+        match *columns {
+            [id, names, name, name_zh, question, question_zh, answer, answer_zh] => {
+                topics.push(Topic {
+                    id,
+                    names,
+                    name: StaticText::new(name, name_zh),
+                    question: StaticText::new(question, question_zh),
+                    answer: StaticText::new(answer, answer_zh),
+                    stories: Vec::new(),
+                });
+            }
+            [id, kind, seconds, title, title_zh, ref rest @ ..] => {
+                let story = Story {
+                    id,
+                    kind: match kind {
+                        "path" => Kind::Path,
+                        "more" => Kind::More,
+                        _ => Kind::Challenge,
+                    },
+                    seconds: seconds.parse().unwrap_or_default(),
+                    title: StaticText::new(title, title_zh),
+                    allowed: match *rest {
+                        [en, zh] => StaticText::new(en, zh),
+                        _ => StaticText::default(),
+                    },
+                };
+                topics.iter_mut().rev().take(1).for_each(|topic| topic.stories.push(story));
+            }
+            _ => {}
+        }
+    }
+    topics
+}
+
+impl Topic {
+    pub fn of_kind(&self, kind: Kind) -> impl Iterator<Item = &Story> {
+        self.stories.iter().filter(move |story| story.kind == kind)
+    }
+
+    /// The first story of the path that was not seen yet.
+    pub fn next(&self, seen: &str) -> Option<&Story> {
+        self.of_kind(Kind::Path).find(|story| !has_seen(seen, story.id))
+    }
+
+    /// Where the path begins, or goes on.
+    pub fn entrance(&self, seen: &str) -> &'static str {
+        self.next(seen).or(self.stories.first()).map_or(self.id, |story| story.id)
+    }
+}
+
+/// The exercises, in which the reader mends a script: the end of the path of scripts.
+pub fn exercises(topics: &[Topic]) -> Vec<&Story> {
+    let scripts = topics.iter().filter(|topic| topic.id == OWN);
+    scripts
+        .flat_map(|topic| &topic.stories)
+        .skip_while(|story| story.id != FIRST_EXERCISE)
+        .collect()
+}
+
+/// A challenge other than this one that was not solved yet.
+pub fn next_challenge(id: &str, solved: &str) -> Option<Story> {
+    let topics = topics();
+    let mut challenges = topics.iter().flat_map(|topic| topic.of_kind(Kind::Challenge)).copied();
+    challenges.find(|story| story.id != id && !has_seen(solved, story.id))
+}
+
+/// Minutes that so many seconds are rounded up to.
+pub fn minutes(seconds: u32) -> u32 {
+    seconds.div_ceil(60).max(1)
+}

@@ -1,0 +1,167 @@
+//! Events for scripts that listen to the page: the difference between two snapshots of the model.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_scenario::file;
+use splitbrain_scenario::file::faults;
+use splitbrain_scenario::json::Json;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::time::Time;
+
+use crate::model::{Layout, Model, Run};
+use crate::msg::Msg;
+use crate::options::{Layer, View};
+use crate::panels::violations;
+
+/// The state of the page when events were last reported.
+#[derive(Default)]
+pub struct HostSnapshot {
+    ready: bool,
+    generation: u32,
+    scenario: Option<Rc<Scenario>>,
+    playing: bool,
+    time: Time,
+    applied: u32,
+    note: Option<usize>,
+    problem: Option<String>,
+    height: u32,
+    violations: Vec<(u32, Json)>,
+    /// The generation and the number of events that `violations` belong to.
+    judged: (u32, u32),
+}
+
+/// The name of an event and its details.
+pub type HostEvent = (&'static str, Json);
+
+/// The events since the last snapshot, which becomes one of the present model.
+pub fn since(last: &mut HostSnapshot, model: &Model) -> Vec<HostEvent> {
+    let mut events = Vec::new();
+    let problem = model.problem.as_ref().map(|problem| problem.text.en.clone());
+    if let Some(text) = problem.as_ref().filter(|_| problem != last.problem) {
+        events.push(("error", Json::object(vec![("message", Json::text(text))])));
+    }
+    last.problem = problem;
+    let Some(run) = model.run() else { return events };
+    add_run_events(last, model, run, &mut events);
+    let height = height(model, run, last.violations.len());
+    if last.height != height {
+        events.push(("resize", Json::object(vec![("height", Json::Whole(height.into()))])));
+    }
+    last.height = height;
+    events
+}
+
+fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mut Vec<HostEvent>) {
+    let is_new = last.generation != model.generation;
+    if is_new {
+        let title = run.scenario.story.title.get(model.lang);
+        let what = || Json::object(vec![("title", Json::text(title))]);
+        let faults = |scenario: &Scenario| scenario.faults.len();
+        let more = last.scenario.as_ref().is_some_and(|old| faults(old) < faults(run.script()));
+        if model.undo.is_empty() && model.redo.is_empty() {
+            events.push(("load", what()));
+        } else {
+            events.extend(more.then(|| ("inject", what())));
+            events.push(("change", what()));
+        }
+    }
+    if !last.ready && run.finished {
+        last.ready = true;
+        events.push(("ready", position(run)));
+    }
+    if last.playing != model.playing {
+        events.push((if model.playing { "play" } else { "pause" }, position(run)));
+    }
+    let moment = run.playhead;
+    if !is_new && !model.playing && !last.playing && last.applied != moment.applied {
+        events.push(("step", position(run)));
+    }
+    let note = model.story.note;
+    if let Some(index) = note.filter(|_| note != last.note || is_new) {
+        let text = model.story.notes().get(index).map_or("", |note| note.text.get(model.lang));
+        let (index, text) = (Json::Whole(index as u64), Json::text(text));
+        events.push(("note", Json::object(vec![("index", index), ("text", text)])));
+    }
+    add_violations(last, model, run, is_new, events);
+    if moment.time == run.until() && (is_new || last.time < moment.time) {
+        events.push(("end", position(run)));
+    }
+    last.generation = model.generation;
+    last.scenario = Some(run.script().clone());
+    last.playing = model.playing;
+    last.note = note;
+    (last.time, last.applied) = (moment.time, moment.applied);
+}
+
+/// Reports violations that the playhead has reached.
+fn add_violations(
+    last: &mut HostSnapshot,
+    model: &Model,
+    run: &Run,
+    is_new: bool,
+    events: &mut Vec<HostEvent>,
+) {
+    let judged = (model.generation, run.events);
+    if last.judged != judged {
+        last.judged = judged;
+        let player = run.player.borrow();
+        let violations = player.violations(Lang::En).into_iter();
+        let details =
+            violations.map(|violation| (violation.event, violation.to_json(&run.cluster)));
+        last.violations = details.collect();
+    }
+    let before = if is_new { 0 } else { last.applied };
+    let come_to = before..run.playhead.applied;
+    let come_to = last.violations.iter().filter(|(event, _)| come_to.contains(event));
+    events.extend(come_to.map(|(_, detail)| ("violation", detail.clone())));
+}
+
+fn position(run: &Run) -> Json {
+    let applied = Json::Whole(run.playhead.applied.into());
+    Json::object(vec![("time", Json::Whole(run.playhead.time.us())), ("applied", applied)])
+}
+
+/// The height in CSS pixels that suits the page when it is embedded. Where it is narrow, each
+/// violated property has a line of its own.
+fn height(model: &Model, run: &Run, violated: usize) -> u32 {
+    const LANE: u32 = 46;
+    const AXIS: u32 = 70;
+    const TRANSPORT: u32 = 66;
+    const NOTE: u32 = 84;
+    const VIOLATION: u32 = 24;
+    const WHOLE: u32 = 760;
+    let picture = match model.options.view {
+        View::Spacetime => AXIS + LANE * run.cluster.nodes.len() as u32,
+        _ => ((model.width * 0.5) as u32).clamp(250, 460),
+    };
+    let note = if run.scenario.story.tells() { NOTE } else { 0 };
+    let is_listed = model.layout == Layout::Narrow && !model.options.hides("properties");
+    let lines = if is_listed { violated.min(violations::LINES_MAX) as u32 } else { 0 };
+    match model.layer() {
+        Layer::Diagram => picture,
+        Layer::Player => picture + TRANSPORT + note + VIOLATION * lines,
+        Layer::Full => WHOLE,
+    }
+}
+
+/// The present scenario as the text of a file.
+pub fn scenario_file(model: &Model) -> Result<String, String> {
+    let run = model.run().ok_or("nothing is open")?;
+    let whole = run.whole.as_ref().ok_or("an imported trace is no scenario")?;
+    let text = file::to_json(whole, model.known_hash(), &catalog::protocols());
+    text.map_err(|error| error.to_string())
+}
+
+/// A message that adds a fault, written as in a scenario file. Without a time it happens at the
+/// playhead.
+pub fn fault(model: &Model, text: &str) -> Result<Msg, String> {
+    let run = model.run().ok_or("nothing is open")?;
+    if !model.editable() {
+        return Err("this figure can only be watched".to_string());
+    }
+    let fault = faults::fault(text, run.script(), run.playhead.time, &catalog::protocols());
+    let fault = fault.map_err(|error| error.to_string())?;
+    Ok(Msg::FaultAdded { fault })
+}

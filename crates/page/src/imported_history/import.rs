@@ -1,0 +1,61 @@
+//! What the page shows without a history: how to open one, examples, and why the last file could
+//! not be read.
+
+use splitbrain_base::lang::LocalizedText;
+use yew::prelude::*;
+
+use crate::context::UiContext;
+use crate::imported_history::HistoryMsg;
+use crate::imported_history::examples::EXAMPLES;
+use crate::imported_history::opened::Opened;
+use crate::msg::Msg;
+use crate::strings::imported_history as words;
+
+pub fn import(ui: &UiContext, failed: Option<(&Opened, &LocalizedText)>) -> Html {
+    let examples = EXAMPLES.iter().enumerate().map(|(example, one)| {
+        let msg = Msg::ImportedHistory(HistoryMsg::ExampleOpened { example });
+        html! {
+            <li>
+                <button type="button" onclick={ui.on_click(msg)}>
+                    <b>{ ui.t(one.title) }</b>
+                    <span>{ ui.t(one.description) }</span>
+                </button>
+            </li>
+        }
+    });
+    let formats = [
+        (words::FORMAT_JEPSEN, "{:process 0, :type :invoke, :f :read, :value nil}"),
+        (words::FORMAT_KNOSSOS, "INFO  jepsen.util - 0  :ok  :read  3"),
+        (words::FORMAT_JSON, "{\"process\": 0, \"type\": \"ok\", \"f\": \"read\", \"value\": 3}"),
+    ];
+    let formats = formats.into_iter().map(|(name, line)| {
+        html! {
+            <li>{ ui.t(name) }<code>{ line }</code></li>
+        }
+    });
+    html! {
+        <main class="history-import" data-scroll="y">
+            <div>
+                if let Some((opened, why)) = failed {
+                    <div class="history-failed" role="alert">
+                        <b>{ format!("{}: {}", opened.name, ui.t(words::NOT_READ)) }</b>
+                        <p>{ ui.localized(why).to_string() }</p>
+                    </div>
+                }
+                <h1>{ ui.t(words::TITLE) }</h1>
+                <p class="lead">{ ui.t(words::LEAD) }</p>
+                <p class="open">
+                    <button type="button" class="primary" onclick={ui.on_click(Msg::FileAsked)}>
+                        { ui.t(words::OPEN_FILE) }
+                    </button>
+                    { ui.t(words::DROP) }
+                </p>
+                <p class="hint">{ ui.t(words::STAYS) }</p>
+                <h2>{ ui.t(words::TRY) }</h2>
+                <ul class="examples">{ for examples }</ul>
+                <h2>{ ui.t(words::FORMATS) }</h2>
+                <ul class="formats">{ for formats }</ul>
+            </div>
+        </main>
+    }
+}

@@ -1,0 +1,84 @@
+//! The page of imported histories: what clients of a real system asked and were told, with a
+//! verdict on it. Here is what the first download needs to know of it. All else is in a chunk.
+
+pub mod close_up;
+pub mod details;
+pub mod examples;
+pub mod import;
+pub mod open;
+pub mod opened;
+pub mod overview;
+pub mod page;
+pub mod search;
+pub mod verdict;
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::ops::Range;
+use std::rc::Rc;
+
+use crate::msg::Cmd;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum HistoryMsg {
+    ExampleOpened {
+        example: usize,
+    },
+    /// What clients asked for is judged as another kind of object.
+    ModelPicked {
+        name: String,
+    },
+    /// What registers held at first.
+    InitialWritten {
+        text: String,
+    },
+    /// A key of the history, by its place.
+    KeyPicked {
+        key: usize,
+    },
+    KeyStepped {
+        forward: bool,
+    },
+    /// The next key with an answer that no order explains, or the one before.
+    BreakStepped {
+        forward: bool,
+    },
+    /// The verdict can be seen, and the weaker promises are to be judged.
+    LevelsAwaited,
+    /// A worker has judged them. Without a reply the page has to do it.
+    LevelsJudged {
+        reply: String,
+    },
+    /// A weaker promise that was broken is to be explained.
+    LevelPicked {
+        level: usize,
+    },
+    /// Another part of the time is looked at.
+    SpanPicked {
+        span: Range<u64>,
+    },
+    OperationPicked {
+        operation: Option<usize>,
+    },
+    /// A client, a key or a value is looked for.
+    Searched {
+        text: String,
+    },
+    /// An operation is picked and brought into view, whatever its key is.
+    OperationSought {
+        operation: usize,
+    },
+    /// The picked operation is shown as large as there is room.
+    OperationEnlarged,
+    /// The operations of the proof are copied, as the file has them.
+    ProofCopied,
+}
+
+/// The state of the page. Its chunk makes it, and knows what it is.
+pub trait HistoryPage: Any {
+    /// Goes on with reading and judging while there is time. Returns whether nothing is left to do.
+    fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool;
+    fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd>;
+}
+
+pub type SharedHistoryPage = Rc<RefCell<dyn HistoryPage>>;

@@ -1,0 +1,133 @@
+//! The verdict on the whole history, and why an answer of the chosen key has no explanation.
+
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_import::history::view::Standing;
+use splitbrain_import::history::view::model::Model as Object;
+use splitbrain_import::history::view::proof::{seconds, when};
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::context::UiContext;
+use crate::imported_history::HistoryMsg;
+use crate::imported_history::opened::{Judged, OPERATIONS_MAX, View};
+use crate::lanes::verdicts::sentences;
+use crate::msg::Msg;
+use crate::strings::imported_history as words;
+
+pub fn headline(ui: &UiContext, view: &View) -> Html {
+    let (broken, keys) = (view.breaks(), view.judged.keys.len());
+    let is_decided = *view.judged.standing() != Standing::NotDecided;
+    let is_transactions = view.judged.model == Object::Transactions;
+    let text = words::verdict(is_transactions, broken, keys, is_decided, ui.lang);
+    let class = if broken > 0 { "big broken" } else { "big" };
+    html! {
+        <div class="verdict-head">
+            <div role="status"><h2 {class}>{ text }</h2></div>
+            <div class="levels" role="group" aria-label={ui.t(words::PROMISES)}>
+                { chips(ui, view) }
+            </div>
+        </div>
+    }
+}
+
+/// The weaker promises, strongest first.
+fn chips(ui: &UiContext, view: &View) -> Html {
+    let Some(levels) = &view.levels else {
+        let props = AwaitedProps { ui: ui.clone(), judged: view.judged.clone() };
+        return memo_with_hooks("levels".into(), |one, ctx| use_awaited(one).run(ctx), props);
+    };
+    let holds = |standing: &Standing| *standing == Standing::Holds;
+    let best = levels.iter().position(|level| holds(&level.standing));
+    let chips = levels.iter().enumerate().skip(1).map(|(at, level)| {
+        let (class, sign) = match level.standing {
+            Standing::Holds => ("holds", "✓"),
+            Standing::NotDecided => ("unknown", "–"),
+            Standing::Broken(_) => ("broken", "✗"),
+        };
+        let class = classes!("level", class, (best == Some(at)).then_some("best"));
+        let text = html! {
+            <>
+                <span class="sign">{ sign }</span>
+                { ui.t(level.name) }
+                if level.standing == Standing::NotDecided {
+                    <span class="hint">{ ui.t(words::NOT_DECIDED) }</span>
+                }
+            </>
+        };
+        if level.standing.proof().is_none() {
+            return html! { <span {class}>{ text }</span> };
+        }
+        let msg = Msg::ImportedHistory(HistoryMsg::LevelPicked { level: at });
+        let is_shown = view.level == Some(at);
+        html! {
+            <button
+                type="button" {class} aria-pressed={is_shown.to_string()}
+                onclick={ui.on_click(msg)}
+            >
+                { text }
+            </button>
+        }
+    });
+    chips.collect()
+}
+
+#[derive(PartialEq)]
+struct AwaitedProps {
+    ui: UiContext,
+    judged: Judged,
+}
+
+/// Asks for the verdicts on the weaker promises of a long history once the first one can be seen.
+#[hook]
+fn use_awaited(props: &AwaitedProps) -> Html {
+    let send = props.ui.send.clone();
+    use_effect_with(props.judged.clone(), move |judged| {
+        if judged.history.operations.len() > OPERATIONS_MAX {
+            send.emit(Msg::ImportedHistory(HistoryMsg::LevelsAwaited));
+        }
+    });
+    html! { <span class="hint">{ props.ui.t(words::STILL_JUDGED) }</span> }
+}
+
+/// The chosen key with its proof.
+pub fn heading(ui: &UiContext, view: &View) -> Html {
+    let Some(key) = view.judged.keys.get(view.key) else { return Html::default() };
+    let proof = view.proof();
+    let until = proof.and_then(|proof| view.judged.answered(proof)).map(|at| match at.time_ns {
+        Some(ns) => seconds(ns),
+        None => when(at),
+    });
+    let name = key.name.as_ref().map(ToString::to_string);
+    let is_decided = key.standing != Standing::NotDecided;
+    let (name, verdict) = words::of_key(name.as_deref(), until.as_deref(), is_decided, ui.lang);
+    let breaks = view.breaks();
+    let step = |label, sign: &'static str, forward| {
+        let msg = Msg::ImportedHistory(HistoryMsg::BreakStepped { forward });
+        html! {
+            <button
+                type="button" class="quiet small" aria-label={ui.t(label)} title={ui.t(label)}
+                onclick={ui.on_click(msg)}
+            >
+                { sign }
+            </button>
+        }
+    };
+    html! {
+        <>
+            <div class="of-key">
+                <h2>{ name }</h2>
+                <span>{ verdict }</span>
+                if breaks > 1 {
+                    <span class="steps">
+                        { step(words::PREVIOUS_BREAK, "◂", false) }
+                        if view.key < breaks {
+                            { format!("{} / {breaks}", view.key + 1) }
+                        }
+                        { step(words::NEXT_BREAK, "▸", true) }
+                    </span>
+                }
+            </div>
+            { proof.map(|proof| sentences(&proof.sentences, ui.lang)).unwrap_or_default() }
+        </>
+    }
+}

@@ -1,0 +1,209 @@
+//! The keyboard shortcuts.
+
+use splitbrain_scenario::fault_table::DELAY_US;
+use splitbrain_sim::fault::{Fault, MessageName};
+
+use crate::imported_history::HistoryMsg;
+use crate::model::{Dialog, LowerPane, Model, Place, Selection, Tool};
+use crate::msg::{Msg, StoryMsg};
+use crate::ring_options::RingMsg;
+use crate::story_state::{ViolationStage, WritingMsg};
+
+/// A key that went down.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Press {
+    pub key: String,
+    pub shift: bool,
+    /// Whether Control, Alt or Meta is held. Such keys belong to the browser, except for undo.
+    pub chord: bool,
+    pub on: Focus,
+}
+
+/// The kind of the focused element, which may need some keys itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    Page,
+    /// Space and Enter press it.
+    Button,
+    /// Arrows, Home, End and Page keys move it.
+    Slider,
+    /// All keys are text.
+    Field,
+}
+
+/// The message that a key stands for; `None` leaves the key to the browser.
+pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
+    if press.key == "Escape" {
+        return escape_key(model);
+    }
+    let is_busy = model.dialog.is_some() || model.problem.is_some();
+    if press.on == Focus::Field || is_busy || model.story.writing.is_some() {
+        return None;
+    }
+    if press.chord {
+        return undo_key(model, press);
+    }
+    if !model.keys_on {
+        return None;
+    }
+    // Whoever types on while the search is still being loaded means the search.
+    if model.awaits_search && press.key.chars().count() == 1 {
+        return Some(Msg::SearchTyped { text: format!("{}{}", model.query, press.key) });
+    }
+    if press.key == "/" && !model.options.embed {
+        return Some(Msg::SearchAsked);
+    }
+    match model.place {
+        Place::Gallery => return None,
+        Place::History => return history_key(press),
+        Place::Start | Place::Run => {}
+    }
+    presenter_key(model, press)
+        .or_else(|| transport_key(model, press))
+        .or_else(|| view_key(model, press))
+        .or_else(|| edit_key(model, press))
+}
+
+fn escape_key(model: &Model) -> Option<Msg> {
+    // A problem stands in front of the dialog that it arose in.
+    if model.problem.is_some() && model.run().is_some() {
+        Some(Msg::ProblemClosed)
+    } else if model.dialog.is_some() {
+        Some(Msg::DialogClosed)
+    } else if model.story.writing.is_some() {
+        Some(Msg::Writing(WritingMsg::NoteLeft))
+    } else if model.story.is_presented {
+        Some(Msg::Story(StoryMsg::PresentationSwitched))
+    } else if model.menu.is_some() {
+        Some(Msg::MenuClosed)
+    } else if model.tool != Tool::Select {
+        Some(Msg::ToolPicked { tool: Tool::Select })
+    } else if model.selection != Selection::Nothing || model.ring.key.is_some() {
+        Some(Msg::Deselected)
+    } else {
+        None
+    }
+}
+
+fn undo_key(model: &Model, press: &Press) -> Option<Msg> {
+    if !model.keys_on {
+        return None;
+    }
+    match press.key.to_ascii_lowercase().as_str() {
+        "z" if press.shift => Some(Msg::Redone),
+        "z" => Some(Msg::Undone),
+        "y" => Some(Msg::Redone),
+        _ => None,
+    }
+}
+
+fn history_key(press: &Press) -> Option<Msg> {
+    let msg = match press.key.as_str() {
+        "j" | "J" => HistoryMsg::BreakStepped { forward: !press.shift },
+        "ArrowDown" => HistoryMsg::KeyStepped { forward: true },
+        "ArrowUp" => HistoryMsg::KeyStepped { forward: false },
+        "Enter" if press.on == Focus::Page => HistoryMsg::OperationEnlarged,
+        _ => return None,
+    };
+    Some(Msg::ImportedHistory(msg))
+}
+
+/// A presenter's remote control sends these keys: on to the answer, then to the next note.
+fn presenter_key(model: &Model, press: &Press) -> Option<Msg> {
+    let goes_on = matches!(press.key.as_str(), "ArrowRight" | "PageDown");
+    (model.story.is_presented && goes_on).then_some(Msg::Story(StoryMsg::WentOn))
+}
+
+fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
+    let slides = press.on == Focus::Slider;
+    let pushes = press.on == Focus::Button;
+    let step = if press.shift { 10 } else { 1 };
+    match press.key.as_str() {
+        " " if !pushes && model.story.is_story() => Some(Msg::Story(StoryMsg::WentOn)),
+        " " if !pushes => Some(Msg::PlayToggled),
+        "Enter" if press.on == Focus::Page && model.story.violation == ViolationStage::Shown => {
+            Some(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))
+        }
+        "k" | "K" | "." => Some(Msg::PlayToggled),
+        "ArrowRight" if !slides => Some(Msg::Stepped { events: step }),
+        "ArrowLeft" if !slides => Some(Msg::Stepped { events: -step }),
+        // What stopped play may have a note of its own behind it.
+        "PageDown" if !slides && model.story.violation == ViolationStage::Shown => {
+            Some(Msg::Story(StoryMsg::WentOn))
+        }
+        "PageDown" if !slides => Some(Msg::NoteStepped { notes: 1 }),
+        "PageUp" if !slides => Some(Msg::NoteStepped { notes: -1 }),
+        "Home" if !slides => Some(Msg::WentHome),
+        "End" if !slides => Some(Msg::WentToEnd),
+        "+" | "=" => Some(Msg::SpeedChanged { by: 1 }),
+        "-" | "_" => Some(Msg::SpeedChanged { by: -1 }),
+        _ => None,
+    }
+}
+
+fn view_key(model: &Model, press: &Press) -> Option<Msg> {
+    let key = press.key.to_ascii_lowercase();
+    match key.as_str() {
+        "v" => {
+            let has_ring = model.has_ring();
+            if has_ring && !press.shift {
+                return Some(Msg::Ring(RingMsg::Shown { ring: model.ring.shows_cluster }));
+            }
+            let pane = match model.lower_pane {
+                LowerPane::Diagram => LowerPane::Log,
+                LowerPane::Log if has_ring => LowerPane::Comparison,
+                LowerPane::Log | LowerPane::Comparison => LowerPane::Diagram,
+            };
+            Some(Msg::LowerPanePicked { pane })
+        }
+        "o" if model.runs.len() > 1 => Some(Msg::SideSwitched),
+        "o" => Some(Msg::OrderSwitched),
+        "j" => Some(Msg::BreakSought),
+        "f" => Some(Msg::Story(StoryMsg::PresentationSwitched)),
+        "n" if model.editable() => Some(Msg::Writing(WritingMsg::NoteBegun)),
+        "s" => Some(Msg::DialogOpened { dialog: Dialog::Share }),
+        "?" => Some(Msg::DialogOpened { dialog: Dialog::Help }),
+        _ => {
+            let digit = key.parse::<u16>().ok().filter(|digit| (1..=9).contains(digit))?;
+            let run = model.run()?;
+            let node = run.cluster.nodes.get(usize::from(digit) - 1)?;
+            Some(Msg::NodeSelected { node: node.id })
+        }
+    }
+}
+
+/// Keys for edits act on the selection; without a fitting one they pick the tool.
+fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
+    if !model.editable() {
+        return None;
+    }
+    let node = model.selection.node();
+    let message = selected_message(model);
+    let tool = |tool: Tool| Some(Msg::ToolPicked { tool });
+    let fault = |fault: Fault| Some(Msg::FaultInjected { fault });
+    match press.key.to_ascii_lowercase().as_str() {
+        "c" => node.map_or(tool(Tool::Crash), |node| fault(Fault::Crash { node })),
+        "r" => node.map_or(tool(Tool::Restart), |node| fault(Fault::Restart { node })),
+        "p" => node.map_or(tool(Tool::Cut), |node| fault(Fault::Partition { side: vec![node] })),
+        "h" => fault(Fault::HealCuts),
+        "d" => message.map_or(tool(Tool::Drop), |message| fault(Fault::Drop { message })),
+        "l" => message
+            .map_or(tool(Tool::Delay), |message| fault(Fault::Delay { message, by_us: DELAY_US })),
+        "u" => message.map_or(tool(Tool::Duplicate), |message| fault(Fault::Duplicate { message })),
+        "w" => {
+            let run = model.run()?;
+            let node = node.or_else(|| run.cluster.askable.first().copied())?;
+            Some(Msg::DialogOpened { dialog: Dialog::Ask { node } })
+        }
+        "z" => Some(Msg::Undone),
+        "b" => Some(Msg::Branched),
+        _ => None,
+    }
+}
+
+fn selected_message(model: &Model) -> Option<MessageName> {
+    let Selection::Message(id) = model.selection else { return None };
+    let run = model.run()?;
+    let player = run.player.borrow();
+    player.message(id).map(|message| message.name)
+}

@@ -1,0 +1,25 @@
+//! What a compared run promises, beside the lanes on which it can be seen. It stands where no
+//! client reads and writes, for instance beside a lock.
+
+use yew::prelude::*;
+
+use crate::context::RenderContext;
+use crate::panels::properties::verdict_sign;
+
+pub fn statements(context: &RenderContext) -> Html {
+    let RenderContext { ui, derived, .. } = *context;
+    let statements = derived.properties.iter().map(|property| {
+        // What breaks later is not told yet.
+        let (sign, class, word) = verdict_sign(property.verdict, false);
+        let text = ui.t(property.name);
+        let (name, meaning) = text.split_once(" — ").unwrap_or((text, ""));
+        html! {
+            <li class={classes!("inv", class)} key={property.index} title={meaning}>
+                <span class="sign" role="img" aria-label={ui.t(word)}>{ sign }</span>
+                <b>{ name }</b>
+                <span class="hint">{ meaning }</span>
+            </li>
+        }
+    });
+    html! { <ul class="statements">{ for statements }</ul> }
+}

@@ -1,0 +1,268 @@
+//! The chunks of the page: tables of functions in files that are fetched when they are first
+//! needed. Only the store, the root of the page and the browser read them here; views get those
+//! that have loaded in their context.
+
+use splitbrain_base::chunk;
+use splitbrain_base::chunk::File;
+use splitbrain_catalog as catalog;
+use splitbrain_catalog::own_scripts::MISTAKES;
+use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::search_job::{JobRequest, Report};
+use splitbrain_scenario::comparison::SIDES_MAX;
+
+use crate::app;
+use crate::app::panels;
+use crate::app::pictures;
+use crate::app::ring;
+use crate::app::sides;
+use crate::context::{
+    DrawPage, DrawSide, EditingViews, EditorViews, FullPageViews, GalleryViews, ImportedTraceViews,
+    LaneViews, LoadedViews, RingViews,
+};
+use crate::derived::lanes::LaneState;
+use crate::derived::logs::LogState;
+use crate::derived::ring::RingState;
+use crate::derived::{self, DerivedState};
+use crate::editor::column;
+use crate::explorer::engine::{self, Engine, ScenarioLinks};
+use crate::figure;
+use crate::figure::LANES_FILE;
+use crate::gallery;
+use crate::host_events::{self, HostEvent, HostSnapshot};
+use crate::imported_history;
+use crate::imported_trace;
+use crate::imported_trace::Replay;
+use crate::lanes;
+use crate::logs;
+use crate::model::{Dialog, Model, Place, Run};
+use crate::msg::{Cmd, Msg};
+use crate::options::Layer;
+use crate::panels::challenge;
+use crate::panels::problem;
+use crate::side_rows;
+use crate::story;
+use crate::update::editing;
+use crate::update::import_export;
+
+chunk! {
+    /// Editing, import and export: all that is not needed to show the first run. It is fetched
+    /// right after that.
+    pub static EDITING: EditingFunctions = "acts" of EditingFunctions {
+        views: EditingViews {
+            dialog: app::modal::dialog,
+            problem: problem::problem_card,
+            menu: pictures::menu,
+            challenge: challenge::challenge,
+            costs: panels::costs,
+            setup: panels::setup,
+            writing: story::writing::panel,
+            note_form: story::writing::note_form,
+            about_note: story::about::about,
+            above_note: story::around_note::above,
+            after_end: story::around_note::ended,
+            violation: story::violation_band::violation,
+            inspector: panels::inspector,
+            rules: panels::rules,
+            notes: panels::story,
+            faults: panels::faults,
+            branches: panels::branches,
+            strip: pictures::strip,
+        },
+        update: editing::update,
+        update_story: story::update::update,
+        link: import_export::current_link,
+        chunk_needed_by: import_export::chunk_needed_by,
+        links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
+        run: import_export::run,
+        host_events: host_events::since,
+        scenario_file: host_events::scenario_file,
+        fault: host_events::fault,
+    };
+    /// The page around the picture.
+    pub static FULL_PAGE: FullPageFunctions =
+        "around" beside(figure::AROUND_FILE, "1") of FullPageFunctions {
+            views: FullPageViews {
+                full: app::full_page::full,
+                pictures: sides::pictures,
+                diagram_or_table: app::full_page::diagram_or_table,
+                switch: sides::switch,
+                band: story::band::band,
+            },
+            refresh: derived::panels::refresh,
+        };
+    /// The search through every schedule, and how its requests and reports are written as text.
+    pub static EXPLORE: Engine = "explore" of Engine {
+        begin: engine::begin,
+        write_request: JobRequest::text,
+        read_request: JobRequest::parse,
+        write_report: Report::text,
+        read_report: Report::parse,
+    };
+    static IMPORTED_TRACE: ImportedTraceViews =
+        "foreign" beside(imported_trace::open::FOREIGN_FILE, "1") of ImportedTraceViews {
+            panel: imported_trace::panel::panel,
+        };
+    /// What clients of another system saw.
+    static IMPORTED_HISTORY: DrawPage =
+        "lanes" beside(LANES_FILE, "4") of imported_history::page::page;
+    /// The front door.
+    static START: DrawSide = "start" of gallery::start::start;
+    /// The gallery and the search.
+    static GALLERY: GalleryViews = "gallery" of GalleryViews {
+        stories: gallery::stories::stories,
+        search: gallery::search_box::search,
+    };
+    /// The hash ring: its drawing and the panels that belong to it.
+    pub static RING: RingFunctions = "ring" beside(catalog::RING.file, "1") of RingFunctions {
+        views: RingViews {
+            drawing: ring::drawing,
+            palette: ring::palette,
+            bar: ring::bar,
+            legend: ring::legend,
+            load: ring::load,
+            comparison: ring::comparison,
+        },
+        refresh: derived::ring::refresh,
+    };
+}
+
+chunk! {
+    /// What clients saw: operations on their lanes, and the verdict on their answers. It is fetched
+    /// when a client has asked for something that is judged.
+    pub static LANES: LaneFunctions = "lanes" beside(LANES_FILE, "1") of LaneFunctions {
+        views: LaneViews {
+            verdicts: lanes::verdicts::verdicts,
+            layer: splitbrain_draw::lanes::layer,
+            has_rows: side_rows::are_shown,
+            rows: side_rows::rows,
+        },
+        refresh: derived::lanes::refresh,
+    };
+}
+
+chunk! {
+    /// The servers' logs, for protocols that replicate one.
+    pub static LOGS: LogFunctions = "raft" beside(catalog::RAFT.file, "3") of LogFunctions {
+        view: logs::logs,
+        refresh: derived::logs::refresh,
+    };
+}
+
+chunk! {
+    /// The editor, for protocols that are scripts.
+    static EDITOR: EditorViews = "editor" beside(MISTAKES.file, "1") of EditorViews {
+        column: column::column,
+        script: column::script,
+        stale: column::stale,
+    };
+}
+
+/// The file of the chunk [`EDITING`], in which other functions come along.
+pub static EDITING_FILE: &File = EDITING.file;
+
+pub struct EditingFunctions {
+    pub views: EditingViews,
+    pub update: fn(&mut Model, Msg) -> Vec<Cmd>,
+    /// Applies messages that mean something else in a story; others come back.
+    pub update_story: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
+    /// The payload of the link to the present scenario.
+    pub link: fn(&Model) -> Result<String, LocalizedText>,
+    /// The chunk to load before a link can be opened; `None` if it is loaded.
+    pub chunk_needed_by: fn(&str) -> Option<&'static File>,
+    pub links: ScenarioLinks,
+    /// Plays all of a link's run without showing it.
+    pub run: fn(&str) -> Result<Replay, String>,
+    /// The events that scripts hear of since the last snapshot.
+    pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
+    pub scenario_file: fn(&Model) -> Result<String, String>,
+    pub fault: fn(&Model, &str) -> Result<Msg, String>,
+}
+
+pub struct FullPageFunctions {
+    pub views: FullPageViews,
+    /// Brings up to date what the panels show of a run.
+    pub refresh: fn(&mut DerivedState, &Model, &Run),
+}
+
+pub struct RingFunctions {
+    pub views: RingViews,
+    pub refresh: fn(&mut RingState, &Model, &Run),
+}
+
+pub struct LaneFunctions {
+    pub views: LaneViews,
+    /// Judges the run again if it has gone on.
+    pub refresh: fn(&mut LaneState, &Model, &Run),
+}
+
+pub struct LogFunctions {
+    pub view: DrawSide,
+    /// Brings the logs to the moment of the playhead.
+    pub refresh: fn(&mut LogState, &Model, &Run),
+}
+
+/// The views of all chunks that have loaded by now.
+pub fn loaded_views() -> LoadedViews {
+    LoadedViews {
+        editing: EDITING.get().map(|chunk| &chunk.views),
+        full_page: FULL_PAGE.get().map(|chunk| &chunk.views),
+        ring: RING.get().map(|chunk| &chunk.views),
+        lanes: LANES.get().map(|chunk| &chunk.views),
+        logs: LOGS.get().map(|chunk| chunk.view),
+        imported_trace: IMPORTED_TRACE.get(),
+        imported_history: IMPORTED_HISTORY.get(),
+        start: START.get(),
+        gallery: GALLERY.get(),
+        editor: EDITOR.get(),
+    }
+}
+
+/// Chunks that this page needs and that are not loaded. Empty after a failed download, so that it
+/// is not retried at once.
+pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
+    if model.failed_download.is_some() {
+        return Vec::new();
+    }
+    // This dialog lists every protocol.
+    let mut missing = match model.dialog {
+        Some(Dialog::Compare) => catalog::all_absent(),
+        _ => Vec::new(),
+    };
+    if model.place == Place::Start && !START.file.is_here() {
+        missing.push(START.file);
+    }
+    if (model.place == Place::Gallery || model.searches > 0) && !GALLERY.file.is_here() {
+        missing.push(GALLERY.file);
+    }
+    if model.run().is_some() && needs_full_page(model) && !FULL_PAGE.file.is_here() {
+        missing.push(FULL_PAGE.file);
+    }
+    let is_written = |run: &Run| run.is_script() && model.layer() == Layer::Full;
+    if !EDITOR.file.is_here() && model.run().is_some_and(is_written) {
+        missing.push(EDITOR.file);
+    }
+    let is_judged = |run: &Run| !run.player.borrow().lanes().is_empty();
+    let needs_lanes = model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged);
+    if !LANES.file.is_here() && needs_lanes {
+        missing.push(LANES.file);
+    }
+    // The first run is shown before the means to edit it are fetched.
+    if (model.run().is_some() || model.problem.is_some()) && !EDITING.file.is_here() {
+        missing.push(EDITING.file);
+    }
+    missing
+}
+
+/// Whether the page shows more than one picture, or may save a picture of the diagram.
+fn needs_full_page(model: &Model) -> bool {
+    model.layer() == Layer::Full
+        || model.runs.len() > 1
+        || panels::shows_no_picture(model)
+        || !model.story.is_original && model.run().is_some_and(|run| run.scenario.story.tells())
+        || model.dialog == Some(Dialog::Share)
+}
+
+/// The chunk to load before a link can be opened; `None` if all it needs is loaded.
+pub fn chunk_needed_by(link: &str) -> Option<&'static File> {
+    EDITING.get().map_or(Some(EDITING.file), |chunk| (chunk.chunk_needed_by)(link))
+}

@@ -1,0 +1,93 @@
+//! What the page asks of a run.
+
+use std::rc::Rc;
+
+use splitbrain_presentation::player::Moment;
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::editor::OWN;
+use crate::model::{Model, Run};
+
+impl Run {
+    /// The script that all sides share.
+    pub fn script(&self) -> &Rc<Scenario> {
+        self.whole.as_ref().map_or(&self.scenario, ValidScenario::shared)
+    }
+
+    /// The position after every event at or before `time`.
+    pub fn moment(&self, time: Time) -> Moment {
+        Moment { applied: self.player.borrow().events_until(time), time }
+    }
+
+    /// Whether its protocol is one that a user may have written.
+    pub fn is_script(&self) -> bool {
+        self.scenario.protocol == OWN
+    }
+
+    pub fn until(&self) -> Time {
+        self.scenario.until
+    }
+}
+
+impl Model {
+    /// The trace hash of all sides together.
+    pub fn trace_hash(&self) -> u64 {
+        comparison::trace_hash(self.runs.iter().map(|run| run.player.borrow().trace_hash()))
+    }
+
+    /// The trace hash, once all sides are simulated to their end.
+    pub fn known_hash(&self) -> Option<u64> {
+        self.finished().then(|| self.trace_hash())
+    }
+
+    /// Moves the playhead of the focused side, and those of the others to the same time.
+    pub fn move_playhead(&mut self, at: Moment) {
+        for (index, run) in self.runs.iter_mut().enumerate() {
+            run.playhead = if index == self.side { at } else { run.moment(at.time) };
+        }
+    }
+
+    /// Whether the next frame has anything to do.
+    pub fn wants_frames(&self) -> bool {
+        self.run().is_some() && (self.playing || !self.finished())
+    }
+
+    pub fn has_script(&self) -> bool {
+        self.runs.iter().any(Run::is_script)
+    }
+
+    /// Whether the run has a hash ring, shown or not.
+    pub fn has_ring(&self) -> bool {
+        // A script has none, and looking would run it again.
+        let run = self.run().filter(|run| !run.is_script());
+        run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
+    }
+
+    /// Moves all playheads before the first event.
+    pub fn rewind(&mut self) {
+        self.runs.iter_mut().for_each(|run| run.playhead = Moment::default());
+    }
+
+    /// The end of the run as it is shown: of a story the time after which nothing happens.
+    pub fn end_of(&self, run: &Run) -> Time {
+        let is_told = self.story.is_story() && self.story.told == Some(self.generation);
+        if is_told { self.story.schedule.end } else { run.until() }
+    }
+
+    /// Whether the reader has changed the scenario, and the run is still the author's.
+    pub fn is_edit_without_effect(&self) -> bool {
+        let story = &self.story;
+        story.told == Some(self.generation) && !story.is_original && !story.is_changed()
+    }
+
+    /// Whether the playhead has reached the end of what a story tells.
+    pub fn is_story_over(&self) -> bool {
+        let story = &self.story;
+        let is_last = story.note.is_none_or(|note| note + 1 >= story.notes().len());
+        let at = self.run().map(|run| run.playhead.time).unwrap_or_default();
+        story.told.is_some() && is_last && at >= story.schedule.end
+    }
+}

@@ -1,0 +1,174 @@
+//! Tells a run, once it is simulated: compares it with the author's, and with the same script under
+//! intact rules. The work can stop at each `pause`, and go on in another task.
+
+use std::pin::Pin;
+use std::task::{Context, Poll, Waker};
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::narration::deed::KeptRule;
+use splitbrain_presentation::narration::ending::{Change, add_ending, time_of_last_news};
+use splitbrain_presentation::narration::repetition::time_of_repetition;
+use splitbrain_presentation::narration::schedule::Schedule;
+use splitbrain_presentation::narration::{
+    Compared, Narration, Note, OWN_NOTES_MAX, ViolationStory, and_so_on, first_difference, narrate,
+    own_notes,
+};
+use splitbrain_presentation::player::Player;
+use splitbrain_scenario::gallery::Lesson;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::protocol::PropertyKind;
+
+use crate::model::{Run, SharedPlayer};
+
+/// A run to compare with is given up after so many events, or so many steps of a script.
+const COMPARED_EVENTS_MAX: u32 = 20_000;
+const COMPARED_STEPS_MAX: u64 = 160_000;
+
+/// The run that is told, and what it is compared with.
+pub struct Subject {
+    pub run: Run,
+    /// The run's position among the sides of the scenario.
+    pub side: usize,
+    pub all_sides: Vec<SharedPlayer>,
+    pub lesson: Lesson,
+    /// The scenario that the notes were written for, if it is another one.
+    pub original: Option<ValidScenario>,
+    /// As in [`Compared`].
+    pub is_here_changed: bool,
+    pub change: Option<Change>,
+}
+
+/// The work of telling one run.
+pub struct Telling {
+    pub generation: u32,
+    work: Pin<Box<dyn Future<Output = (Narration, Schedule)>>>,
+}
+
+impl Telling {
+    /// Without a subject there are no notes.
+    pub fn new(generation: u32, subject: Option<Subject>) -> Telling {
+        let work = async move {
+            let Some(subject) = subject else { return Default::default() };
+            tell(&subject).await
+        };
+        Telling { generation, work: Box::pin(work) }
+    }
+
+    /// Works until the run is told; `None` if the time ends before.
+    pub fn go_on(&mut self, has_time: &dyn Fn() -> bool) -> Option<(Narration, Schedule)> {
+        loop {
+            match self.work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+                Poll::Ready(told) => return Some(told),
+                Poll::Pending if has_time() => {}
+                Poll::Pending => return None,
+            }
+        }
+    }
+}
+
+/// Returns to [`Telling::go_on`] once.
+fn pause() -> impl Future<Output = ()> {
+    let mut is_over = false;
+    std::future::poll_fn(move |_| match std::mem::replace(&mut is_over, true) {
+        true => Poll::Ready(()),
+        false => Poll::Pending,
+    })
+}
+
+async fn tell(subject: &Subject) -> (Narration, Schedule) {
+    let player = || subject.run.player.borrow();
+    let mut narration = narration(subject).await;
+    pause().await;
+    let repeated = time_of_repetition(&**player());
+    // That nothing gets done any more is told by the end of the story.
+    let properties = &subject.run.cluster.properties;
+    let is_told = |violation: &ViolationStory| {
+        repeated.is_none() || properties[violation.property].property.kind == PropertyKind::Safety
+    };
+    narration.violation = narration.violation.filter(is_told);
+    pause().await;
+    tell_that_it_goes_on(&mut narration, &**player());
+    if let Some(change) = subject.change.clone().filter(|_| narration.difference.is_some()) {
+        pause().await;
+        let news = subject.all_sides.iter().map(|side| time_of_last_news(&**side.borrow())).max();
+        pause().await;
+        add_ending(&mut narration, &**player(), change, news.unwrap_or_default());
+    }
+    pause().await;
+    let moments = narration.notes.iter().map(|note| note.moment);
+    let moments = moments.chain(narration.violation.iter().map(|violation| violation.moment));
+    let stops: Vec<_> = moments.map(|moment| moment.time).collect();
+    let schedule = Schedule::new(&**player(), &stops, repeated);
+    (narration, schedule)
+}
+
+async fn narration(subject: &Subject) -> Narration {
+    let Subject { run, side, lesson, is_here_changed, .. } = subject;
+    let original = played(subject.original.as_ref(), *side).await;
+    let mended = played(mended(run.script()).as_ref(), *side).await;
+    let kept = kept_rules(subject).await;
+    let original = original.as_deref();
+    let difference = original.and_then(|other| first_difference(&**run.player.borrow(), other));
+    pause().await;
+    // If the author's run is too long to be compared with, nobody knows which notes are true.
+    let is_unknown = subject.original.is_some() && original.is_none();
+    let story = if is_unknown { &Story::default() } else { &run.scenario.story };
+    let (mended, is_here_changed) = (mended.as_deref(), *is_here_changed);
+    let compared = Compared { original, difference, mended, kept: &kept, is_here_changed };
+    narrate(&**run.player.borrow(), story, lesson.property, compared)
+}
+
+/// A run that has more to say of itself than there are notes goes on with the next remark, so that
+/// the last note does not stay while the picture moves on.
+fn tell_that_it_goes_on(narration: &mut Narration, player: &dyn Player) {
+    let is_own = |note: &&Note| !note.by_author;
+    if narration.notes.iter().filter(is_own).count() < OWN_NOTES_MAX {
+        return;
+    }
+    let Some(place) = narration.notes.iter().rposition(|note| !note.by_author) else { return };
+    let last = narration.notes[place].moment.applied;
+    let Some(next) = own_notes(player, last, &[]).into_iter().next() else { return };
+    let text = and_so_on(&next.text);
+    narration.notes.insert(place + 1, Note { text, ..next });
+}
+
+/// Each broken rule, with the run in which it alone is kept. That of the story comes first.
+async fn kept_rules(Subject { run, side, lesson, .. }: &Subject) -> Vec<KeptRule<'_>> {
+    let rules = run.cluster.params.iter().filter(|param| param.spec.is_rule);
+    let broken = rules.filter(|param| run.script().params.get(&param.spec) != param.spec.default);
+    let mut broken: Vec<_> = broken.collect();
+    broken.sort_by_key(|param| lesson.rule != Some(param.spec.key));
+    let mut kept = Vec::new();
+    for rule in broken {
+        let mut script = Scenario::clone(run.script());
+        let set = script.params.set(&[rule.spec], rule.spec.key, rule.spec.default);
+        let whole = set.ok().and_then(|()| catalog::validate(script).ok());
+        kept.extend(played(whole.as_ref(), *side).await.map(|run| KeptRule { rule, run }));
+    }
+    kept
+}
+
+/// The same script with every rule kept; `None` if all are.
+fn mended(script: &Scenario) -> Option<ValidScenario> {
+    let protocols = catalog::protocols();
+    let info = protocols.iter().find(|info| info.id == script.protocol)?;
+    let mut mended = script.clone();
+    for spec in info.specs.iter().filter(|spec| spec.is_rule) {
+        let _ = mended.params.set(info.specs, spec.key, spec.default);
+    }
+    (mended.params != script.params).then(|| catalog::validate(mended).ok())?
+}
+
+/// One side of a scenario, simulated to its end; `None` if that is too far.
+async fn played(whole: Option<&ValidScenario>, side: usize) -> Option<Box<dyn Player>> {
+    let mut player = catalog::open_sides(whole?).ok()?.into_iter().nth(side)?.player;
+    let steps_max = player.steps_taken() + COMPARED_STEPS_MAX;
+    while player.event_count() < COMPARED_EVENTS_MAX && player.steps_taken() < steps_max {
+        pause().await;
+        if player.advance(1).finished {
+            return Some(player);
+        }
+    }
+    None
+}

@@ -1,0 +1,170 @@
+//! The band under the picture when a promise breaks: what is broken, why, and what undoes it.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::narration::{Note, ViolationStory};
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::context::{RenderContext, UiContext};
+use crate::controls::icon::{Icon, picture};
+use crate::msg::{Msg, StoryMsg};
+use crate::panels::undo;
+use crate::story::band::marked;
+use crate::story_state::ViolationStage;
+use crate::strings::story as words;
+
+/// The id of the band.
+const BAND: &str = "violation-band";
+
+/// The violation that stops play, or a step of its explanation.
+pub fn violation(context: &RenderContext) -> Html {
+    let story = &context.model.story;
+    match (story.violation, &story.narration.violation) {
+        (ViolationStage::Explained(step), Some(violation)) => explained(context, violation, step),
+        (_, Some(violation)) => broken(context, violation),
+        (_, None) => Html::default(),
+    }
+}
+
+/// Play has stopped where a promise broke. If the author has said what harm that does, this stands
+/// here, after the rule that would have prevented it.
+fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let (ui, story) = (context.ui, &context.model.story);
+    let last = story.notes().last().filter(|note| note.by_author && story.is_changed());
+    let harm = last.filter(|note| note.moment >= violation.moment);
+    let rule = violation.rule_step().filter(|_| harm.is_some());
+    let reason = rule.map_or(&violation.reason, |step| &step.text);
+    html! {
+        <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
+            <div>
+                <p class="voice">{ words::stopped_at(violation.moment.time, ui.lang) }</p>
+                <h2>{ violation.headline.get(ui.lang) }</h2>
+                <p class="who-why">
+                    if *reason != violation.headline {
+                        { marked(context, reason.get(ui.lang)) }{ " " }
+                    }
+                    if harm.is_some_and(|note| note.moment > violation.moment) {
+                        { ui.t(words::HOW_IT_ENDS) }
+                    }
+                    { harm.map(|note| marked(context, note.text.get(ui.lang))).unwrap_or_default() }
+                </p>
+                { for note_behind(context, violation).filter(|_| harm.is_none()) }
+            </div>
+            <div class="acts">
+                <button
+                    type="button" class="primary"
+                    onclick={ui.on_click(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))}
+                >
+                    { ui.t(words::WHY) }
+                </button>
+                { mend(context, violation) }
+                <button
+                    type="button" class="quiet" onclick={ui.on_click(Msg::Story(StoryMsg::WentOn))}
+                >
+                    { ui.t(words::GO_ON) }{ " " }<kbd>{ ui.t(words::SPACE) }</kbd>
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// The way to a note of the author's that the broken promise hides.
+fn note_behind(context: &RenderContext, violation: &ViolationStory) -> Option<Html> {
+    let (ui, story) = (context.ui, &context.model.story);
+    let is_hidden = |note: &Note| note.by_author && note.moment == violation.moment;
+    let index = story.notes().iter().rposition(is_hidden)?;
+    let read = ui.on_click(Msg::Story(StoryMsg::NotePicked { index }));
+    Some(html! {
+        <button type="button" class="link" onclick={read}>{ ui.t(words::NOTE_BEHIND) }</button>
+    })
+}
+
+/// A step of the explanation, with its event under the playhead.
+fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -> Html {
+    let ui = context.ui;
+    let Some(reason) = violation.steps.get(step) else { return Html::default() };
+    let text = reason.text.get(ui.lang);
+    let is_last = step + 1 == violation.steps.len();
+    let headline = match (reason.is_rule_missed, is_last) {
+        (true, _) => ui.t(words::RULE_MISSED),
+        (false, true) => violation.headline.get(ui.lang),
+        (false, false) => text,
+    };
+    let focus = (ui.clone(), (step == 0 || is_last).then_some(step));
+    html! {
+        <section
+            class="told-note broken" id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}
+        >
+            <div>
+                <p class="voice">{ ui.t(words::WHY_IT_BROKE) }</p>
+                <h2>{ headline }</h2>
+                if headline != text {
+                    <p class="who-why">{ marked(context, text) }</p>
+                }
+            </div>
+            <div class="acts">
+                { memo_with_hooks("focus".into(), |of, ctx| use_focus(of).run(ctx), focus) }
+                { steps(context, step, violation.steps.len()) }
+                { mend(context, violation) }
+                <button
+                    type="button" class="quiet"
+                    onclick={ui.on_click(Msg::Story(StoryMsg::ReasonShown { step: None }))}
+                >
+                    { ui.t(words::BACK_TO_VIOLATION) }
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// Gives the band the focus at the first and the last step, where the button that led there is gone
+/// or disabled.
+#[hook]
+fn use_focus(of: &(UiContext, Option<usize>)) -> Html {
+    let (ui, outer_step) = of.clone();
+    use_effect_with(outer_step, move |step| {
+        if step.is_some() {
+            ui.platform.focus(BAND);
+        }
+    });
+    Html::default()
+}
+
+/// The way through the steps of the explanation.
+fn steps(context: &RenderContext, step: usize, count: usize) -> Html {
+    let ui = context.ui;
+    let go = |icon: Icon, label: StaticText, to: Option<usize>| {
+        let msg = Msg::Story(StoryMsg::ReasonShown { step: to });
+        html! {
+            <button
+                type="button" class="quiet tiny" aria-label={ui.t(label)} disabled={to.is_none()}
+                onclick={ui.on_click(msg)}
+            >
+                { picture(icon) }
+            </button>
+        }
+    };
+    html! {
+        <span class="nav">
+            { go(Icon::Back, words::STEP_BACK, step.checked_sub(1)) }
+            <b>{ words::place(step, count, ui.lang) }</b>
+            { go(Icon::On, words::STEP_NEXT, Some(step + 1).filter(|next| *next < count)) }
+        </span>
+    }
+}
+
+/// The button that undoes what broke the promise: rules that are off, else the last edit.
+fn mend(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
+    let broken = rules.filter(|spec| run.scenario.params.get(spec) != spec.default);
+    let act = match (violation.is_mended_by_rules, broken.count()) {
+        _ if !ui.editable => None,
+        (true, 1) => Some((ui.t(words::MEND_RULE).to_string(), Msg::RulesMended)),
+        (true, _) => Some((ui.t(words::MEND_RULES).to_string(), Msg::RulesMended)),
+        (false, _) => undo::undo(context).map(|label| (label, Msg::Undone)),
+    };
+    let Some((label, msg)) = act else { return Html::default() };
+    html! { <button type="button" onclick={ui.on_click(msg)}>{ label }</button> }
+}

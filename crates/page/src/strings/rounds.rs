@@ -1,0 +1,53 @@
+//! The names of Paxos rounds in words. Where there is no room for them, `1·P2` is round 1 of P2.
+
+use splitbrain_base::lang::Lang;
+
+/// A message or a value with the rounds that it names in words: `accepted 1·P2 blue` is accepted
+/// blue in round 1 of P2.
+pub fn in_words(text: &str, lang: Lang) -> String {
+    let parts: Vec<String> = text.split(" · ").map(|part| part_in_words(part, lang)).collect();
+    parts.join(" · ")
+}
+
+fn part_in_words(part: &str, lang: Lang) -> String {
+    let mut words: Vec<&str> = part.split(' ').collect();
+    let place = words.iter().position(|word| round(word).is_some());
+    let Some((place, (number, proposer))) = place.and_then(|at| Some((at, round(words[at])?)))
+    else {
+        return part.to_string();
+    };
+    words.remove(place);
+    let has_value = words.len() > place;
+    let round = match (lang, has_value) {
+        (Lang::En, true) => format!("in round {number} of {proposer}"),
+        (Lang::En, false) => format!("round {number} of {proposer}"),
+        (Lang::Zh, true) => format!("（{proposer} 的第 {number} 轮）"),
+        (Lang::Zh, false) => format!("{proposer} 的第 {number} 轮"),
+    };
+    words.push(&round);
+    words.join(" ")
+}
+
+/// The number and the proposer of a round.
+fn round(word: &str) -> Option<(&str, &str)> {
+    let (number, proposer) = word.split_once('·')?;
+    let is_number = |text: &str| text.parse::<u32>().is_ok();
+    (is_number(number) && is_number(proposer.strip_prefix('P')?)).then_some((number, proposer))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rounds_are_told_in_words() {
+        let en = |text| in_words(text, Lang::En);
+        assert_eq!(en("1·P2"), "round 1 of P2");
+        assert_eq!(
+            en("Promise 2·P2 · accepted 1·P1 blue"),
+            "Promise round 2 of P2 · accepted blue in round 1 of P1"
+        );
+        assert_eq!(en("Accepted 1·S1 · slot 2"), "Accepted 1·S1 · slot 2");
+        assert_eq!(in_words("1·P1 blue", Lang::Zh), "blue （P1 的第 1 轮）");
+    }
+}

@@ -1,0 +1,254 @@
+//! Opening scenarios by name, and starting their runs. If one can't be opened, a card says why, and
+//! the present run stays.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use splitbrain_base::chunk::File;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::comparison::Played;
+use splitbrain_presentation::player::{LocalizedText, Moment, Player};
+use splitbrain_scenario::link::Provenance;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::editor::OWN;
+use crate::model::{FailedDownload, LowerPane, Model, Place, Problem, Run, Selection, Tool};
+use crate::msg::{Cmd, Msg};
+use crate::options::Layer;
+use crate::story_state::Mode;
+use crate::strings::problems;
+use crate::update::fetch;
+use crate::update::playhead;
+
+/// The scenario that a figure without a link shows.
+const FIRST: &str = "paxos.crash";
+/// The scenario on the front door, which a page without a link opens on.
+pub const FRONT_DOOR_RUN: &str = "paxos.first";
+/// The gallery's own address.
+pub const GALLERY: &str = "gallery";
+/// The number of events that is simulated as soon as a scenario opens: enough for nearly all of
+/// them to be complete. In a large cluster it is smaller, because each event takes longer.
+const EVENTS_AT_ONCE: u32 = 4_000;
+const EVENTS_TIMES_NODES: u32 = 100_000;
+/// The number of events that an edited run may simulate at once to reach the playhead. Its
+/// snapshots are closer than that in runs of up to two million events.
+const EVENTS_TO_PLAYHEAD: u32 = 40_000;
+const EVENTS_PER_STEP: u32 = 256;
+
+/// Opens the scenario that a link names. A link that holds one instead, or names a comparison,
+/// comes back as a message for [`crate::update::import_export`].
+pub fn link(model: &mut Model, payload: String) -> Result<Vec<Cmd>, Msg> {
+    let is_full_page = model.layer() == Layer::Full && !model.options.embed;
+    let (place, name) = match payload.strip_prefix('#').unwrap_or(&payload) {
+        "" if is_full_page => (Place::Start, FRONT_DOOR_RUN),
+        "" => (Place::Run, FIRST),
+        GALLERY => return Ok(show_gallery(model)),
+        name => (Place::Run, name),
+    };
+    if model.place == Place::Start {
+        // The gallery keeps its search, so that one can go back to what was found.
+        model.query.clear();
+    }
+    if let Some(file) = chunk_needed_by(name) {
+        return Ok(fetch(file, Msg::LinkArrived { payload }));
+    }
+    let scenario = catalog::built_in(name).filter(|named| named.compared_with.is_empty());
+    let opened = scenario.and_then(|named| Some((catalog::open_alone(&named).ok()?, named)));
+    let Some((side, scenario)) = opened else { return Err(Msg::LinkArrived { payload }) };
+    model.story.mode = mode_of(model, &scenario, true);
+    let cmds = show_fresh(model, &scenario, vec![side], None);
+    if place == Place::Start {
+        // A click on a node crashes it.
+        (model.place, model.tool) = (place, Tool::Crash);
+    }
+    Ok(cmds)
+}
+
+/// A scenario that is opened by its name is told as a story, if it has one. Any other link opens as
+/// its maker saw the run.
+pub fn mode_of(model: &Model, scenario: &Scenario, is_named: bool) -> Mode {
+    let is_told = is_named && !scenario.story.notes.is_empty() && !model.options.embed;
+    model.options.mode.unwrap_or(if is_told { Mode::Story } else { Mode::Workbench })
+}
+
+pub fn show_gallery(model: &mut Model) -> Vec<Cmd> {
+    (model.place, model.playing, model.problem) = (Place::Gallery, false, None);
+    vec![Cmd::ApplyTheme]
+}
+
+/// A chunk could not be loaded. What a person asked for is not forgotten over what was merely
+/// fetched ahead.
+pub fn fetch_failed(model: &mut Model, then: Option<Box<Msg>>) {
+    let earlier = model.failed_download.take().and_then(|failed_download| failed_download.then);
+    model.failed_download = Some(FailedDownload { then: then.or(earlier) });
+    model.awaits_search = false;
+}
+
+pub fn give_up_fetching(model: &mut Model) {
+    model.failed_download = None;
+    model.dialog = None;
+    model.menu = None;
+    model.problem = None;
+}
+
+/// The chunk to load before the scenario `name` can be opened; `None` if it is loaded or `name` is
+/// no id.
+fn chunk_needed_by(name: &str) -> Option<&'static File> {
+    let is_letter = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.');
+    // A packed link begins with a digit.
+    if !name.starts_with(|first: char| first.is_ascii_lowercase()) || !name.bytes().all(is_letter) {
+        return None;
+    }
+    catalog::absent(name)
+}
+
+pub fn fail(
+    model: &mut Model,
+    text: LocalizedText,
+    arrived: Option<(usize, usize)>,
+    payload: &str,
+) -> Vec<Cmd> {
+    model.playing = false;
+    let title = problems::not_opened();
+    let payload = payload.to_string();
+    model.problem = Some(Problem { is_edit: false, title, text, arrived, payload });
+    Vec::new()
+}
+
+/// Opens another scenario, with an empty history.
+pub fn open_fresh(
+    model: &mut Model,
+    scenario: ValidScenario,
+    made: Option<Provenance>,
+) -> Vec<Cmd> {
+    match catalog::open_sides(&scenario) {
+        Ok(sides) => show_fresh(model, &scenario, sides, made),
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    }
+}
+
+fn show_fresh(
+    model: &mut Model,
+    scenario: &ValidScenario,
+    sides: Vec<Played>,
+    made: Option<Provenance>,
+) -> Vec<Cmd> {
+    show_sides(model, scenario, sides, Time::ZERO);
+    reset_session(model, made)
+}
+
+/// Resets selection, history and playhead for a newly opened run.
+pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
+    model.place = Place::Run;
+    model.searches = 0;
+    model.problem = None;
+    model.banner = None;
+    model.undo.clear();
+    model.redo.clear();
+    model.branches.clear();
+    model.branches_made = 0;
+    model.selection = Selection::Nothing;
+    model.tool = Tool::Select;
+    model.playing = false;
+    model.ring.viewer = None;
+    model.ring.key = None;
+    if model.has_ring() {
+        model.lower_pane = LowerPane::Comparison;
+    } else if model.lower_pane == LowerPane::Comparison {
+        model.lower_pane = LowerPane::Diagram;
+    }
+    model.side = 0;
+    let opened = model.run().and_then(|run| run.whole.clone());
+    if opened.is_none() {
+        // An imported trace has no story.
+        model.story.mode = Mode::Workbench;
+    }
+    model.story.reset(opened);
+    model.provenance = made;
+    model.watched_until = Time::ZERO;
+    playhead::check_provenance(model);
+    playhead::go_to_start(model);
+    if std::mem::take(&mut model.options.autoplay) {
+        playhead::update(model, Msg::Played);
+    }
+    vec![Cmd::ApplyTheme, Cmd::ScrollToTop]
+}
+
+/// Shows the players of a scenario in place of the present runs, playhead at `time`.
+pub fn show_sides(model: &mut Model, scenario: &ValidScenario, sides: Vec<Played>, time: Time) {
+    let time = time.min(scenario.until);
+    let runs = sides.into_iter().map(|side| start(scenario, side, time)).collect();
+    model.imported_trace = None;
+    show_runs(model, runs, time);
+}
+
+/// Replaces the present runs.
+pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
+    model.generation += 1;
+    model.menu = None;
+    model.violation_shown = None;
+    model.rule_shown = None;
+    model.dialog = None;
+    model.frame_ms = None;
+    model.provenance = None;
+    model.explorer.forget_results();
+    model.seek_target = Some(time);
+    model.runs = runs;
+    if model.has_script() {
+        // It is told only later, and may not have the nodes and properties of the last notes.
+        (model.story.narration, model.story.picture) = Default::default();
+        model.story.lit_for = None;
+    }
+    model.story.is_original = model.run().is_some_and(|run| is_original(run.script()));
+    model.side = model.side.min(model.runs.len().saturating_sub(1));
+    playhead::take_in_progress(model);
+}
+
+/// Whether a scenario is that of the gallery, or one with notes of its own.
+fn is_original(scenario: &Scenario) -> bool {
+    let entry = scenario.base.and_then(catalog::entry).map(|entry| (entry.make)());
+    entry.is_none_or(|original| original == *scenario || original.story != scenario.story)
+}
+
+/// Whether the notes are those of the gallery.
+pub fn has_story_of_gallery(scenario: &Scenario) -> bool {
+    let entry = scenario.base.and_then(catalog::entry);
+    entry.is_some_and(|entry| (entry.make)().story == scenario.story)
+}
+
+fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time) -> Run {
+    let (alone, until) = (whole.compared_with.is_empty(), whole.until);
+    let cluster = Rc::new(player.cluster().clone());
+    let nodes = cluster.nodes.len().max(1) as u32;
+    let is_continued = player.event_count() > 0;
+    // One event of a script may take long. The store simulates it, and looks at the clock.
+    if part.scenario.protocol != OWN {
+        player.advance(EVENTS_AT_ONCE.min(EVENTS_TIMES_NODES / nodes + 1));
+        if is_continued {
+            advance_to(&mut *player, time, EVENTS_TO_PLAYHEAD);
+        }
+    }
+    Run {
+        whole: Some(whole.clone()),
+        scenario: if alone { whole.shared().clone() } else { Rc::new(part.scenario) },
+        script_mapping: Rc::new(part.mapping),
+        player: Rc::new(RefCell::new(player)),
+        cluster,
+        playhead: Moment::default(),
+        finished: false,
+        simulated: Time::ZERO,
+        events: 0,
+        in_view: Cell::new((Time::ZERO, until)),
+    }
+}
+
+/// Simulates up to `time`, or `events_max` further events.
+fn advance_to(player: &mut dyn Player, time: Time, events_max: u32) {
+    let last = player.event_count() + events_max;
+    let mut progress = player.progress();
+    while !progress.finished && progress.simulated <= time && player.event_count() < last {
+        progress = player.advance(EVENTS_PER_STEP);
+    }
+}

@@ -1,0 +1,38 @@
+//! What is pasted, and what is copied for other tools.
+
+use splitbrain_sim::time::Time;
+
+use crate::model::Model;
+use crate::msg::{Cmd, Msg};
+use crate::options::Options;
+use crate::update::tests::{fresh, opened, run, update};
+
+fn paste(model: &mut Model, text: &str) {
+    update(model, Msg::FileRead { name: String::new(), bytes: text.as_bytes().to_vec() });
+}
+
+#[test]
+fn a_link_is_found_in_pasted_text() {
+    let mut model = fresh(Options::default());
+    paste(&mut model, "See [a duel](https://x.org/p/#paxos.duel), it goes on for ever!");
+    assert_eq!(run(&model).scenario.base, Some("paxos.duel"));
+    let mail = "> https://x.org/p/?t=3#paxos.crash?c=O.1XWGNRW&\n> e=2.e0c67271\n\nA { and a }.";
+    paste(&mut model, mail);
+    assert_eq!(run(&model).scenario.base, Some("paxos.crash"));
+    paste(&mut model, "nothing to open");
+    assert!(model.problem.is_some());
+}
+
+#[test]
+fn the_diagram_in_view_is_copied_for_mermaid() {
+    let mut model = opened("paxos.crash");
+    let copied = |model: &mut Model| match &update(model, Msg::DiagramCopied)[..] {
+        [Cmd::Copy { text, .. }] => text.clone(),
+        other => panic!("{other:?}"),
+    };
+    let whole = copied(&mut model);
+    run(&model).in_view.set((Time::from_ms(100), Time::from_ms(150)));
+    let part = copied(&mut model);
+    assert!(part.starts_with("sequenceDiagram\n") && part.len() < whole.len(), "{part}");
+    assert!(part.contains("P2") && !part.contains("asked blue"), "{part}");
+}

@@ -1,0 +1,172 @@
+//! What the page tells of a run that the reader has changed.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_page::model::{Dialog, Model, System};
+use splitbrain_page::msg::{Msg, StoryMsg};
+use splitbrain_page::options::{Options, Theme};
+use splitbrain_page::paper::paper;
+use splitbrain_page::story::note_list::lines;
+use splitbrain_page::story_state::{Mode, ViolationStage, WritingMsg};
+use splitbrain_page::{story, update};
+use splitbrain_presentation::player::{EventCategory, Moment, Verdict};
+use splitbrain_sim::protocol::PropertyKind;
+
+const STALLED_PAXOS: &str = "paxos.first?q2=all&until=410&f=10c3";
+const STALLED_LOCK: &str = "lock.first?ephemeral=off&until=500&f=30c0";
+
+/// Applies a message as the store does.
+fn send(model: &mut Model, msg: Msg) {
+    let left = story::update::update(model, msg).or_else(|msg| update::update(model, msg));
+    if let Err(msg) = left {
+        update::editing::update(model, msg);
+    }
+    if !model.finished() {
+        for run in &model.runs {
+            while !run.player.borrow_mut().advance(10_000).finished {}
+        }
+        update::playhead::take_in_progress(model);
+    }
+    story::narrator::sync(model, &mut None, &|| true);
+}
+
+fn opened(payload: &str) -> Model {
+    let mut model = Model::new(Options::default(), Lang::En, Theme::Auto, System::default());
+    send(&mut model, Msg::LinkArrived { payload: payload.to_string() });
+    send(&mut model, Msg::Story(StoryMsg::ModePicked { mode: Mode::Story }));
+    assert_eq!(model.story.told, Some(model.generation), "{payload}");
+    model
+}
+
+/// All notes in both languages.
+fn told(model: &Model) -> String {
+    let notes = model.story.notes().iter();
+    let notes: Vec<_> = notes.map(|note| format!("{} {}", note.text.en, note.text.zh)).collect();
+    notes.join("\n")
+}
+
+/// Whether a client asks or is answered after the last note, or the goal is reached only then.
+fn ends_early(model: &Model) -> bool {
+    let player = model.run().expect("a run").player.borrow();
+    let last = model.story.notes().last().expect("a note").moment;
+    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
+    let is_reached = |at| {
+        player.properties(at, Lang::En).iter().any(|one| {
+            let kind = player.cluster().properties[one.index].property.kind;
+            kind == PropertyKind::Liveness && one.verdict == Verdict::Holds
+        })
+    };
+    let mut later = (last.applied..end.applied).filter_map(|index| player.event(index, Lang::En));
+    later.any(|event| {
+        let answers = event.details.iter().any(|line| line.starts_with("answers "));
+        answers || event.kind == EventCategory::Request
+    }) || model.story.narration.violation.is_none() && is_reached(last) != is_reached(end)
+}
+
+#[test]
+fn the_closing_note_comes_when_it_is_true() {
+    assert!(!ends_early(&opened("register.first?f=1c2")));
+    let entries = catalog::entries().filter(|entry| entry.lesson.experiment.is_some());
+    let early = entries.filter(|entry| {
+        let mut model = opened(entry.id);
+        send(&mut model, Msg::ExperimentMade);
+        let is_closed = model.story.narration.violation.is_none() || !entry.answer.en.is_empty();
+        model.story.is_changed() && is_closed && ends_early(&model)
+    });
+    assert_eq!(early.map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn the_closing_note_of_a_comparison_waits_for_every_side() {
+    let mut model = opened("backup.partition");
+    send(&mut model, Msg::ExperimentMade);
+    let closed = model.story.notes().last().expect("a note").moment.time;
+    for side in &model.runs {
+        let player = side.player.borrow();
+        let mut answers = player.lanes().operations.iter().filter_map(|one| one.answered());
+        assert!(answers.all(|at| at.time <= closed), "{}", side.scenario.protocol);
+    }
+}
+
+#[test]
+fn requests_answers_and_tokens_are_told_in_sentences() {
+    for (payload, parts) in [
+        ("register.first?f=1c2", ["C2 asks to read x. C2 请求读", "C2 reads 1"]),
+        ("raft.first?f=1c4", ["C1 asks to write x = 1", "C1 has written x = 1"]),
+        ("lock.first?f=10c0", ["C2 asks to lock", "ends the lease of C1 (token 33)"]),
+        ("paxos.first?f=0c1.0c2", ["A client asks P1 for “blue”", "so no majority can choose"]),
+    ] {
+        let told = told(&opened(payload));
+        assert!(parts.iter().all(|part| told.contains(part)), "{payload}: {told}");
+    }
+}
+
+#[test]
+fn a_round_in_vain_is_told_once_and_what_the_rule_would_do_is_no_fact() {
+    let model = opened(STALLED_PAXOS);
+    let told = told(&model);
+    assert!(told.matches("P1 gives up").count() == 1 && told.contains("And so on"), "{told}");
+    let reason = &model.story.narration.violation.as_ref().expect("a stall").reason.en;
+    assert!(reason.contains("would have gone like this: “blue” is chosen"), "{reason}");
+}
+
+#[test]
+fn the_authors_summary_is_printed_only_with_the_authors_run() {
+    let has_summary = |model: &Model| paper(model).expect("a run").contains("Nothing fails");
+    assert!(has_summary(&opened("paxos.first")));
+    assert!(!has_summary(&opened("paxos.first?f=0c1.0c2")));
+}
+
+#[test]
+fn going_on_steps_through_the_explanation_and_back_to_what_broke() {
+    let mut model = opened("paxos.crash?adopt=ignore");
+    let steps = model.story.narration.violation.as_ref().expect("a violation").steps.len();
+    for msg in [Msg::Story(StoryMsg::WentOn), Msg::NoteStepped { notes: 1 }] {
+        send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
+        for step in 0..steps {
+            assert_eq!(model.story.violation, ViolationStage::Explained(step));
+            send(&mut model, msg.clone());
+        }
+        assert_eq!(model.story.violation, ViolationStage::Shown);
+    }
+}
+
+#[test]
+fn the_note_that_is_being_typed_is_shared_and_presented() {
+    let share = Msg::DialogOpened { dialog: Dialog::Share };
+    for msg in [share, Msg::Story(StoryMsg::PresentationSwitched)] {
+        let mut model = opened("paxos.first?f=0c1");
+        send(&mut model, Msg::Writing(WritingMsg::NoteBegun));
+        send(&mut model, Msg::Writing(WritingMsg::NoteTyped { text: "Watch A2.".into() }));
+        send(&mut model, msg);
+        assert!(model.dialog == Some(Dialog::Share) || model.story.is_presented);
+        let link = update::import_export::current_link(&model).expect("a link");
+        let printed = paper(&opened(&link)).expect("a run");
+        assert!(printed.contains("Watch A2.") && !printed.contains("Nothing fails"));
+    }
+}
+
+#[test]
+fn the_list_of_notes_hides_what_comes_and_has_the_violation() {
+    let mut model = opened(STALLED_LOCK);
+    send(&mut model, Msg::NoteStepped { notes: 1 });
+    assert_eq!(lines(&model.story).len(), 1);
+    send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: None }));
+    assert_eq!(lines(&model.story).last().map(|line| line.note), Some(None));
+    send(&mut model, Msg::WentHome);
+    send(&mut model, Msg::Story(StoryMsg::FutureShown { shown: true }));
+    assert_eq!(lines(&model.story).len(), model.story.notes().len() + 1);
+}
+
+#[test]
+fn a_message_that_was_sent_again_stays_in_the_picture_once() {
+    for payload in [STALLED_LOCK, "paxos.all"] {
+        let mut model = opened(payload);
+        send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: None }));
+        let (_, picture) = model.story.picture.as_ref().expect("named messages");
+        let kept = picture.flying.iter().filter(|message| message.delivered);
+        let mut arrows: Vec<_> = kept.map(|one| (one.from, one.to, one.kind)).collect();
+        arrows.sort_unstable();
+        assert!(!arrows.is_empty() && arrows.is_sorted_by(|a, b| a < b), "{payload}: {arrows:?}");
+    }
+}

@@ -1,0 +1,210 @@
+//! What the front door and the gallery tell of all stories, in files that the page has without any
+//! protocol: `index.txt`, `details.txt` and `chapters.txt` in `crates/page/src/gallery/`.
+//!
+//! `UPDATE=1 cargo test gallery_index` writes them anew; read the difference.
+
+use std::collections::BTreeSet;
+use std::fs;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog::{self as catalog, PROTOCOLS, TOPICS};
+use splitbrain_page::gallery::start::HAPPENED;
+use splitbrain_page::gallery::stories::INCIDENTS;
+use splitbrain_page::strings::{explorer, sentences};
+use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::player::Player;
+use splitbrain_scenario::gallery::{Entry, Topic};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_testkit::repo_path;
+
+use crate::small_pictures::small_picture;
+
+/// Seconds in which a typical message arrives between two notes.
+const BETWEEN_NOTES: f64 = 1.2;
+
+#[test]
+fn the_files_tell_of_every_story() {
+    let (mut index, mut details) = (Vec::new(), Vec::new());
+    for (info, (id, topic)) in PROTOCOLS.iter().zip(TOPICS) {
+        let player = played(&(info.plain)());
+        let name = player.cluster().protocol;
+        let names = topic.names.join("|");
+        let columns = [name.en, name.zh, topic.question.en, topic.question.zh];
+        index.push(row(
+            &[&[*id, &names], &columns[..], &[topic.answer.en, topic.answer.zh]].concat()
+        ));
+        for entry in in_order(info.entries().collect(), topic) {
+            let scenario = (entry.make)();
+            let player = played(&scenario);
+            index.push(summary(entry, topic, &scenario, &*player));
+            details.push(detail(entry, &scenario, &*player));
+        }
+    }
+    is_kept("index.txt", &index);
+    is_kept("front_door.txt", &front_door(&index));
+    is_kept("details.txt", &details);
+}
+
+/// The number of stories, and what the front door shows of the index: topics without their other
+/// names, stories of paths without their titles, what happened to real systems, and the first
+/// challenge of each topic.
+fn front_door(index: &[String]) -> Vec<String> {
+    let (mut rows, mut count, mut has_challenge) = (Vec::new(), 0, false);
+    for line in index {
+        let mut columns: Vec<&str> = line.split('\t').collect();
+        let is_topic = !matches!(columns[1], "path" | "more" | "challenge");
+        count += usize::from(!is_topic);
+        match columns[1] {
+            "path" if !HAPPENED.contains(&columns[0]) => columns[3..].fill(""),
+            "challenge" if !has_challenge => has_challenge = true,
+            _ if is_topic => {
+                has_challenge = false;
+                columns[1] = "";
+            }
+            _ if HAPPENED.contains(&columns[0]) => {}
+            _ => continue,
+        }
+        rows.push(row(&columns));
+    }
+    rows.insert(0, count.to_string());
+    rows
+}
+
+#[test]
+fn every_incident_has_a_story() {
+    for id in INCIDENTS.iter().chain(&HAPPENED) {
+        assert!(catalog::entry(id).is_some(), "{id}");
+    }
+}
+
+/// Address and title of each chapter, in both languages.
+#[test]
+fn the_search_knows_the_chapters_of_the_documentation() {
+    let pages = [
+        "paxos",
+        "commit",
+        "consistent-hashing",
+        "fault-tolerance",
+        "replication",
+        "primary-backup",
+        "chain-replication",
+        "dynamo",
+        "raft",
+        "multi-paxos",
+        "viewstamped-replication",
+        "locks",
+        "own-protocols",
+    ];
+    let chapters = pages.iter().flat_map(|page| {
+        let [en, zh] = ["docs", "docs/zh"].map(|folder| headings(folder, page));
+        assert_eq!(en.len(), zh.len(), "{page} has other chapters in Chinese");
+        en.into_iter().zip(zh).map(|((anchor, en), (_, zh))| row(&[&anchor, &en, &zh]))
+    });
+    is_kept("chapters.txt", &chapters.collect::<Vec<_>>());
+}
+
+fn headings(folder: &str, page: &str) -> Vec<(String, String)> {
+    let path = repo_path(folder).join(page).with_extension("md");
+    let text = fs::read_to_string(path).expect("a page of the documentation");
+    let titles = text.lines().filter_map(|line| {
+        line.strip_prefix("# ").or(line.strip_prefix("## ")).or(line.strip_prefix("### "))
+    });
+    let headings = titles.map(|title| match title.split_once(" {#") {
+        Some((title, anchor)) => {
+            (format!("{page}#{}", anchor.trim_end_matches('}')), title.to_string())
+        }
+        None if text.starts_with(&format!("# {title}")) => (page.to_string(), title.to_string()),
+        None => (format!("{page}#{}", title.to_lowercase().replace(' ', "-")), title.to_string()),
+    });
+    headings.collect()
+}
+
+fn played(scenario: &Scenario) -> Box<dyn Player> {
+    let mut player = catalog::open(scenario).expect("a scenario of the gallery opens");
+    while !player.advance(10_000).finished {}
+    player
+}
+
+/// The stories of the path first, in its order.
+fn in_order(mut entries: Vec<&'static Entry>, topic: &Topic) -> Vec<&'static Entry> {
+    for id in topic.path {
+        assert!(entries.iter().any(|entry| entry.id == *id), "{id} is on a path and doesn't exist");
+    }
+    entries.sort_by_key(|entry| {
+        topic.path.iter().position(|id| *id == entry.id).unwrap_or(topic.path.len())
+    });
+    entries
+}
+
+/// Id, kind, seconds, title. Of a challenge also what it allows.
+fn summary(entry: &Entry, topic: &Topic, scenario: &Scenario, player: &dyn Player) -> String {
+    let kind = match entry.challenge {
+        Some(_) => "challenge",
+        None if topic.path.contains(&entry.id) => "path",
+        None => "more",
+    };
+    let seconds = seconds(scenario, player).to_string();
+    let title = &scenario.story.title;
+    let mut columns = vec![entry.id, kind, &seconds, &title.en, &title.zh];
+    let hint = entry.challenge.map(|challenge| {
+        [Lang::En, Lang::Zh].map(|lang| {
+            let allowed = explorer::with(challenge.bounds, lang);
+            allowed.replacen("with", "With", 1)
+        })
+    });
+    columns.extend(hint.iter().flatten().map(String::as_str));
+    row(&columns)
+}
+
+/// The time that it takes to read the notes, and to watch what happens between them.
+fn seconds(scenario: &Scenario, player: &dyn Player) -> u32 {
+    let reading = scenario
+        .story
+        .notes
+        .iter()
+        .map(|note| reading::seconds(&note.text.en, player.cluster()) + BETWEEN_NOTES);
+    reading.sum::<f64>().round() as u32
+}
+
+/// Id, small picture, summary, and the words that only its notes and its rule have.
+fn detail(entry: &Entry, scenario: &Scenario, player: &dyn Player) -> String {
+    let story = &scenario.story;
+    let params = &player.cluster().params;
+    let rule = params.iter().find(|param| Some(param.spec.key) == entry.lesson.rule);
+    let rule = rule.map(|param| param.title).unwrap_or_default();
+    let notes = || story.notes.iter().map(|note| &note.text);
+    let en = notes().map(|text| text.en.as_str()).chain([story.try_this.en.as_str(), rule.en]);
+    let zh = notes().map(|text| text.zh.as_str()).chain([story.try_this.zh.as_str(), rule.zh]);
+    let said = format!("{} {}", story.title.en, story.summary.en).to_lowercase();
+    let en = en.collect::<Vec<_>>().join(" ").to_lowercase();
+    let words = en.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 3);
+    let words: BTreeSet<&str> = words.filter(|word| !said.contains(word)).collect();
+    let zh: String = zh.collect::<String>().chars().filter(|c| !c.is_ascii()).collect();
+    let words = words.into_iter().collect::<Vec<_>>().join(" ");
+    row(&[entry.id, &small_picture(player), &story.summary.en, &story.summary.zh, &words, &zh])
+}
+
+fn row(columns: &[&str]) -> String {
+    columns.join("\t")
+}
+
+fn is_kept(name: &str, rows: &[String]) {
+    let path = repo_path("crates/page/src/gallery").join(name);
+    let text = rows.join("\n") + "\n";
+    if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
+        fs::write(&path, &text).expect("written");
+    }
+    let kept = fs::read_to_string(&path).unwrap_or_default();
+    let line = kept.lines().zip(text.lines()).position(|(old, new)| old != new);
+    assert!(kept == text, "{name} is stale at line {line:?}; UPDATE=1 writes it anew");
+}
+
+/// Stories lead to their chapters by addresses that VitePress has to give them.
+#[test]
+fn the_page_knows_the_addresses_of_chapters() {
+    let config = fs::read_to_string(repo_path("docs/.vitepress/config.mjs")).expect("the settings");
+    assert!(config.contains("cleanUrls: false"), "addresses end with .html");
+    let address = |lang| sentences::chapter("./docs/", "paxos#duels", lang);
+    assert_eq!(address(Lang::En), "./docs/paxos.html#duels");
+    assert_eq!(address(Lang::Zh), "./docs/zh/paxos.html#duels");
+}

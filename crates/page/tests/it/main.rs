@@ -1,0 +1,5 @@
+//! The integration tests of this crate, in one binary so that they are linked once.
+
+mod changed_runs;
+mod gallery_index;
+mod small_pictures;

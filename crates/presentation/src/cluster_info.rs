@@ -1,0 +1,277 @@
+//! The fixed part of a run: nodes, kinds of messages, rules and properties with their texts.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_sim::params::ParamSpec;
+use splitbrain_sim::protocol::{NodeId, Property};
+
+use crate::picture::Picture;
+use crate::request_form::RequestForm;
+
+/// The part of a run that never changes, with its texts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct ClusterInfo {
+    pub nodes: Vec<ClusterNode>,
+    /// Pairs of nodes that exchange messages, for the lines of the picture.
+    pub links: Vec<(NodeId, NodeId)>,
+    pub message_kinds: Vec<MessageKind>,
+    pub params: Vec<ParamText>,
+    /// Safety properties come first, the liveness goal last.
+    pub properties: Vec<PropertyText>,
+    /// The protocol's name, and the simplifications of the model, one sentence each.
+    pub protocol: StaticText,
+    pub caveats: Vec<StaticText>,
+    /// Nodes that accept requests, and the kinds of requests.
+    pub askable: Vec<NodeId>,
+    pub requests: Vec<RequestForm>,
+    /// Labels and values of state rows that have a translation. `{}` stands for a number.
+    pub state_labels: &'static [StaticText],
+    pub unit: Unit,
+}
+
+impl ClusterInfo {
+    /// The index of a property.
+    pub fn index_of(&self, property: Property) -> Option<usize> {
+        self.properties.iter().position(|known| known.property == property)
+    }
+
+    /// The translation of a state row's label, or the label itself if there is none.
+    pub fn state_label(&self, label: &'static str) -> StaticText {
+        let known = self.state_labels.iter().find(|known| known.en == label);
+        known.copied().unwrap_or(StaticText::same(label))
+    }
+
+    /// The value of a state row in Chinese; empty if there is no translation.
+    pub fn state_value_zh(&self, value: &str) -> String {
+        if self.state_labels.is_empty() {
+            return String::new();
+        }
+        let zh = self.state_labels.iter().find_map(|known| {
+            let numbers = numbers_in(value, known.en)?;
+            let mut parts = known.zh.split("{}");
+            let first = parts.next().unwrap_or_default().to_string();
+            Some(parts.zip(numbers).fold(first, |text, (part, number)| text + number + part))
+        });
+        zh.unwrap_or_else(|| self.words_zh(value))
+    }
+
+    /// The picture with the names of messages in Chinese; `None` if they have none.
+    pub fn in_chinese(&self, picture: &Picture) -> Option<Picture> {
+        self.message_kinds.iter().find(|kind| !kind.name_zh.is_empty())?;
+        let mut picture = picture.clone();
+        for flying in &mut picture.flying {
+            let kind = self.message_kinds.get(usize::from(flying.kind));
+            let kind = kind.filter(|kind| !kind.name_zh.is_empty());
+            let rest = kind.and_then(|kind| flying.label.strip_prefix(kind.name));
+            if let Some((kind, rest)) = kind.zip(rest) {
+                // What comes after a comma is explained by the kind.
+                let rest = rest.split(',').next().unwrap_or_default();
+                flying.label = format!("{}{}", kind.name_zh, rest.replace("nothing", "空"));
+            }
+        }
+        Some(picture)
+    }
+
+    /// A value of several words, for instance `commit of T1`, with those in Chinese that have a
+    /// translation; empty if none has. A single word may be a client's.
+    fn words_zh(&self, value: &str) -> String {
+        let (mut rest, mut parts, mut is_known) = (value, Vec::new(), false);
+        while !rest.is_empty() && value.contains(' ') {
+            let starts = |known: &&StaticText| {
+                let after = rest.strip_prefix(known.en);
+                after.is_some_and(|after| after.is_empty() || after.starts_with(' '))
+            };
+            let known = self.state_labels.iter().filter(starts).max_by_key(|known| known.en.len());
+            let length = known.map(|known| known.en.len()).or(rest.find(' '));
+            let (part, after) = rest.split_at(length.unwrap_or(rest.len()));
+            parts.push(known.map_or(part, |known| known.zh));
+            is_known |= known.is_some();
+            rest = after.strip_prefix(' ').unwrap_or(after);
+        }
+        if is_known { parts.join(" ") } else { String::new() }
+    }
+}
+
+/// The numbers that stand for `{}` in the pattern; `None` if the text is another one.
+fn numbers_in<'a>(text: &'a str, pattern: &str) -> Option<Vec<&'a str>> {
+    let mut parts = pattern.split("{}");
+    let mut rest = text.strip_prefix(parts.next()?)?;
+    let mut numbers = Vec::new();
+    for part in parts {
+        let after = rest.trim_start_matches(|digit: char| digit.is_ascii_digit());
+        numbers.push(&rest[..rest.len() - after.len()]);
+        rest = after.strip_prefix(part)?;
+    }
+    (rest.is_empty() && !numbers.contains(&"")).then_some(numbers)
+}
+
+/// The length of a step when it is drawn and played, in simulated milliseconds.
+pub const STEP_WORTH_MS: u32 = 16;
+
+/// The unit of a run's times.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Unit {
+    /// Simulated milliseconds.
+    #[default]
+    Ms,
+    /// Steps of an imported trace, which has no clock. Each step counts as one millisecond.
+    Steps,
+    /// The own time of an imported trace. One unit counts as one millisecond.
+    Own {
+        /// The text after a time.
+        suffix: &'static str,
+        /// A thousand times what [`Unit::worth`] returns.
+        worth: u32,
+    },
+}
+
+impl Unit {
+    /// The text after a time.
+    pub const fn suffix(self) -> &'static str {
+        match self {
+            Unit::Ms => " ms",
+            Unit::Steps => "",
+            Unit::Own { suffix, .. } => suffix,
+        }
+    }
+
+    /// Whether these are the times of an imported trace.
+    pub const fn is_imported(self) -> bool {
+        !matches!(self, Unit::Ms)
+    }
+
+    /// The length of one unit when it is drawn and played, in simulated milliseconds.
+    pub const fn worth(self) -> f64 {
+        match self {
+            Unit::Ms => 1.0,
+            Unit::Steps => STEP_WORTH_MS as f64,
+            Unit::Own { worth, .. } => worth as f64 / 1_000.0,
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct ClusterNode {
+    pub id: NodeId,
+    /// The short name in the node's circle, for instance `P1`.
+    pub name: String,
+    pub role: StaticText,
+    pub hue: Hue,
+    /// The position in the picture; both coordinates are from 0 to 1.
+    pub place: (f32, f32),
+}
+
+/// A kind of message: its name in the protocol's own English, its colour and its glyph.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MessageKind {
+    pub name: &'static str,
+    /// The name in Chinese pictures; empty if readers look for the English one, which is that of
+    /// the paper.
+    pub name_zh: &'static str,
+    /// What such a message says; may be empty.
+    pub meaning: StaticText,
+    pub hue: Hue,
+    /// The protocol's word for a term, if such messages have the colour of theirs instead.
+    pub term_word: Option<&'static StaticText>,
+    pub glyph: Glyph,
+    /// Such messages are always under way, for instance heartbeats. A story skips stretches in
+    /// which there are no others.
+    pub is_background: bool,
+}
+
+impl MessageKind {
+    pub const fn new(name: &'static str, hue: Hue, glyph: Glyph) -> MessageKind {
+        let meaning = StaticText::new("", "");
+        MessageKind {
+            name,
+            name_zh: "",
+            meaning,
+            hue,
+            term_word: None,
+            glyph,
+            is_background: false,
+        }
+    }
+
+    /// A kind whose messages have the colour of their term, ballot or view.
+    pub const fn of_term(
+        name: &'static str,
+        word: &'static StaticText,
+        glyph: Glyph,
+    ) -> MessageKind {
+        MessageKind { term_word: Some(word), ..MessageKind::new(name, Hue::Ink, glyph) }
+    }
+
+    /// The same kind with a Chinese name.
+    pub const fn called(self, name_zh: &'static str) -> MessageKind {
+        MessageKind { name_zh, ..self }
+    }
+
+    /// The same kind with what its messages say.
+    pub const fn saying(self, en: &'static str, zh: &'static str) -> MessageKind {
+        MessageKind { meaning: StaticText::new(en, zh), ..self }
+    }
+
+    pub const fn background(self) -> MessageKind {
+        MessageKind { is_background: true, ..self }
+    }
+}
+
+/// Colours of the Okabe–Ito palette. The style sheet defines each of them per theme.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Hue {
+    Blue,
+    Sky,
+    Green,
+    Orange,
+    Red,
+    Pink,
+    Ink,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Glyph {
+    Disc,
+    Square,
+    Diamond,
+    Triangle,
+    Ring,
+}
+
+/// A property with its text, for instance `Agreement — one value chosen`. The text begins with the
+/// name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PropertyText {
+    pub property: Property,
+    pub text: StaticText,
+}
+
+/// A parameter with its texts. `values` are the choices to offer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ParamText {
+    pub spec: ParamSpec,
+    pub title: StaticText,
+    pub meaning: StaticText,
+    pub values: Vec<(&'static str, StaticText)>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_are_translated_with_their_numbers() {
+        const LABELS: &[StaticText] = &[
+            StaticText::new("idle", "空闲"),
+            StaticText::new("idle for long", "久未活动"),
+            StaticText::new("{} of {}", "{}/{}"),
+            StaticText::new("{} keys", "{} 个键"),
+        ];
+        let cluster = ClusterInfo { state_labels: LABELS, ..ClusterInfo::default() };
+        let zh = |value: &str| cluster.state_value_zh(value);
+        assert_eq!(zh("idle"), "空闲");
+        assert_eq!(zh("12 of 30"), "12/30");
+        assert_eq!(zh("53 keys"), "53 个键");
+        assert_eq!([zh("some keys"), zh("53 keys more"), zh("blue")], ["", "", ""]);
+        assert_eq!([zh("T1 idle ▪"), zh("T1, idle for long")], ["T1 空闲 ▪", "T1, 久未活动"]);
+    }
+}

@@ -1,0 +1,69 @@
+//! The world of a [`DynProtocol`] as the protocol behind it sees it.
+
+use std::ops::Range;
+
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::world::network::Link;
+use splitbrain_sim::world_view::{ObservedNode, RunLimit, WorldView};
+
+use crate::dyn_protocol::DynProtocol;
+use crate::dyn_protocol::value::Value;
+use crate::protocol_view::ProtocolView;
+
+pub(super) type World<'a> = &'a dyn WorldView<DynProtocol>;
+
+/// A view of a world without static types that restores the types of `P`.
+pub(super) struct TypedWorld<'a, P: ProtocolView> {
+    world: World<'a>,
+    empty: P::Durable,
+}
+
+impl<'a, P: ProtocolView> TypedWorld<'a, P> {
+    pub(super) fn new(world: World<'a>) -> TypedWorld<'a, P> {
+        TypedWorld { world, empty: P::Durable::default() }
+    }
+}
+
+impl<P: ProtocolView> WorldView<P> for TypedWorld<'_, P> {
+    fn node_count(&self) -> u16 {
+        self.world.node_count()
+    }
+
+    fn node(&self, id: NodeId) -> ObservedNode<'_, P> {
+        let node = self.world.node(id);
+        ObservedNode {
+            state: node.state.map(Value::get),
+            synced: node.synced.get().unwrap_or(&self.empty),
+            writing: node.writing,
+            paused: node.paused,
+        }
+    }
+
+    fn clock_us(&self, id: NodeId) -> Option<u64> {
+        self.world.clock_us(id)
+    }
+
+    fn is_cut(&self, link: Link) -> bool {
+        self.world.is_cut(link)
+    }
+
+    fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool {
+        self.world.any_cut(which)
+    }
+
+    fn changed(&self) -> Range<u16> {
+        self.world.changed()
+    }
+
+    fn limit(&self) -> Option<RunLimit> {
+        self.world.limit()
+    }
+
+    fn has_asked(&self) -> bool {
+        self.world.has_asked()
+    }
+
+    fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {
+        self.world.for_each_asked(&mut |node, request| look(node, request.get()));
+    }
+}

@@ -1,0 +1,134 @@
+//! Export of runs to formats of other tools, as far as the run is simulated.
+
+pub mod arrows;
+pub mod event_log;
+mod history;
+mod itf;
+mod mermaid;
+mod shiviz;
+mod typed_value;
+
+use std::ops::Range;
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_sim::time::Time;
+
+use crate::player::{ClusterInfo, EventView, Player, ViolationView};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Format {
+    /// A sequence diagram for Mermaid.
+    Mermaid,
+    /// A log with vector clocks for ShiViz and its default expression.
+    ShiViz,
+    /// The state after each event, for viewers of model checkers' traces.
+    Itf,
+    /// One JSON object per line and event.
+    Events,
+    /// Requests and answers of clients, for consistency checkers.
+    History,
+}
+
+impl Format {
+    pub const ALL: [Format; 5] =
+        [Format::Mermaid, Format::ShiViz, Format::Itf, Format::Events, Format::History];
+
+    /// The name on the command line.
+    pub fn name(self) -> &'static str {
+        match self {
+            Format::Mermaid => "mermaid",
+            Format::ShiViz => "shiviz",
+            Format::Itf => "itf",
+            Format::Events => "events",
+            Format::History => "history",
+        }
+    }
+
+    /// The file name extension.
+    pub fn extension(self) -> &'static str {
+        match self {
+            Format::Mermaid => "mmd",
+            Format::ShiViz => "log",
+            Format::Itf => "itf.json",
+            Format::Events => "jsonl",
+            Format::History => "edn",
+        }
+    }
+
+    /// Whether imported traces can be exported in this format.
+    pub fn is_of_traces(self) -> bool {
+        matches!(self, Format::Mermaid | Format::Events)
+    }
+
+    /// Exports a part of the run, given by its events. A history always begins with the run,
+    /// because a checker has to know every value that was written.
+    pub fn write(self, player: &dyn Player, part: Range<u32>) -> String {
+        match self {
+            Format::Mermaid => mermaid::write(player, &mut events(player, part)),
+            Format::ShiViz => shiviz::write(player, &mut events(player, part)),
+            Format::Itf => itf::write(player, &mut events(player, part)),
+            Format::Events => event_log::write(player, part),
+            Format::History => history::write(player, part.end),
+        }
+    }
+
+    /// What to know about an export before one takes it to the other tool; `None` if it can be used
+    /// as it is.
+    pub fn warning(self, text: &str) -> Option<LocalizedText> {
+        let length = text.encode_utf16().count();
+        (self == Format::Mermaid && length > mermaid::LENGTH_MAX).then(|| {
+            let max = mermaid::LENGTH_MAX;
+            LocalizedText::new(
+                format!(
+                    "Mermaid draws at most {max} characters unless `maxTextSize` is set, and this \
+                     diagram has {length}: export a shorter part of the run"
+                ),
+                format!(
+                    "除非设置 `maxTextSize`，Mermaid 最多绘制 {max} 个字符，而此图有 {length} 个：请导出运行中较短的一段"
+                ),
+            )
+        })
+    }
+}
+
+/// An event with the violations that happen in it.
+pub struct ExportedEvent {
+    pub view: EventView,
+    pub violations: Vec<ViolationView>,
+}
+
+/// The events from one time to another, both included.
+pub fn part(player: &dyn Player, from: Time, to: Time) -> Range<u32> {
+    let before = from.us().checked_sub(1).map_or(0, |us| player.events_until(Time(us)));
+    before..player.events_until(to).max(before)
+}
+
+/// The events of a part of the run.
+pub fn events(player: &dyn Player, part: Range<u32>) -> impl Iterator<Item = ExportedEvent> {
+    let violations = violations(player, part.clone());
+    let indices = part.start..part.end.min(player.event_count());
+    indices.filter_map(move |index| {
+        let here = violations.iter().filter(|violation| violation.event == index);
+        Some(ExportedEvent {
+            view: player.event(index, Lang::En)?,
+            violations: here.cloned().collect(),
+        })
+    })
+}
+
+/// The first violation of each property, as far as it is in this part of the run, in order of time.
+pub fn violations(player: &dyn Player, part: Range<u32>) -> Vec<ViolationView> {
+    let mut violations = player.violations(Lang::En);
+    violations.retain(|violation| part.contains(&violation.event));
+    violations.sort_by_key(|violation| violation.at);
+    violations
+}
+
+/// The violation in one line, for formats that are read by people.
+fn violation_line(cluster: &ClusterInfo, violation: &ViolationView) -> String {
+    let property = cluster.properties[violation.property].text.en;
+    format!("✗ {property}: {}", violation.text)
+}
+
+/// Events in order, beginning with the first one.
+type Events<'a> = &'a mut dyn Iterator<Item = ExportedEvent>;

@@ -1,0 +1,232 @@
+//! Client histories: requests and answers as the clients see them (Herlihy and Wing, 1990), for
+//! every protocol that describes its requests and answers.
+
+use std::fmt;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::lanes::Clients;
+use crate::player::Player;
+use crate::session_history::session_history;
+
+/// A value in Extensible Data Notation, limited to what histories need.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Edn {
+    Nil,
+    Whole(i64),
+    Text(String),
+    Keyword(&'static str),
+    Vector(Vec<Edn>),
+}
+
+impl Edn {
+    pub fn text(text: impl fmt::Display) -> Edn {
+        Edn::Text(text.to_string())
+    }
+}
+
+impl fmt::Display for Edn {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Edn::Nil => f.write_str("nil"),
+            Edn::Whole(number) => write!(f, "{number}"),
+            Edn::Text(text) => {
+                f.write_str("\"")?;
+                for c in text.chars() {
+                    match c {
+                        '"' | '\\' => write!(f, "\\{c}")?,
+                        '\n' => f.write_str("\\n")?,
+                        c => write!(f, "{c}")?,
+                    }
+                }
+                f.write_str("\"")
+            }
+            Edn::Keyword(name) => write!(f, ":{name}"),
+            Edn::Vector(values) => {
+                f.write_str("[")?;
+                for (index, value) in values.iter().enumerate() {
+                    let space = if index > 0 { " " } else { "" };
+                    write!(f, "{space}{value}")?;
+                }
+                f.write_str("]")
+            }
+        }
+    }
+}
+
+/// The operation that a request asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Operation {
+    pub f: &'static str,
+    pub value: Edn,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Ok,
+    /// The operation has not happened and never will.
+    Fail,
+    /// The operation may have happened.
+    Unknown,
+}
+
+/// An answer to a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Completion {
+    pub outcome: Outcome,
+    /// Given if it differs from the value in the request.
+    pub value: Option<Edn>,
+}
+
+/// The part of an event that concerns clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClientAct {
+    Asked(Operation),
+    /// The node was down.
+    Refused(Operation),
+    Answered(Completion),
+    /// Requests at this node stay without an answer.
+    Crashed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClientEventKind {
+    Invoke,
+    Ok,
+    Fail,
+    Info,
+}
+
+impl ClientEventKind {
+    pub fn name(self) -> &'static str {
+        match self {
+            ClientEventKind::Invoke => "invoke",
+            ClientEventKind::Ok => "ok",
+            ClientEventKind::Fail => "fail",
+            ClientEventKind::Info => "info",
+        }
+    }
+}
+
+/// The beginning or the end of an operation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientEvent {
+    /// The client process; it has one operation at a time.
+    pub process: u32,
+    pub kind: ClientEventKind,
+    pub f: &'static str,
+    pub value: Edn,
+    pub time: Time,
+    /// The node that received the request.
+    pub node: NodeId,
+    /// Nobody has asked for this: it says what was there from the start.
+    pub is_stored: bool,
+}
+
+/// An operation without an answer so far.
+struct Open {
+    process: u32,
+    node: NodeId,
+    operation: Operation,
+    /// The node has crashed since.
+    lost_by_node: bool,
+}
+
+#[derive(Default)]
+struct Recorder {
+    events: Vec<ClientEvent>,
+    open: Vec<Open>,
+    /// Client processes without an operation, the highest number first.
+    free: Vec<u32>,
+    processes: u32,
+}
+
+/// The history of the first `events_max` events. Operations without an answer end as unknown.
+pub fn client_history(player: &dyn Player, events_max: u32) -> Vec<ClientEvent> {
+    let count = player.event_count().min(events_max);
+    let later = player.event(count, Lang::En).map(|event| event.time);
+    let end = later.unwrap_or_else(|| player.progress().simulated);
+    match player.clients() {
+        Clients::Others => repeated_words(player, count, end),
+        clients => session_history(&player.lanes().whole(clients), count, end),
+    }
+}
+
+/// Requests and answers in the protocol's own words.
+fn repeated_words(player: &dyn Player, events_max: u32, end: Time) -> Vec<ClientEvent> {
+    let mut recorder = Recorder::default();
+    for index in 0..events_max {
+        let acts = player.client_acts(index);
+        let Some(event) = player.event(index, Lang::En).filter(|_| !acts.is_empty()) else {
+            continue;
+        };
+        if let Some(node) = event.node {
+            recorder.record(acts, node, event.time);
+        }
+    }
+    for open in std::mem::take(&mut recorder.open) {
+        recorder.end(&open, ClientEventKind::Info, None, end);
+    }
+    recorder.events
+}
+
+impl Recorder {
+    fn record(&mut self, acts: Vec<ClientAct>, node: NodeId, time: Time) {
+        // The process whose request came in this event. It is answered before older ones.
+        let mut latest: Option<u32> = None;
+        for act in acts {
+            match act {
+                ClientAct::Asked(operation) => latest = Some(self.begin(node, operation, time)),
+                ClientAct::Refused(operation) => {
+                    self.begin(node, operation, time);
+                    if let Some(open) = self.open.pop() {
+                        self.end(&open, ClientEventKind::Fail, None, time);
+                    }
+                }
+                ClientAct::Answered(completion) => self.answer(completion, node, latest, time),
+                ClientAct::Crashed => {
+                    let here = self.open.iter_mut().filter(|open| open.node == node);
+                    here.for_each(|open| open.lost_by_node = true);
+                }
+            }
+        }
+    }
+
+    fn begin(&mut self, node: NodeId, operation: Operation, time: Time) -> u32 {
+        let process = self.free.pop().unwrap_or_else(|| {
+            self.processes += 1;
+            self.processes - 1
+        });
+        let (f, value, kind) = (operation.f, operation.value.clone(), ClientEventKind::Invoke);
+        self.events.push(ClientEvent { process, kind, f, value, time, node, is_stored: false });
+        self.open.push(Open { process, node, operation, lost_by_node: false });
+        process
+    }
+
+    fn answer(&mut self, completion: Completion, node: NodeId, latest: Option<u32>, time: Time) {
+        let find = |is: &dyn Fn(&Open) -> bool| self.open.iter().position(is);
+        let own = find(&|open| latest == Some(open.process));
+        let at = own.or_else(|| find(&|open| open.node == node && !open.lost_by_node));
+        let Some(at) = at else { return };
+        let open = self.open.remove(at);
+        let kind = match completion.outcome {
+            Outcome::Ok => ClientEventKind::Ok,
+            Outcome::Fail => ClientEventKind::Fail,
+            Outcome::Unknown => ClientEventKind::Info,
+        };
+        self.end(&open, kind, completion.value, time);
+    }
+
+    fn end(&mut self, open: &Open, kind: ClientEventKind, value: Option<Edn>, time: Time) {
+        let value = value.unwrap_or_else(|| open.operation.value.clone());
+        let (process, f, node) = (open.process, open.operation.f, open.node);
+        self.events.push(ClientEvent { process, kind, f, value, time, node, is_stored: false });
+        // A process whose answer is unknown makes no more requests.
+        if kind != ClientEventKind::Info {
+            self.free.push(process);
+            self.free.sort_unstable_by(|a, b| b.cmp(a));
+        }
+    }
+}

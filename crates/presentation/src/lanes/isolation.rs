@@ -1,0 +1,180 @@
+//! Transactions of clients, and the verdict on what they were told: which level of isolation
+//! explains it, and if none does, the shortest cycle of transactions.
+
+use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_judge::operation::Outcome;
+use splitbrain_judge::transactions::level::Level;
+use splitbrain_judge::transactions::transaction::{
+    Access, Transaction, VersionOrder, history_until,
+};
+use splitbrain_judge::transactions::verdict::{Verdict, Violation};
+use splitbrain_judge::transactions::{BUDGET, first_unexplained, judge};
+use splitbrain_sim::protocol::NodeId;
+
+use crate::lanes::transaction_text::Teller;
+use crate::lanes::verdict::{Standing, places};
+use crate::lanes::{At, NamedKey, OperationEnd};
+
+/// A level, its name, and what it promises.
+type LevelText = (Level, StaticText, StaticText);
+
+/// The levels that have a name among engineers, the strongest first. Those that keep the order of
+/// each session, so that each implies the next.
+pub const SHOWN: [LevelText; 5] = [
+    (
+        Level::StrictSerializable,
+        StaticText::new("Strictly serializable", "严格可串行化"),
+        StaticText::new(
+            "As if transactions ran one after another, each between question and answer",
+            "如同事务一个接一个地执行，每个都在提问与答复之间",
+        ),
+    ),
+    (
+        Level::StrongSessionSerializable,
+        StaticText::new("Serializable", "可串行化"),
+        StaticText::new(
+            "As if transactions ran one after another, each client’s in its order, whatever the clock says",
+            "如同事务一个接一个地执行，每个客户端的事务保持自己的次序，但可以与时钟不同",
+        ),
+    ),
+    (
+        Level::StrongSessionSnapshotIsolation,
+        StaticText::new("Snapshot isolation", "快照隔离"),
+        StaticText::new(
+            "Each transaction reads one snapshot with all that its client did before, and no two that overlap change the same",
+            "每个事务读取同一个快照，其中有该客户端之前的一切修改，重叠的两个事务不会修改同一数据",
+        ),
+    ),
+    (
+        Level::ReadAtomic,
+        StaticText::new("Read atomic", "原子读"),
+        StaticText::new(
+            "Whoever finds one change of a transaction finds all of them",
+            "看到一个事务的一处修改，就能看到它的全部修改",
+        ),
+    ),
+    (
+        Level::ReadCommitted,
+        StaticText::new("Read committed", "读已提交"),
+        StaticText::new(
+            "Nobody finds changes that were undone, or that depend on their own",
+            "没有人读到已撤销的修改，也没有人读到依赖于自己的修改",
+        ),
+    ),
+];
+
+/// A transaction of a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientTransaction {
+    /// As the protocol calls it. It has no name if its node refused it.
+    pub name: String,
+    /// The node that was asked.
+    pub node: NodeId,
+    pub session: u32,
+    pub accesses: Vec<TransactionAccess>,
+    pub asked: At,
+    pub end: OperationEnd,
+}
+
+/// What a transaction found and made of a key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TransactionAccess {
+    /// The place of the key's name.
+    pub key: u32,
+    /// All versions up to the one that was found. `None` if the client was told nothing.
+    pub found: Option<Vec<i64>>,
+    /// The version that the transaction made.
+    pub made: Option<i64>,
+}
+
+/// What holds of a run's transactions.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct IsolationVerdicts {
+    first_answer: Option<At>,
+    breaks: Vec<(Level, At, Violation)>,
+    undecided: Vec<Level>,
+}
+
+impl IsolationVerdicts {
+    pub fn new(transactions: &[ClientTransaction]) -> IsolationVerdicts {
+        let answers = || transactions.iter().filter_map(ClientTransaction::answered);
+        let history: Vec<Transaction> = transactions.iter().map(judged).collect();
+        let mut verdicts =
+            IsolationVerdicts { first_answer: answers().min(), ..IsolationVerdicts::default() };
+        let (strongest, ..) = SHOWN[0];
+        if judge(&history, VersionOrder::Numbered, strongest, BUDGET) == Verdict::Holds {
+            return verdicts;
+        }
+        for (level, ..) in SHOWN.into_iter().rev() {
+            let judge = |known: &[Transaction]| judge(known, VersionOrder::Numbered, level, BUDGET);
+            let Some(place) = first_unexplained(&history, VersionOrder::Numbered, level) else {
+                let is_undecided = judge(&history) == Verdict::Undecided;
+                verdicts.undecided.extend(is_undecided.then_some(level));
+                continue;
+            };
+            let at = |one: &Transaction| one.outcome == Outcome::Ok(place);
+            let broken = history.iter().position(at).and_then(|at| transactions[at].answered());
+            let Some(at) = broken else { continue };
+            // What breaks a weaker level is the reason for the stronger ones, too.
+            let weaker = verdicts.breaks.last().filter(|(_, known, _)| *known == at);
+            let violation = match weaker {
+                Some((_, _, violation)) => Some(violation.clone()),
+                None => judge(&history_until(&history, place)).broken(),
+            };
+            verdicts.breaks.extend(violation.map(|violation| (level, at, violation)));
+        }
+        verdicts
+    }
+
+    /// How the level stands after the first `applied` events.
+    pub fn at(&self, level: Level, applied: u32) -> Standing {
+        let is_broken = |(known, at, _): &&(Level, At, _)| *known == level && at.event < applied;
+        match self.breaks.iter().find(is_broken) {
+            _ if self.first_answer.is_none_or(|first| first.event >= applied) => Standing::Unasked,
+            Some((_, at, _)) => Standing::Broken(*at),
+            None if self.undecided.contains(&level) => Standing::NotDecided,
+            None => Standing::Holds,
+        }
+    }
+
+    /// The sentences that contradict each other, if the level is broken.
+    pub fn reasons(
+        &self,
+        level: Level,
+        transactions: &[ClientTransaction],
+        keys: &[NamedKey],
+    ) -> Vec<LocalizedText> {
+        let Some((_, _, violation)) = self.breaks.iter().find(|(known, ..)| *known == level) else {
+            return Vec::new();
+        };
+        let name =
+            |one: &ClientTransaction| LocalizedText::new(&one.name, format!("“{}”", one.name));
+        let names = transactions.iter().map(name).collect();
+        let keys = keys.iter().map(|key| key.name.clone()).collect();
+        let version = |version: i64| format!("v{version}");
+        Teller::new(names, keys, &version).sentences(violation)
+    }
+}
+
+impl ClientTransaction {
+    /// When its client was told that it committed.
+    pub fn answered(&self) -> Option<At> {
+        match self.end {
+            OperationEnd::Answered(at) => Some(at),
+            _ => None,
+        }
+    }
+}
+
+/// A transaction as the judge takes it. Lists tell the order of versions: whoever finds one finds
+/// all before it.
+fn judged(transaction: &ClientTransaction) -> Transaction {
+    let mut accesses = Vec::new();
+    for TransactionAccess { key, found, made } in &transaction.accesses {
+        let read = found.clone().map(|elements| Access::ReadList { key: *key, elements });
+        accesses.extend(read);
+        accesses.extend(made.map(|element| Access::Append { key: *key, element }));
+    }
+    let (asked, outcome) = places(transaction.asked, transaction.end);
+    Transaction { session: transaction.session, accesses, asked, outcome }
+}

@@ -1,0 +1,20 @@
+//! An order that explains what the clients of a run were told.
+
+use splitbrain_judge as judge;
+use splitbrain_judge::operation::Outcome;
+use splitbrain_judge::verdict::Level;
+
+use crate::lanes::verdict::{JudgedLanes, history};
+
+/// Operations in an order that explains all answers, up to the first that no order explains, if
+/// there is one. They are named by their places.
+pub fn order(judged: &JudgedLanes) -> Vec<usize> {
+    let (history, first) = history(&judged.lanes);
+    let broken = judged.verdicts.broken_by(Level::Linearizable);
+    let until = broken.map_or(u32::MAX, |(operation, _)| match history[operation].outcome {
+        Outcome::Ok(place) => place,
+        Outcome::Failed(_) | Outcome::Unknown => u32::MAX,
+    });
+    let moments = judge::explain(&history, &first, until);
+    moments.into_iter().map(|moment| moment.operation).collect()
+}

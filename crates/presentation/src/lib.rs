@@ -1,0 +1,31 @@
+//! Presentation: runs and scenarios as plain data for the page, with layout and text but without
+//! HTML.
+
+pub mod allowance;
+pub mod cluster_info;
+pub mod comparison;
+pub mod costs;
+pub mod dyn_protocol;
+pub mod event_text;
+pub mod event_view;
+pub mod export;
+pub mod history;
+pub mod lanes;
+pub mod logs;
+pub mod manner;
+pub mod narration;
+pub mod picture;
+pub mod playback;
+pub mod player;
+pub mod property_view;
+pub mod protocol_view;
+pub mod request_form;
+pub mod ring_data;
+pub mod run_text;
+pub mod search_job;
+mod session_history;
+pub mod side_row;
+pub mod violation_search;
+pub mod window;
+
+pub use splitbrain_base::lang;

@@ -1,0 +1,191 @@
+//! Notes as people read them: how long it takes, and the words that name something in the picture.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::player::ClusterInfo;
+
+const SECONDS_MIN: f64 = 3.0;
+const SECONDS_MAX: f64 = 15.0;
+const NAMED_MAX: usize = 4;
+const SHORT_NAME: usize = 4;
+/// Notes speak of values more often than of the message Value.
+const VALUE: &str = "value";
+/// A protocol whose name ends as a message is called.
+const PAXOS_COMMIT: &str = "Paxos Commit";
+/// Chinese words for what a message says, with the name of the message.
+const SAID_IN_CHINESE: [(&str, &str); 3] =
+    [("承诺", "Promise"), ("接受", "Accepted"), ("投票", "Vote")];
+/// Makes the name of a role of a word, as in 接受者.
+const WHO: char = '者';
+/// What may follow the name of a node, besides verbs that end in -s or -sn’t.
+const AFTER_NAMES: [&str; 10] =
+    ["and", "or", "can", "may", "must", "will", "had", "did", "alone", "then"];
+
+/// A part of a note.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Span {
+    pub text: String,
+    pub names: Named,
+}
+
+/// What a part of a note names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Named {
+    Nothing,
+    Node(NodeId),
+    /// An index into the cluster's kinds of messages.
+    Message(u8),
+    /// A value in “quotes”.
+    Value,
+}
+
+/// Whether a character belongs to a word that is not Chinese. Digits of other scripts are left out:
+/// their table would add to the first download.
+fn is_in_word(letter: char) -> bool {
+    (letter.is_alphabetic() || letter.is_ascii_digit()) && !is_han(letter)
+}
+
+/// The seconds that reading a note takes, by its words, its Chinese characters and what it names.
+pub fn seconds(text: &str, cluster: &ClusterInfo) -> f64 {
+    let han = text.chars().filter(|letter| is_han(*letter)).count();
+    let words = text.split(|letter: char| !is_in_word(letter));
+    let words = words.filter(|word| !word.is_empty()).count();
+    let mut named: Vec<Named> = spans(text, cluster).iter().map(|span| span.names).collect();
+    named.retain(|names| *names != Named::Nothing);
+    let named = named.len().min(NAMED_MAX);
+    let seconds = 1.5 + 0.3 * words as f64 + 0.2 * han as f64 + 0.5 * named as f64;
+    seconds.clamp(SECONDS_MIN, SECONDS_MAX)
+}
+
+fn is_han(letter: char) -> bool {
+    ('\u{4e00}'..='\u{9fff}').contains(&letter)
+}
+
+/// The note in parts: nodes, kinds of messages and “values” are found by their names.
+pub fn spans(text: &str, cluster: &ClusterInfo) -> Vec<Span> {
+    let mut spans: Vec<Span> = Vec::new();
+    let mut push = |text: &str, names: Named| match spans.last_mut() {
+        Some(last) if names == Named::Nothing && last.names == Named::Nothing => {
+            last.text.push_str(text);
+        }
+        _ => spans.push(Span { text: text.to_string(), names }),
+    };
+    let mut rest = text;
+    while let Some(first) = rest.chars().next() {
+        let length = match first {
+            _ if rest.starts_with(PAXOS_COMMIT) => PAXOS_COMMIT.len(),
+            '“' => rest.find('”').map_or(first.len_utf8(), |end| end + '”'.len_utf8()),
+            _ if is_word(first) => rest.find(|letter| !is_word(letter)).unwrap_or(rest.len()),
+            _ if said_in_chinese(rest).is_some() => 2 * first.len_utf8(),
+            _ => first.len_utf8(),
+        };
+        let (part, after) = rest.split_at(length);
+        let before = text[..text.len() - rest.len()].trim_end();
+        let names = if first == '“' && part.ends_with('”') {
+            Named::Value
+        } else if part == "A" && is_article(after) || part == "No" && begins_sentence(before) {
+            Named::Nothing
+        } else {
+            named(part, cluster)
+        };
+        push(part, names);
+        rest = after;
+    }
+    spans
+}
+
+/// Whether the word “A” before this text is an article and not the name of a node: nodes do
+/// something, or stand beside others.
+fn is_article(after: &str) -> bool {
+    let next = after.trim_start().split(|letter: char| !letter.is_ascii_lowercase()).next();
+    let next = next.filter(|next| !next.is_empty() && after.starts_with(' '));
+    let is_verb = |next: &str| next.ends_with('s') || next.ends_with("sn");
+    next.is_some_and(|next| !is_verb(next) && !AFTER_NAMES.contains(&next))
+}
+
+/// Whether a sentence begins after this text. There “No” is seldom the message: "No fault".
+fn begins_sentence(before: &str) -> bool {
+    before.is_empty() || before.ends_with(['.', ':', '?'])
+}
+
+/// Ballots such as `1·P1` are one word and name no node.
+fn is_word(letter: char) -> bool {
+    is_in_word(letter) || letter == '·'
+}
+
+/// The node or the kind of message that a word names. A message is also named by its verb:
+/// "promises" is the message Promise, and "accepts" is Accepted, which says so.
+fn named(word: &str, cluster: &ClusterInfo) -> Named {
+    if let Some(node) = cluster.nodes.iter().find(|node| node.name == word) {
+        return Named::Node(node.id);
+    }
+    if let Some(name) = said_in_chinese(word) {
+        let kind = cluster.message_kinds.iter().position(|kind| kind.name == name);
+        return kind.map_or(Named::Nothing, |kind| Named::Message(kind as u8));
+    }
+    // Short names such as “No”, and words of the protocol's name, are words of every other sentence
+    // unless they are capitalised.
+    let protocol = cluster.protocol.en.to_lowercase();
+    let is_form = |name: &str| {
+        let (name, lower) = (name.to_lowercase(), word.to_lowercase());
+        let is_same = lower == name || lower.strip_suffix('s') == Some(&name);
+        let is_common = name.len() <= SHORT_NAME || protocol.contains(&name) || name == VALUE;
+        is_same && (!is_common || word.starts_with(char::is_uppercase))
+    };
+    let kinds = &cluster.message_kinds;
+    let Some(kind) = kinds.iter().position(|kind| is_form(kind.name)) else {
+        return Named::Nothing;
+    };
+    let is_answer = |name: &str| {
+        let end = name.strip_prefix(kinds[kind].name);
+        end.is_some_and(|end| end == "ed" || end == "d")
+    };
+    let is_verb = word.starts_with(char::is_lowercase);
+    let answer = kinds.iter().position(|kind| is_verb && is_answer(kind.name));
+    Named::Message(answer.unwrap_or(kind) as u8)
+}
+
+/// The message that the text begins with, if it is called by a Chinese verb.
+fn said_in_chinese(text: &str) -> Option<&'static str> {
+    let mut said = SAID_IN_CHINESE.into_iter();
+    let (_, name) = said.find(|(verb, _)| {
+        let rest = text.strip_prefix(verb);
+        rest.is_some_and(|rest| !rest.starts_with(WHO))
+    })?;
+    Some(name)
+}
+
+/// The nodes that a note names, each once.
+pub fn named_nodes(text: &str, cluster: &ClusterInfo) -> Vec<NodeId> {
+    let mut nodes = Vec::new();
+    for span in spans(text, cluster) {
+        if let Named::Node(node) = span.names
+            && !nodes.contains(&node)
+        {
+            nodes.push(node);
+        }
+    }
+    nodes
+}
+
+/// The shorter text that screen readers get: "Note 5 of 6".
+pub fn position(index: usize, count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("Note {} of {count}", index + 1),
+        Lang::Zh => format!("第 {} 条，共 {count} 条", index + 1),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_article;
+
+    #[test]
+    fn the_article_is_no_node() {
+        assert!([" new node takes over", " copy", " client asks"].into_iter().all(is_article));
+        let names =
+            [" asks B", " and B", " can see", " doesn’t know", " 删除", "", ", B and C", "."];
+        assert!(!names.into_iter().any(is_article));
+    }
+}

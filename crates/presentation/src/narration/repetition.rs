@@ -1,0 +1,118 @@
+//! Runs that repeat themselves without getting anywhere, for instance a livelock.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::{NodeId, PropertyKind};
+use splitbrain_sim::time::Time;
+
+use crate::player::{EventCategory, Moment, Player, Verdict};
+
+/// The number of equal rounds after which a story ends.
+const ROUNDS: usize = 8;
+/// The longest round that is looked for.
+const ROUND_EVENTS_MAX: usize = 150;
+/// The number of events, counted from the end of the run, that are looked through.
+const EVENTS_MAX: u32 = 2_000;
+
+/// An event as far as it returns in every round: with its distance from the event before, and
+/// without numbers that count up.
+#[derive(PartialEq)]
+struct Step {
+    after_us: u64,
+    node: NodeId,
+    kind: EventCategory,
+    message_kind: Option<u8>,
+    said: String,
+}
+
+/// The time after the first equal rounds of a run that repeats itself until its end, although its
+/// goal is not reached. `None` for all other runs.
+pub fn time_of_repetition(player: &dyn Player) -> Option<Time> {
+    let goal = goal(player).filter(|goal| *goal != Verdict::Holds)?;
+    // What is impossible stays so, whatever the network's latency is.
+    let is_timed = goal != Verdict::Impossible;
+    let end = player.progress().simulated;
+    let first = player.outline(player.event_count().saturating_sub(EVENTS_MAX))?;
+    let window = player.window(first.time, end, 2 * EVENTS_MAX as usize);
+    let mut before = first.time;
+    let mut passed_us = |time: Time| time.since(std::mem::replace(&mut before, time));
+    let steps = window.marks.iter().map(|mark| Step {
+        after_us: if is_timed { passed_us(mark.time) } else { 0 },
+        node: mark.node,
+        kind: mark.kind,
+        message_kind: mark.message_kind,
+        said: mark.label.as_ref().map(|label| uncounted(&label.en)).unwrap_or_default(),
+    });
+    let rounds = equal_rounds(&steps.collect::<Vec<Step>>())?;
+    let time = |step: usize| window.marks.get(step).map_or(end, |mark| mark.time);
+    let (begun, ended) = (time(rounds.first), time(rounds.first + ROUNDS * rounds.length));
+    // Otherwise it has come to rest after the last round.
+    let is_going_on = end.since(window.marks.last()?.time) * ROUNDS as u64 <= ended.since(begun);
+    is_going_on.then_some(ended)
+}
+
+/// Whether the run ends before its goal is reached.
+pub(super) fn is_unfinished(player: &dyn Player) -> bool {
+    goal(player).is_some_and(|goal| goal != Verdict::Holds)
+}
+
+/// How the liveness goal stands at the end of the run.
+fn goal(player: &dyn Player) -> Option<Verdict> {
+    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
+    let kind = |index: usize| player.cluster().properties[index].property.kind;
+    let mut properties = player.properties(end, Lang::En).into_iter();
+    let goal = properties.find(|property| kind(property.index) == PropertyKind::Liveness);
+    goal.map(|goal| goal.verdict)
+}
+
+/// The text without its numbers; those of nodes, as in `P1`, stay.
+pub(super) fn uncounted(text: &str) -> String {
+    let mut in_name = false;
+    let is_kept = |letter: &char| {
+        in_name = letter.is_alphabetic() || in_name && letter.is_ascii_digit();
+        in_name || !letter.is_ascii_digit()
+    };
+    text.chars().filter(is_kept).collect()
+}
+
+#[derive(Debug, PartialEq)]
+struct Rounds {
+    /// The index of the first step that returns.
+    first: usize,
+    /// The number of steps in a round.
+    length: usize,
+}
+
+/// The rounds in which the steps repeat themselves until their end.
+fn equal_rounds<T: PartialEq>(steps: &[T]) -> Option<Rounds> {
+    let returns = |index: usize, length: usize| steps[index] == steps[index - length];
+    let longest = ROUND_EVENTS_MAX.min(steps.len() / ROUNDS);
+    let length = (1..=longest).find(|length| {
+        let compared = steps.len() - (ROUNDS - 1) * length..steps.len();
+        compared.into_iter().all(|index| returns(index, *length))
+    })?;
+    let differs = (length..steps.len()).rev().find(|index| !returns(*index, length));
+    Some(Rounds { first: differs.map_or(0, |index| index + 1 - length), length })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn equal_rounds_are_found_after_another_beginning() {
+        let run = |begin: &str, round: &str, rounds: usize, end: &str| {
+            equal_rounds([begin, &round.repeat(rounds), end].concat().as_bytes())
+        };
+        assert_eq!(run("xyz", "abc", 10, ""), Some(Rounds { first: 3, length: 3 }));
+        assert_eq!(run("xyz", "abc", 8, "ab"), Some(Rounds { first: 3, length: 3 }));
+        assert_eq!(run("", "a", 100, ""), Some(Rounds { first: 0, length: 1 }));
+        assert_eq!(run("xyz", "abc", 10, "x"), None, "the repetition ends");
+        assert_eq!(run("xyz", "abc", 7, ""), None, "too few rounds");
+        assert_eq!(equal_rounds::<u8>(&[]), None);
+    }
+
+    #[test]
+    fn numbers_that_count_up_do_not_make_rounds_differ() {
+        assert_eq!(uncounted("gives up 56·P1, 57·P2 is promised"), "gives up ·P1, ·P2 is promised");
+    }
+}

@@ -1,0 +1,214 @@
+//! Why a property is violated: the faults and findings that it rests on, the event at which the
+//! broken rule would have made the difference, and what the rule would have done there.
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::{Property, PropertyKind};
+use splitbrain_sim::time::Time;
+
+use crate::narration::causes::with_causes;
+use crate::narration::deed::{Difference, KeptRule};
+use crate::narration::remarks::{capitalised, list, remark_on};
+use crate::narration::{Compared, deed};
+use crate::player::{Moment, Player, Status, ViolationView};
+
+/// The number of steps in which a violation is explained.
+const STEPS_MAX: usize = 5;
+/// The number of faults among them.
+const FAULTS_MAX: usize = 2;
+
+/// A violated property, in sentences.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ViolationStory {
+    /// Index into the cluster's properties.
+    pub property: usize,
+    pub moment: Moment,
+    /// For instance "“blue” was chosen, and now “green” is, too."
+    pub headline: LocalizedText,
+    /// Who is down, what a node did, and what the broken rule would have made it do.
+    pub reason: LocalizedText,
+    /// In the order of the run; the last one is the violation.
+    pub steps: Vec<ReasonStep>,
+    /// The same script with every rule kept does not violate the property.
+    pub is_mended_by_rules: bool,
+}
+
+/// An event that the violation rests on.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ReasonStep {
+    pub moment: Moment,
+    pub text: LocalizedText,
+    /// The first event that shows that a rule is broken.
+    pub is_rule_missed: bool,
+    pub is_fault: bool,
+    /// The text names a time of its own: that at which the rule would have made the difference.
+    names_time: bool,
+}
+
+impl ReasonStep {
+    fn event(&self) -> u32 {
+        self.moment.applied.saturating_sub(1)
+    }
+}
+
+impl ViolationStory {
+    /// The events of all steps.
+    pub fn events(&self) -> Vec<u32> {
+        self.steps.iter().map(ReasonStep::event).collect()
+    }
+
+    /// The step at which the broken rule would have made the difference.
+    pub fn rule_step(&self) -> Option<&ReasonStep> {
+        self.steps.iter().find(|step| step.is_rule_missed)
+    }
+}
+
+/// Explains the violation of `subject`, or else the first violation of a safety property. A changed
+/// run may also have come to a stop that the author did not think of.
+pub fn explain(
+    player: &dyn Player,
+    subject: Option<Property>,
+    compared: Compared,
+) -> Option<ViolationStory> {
+    let cluster = player.cluster();
+    let kind = |violation: &ViolationView| cluster.properties[violation.property].property;
+    let (en, zh) = (player.violations(Lang::En), player.violations(Lang::Zh));
+    let wanted = en.iter().position(|violation| Some(kind(violation)) == subject);
+    let safety = en.iter().enumerate();
+    let safety = safety.filter(|(_, violation)| kind(violation).kind == PropertyKind::Safety);
+    let first = safety.min_by_key(|(_, violation)| violation.event).map(|(index, _)| index);
+    let stall = en.iter().position(|violation| kind(violation).kind == PropertyKind::Liveness);
+    let chosen = wanted.or(first).or(stall.filter(|_| compared.original.is_some()))?;
+    let (en, zh) = (&en[chosen], zh.get(chosen)?);
+    let en = &ViolationView { culprits: with_causes(player, en), ..en.clone() };
+    let missed = missed_rule(player, en, compared.kept);
+    let moment = Moment { applied: en.event + 1, time: en.at };
+    let mut steps = steps(player, en, missed.map(|(difference, _)| difference.event));
+    if let Some((difference, kept)) = missed
+        && let Some(step) = steps.iter_mut().find(|step| step.is_rule_missed)
+        && let Some((text, names_time)) =
+            deed::told_with_rule(player, &*kept.run, difference, kept.rule)
+    {
+        (step.text, step.names_time) = (text, names_time);
+    }
+    let is_stall = kind(en).kind == PropertyKind::Liveness;
+    let down = if is_stall { who_is_down(player, moment) } else { LocalizedText::default() };
+    Some(ViolationStory {
+        property: en.property,
+        moment,
+        headline: headline(en, zh),
+        reason: reason(down, &steps, en, is_stall),
+        steps,
+        is_mended_by_rules: compared.mended.is_some_and(|mended| {
+            mended.violations(Lang::En).iter().all(|other| other.property != en.property)
+        }),
+    })
+}
+
+/// The violation as a sentence.
+pub fn headline(en: &ViolationView, zh: &ViolationView) -> LocalizedText {
+    LocalizedText::new(capitalised(&en.text) + ".", format!("{}。", zh.text))
+}
+
+/// The broken rule that explains the violation, and the first event that shows it. A rule that
+/// alone would have prevented the violation comes first, then the one that shows earliest.
+fn missed_rule<'a>(
+    player: &dyn Player,
+    violation: &ViolationView,
+    kept: &'a [KeptRule],
+) -> Option<(Difference, &'a KeptRule<'a>)> {
+    let missed = kept.iter().filter_map(|kept| {
+        let difference = deed::first_visible_difference(player, &*kept.run, violation.event)?;
+        let mut others = kept.run.violations(Lang::En).into_iter();
+        let is_enough = !others.any(|other| other.property == violation.property);
+        (difference.event <= violation.event).then_some((difference, kept, is_enough))
+    });
+    let order = |(difference, _, is_enough): &(Difference, _, bool)| {
+        (!is_enough, if *is_enough { 0 } else { difference.event })
+    };
+    missed.min_by_key(order).map(|(difference, kept, _)| (difference, kept))
+}
+
+/// The steps that tell most, in a few sentences: what had been found before the rule was broken,
+/// and the step at which it was. Without a broken rule the faults are the reason.
+fn reason(
+    down: LocalizedText,
+    steps: &[ReasonStep],
+    violation: &ViolationView,
+    is_stall: bool,
+) -> LocalizedText {
+    let is_found = |step: &&ReasonStep| {
+        violation.culprits.contains(&step.event()) && step.event() < violation.event
+    };
+    let rule = steps.iter().position(|step| step.is_rule_missed);
+    let told: Vec<&ReasonStep> = match rule {
+        Some(rule) if !is_stall => {
+            steps[..rule].iter().filter(is_found).take(1).chain([&steps[rule]]).collect()
+        }
+        Some(rule) => vec![&steps[rule]],
+        None if down.is_empty() => steps.iter().filter(|step| step.is_fault).collect(),
+        None => Vec::new(),
+    };
+    let last = violation.at;
+    told.into_iter().fold(down, |before, step| {
+        let LocalizedText { en, zh } = match step.moment.time < last && !step.names_time {
+            true => at_time(step.moment.time, &step.text),
+            false => step.text.clone(),
+        };
+        let gap = if before.is_empty() { "" } else { " " };
+        LocalizedText::new(before.en + gap + &en, before.zh + &zh)
+    })
+}
+
+fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
+    let ms = time.us() / 1_000;
+    LocalizedText::new(format!("At {ms} ms: {}", text.en), format!("{ms} ms 时，{}", text.zh))
+}
+
+/// For instance "A1 and A3 are down."
+fn who_is_down(player: &dyn Player, at: Moment) -> LocalizedText {
+    let looks = player.picture(at).nodes;
+    let nodes = player.cluster().nodes.iter().zip(&looks);
+    let down = nodes.filter(|(_, look)| look.status == Status::Crashed);
+    let names: Vec<&str> = down.map(|(node, _)| node.name.as_str()).collect();
+    let verb = if names.len() == 1 { "is" } else { "are" };
+    match names.is_empty() {
+        true => LocalizedText::default(),
+        false => LocalizedText::new(
+            format!("{} {verb} down.", list(&names, " and ", ", ")),
+            format!("{} 已崩溃。", names.join("、")),
+        ),
+    }
+}
+
+/// The events that the violation rests on: what the observer found, the last faults that stopped a
+/// node or cut links, the event at which the broken rule matters, and the violation.
+fn steps(player: &dyn Player, violation: &ViolationView, missed: Option<u32>) -> Vec<ReasonStep> {
+    let faults = player.fault_outcomes().into_iter().filter(|outcome| {
+        matches!(
+            outcome.fault,
+            Fault::Crash { .. } | Fault::Pause { .. } | Fault::Partition { .. } | Fault::Cut { .. }
+        )
+    });
+    let faults = faults.filter_map(|outcome| outcome.event);
+    let faults: Vec<u32> = faults.filter(|event| *event < violation.event).collect();
+    let mut events = faults[faults.len().saturating_sub(FAULTS_MAX)..].to_vec();
+    events.extend(missed);
+    events.push(violation.event);
+    let found = violation.culprits.iter().rev().filter(|event| !events.contains(event));
+    let found: Vec<u32> = found.copied().take(STEPS_MAX.saturating_sub(events.len())).collect();
+    events.extend(found);
+    events.sort_unstable();
+    events.dedup();
+    let steps = events.into_iter().filter_map(|event| {
+        let remark = remark_on(player, event)?;
+        Some(ReasonStep {
+            moment: Moment { applied: event + 1, time: remark.time },
+            text: remark.text,
+            is_rule_missed: missed == Some(event),
+            is_fault: faults.contains(&event),
+            names_time: false,
+        })
+    });
+    steps.collect()
+}

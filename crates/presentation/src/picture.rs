@@ -1,0 +1,158 @@
+//! The cluster at one moment: nodes, messages in flight and cuts, and the state of one node.
+
+use std::borrow::Cow;
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::costs::LockView;
+
+/// More messages in flight than this are a crowd: they have no labels, and are drawn together.
+pub const CROWD: usize = 120;
+
+/// The cluster at one moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Picture {
+    pub nodes: Vec<NodeLook>,
+    pub flying: Vec<InFlightMessage>,
+    /// Cut links, with each direction for itself.
+    pub cuts: Vec<(NodeId, NodeId)>,
+    /// If the cuts isolate nodes: the time since when, and the nodes on the smaller side.
+    pub partition: Option<(Time, Vec<NodeId>)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeLook {
+    pub status: Status,
+    pub ring: Outline,
+    pub badge: Option<NodeBadge>,
+    /// The last event changed the badge.
+    pub badge_fresh: bool,
+    /// The text beside the node, for instance `wants “green”`.
+    pub caption: Option<Caption>,
+    /// The remaining part of the node's next timer, from 1 to 0.
+    pub timer: Option<f32>,
+    pub slow: bool,
+    /// The clock drifts or has jumped.
+    pub clock_off: bool,
+    pub locks: Vec<LockView>,
+    /// The time since which the node is blocked.
+    pub blocked: Option<Time>,
+}
+
+/// What matters most about a node in few characters, for instance its ballot.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeBadge {
+    pub text: LocalizedText,
+    /// The same in words, for those who point at it. Empty if the text says it.
+    pub meaning: LocalizedText,
+    /// The CSS class of its colour, if it has one of its own.
+    pub colour: Option<&'static str>,
+    /// The other node that this one has voted for in the term that the badge shows.
+    pub voted_for: Option<NodeId>,
+}
+
+impl NodeBadge {
+    pub fn new(text: LocalizedText) -> NodeBadge {
+        NodeBadge::explained(text, LocalizedText::default())
+    }
+
+    pub fn explained(text: LocalizedText, meaning: LocalizedText) -> NodeBadge {
+        NodeBadge { text, meaning, colour: None, voted_for: None }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Caption {
+    pub text: LocalizedText,
+    /// Shown on a background, for a value that the node holds.
+    pub chip: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Status {
+    Up,
+    /// The node waits for its disk.
+    Writing,
+    Paused,
+    Crashed,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outline {
+    Plain,
+    /// A double line, for a leader.
+    Double,
+    /// A dashed line, for a candidate.
+    Dashed,
+}
+
+/// A message in flight, or one that was lost a moment ago.
+#[derive(Clone, Debug, PartialEq)]
+pub struct InFlightMessage {
+    pub message: u32,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: u8,
+    /// The term that gives the message its colour, in a replicated log.
+    pub term: Option<u32>,
+    pub label: String,
+    /// The part of the way that is done, from 0 to 1.
+    pub fraction: f32,
+    pub lost: bool,
+    pub duplicate: bool,
+    pub delayed: bool,
+    pub corrupt: bool,
+    /// The message has arrived and waits, because the receiver is paused, slow or writing.
+    pub waiting: bool,
+    /// The message was delivered a while ago. A story keeps it in the picture as a whole arrow.
+    pub delivered: bool,
+}
+
+/// The state of one node, for the inspector.
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeView {
+    pub status: Status,
+    pub status_text: LocalizedText,
+    /// The memory; empty after a crash.
+    pub memory: Vec<Fact>,
+    pub locks: Vec<LockView>,
+    /// The record on disk.
+    pub disk: Vec<Fact>,
+    /// The record that is not yet on disk.
+    pub unsynced: Vec<Fact>,
+    pub timers: Vec<Fact>,
+    /// The reading of the node's clock, in µs.
+    pub clock_us: u64,
+}
+
+/// A row of a node's state.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Fact {
+    /// The label in the protocol's own English.
+    pub label: Cow<'static, str>,
+    /// The label in Chinese; empty if there is no translation.
+    pub label_zh: &'static str,
+    pub value: String,
+    /// The value in Chinese; empty if there is no translation.
+    pub value_zh: String,
+    /// The last event changed the value.
+    pub changed: bool,
+}
+
+impl Fact {
+    pub fn label(&self, lang: Lang) -> &str {
+        match lang {
+            Lang::Zh if !self.label_zh.is_empty() => self.label_zh,
+            _ => &self.label,
+        }
+    }
+
+    pub fn value(&self, lang: Lang) -> &str {
+        match lang {
+            Lang::Zh if !self.value_zh.is_empty() => &self.value_zh,
+            _ => &self.value,
+        }
+    }
+}

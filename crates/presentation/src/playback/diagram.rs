@@ -1,0 +1,162 @@
+//! Data of the space-time diagram for a window of time.
+
+use splitbrain_sim::event::EventCategory;
+use splitbrain_sim::fault::MessageName;
+use splitbrain_sim::recording::trace::{
+    Interval, IntervalKind, MessageOutcome, MessageRecord, Trace,
+};
+use splitbrain_sim::time::Time;
+
+use crate::playback::Playback;
+use crate::player::*;
+use crate::protocol_view::ProtocolView;
+use crate::window::LABELLED_MAX;
+
+/// Number of slots in which the events of a window are counted.
+const DENSITY_SLOTS: u64 = 240;
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn window_between(&self, from: Time, to: Time, marks_max: usize) -> Window {
+        let messages = self.messages_between(from, to, marks_max);
+        let marks = self.marks_between(from, to, marks_max);
+        let crowded = messages.len() > marks_max || marks.len() > marks_max;
+        let slot_us = (to.since(from) / DENSITY_SLOTS).max(1);
+        let until = |slot: u64| self.run.trace().events_until(from + slot * slot_us);
+        let density = (0..DENSITY_SLOTS).map(|slot| until(slot + 1) - until(slot)).collect();
+        let bands = self.bands_between(from, to, marks_max);
+        Window { messages, marks, bands, crowded, density }
+    }
+
+    pub(super) fn message_view(
+        &self,
+        id: u32,
+        record: &MessageRecord<P>,
+        label: String,
+    ) -> MessageView {
+        let trace = self.run.trace();
+        let end = match record.outcome {
+            MessageOutcome::InFlight => MessageEnd::InFlight { due: record.due },
+            MessageOutcome::Delivered { event } => {
+                let at = trace.time(event);
+                MessageEnd::Delivered { at, arrived: record.due.min(at), event }
+            }
+            MessageOutcome::Lost { event, reason } => {
+                let reach_permille = reach_permille(trace, record);
+                MessageEnd::Lost { at: trace.time(event), event, reason, reach_permille }
+            }
+        };
+        MessageView {
+            id,
+            name: MessageName { from: record.from, to: record.to, nth: record.nth },
+            kind: self.protocol().message_kind(&record.message),
+            term: self.protocol().log_message(&record.message).term(),
+            label,
+            sent_at: trace.time(record.sent_by),
+            sent_by: record.sent_by,
+            end,
+            duplicate: record.is_copy,
+            delayed_us: record.delayed_us,
+            corrupt: record.corrupt,
+        }
+    }
+
+    /// Messages in flight at some time between `from` and `to`, oldest first, at most `count_max` +
+    /// 1.
+    fn messages_between(&self, from: Time, to: Time, count_max: usize) -> Vec<MessageView> {
+        let trace = self.run.trace();
+        let messages = &trace.messages;
+        let sent_at = |message: &MessageRecord<P>| trace.time(message.sent_by);
+        let first = messages.partition_point(|message| sent_at(message) < from);
+        let last = messages.partition_point(|message| sent_at(message) <= to);
+        let applied = trace.events_until(from);
+        let earlier: Vec<u32> = self.run.with_state_at(applied, |sim, _| {
+            sim.flights().map(|(id, _)| id).filter(|id| (*id as usize) < first).collect()
+        });
+        let has_labels = earlier.len() + last.saturating_sub(first) <= LABELLED_MAX;
+        let ids = earlier.into_iter().chain(first as u32..last as u32).take(count_max + 1);
+        let view = |id: u32| {
+            let record = &messages[id as usize];
+            let label = if has_labels { record.message.to_string() } else { String::new() };
+            self.message_view(id, record, label)
+        };
+        ids.map(view).collect()
+    }
+
+    fn marks_between(&self, from: Time, to: Time, count_max: usize) -> Vec<Mark> {
+        let trace = self.run.trace();
+        let first = trace.events.partition_point(|event| event.time < from) as u32;
+        let last = trace.events_until(to);
+        let indices = (first..last).take(count_max + 1);
+        indices.filter_map(|index| self.mark(index)).collect()
+    }
+
+    fn mark(&self, index: u32) -> Option<Mark> {
+        let trace = self.run.trace();
+        let event = &trace.events[index as usize];
+        let note = self.notes_on(index).first();
+        // The bar of the operation says it already.
+        let note = note.filter(|_| !self.cost_tracker.lanes.is_answer(index));
+        let message = event.message.get().filter(|_| event.category == EventCategory::Deliver);
+        let message_kind =
+            message.map(|id| self.protocol().message_kind(&trace.messages[id as usize].message));
+        Some(Mark {
+            event: index,
+            time: event.time,
+            node: event.node?,
+            kind: event.category,
+            message_kind,
+            term: message.and_then(|id| self.log_message(id)?.term()),
+            label: note.map(|(_, note)| self.protocol().note(note)),
+            records: match event.category {
+                EventCategory::Synced => self.cost_tracker.records_synced(index),
+                _ => Vec::new(),
+            },
+        })
+    }
+
+    fn bands_between(&self, from: Time, to: Time, count_max: usize) -> Vec<Band> {
+        let trace = self.run.trace();
+        let touches = |band: &Band| band.from <= to && band.to.is_none_or(|end| end >= from);
+        // Forced writes are short and sorted by beginning: those that reach into the window are
+        // among the last few that began before it.
+        let last = trace.writes.partition_point(|write| trace.time(write.from) <= to);
+        let first = trace.writes.partition_point(|write| trace.time(write.from) < from);
+        let first = first.saturating_sub(64);
+        let writes = trace.writes[first..last].iter().take(count_max);
+        let intervals = trace.intervals.iter().chain(writes);
+        let intervals = intervals.map(|interval| band(trace, interval)).filter(touches);
+        let blocks = self.cost_tracker.blocks.list.iter().map(|held| {
+            let (from, to) = held.times(trace);
+            Band { node: held.node, kind: BandKind::Blocked, from, to }
+        });
+        blocks.filter(touches).take(count_max).chain(intervals).collect()
+    }
+}
+
+/// How far a lost message came, in thousandths of its way.
+pub(super) fn reach_permille<P: ProtocolView>(trace: &Trace<P>, record: &MessageRecord<P>) -> u16 {
+    let MessageOutcome::Lost { event, reason } = record.outcome else {
+        return 1_000;
+    };
+    match reason {
+        // Drawn as stopped at the cut, before the receiver.
+        LossReason::Cut => 850,
+        LossReason::ReceiverDown | LossReason::Corrupt => 1_000,
+        LossReason::Chance | LossReason::Dropped => {
+            let sent_at = trace.time(record.sent_by);
+            let whole = record.due.since(sent_at).max(1);
+            (trace.time(event).since(sent_at).min(whole) * 1_000 / whole) as u16
+        }
+    }
+}
+
+fn band<P: ProtocolView>(trace: &Trace<P>, interval: &Interval) -> Band {
+    let kind = match interval.kind {
+        IntervalKind::Crashed => BandKind::Crashed,
+        IntervalKind::Paused => BandKind::Paused,
+        IntervalKind::Isolated => BandKind::CutOff,
+        IntervalKind::Writing => BandKind::Writing,
+    };
+    let (from, to) = trace.times(interval);
+    Band { node: interval.node, kind, from, to }
+}

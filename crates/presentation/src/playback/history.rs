@@ -1,0 +1,29 @@
+//! Requests, answers and crashes as clients see them, event by event. The history is assembled in
+//! `presentation::history`, which is not part of the first download.
+
+use splitbrain_sim::event::EventKind;
+use splitbrain_sim::protocol::Effect;
+
+use crate::history::ClientAct;
+use crate::playback::Playback;
+use crate::protocol_view::ProtocolView;
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn client_acts_at(&self, index: u32) -> Vec<ClientAct> {
+        let Some(event) = self.run.replay(index) else { return Vec::new() };
+        let protocol = self.protocol();
+        let asked = match &event.kind {
+            EventKind::Asked { request, .. } => Some(ClientAct::Asked(protocol.operation(request))),
+            EventKind::Refused { request, .. } => {
+                Some(ClientAct::Refused(protocol.operation(request)))
+            }
+            EventKind::Crashed { .. } => Some(ClientAct::Crashed),
+            _ => None,
+        };
+        let answers = event.effects.iter().filter_map(|effect| match effect {
+            Effect::Reply(response) => Some(ClientAct::Answered(protocol.completion(response))),
+            _ => None,
+        });
+        asked.into_iter().chain(answers).collect()
+    }
+}

@@ -1,0 +1,207 @@
+//! Tracks what lanes show: the operations of clients that are nodes, what nodes do for others, and
+//! what they hold or believe.
+
+use litemap::LiteMap;
+use splitbrain_judge::session::{Session, SessionStep};
+use splitbrain_sim::event::{Event, EventKind};
+use splitbrain_sim::protocol::{Effect, NodeId};
+use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::scheduler::Simulation;
+
+use crate::lanes::requests::{Reaction, TimedStep};
+use crate::lanes::{At, ClientOperation, Clients, HeldSpan, Lanes, OperationEnd};
+use crate::protocol_view::ProtocolView;
+
+#[derive(Default)]
+pub(super) struct LaneLog {
+    pub(super) lanes: Lanes,
+    /// The events in which operations were answered, in order.
+    answers: Vec<u32>,
+    /// Each running client's session as it was after the client's latest event.
+    sessions: LiteMap<NodeId, Session>,
+    /// The starts of clients: an event and the client. Their places number the sessions.
+    starts: Vec<(u32, NodeId)>,
+    /// The holding that goes on at each node, by its place in the list.
+    open: LiteMap<NodeId, usize>,
+    /// The stamp of each node's holding after the node's latest event.
+    stamps: Vec<Option<u64>>,
+}
+
+impl LaneLog {
+    /// Tracks the effect of an event on its node.
+    pub(super) fn watch<P: ProtocolView>(
+        &mut self,
+        protocol: &P,
+        event: &Event<P>,
+        sim: &Simulation<P>,
+        node: NodeId,
+        index: u32,
+    ) {
+        let state = sim.world().node(node).state.as_ref();
+        let at = At { event: index, time: sim.now() };
+        // A node that is down does nothing but refuse.
+        let is_silent = state.is_none()
+            && !matches!(event.kind, EventKind::Crashed { .. } | EventKind::Refused { .. });
+        if !is_silent && matches!(protocol.clients(), Clients::Readers | Clients::Transactors) {
+            let steps = protocol.request_steps(&reaction(event, node, state));
+            self.lanes.steps.extend(steps.into_iter().map(|step| TimedStep { node, at, step }));
+        }
+        match state {
+            Some(state) => {
+                let sessions = protocol.sessions(state, sim.world().node(node).writing);
+                for session in Session::after(self.sessions.get(&node), &sessions) {
+                    self.watch_session(node, Some(session), at);
+                }
+            }
+            None if self.sessions.contains_key(&node) => self.watch_session(node, None, at),
+            None => {}
+        }
+        self.watch_holding(protocol, sim, node, index);
+    }
+
+    fn watch_session(&mut self, client: NodeId, now: Option<&Session>, at: At) {
+        let steps = Session::steps(self.sessions.get(&client), now);
+        match now {
+            Some(session) => {
+                if self.sessions.insert(client, session.clone()).is_none() {
+                    self.starts.push((at.event, client));
+                }
+            }
+            None => drop(self.sessions.remove(&client)),
+        }
+        let session = self.starts.iter().rposition(|(_, started)| *started == client);
+        let session = session.unwrap_or_default() as u32;
+        for step in steps {
+            match step {
+                SessionStep::Begun(access) => {
+                    let end = OperationEnd::Open;
+                    let begun = ClientOperation { client, session, access, asked: at, end };
+                    self.lanes.operations.push(begun);
+                }
+                SessionStep::Answered(access) => {
+                    self.answers.push(at.event);
+                    self.end(client, |open| {
+                        open.access = access;
+                        open.end = OperationEnd::Answered(at);
+                    });
+                }
+                SessionStep::Ended => {
+                    self.end(client, |open| open.end = OperationEnd::Abandoned(at));
+                }
+            }
+        }
+    }
+
+    /// Ends the client's open operation, if it has one.
+    fn end(&mut self, client: NodeId, end: impl FnOnce(&mut ClientOperation)) {
+        let latest = self.lanes.operations.iter_mut().rev().find(|one| one.client == client);
+        if let Some(open) = latest.filter(|one| one.end == OperationEnd::Open) {
+            end(open);
+        }
+    }
+
+    fn watch_holding<P: ProtocolView>(
+        &mut self,
+        protocol: &P,
+        sim: &Simulation<P>,
+        node: NodeId,
+        event: u32,
+    ) {
+        let at = sim.world().node(node);
+        let stamp = at.state.as_ref().and_then(|state| protocol.holding_stamp(state));
+        while self.stamps.len() <= node.index() {
+            self.stamps.push(None);
+        }
+        if std::mem::replace(&mut self.stamps[node.index()], stamp) == stamp && stamp.is_some() {
+            return;
+        }
+        let holding = protocol.holding(node, at.state.as_ref(), &at.synced);
+        let open = self.open.get(&node).copied();
+        let held = &mut self.lanes.held;
+        let (now, clock) = (sim.now(), sim.runtime(node).clock);
+        let expires = holding.as_ref().and_then(|holding| {
+            let left_us = holding.until_clock_us?.saturating_sub(clock.reading_us(now));
+            Some(clock.time_at_reading(clock.monotonic_us(now).saturating_add(left_us)).max(now))
+        });
+        // A clock that jumps or changes its rate moves the end, and a new span begins.
+        let span = open.map(|place| &held[place]);
+        let has_same_end = span.and_then(|span| Some(span.expires?.max(now))) == expires;
+        if has_same_end && span.map(|span| &span.holding) == holding.as_ref() {
+            return;
+        }
+        let from = At { event, time: now };
+        if let Some(place) = open {
+            held[place].to = Some(from);
+            self.open.remove(&node);
+        }
+        if let Some(holding) = holding {
+            self.open.insert(node, held.len());
+            held.push(HeldSpan { node, holding, from, to: None, expires });
+        }
+    }
+
+    /// Whether an operation was answered in this event.
+    pub(super) fn is_answer(&self, event: u32) -> bool {
+        self.answers.binary_search(&event).is_ok()
+    }
+
+    /// Drops what was tracked after the last event of `run`, which has gone back to an earlier one.
+    pub(super) fn truncate<P: ProtocolView>(&mut self, run: &Run<P>) {
+        let count = run.event_count();
+        let Lanes { operations, held, steps, .. } = &mut self.lanes;
+        steps.truncate(steps.partition_point(|step| step.at.event < count));
+        operations.truncate(operations.partition_point(|one| one.asked.event < count));
+        for operation in operations.iter_mut() {
+            let is_later = match operation.end {
+                OperationEnd::Open => false,
+                OperationEnd::Answered(at)
+                | OperationEnd::Abandoned(at)
+                | OperationEnd::Failed(at) => at.event >= count,
+            };
+            if is_later {
+                operation.end = OperationEnd::Open;
+                operation.access.action = operation.access.action.finding(None);
+            }
+        }
+        self.answers.truncate(self.answers.partition_point(|event| *event < count));
+        held.truncate(held.partition_point(|span| span.from.event < count));
+        self.open = LiteMap::new();
+        self.stamps.clear();
+        for (place, span) in held.iter_mut().enumerate() {
+            span.to = span.to.filter(|to| to.event < count);
+            if span.to.is_none() {
+                self.open.insert(span.node, place);
+            }
+        }
+        self.starts.truncate(self.starts.partition_point(|(event, _)| *event < count));
+        let (protocol, world) = (&run.setup().protocol, run.latest().world());
+        self.sessions = LiteMap::new();
+        for (id, node) in world.nodes() {
+            let started = self.starts.iter().any(|(_, client)| *client == id);
+            let Some(state) = node.state.as_ref().filter(|_| started) else { continue };
+            if let Some(session) = protocol.sessions(state, node.writing).last() {
+                self.sessions.insert(id, (*session).clone());
+            }
+        }
+    }
+}
+
+fn reaction<'a, P: ProtocolView>(
+    event: &'a Event<P>,
+    node: NodeId,
+    state: Option<&'a P::State>,
+) -> Reaction<'a, P> {
+    let request = match &event.kind {
+        EventKind::Asked { request, .. } | EventKind::Refused { request, .. } => Some(request),
+        _ => None,
+    };
+    let mut reaction = Reaction { node, request, notes: Vec::new(), answers: Vec::new(), state };
+    for effect in &event.effects {
+        match effect {
+            Effect::Note(note) => reaction.notes.push(note),
+            Effect::Reply(answer) => reaction.answers.push(answer),
+            _ => {}
+        }
+    }
+    reaction
+}

@@ -1,0 +1,375 @@
+//! [`Player`] for every protocol: turns a recorded run into plain data for the page.
+
+mod cost_tracker;
+mod diagram;
+mod history;
+mod lane_log;
+mod lock_history;
+mod picture;
+mod properties;
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::event::{Event, EventKind};
+use splitbrain_sim::fault::MessageName;
+use splitbrain_sim::protocol::{Effects, NodeId};
+use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::recording::trace::EventRecord;
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::scheduler::SimulationConfig;
+use splitbrain_sim::time::Time;
+
+use crate::allowance::STEPS_AT_ONCE;
+use crate::costs::Costs;
+use crate::event_text;
+use crate::history::ClientAct;
+use crate::lanes::{At, Clients, Lanes};
+use crate::logs::{LogMessage, Logs, Origin};
+use crate::manner::Manner;
+use crate::playback::cost_tracker::CostTracker;
+use crate::playback::picture::AppearanceCache;
+use crate::player::*;
+use crate::protocol_view::ProtocolView;
+use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
+use crate::run_text;
+
+/// The number of findings that are put into words.
+const FINDINGS_MAX: usize = 4_000;
+
+/// The steps of a script that take as long as putting one effect into words.
+const EFFECT_TEXT_STEPS: u64 = 100;
+
+pub struct Playback<P: ProtocolView> {
+    run: Run<P>,
+    cluster: ClusterInfo,
+    /// The requests of the run as the scenario writes them, in the same order.
+    requests: Vec<TimedRequest>,
+    cost_tracker: CostTracker<P>,
+    appearances: RefCell<Vec<AppearanceCache<P>>>,
+    /// The last hash ring that was asked for, with its stamp.
+    ring: RefCell<Option<(u64, Rc<RingPicture>)>>,
+    /// The steps that the texts of events and notes have counted as so far.
+    text_steps: Cell<u64>,
+}
+
+impl<P: ProtocolView> Playback<P> {
+    pub fn new(setup: SimulationConfig<P>) -> Playback<P> {
+        let cluster = setup.protocol.cluster();
+        Playback {
+            cost_tracker: CostTracker::new(setup.protocol.nodes()),
+            run: Run::new(setup),
+            cluster,
+            requests: Vec::new(),
+            appearances: RefCell::default(),
+            ring: RefCell::default(),
+            text_steps: Cell::new(0),
+        }
+    }
+
+    /// Adds the scenario's requests, so that notes can put them into words.
+    pub fn with_requests(mut self, requests: Vec<TimedRequest>) -> Playback<P> {
+        self.requests = requests;
+        self
+    }
+
+    fn notes_on(&self, event: u32) -> &[(u32, P::Note)] {
+        let notes = &self.run.trace().notes;
+        let before = |event: u32| notes.partition_point(|(at, _)| *at < event);
+        &notes[before(event)..before(event + 1)]
+    }
+
+    fn protocol(&self) -> &P {
+        &self.run.setup().protocol
+    }
+}
+
+/// Lets `edited` take over the events that it has in common with `previous`, the run before an
+/// edit, so that they aren't simulated again. `previous` loses its events. Nothing happens if more
+/// of `edited` is simulated already, or if either is not a run of `P`.
+pub fn continue_from<P: ProtocolView>(edited: &mut dyn Player, previous: &mut dyn Player) {
+    let (edited, previous): (&mut dyn Any, &mut dyn Any) = (edited, previous);
+    if let (Some(edited), Some(previous)) =
+        (edited.downcast_mut::<Playback<P>>(), previous.downcast_mut::<Playback<P>>())
+    {
+        edited.take_over(previous);
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
+    fn take_over(&mut self, previous: &mut Playback<P>) {
+        let setup = self.run.setup().clone();
+        if previous.run.in_common_with(&setup) <= self.event_count() {
+            return;
+        }
+        let unsimulated = Playback::new(previous.run.setup().clone());
+        let unsimulated = unsimulated.with_requests(std::mem::take(&mut previous.requests));
+        previous.requests = std::mem::take(&mut self.requests);
+        *self = std::mem::replace(previous, unsimulated);
+        self.run.edit(setup);
+        self.cost_tracker.truncate(&self.run);
+        self.ring = RefCell::default();
+    }
+}
+
+impl<P: ProtocolView> Player for Playback<P> {
+    fn advance(&mut self, events: u32) -> Progress {
+        let before = self.steps_taken();
+        for _ in 0..events {
+            let went_on = self.cost_tracker.step(&mut self.run);
+            if !went_on || self.steps_taken() - before > STEPS_AT_ONCE {
+                break;
+            }
+        }
+        self.progress()
+    }
+
+    fn progress(&self) -> Progress {
+        let quiet = self.run.latest().next_time(self.run.setup()).is_none();
+        Progress { simulated: self.run.simulated(), finished: self.run.is_finished(), quiet }
+    }
+
+    fn cluster(&self) -> &ClusterInfo {
+        &self.cluster
+    }
+
+    fn event_count(&self) -> u32 {
+        self.run.event_count()
+    }
+
+    fn events_until(&self, time: Time) -> u32 {
+        self.run.trace().events_until(time)
+    }
+
+    fn event(&self, index: u32, lang: Lang) -> Option<EventView> {
+        let record = *self.run.trace().events.get(index as usize)?;
+        let event = self.run.replay(index)?;
+        let parts = event.effects.len().max(1) as u64;
+        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * parts);
+        let notes = self.notes_on(index).iter();
+        // In English, details show a note in the protocol's own words, as in the run's text.
+        let note_text = |note: &P::Note| match lang {
+            Lang::En => note.to_string(),
+            Lang::Zh => self.protocol().note(note).zh,
+        };
+        Some(EventView {
+            index,
+            time: record.time,
+            node: record.node,
+            kind: record.category,
+            fault: record.fault.get(),
+            message: record.message.get(),
+            sent: self.run.trace().sent(index).collect(),
+            text: event_text::summary(&self.run, &event, lang),
+            details: event_text::details(&self.run, &event, lang, &note_text),
+            notes: notes.map(|(_, note)| pick(self.protocol().note(note), lang)).collect(),
+        })
+    }
+
+    fn outline(&self, index: u32) -> Option<EventOutline> {
+        let EventRecord { time, node, category: kind, fault, answers, .. } =
+            *self.run.trace().events.get(index as usize)?;
+        Some(EventOutline { time, node, kind, is_fault: fault.get().is_some(), answers })
+    }
+
+    fn note(&self, index: u32, is_last: bool) -> Option<LocalizedText> {
+        let notes = self.notes_on(index);
+        let (_, note) = if is_last { notes.last() } else { notes.first() }?;
+        let text = self.protocol().note(note);
+        self.text_steps.update(|steps| steps + text.en.len() as u64);
+        Some(text)
+    }
+
+    fn request_word(&self, event: u32) -> Option<RequestText> {
+        let asked = &self.cost_tracker.asked;
+        let nth = asked.binary_search_by_key(&event, |(at, _)| *at).ok()?;
+        let all = &self.run.setup().requests;
+        // Requests are mostly taken in their order, so the search begins where it will end.
+        let mut indices = (0..all.len()).map(|step| (nth + step) % all.len());
+        let index = indices.find(|index| all[*index].2 == asked[nth].1)?;
+        Some(self.requests.get(index)?.word)
+    }
+
+    fn message(&self, id: u32) -> Option<MessageView> {
+        let record = self.run.trace().messages.get(id as usize)?;
+        Some(self.message_view(id, record, record.message.to_string()))
+    }
+
+    fn find_message(&self, name: MessageName, at: Moment) -> Option<u32> {
+        let flying = self.run.with_state_at(at.applied, |sim, _| sim.find_in_flight(name));
+        flying.or_else(|| {
+            let mut messages = self.run.trace().messages.iter();
+            let position = messages.position(|message| {
+                (message.from, message.to, message.nth) == (name.from, name.to, name.nth)
+            });
+            position.map(|position| position as u32)
+        })
+    }
+
+    fn picture(&self, at: Moment) -> Picture {
+        self.picture_at(at)
+    }
+
+    fn node(&self, id: NodeId, at: Moment) -> NodeView {
+        self.node_view(id, at)
+    }
+
+    fn ring(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {
+        self.run.with_state_at(at.applied, |sim, _| {
+            let stamp = self.protocol().ring_stamp(sim.world(), viewer)?;
+            let mut known = self.ring.borrow_mut();
+            if let Some((_, picture)) = known.as_ref().filter(|(of, _)| *of == stamp) {
+                return Some(picture.clone());
+            }
+            let picture = Rc::new(self.protocol().ring(sim.world(), viewer)?);
+            *known = Some((stamp, picture.clone()));
+            Some(picture)
+        })
+    }
+
+    fn transfers(&self, at: Moment) -> Vec<RingTransfer> {
+        self.run.with_state_at(at.applied, |sim, _| {
+            let mut transfers = Vec::new();
+            for (message, flight) in sim.flights() {
+                let (from, to) = (flight.envelope.from, flight.envelope.to);
+                let carried = self.protocol().carried(&flight.envelope.message).into_iter();
+                let transfer =
+                    carried.map(|(arc, keys)| RingTransfer { from, to, arc, keys, message });
+                transfers.extend(transfer);
+            }
+            transfers
+        })
+    }
+
+    fn ring_key(&self, name: &str, viewer: Option<NodeId>, at: Moment) -> Option<KeyPath> {
+        self.run
+            .with_state_at(at.applied, |sim, _| self.protocol().ring_key(sim.world(), viewer, name))
+    }
+
+    fn comparison(&self, viewer: Option<NodeId>, at: Moment) -> Option<Box<dyn Comparing>> {
+        self.run.with_state_at(at.applied, |sim, _| self.protocol().comparison(sim.world(), viewer))
+    }
+
+    fn logs(&self, at: Moment) -> Option<Logs> {
+        let found = &self.run.trace().observations;
+        let until = found.partition_point(|(event, _)| *event < at.applied);
+        let mut newest_first = found[..until].iter().rev().map(|(_, found)| &found.finding);
+        let committed = newest_first.find(|finding| self.protocol().tells_commitment(finding));
+        self.run.with_state_at(at.applied, |sim, _| self.protocol().logs(sim.world(), committed))
+    }
+
+    fn commitment(&self, index: u32) -> Option<(At, Origin)> {
+        let trace = self.run.trace();
+        trace.observations.iter().find_map(|(event, found)| {
+            let origin = self.protocol().committed_origin(&found.finding, index)?;
+            Some((At { event: *event, time: trace.time(*event) }, origin))
+        })
+    }
+
+    fn log_message(&self, id: u32) -> Option<LogMessage> {
+        Some(self.protocol().log_message(&self.run.trace().messages.get(id as usize)?.message))
+    }
+
+    fn costs(&self, at: Moment) -> Costs {
+        self.cost_tracker.costs(&self.run, at.applied, at.time, self.cluster.message_kinds.len())
+    }
+
+    fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
+        self.properties_at(at, lang)
+    }
+
+    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
+        self.window_between(from, to, marks_max)
+    }
+
+    fn cone(&self, event: u32) -> Cone {
+        if event >= self.event_count() {
+            return Cone::default();
+        }
+        let trace = self.run.trace();
+        Cone { past: trace.past(event), future: trace.future(event) }
+    }
+
+    fn fault_outcomes(&self) -> Vec<FaultOutcome> {
+        let (faults, strikes) = (&self.run.setup().faults, &self.run.trace().fault_events);
+        let struck = faults.iter().zip(0u32..).filter_map(|(timed, index)| {
+            let event = *strikes.get(&index)?;
+            Some(FaultOutcome { fault: timed.fault.clone(), at: timed.at, event })
+        });
+        struck.collect()
+    }
+
+    fn violations(&self, lang: Lang) -> Vec<ViolationView> {
+        let mut violations = self.first_violations(lang);
+        let progress = self.cluster.properties.len().saturating_sub(1);
+        violations.extend(self.stall(progress, lang));
+        violations
+    }
+
+    fn findings(&self) -> Vec<(u32, LocalizedText)> {
+        let found = self.run.trace().observations.iter().take(FINDINGS_MAX);
+        found.map(|(event, found)| (*event, self.protocol().finding(&found.finding))).collect()
+    }
+
+    fn clients(&self) -> Clients {
+        self.protocol().clients()
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        self.protocol().manner()
+    }
+
+    fn lanes(&self) -> &Lanes {
+        &self.cost_tracker.lanes.lanes
+    }
+
+    fn client_acts(&self, event: u32) -> Vec<ClientAct> {
+        self.client_acts_at(event)
+    }
+
+    fn debug_state(&self, node: NodeId, at: Moment) -> [String; 2] {
+        self.run.with_state_at(at.applied, |sim, _| {
+            let node = sim.world().node(node);
+            [format!("{:?}", node.state), self.protocol().debug_disk(&node.synced)]
+        })
+    }
+
+    fn debug_message(&self, id: u32) -> String {
+        let message = self.run.trace().messages.get(id as usize);
+        message.map(|record| format!("{:?}", record.message)).unwrap_or_default()
+    }
+
+    fn ran(&self, event: u32) -> Vec<RanPart> {
+        // Events before this one run outside of the trace.
+        self.run.with_state_at(event, |_, _| ());
+        self.protocol().ran(&mut || {
+            // Nodes take their first step before the first event.
+            if let Some(Event { kind: EventKind::Started { node }, .. }) = self.run.replay(event) {
+                let mut fx = Effects::new(0);
+                self.protocol().on_start(node, &P::Durable::default(), &mut fx);
+            }
+        })
+    }
+
+    fn steps_taken(&self) -> u64 {
+        self.protocol().steps_taken().map_or(0, |steps| steps + self.text_steps.get())
+    }
+
+    fn trace_hash(&self) -> u64 {
+        self.run.latest().hash()
+    }
+
+    fn timeline(&self) -> String {
+        run_text::write(&self.run)
+    }
+}
+
+fn pick(text: LocalizedText, lang: Lang) -> String {
+    match lang {
+        Lang::En => text.en,
+        Lang::Zh => text.zh,
+    }
+}

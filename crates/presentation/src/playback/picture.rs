@@ -1,0 +1,325 @@
+//! The picture of the cluster at one moment, and the details of one node.
+
+use std::sync::Arc;
+
+use splitbrain_sim::event::EventCategory;
+use splitbrain_sim::protocol::{Goal, NodeId, StateRows};
+use splitbrain_sim::recording::trace::{Interval, IntervalKind};
+use splitbrain_sim::scheduler::Simulation;
+use splitbrain_sim::scheduler::flight::Flight;
+use splitbrain_sim::scheduler::node_runtime::NodeRuntime;
+use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::Link;
+use splitbrain_sim::world::partition::isolated_nodes;
+use splitbrain_sim::world::{Node, World};
+
+use crate::costs::{Block, BlockView, Lock, LockView};
+use crate::picture::CROWD;
+use crate::playback::Playback;
+use crate::playback::diagram::reach_permille;
+use crate::player::*;
+use crate::protocol_view::{NodeAppearance, ProtocolView};
+
+/// How long a lost message stays visible, in µs of simulated time.
+const LOSS_SHOWN_US: u64 = 6_000;
+/// How many events back lost messages are looked for.
+const LOSS_LOOKBACK: u32 = 64;
+
+/// The last two appearances of a node. They are reused while the node is unchanged, because
+/// computing those of a thousand nodes in every frame would take too long.
+pub(super) struct AppearanceCache<P: ProtocolView>([Option<(Arc<Node<P>>, NodeAppearance)>; 2]);
+
+impl<P: ProtocolView> Default for AppearanceCache<P> {
+    fn default() -> AppearanceCache<P> {
+        AppearanceCache([None, None])
+    }
+}
+
+impl<P: ProtocolView> AppearanceCache<P> {
+    fn of(&mut self, protocol: &P, id: NodeId, node: &Arc<Node<P>>) -> NodeAppearance {
+        let known = self.0.iter().flatten().find(|(known, _)| Arc::ptr_eq(known, node));
+        if let Some((_, look)) = known {
+            return look.clone();
+        }
+        let look = protocol.look(id, node.state.as_ref(), &node.synced);
+        self.0.rotate_right(1);
+        self.0[0] = Some((node.clone(), look.clone()));
+        look
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn picture_at(&self, at: Moment) -> Picture {
+        self.run.with_state_at(at.applied, |sim, before| {
+            let world = sim.world();
+            let mut appearances = self.appearances.borrow_mut();
+            appearances.resize_with(world.nodes().count(), AppearanceCache::default);
+            let all = world.nodes().zip(appearances.iter_mut());
+            let mut nodes = all
+                .map(|((id, node), appearances)| {
+                    let is = appearances.of(self.protocol(), id, world.node_arc(id));
+                    let was = appearances.of(self.protocol(), id, before.node_arc(id));
+                    let locks = self.locks(id, node, at.time);
+                    node_look(node, sim.runtime(id), at, (is, was), locks)
+                })
+                .collect::<Vec<NodeLook>>();
+            for view in self.blocks(world, at) {
+                if !view.block.is_down {
+                    let since = &mut nodes[view.block.node.index()].blocked;
+                    *since = Some(since.map_or(view.since, |known| known.min(view.since)));
+                }
+            }
+            let cuts: Vec<Link> = world.cuts().collect();
+            let side = isolated_nodes(world);
+            let partition = (!side.is_empty()).then(|| (self.cut_since(&side, at.time), side));
+            Picture { nodes, flying: self.messages_in_flight(sim, at), cuts, partition }
+        })
+    }
+
+    pub(super) fn node_view(&self, id: NodeId, at: Moment) -> NodeView {
+        self.run.with_state_at(at.applied, |sim, before| {
+            let (node, old, runtime) = (sim.world().node(id), before.node(id), sim.runtime(id));
+            let protocol = self.protocol();
+            let memory = |node: &Node<P>| {
+                node.state.as_ref().map(|state| protocol.memory(id, state)).unwrap_or_default()
+            };
+            let unsynced = |node: &Node<P>| {
+                let record = node.unsynced.as_ref();
+                record.map(|record| protocol.disk(id, record)).unwrap_or_default()
+            };
+            let is_changed = !std::ptr::eq(node, old);
+            let facts = |rows: &dyn Fn(&Node<P>) -> StateRows| {
+                self.compare(rows(node), is_changed.then(|| rows(old)))
+            };
+            let restarts = self.restarts(id, at.time);
+            let since = self.crashed_since(id, at.time);
+            NodeView {
+                status: status(node),
+                status_text: status_text(status(node), restarts, since),
+                locks: self.locks(id, node, at.time),
+                memory: facts(&memory),
+                disk: facts(&|node| protocol.disk(id, &node.synced)),
+                unsynced: facts(&unsynced),
+                timers: timers(runtime, at.time),
+                clock_us: runtime.clock.reading_us(at.time),
+            }
+        })
+    }
+
+    fn locks(&self, id: NodeId, node: &Node<P>, now: Time) -> Vec<LockView> {
+        let locks = self.protocol().locks(id, node.state.as_ref(), &node.synced).into_iter();
+        let view = |Lock { key, holder, waiters }| {
+            let holding = (id, key, holder);
+            let since = self.cost_tracker.locks.since(self.run.trace(), &holding, now);
+            let (_, key, holder) = holding;
+            LockView { key, holder, since, waiters }
+        };
+        locks.map(view).collect()
+    }
+
+    /// The blocked nodes at a moment.
+    pub(super) fn blocks(&self, world: &World<P>, at: Moment) -> Vec<BlockView> {
+        if self.goal(at.applied).1 != Goal::Impossible {
+            return Vec::new();
+        }
+        let view = |block: Block| {
+            let since = if block.is_down {
+                self.crashed_since(block.node, at.time).unwrap_or(at.time)
+            } else {
+                let holding = (block.node, String::new(), block.work.clone());
+                self.cost_tracker.blocks.since(self.run.trace(), &holding, at.time)
+            };
+            BlockView { block, since }
+        };
+        self.protocol().blocked(world).into_iter().map(view).collect()
+    }
+
+    fn messages_in_flight(&self, sim: &Simulation<P>, at: Moment) -> Vec<InFlightMessage> {
+        let travelling = sim.flights().map(|(id, flight)| self.in_flight(sim, id, flight, at));
+        let events = &self.run.trace().events[..at.applied as usize];
+        let recent = events.iter().rev().take(LOSS_LOOKBACK as usize);
+        let lost = recent
+            .take_while(|event| at.time.since(event.time) <= LOSS_SHOWN_US)
+            .filter(|event| event.category == EventCategory::Lost)
+            .filter_map(|event| self.lost(event.message.get()?));
+        travelling.chain(lost).collect()
+    }
+
+    fn in_flight(
+        &self,
+        sim: &Simulation<P>,
+        id: u32,
+        flight: &Flight<P>,
+        at: Moment,
+    ) -> InFlightMessage {
+        let envelope = &flight.envelope;
+        let slow = sim.is_slow_link((envelope.from, envelope.to));
+        InFlightMessage {
+            message: id,
+            from: envelope.from,
+            to: envelope.to,
+            kind: self.protocol().message_kind(&envelope.message),
+            term: self.protocol().log_message(&envelope.message).term(),
+            label: match sim.flight_count() {
+                ..=CROWD => self.protocol().message_label(&envelope.message),
+                _ => String::new(),
+            },
+            fraction: fraction(flight, at.time),
+            lost: false,
+            duplicate: flight.is_copy,
+            delayed: flight.delayed_us.is_some() || slow,
+            corrupt: flight.corrupt,
+            waiting: flight.arrived,
+            delivered: false,
+        }
+    }
+
+    fn lost(&self, id: u32) -> Option<InFlightMessage> {
+        let trace = self.run.trace();
+        let record = trace.messages.get(id as usize)?;
+        Some(InFlightMessage {
+            message: id,
+            from: record.from,
+            to: record.to,
+            kind: self.protocol().message_kind(&record.message),
+            term: self.protocol().log_message(&record.message).term(),
+            label: self.protocol().message_label(&record.message),
+            fraction: reach_permille(trace, record) as f32 / 1_000.0,
+            lost: true,
+            duplicate: record.is_copy,
+            delayed: record.delayed_us > 0,
+            corrupt: record.corrupt,
+            waiting: false,
+            delivered: false,
+        })
+    }
+
+    fn cut_since(&self, side: &[NodeId], now: Time) -> Time {
+        let trace = self.run.trace();
+        let cuts = trace.intervals.iter().filter(|stretch| {
+            stretch.kind == IntervalKind::Isolated && side.contains(&stretch.node)
+        });
+        let open = cuts.map(|cut| trace.times(cut));
+        let open = open.filter(|(from, to)| *from <= now && to.is_none_or(|end| end > now));
+        open.map(|(from, _)| from).min().unwrap_or(now)
+    }
+
+    fn crashed_since(&self, node: NodeId, now: Time) -> Option<Time> {
+        let latest = self.crashes(node).rev().find(|(from, _)| *from <= now);
+        latest.map(|(from, _)| from)
+    }
+
+    /// Counts finished crashes: each restart ends one.
+    fn restarts(&self, node: NodeId, now: Time) -> usize {
+        self.crashes(node).filter(|(_, to)| to.is_some_and(|end| end <= now)).count()
+    }
+
+    /// The beginning and end of each crash of the node.
+    fn crashes(&self, node: NodeId) -> impl DoubleEndedIterator<Item = (Time, Option<Time>)> {
+        let trace = self.run.trace();
+        let is_crash = move |interval: &&Interval| {
+            interval.node == node && interval.kind == IntervalKind::Crashed
+        };
+        trace.intervals.iter().filter(is_crash).map(|interval| trace.times(interval))
+    }
+}
+
+fn node_look<P: ProtocolView>(
+    node: &Node<P>,
+    runtime: &NodeRuntime<P>,
+    at: Moment,
+    (look, before): (NodeAppearance, NodeAppearance),
+    locks: Vec<LockView>,
+) -> NodeLook {
+    NodeLook {
+        status: status(node),
+        ring: look.ring,
+        badge_fresh: look.badge.is_some() && look.badge != before.badge,
+        badge: look.badge,
+        caption: look.caption,
+        timer: timer_left(runtime, at.time),
+        slow: runtime.step_us > 0,
+        clock_off: !runtime.clock.is_exact(),
+        locks,
+        blocked: None,
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
+    /// The rows of a state, those marked that differ from before, if the node has changed.
+    fn compare(&self, rows: StateRows, before: Option<StateRows>) -> Vec<Fact> {
+        let rows = rows.into_iter().map(|(label, value)| {
+            let is_old = before
+                .as_ref()
+                .is_none_or(|rows| rows.iter().any(|(old, was)| *old == label && *was == value));
+            let label_zh = self.cluster.state_label(label).zh;
+            let value_zh = self.cluster.state_value_zh(&value);
+            Fact { label: label.into(), label_zh, value, value_zh, changed: !is_old }
+        });
+        rows.collect()
+    }
+}
+
+fn status<P: ProtocolView>(node: &Node<P>) -> Status {
+    if !node.is_up() {
+        Status::Crashed
+    } else if node.paused {
+        Status::Paused
+    } else if node.writing {
+        Status::Writing
+    } else {
+        Status::Up
+    }
+}
+
+fn status_text(status: Status, restarts: usize, crashed_since: Option<Time>) -> LocalizedText {
+    let since = crashed_since.unwrap_or(Time::ZERO);
+    let (mut en, mut zh) = match status {
+        Status::Up => (String::from("up"), String::from("运行中")),
+        Status::Writing => (String::from("writing to disk"), String::from("正在写盘")),
+        Status::Paused => (String::from("paused"), String::from("已暂停")),
+        Status::Crashed => {
+            return LocalizedText {
+                en: format!("crashed at {since} ms"),
+                zh: format!("{since} ms 时崩溃"),
+            };
+        }
+    };
+    if restarts > 0 {
+        let plural = if restarts == 1 { "" } else { "s" };
+        en = format!("{en} · {restarts} restart{plural}");
+        zh = format!("{zh} · 重启 {restarts} 次");
+    }
+    LocalizedText { en, zh }
+}
+
+fn timers<P: ProtocolView>(runtime: &NodeRuntime<P>, now: Time) -> Vec<Fact> {
+    let left = |due: Time| format!("{} ms", Time(due.since(now) / 100 * 100));
+    let timers = runtime.timers.iter();
+    timers
+        .map(|(timer, running)| Fact {
+            label: "timer".into(),
+            label_zh: "",
+            value: format!("{timer} {}", left(running.due)),
+            value_zh: String::new(),
+            changed: running.set_at == now,
+        })
+        .collect()
+}
+
+/// The remaining part of the timer that fires next, from 1 to 0.
+fn timer_left<P: ProtocolView>(runtime: &NodeRuntime<P>, now: Time) -> Option<f32> {
+    let next = runtime.timers.values().min_by_key(|running| running.due)?;
+    let whole = next.due.since(next.set_at).max(1);
+    Some(next.due.since(now) as f32 / whole as f32)
+}
+
+fn fraction<P: ProtocolView>(flight: &Flight<P>, now: Time) -> f32 {
+    let leg = flight.due.since(flight.leg_from);
+    if flight.arrived || leg == 0 {
+        return 1.0;
+    }
+    let start = flight.leg_permille as f32 / 1_000.0;
+    let done = now.since(flight.leg_from) as f32 / leg as f32;
+    (start + (1.0 - start) * done).min(1.0)
+}

@@ -1,0 +1,131 @@
+//! The verdict on each property at a moment, and the evidence for violations.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::{Goal, Property};
+use splitbrain_sim::sort::sort_by_number;
+use splitbrain_sim::time::Time;
+
+use crate::playback::{Playback, pick};
+use crate::player::*;
+use crate::protocol_view::ProtocolView;
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn properties_at(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
+        let violations = self.first_violations(lang);
+        let safety = self.cluster.properties.len().saturating_sub(1);
+        let mut views: Vec<PropertyView> = (0..safety)
+            .map(|index| {
+                let violation = violations.iter().find(|found| found.property == index).cloned();
+                let broken = violation.as_ref().filter(|found| found.event < at.applied);
+                let (verdict, text) = match broken {
+                    Some(found) => (Verdict::Violated, found.text.clone()),
+                    None => (Verdict::Holds, self.latest_evidence(index, at.applied, lang)),
+                };
+                let name = self.cluster.properties[index].text;
+                PropertyView { index, name, verdict, text, blocked: Vec::new(), violation }
+            })
+            .collect();
+        views.push(self.progress_property(safety, at, lang));
+        views
+    }
+
+    fn violation(&self, position: usize, property: Property, lang: Lang) -> ViolationView {
+        let trace = self.run.trace();
+        let (event, observation) = &trace.observations[position];
+        let evidence = trace.observations[..=position].iter();
+        let mut culprits: Vec<u32> = evidence
+            .filter(|(_, found)| {
+                found.bears_on.contains(&property) || found.violates == Some(property)
+            })
+            .map(|(event, _)| *event)
+            .collect();
+        culprits.dedup();
+        let at = trace.events[*event as usize].time;
+        let text = pick(self.protocol().finding(&observation.finding), lang);
+        let index =
+            self.cluster.index_of(property).expect("a property that the protocol's view names");
+        ViolationView { property: index, at, event: *event, text, culprits }
+    }
+
+    /// The first violation of each property, sorted by property.
+    pub(super) fn first_violations(&self, lang: Lang) -> Vec<ViolationView> {
+        let observations = &self.run.trace().observations;
+        let mut broken: Vec<Property> = Vec::new();
+        let mut violations: Vec<ViolationView> = Vec::new();
+        for (position, (_, observation)) in observations.iter().enumerate() {
+            if let Some(property) = observation.violates
+                && !broken.contains(&property)
+            {
+                broken.push(property);
+                violations.push(self.violation(position, property, lang));
+            }
+        }
+        sort_by_number(&mut violations, |violation| violation.property as u128);
+        violations
+    }
+
+    /// The latest finding that bears on the property.
+    fn latest_evidence(&self, property: usize, applied: u32, lang: Lang) -> String {
+        let property = self.cluster.properties[property].property;
+        let observations = &self.run.trace().observations;
+        let until = observations.partition_point(|(event, _)| *event < applied);
+        let latest = observations[..until]
+            .iter()
+            .rev()
+            .find(|(_, found)| found.bears_on.contains(&property));
+        latest
+            .map(|(_, found)| pick(self.protocol().finding(&found.finding), lang))
+            .unwrap_or_default()
+    }
+
+    fn progress_property(&self, index: usize, at: Moment, lang: Lang) -> PropertyView {
+        let (since, goal) = self.goal(at.applied);
+        let known = at.time.min(self.run.known_until());
+        let verdict = match goal {
+            Goal::Idle | Goal::Reached => Verdict::Holds,
+            Goal::Impossible => Verdict::Impossible,
+            Goal::Possible if known.since(since) > self.protocol().stall_timeout_us() => {
+                Verdict::Stalled { since }
+            }
+            Goal::Possible => Verdict::Waiting { since },
+        };
+        let world = self.run.with_state_at(at.applied, |sim, _| sim.world().clone());
+        let text = pick(self.protocol().goal_text(&world, goal), lang);
+        let violation = self.stall(index, lang);
+        let blocked = self.blocks(&world, at);
+        PropertyView {
+            index,
+            name: self.cluster.properties[index].text,
+            verdict,
+            text,
+            blocked,
+            violation,
+        }
+    }
+
+    /// The state of the liveness goal after `applied` events, and its beginning.
+    pub(super) fn goal(&self, applied: u32) -> (Time, Goal) {
+        let goals = &self.run.trace().goals;
+        let until = goals.partition_point(|(event, ..)| *event < applied);
+        until.checked_sub(1).map_or((Time::ZERO, Goal::Idle), |i| (goals[i].1, goals[i].2))
+    }
+
+    /// The first time at which the goal had been possible but unreached for longer than the
+    /// protocol's stall timeout.
+    pub(super) fn stall(&self, property: usize, lang: Lang) -> Option<ViolationView> {
+        let trace = self.run.trace();
+        let ends = trace.goals.iter().skip(1).map(|(_, time, _)| *time);
+        let ends = ends.chain([self.run.known_until()]);
+        let (began, since) =
+            trace.goals.iter().zip(ends).find_map(|((event, since, goal), end)| {
+                let stalled = *goal == Goal::Possible
+                    && end.since(*since) > self.protocol().stall_timeout_us();
+                stalled.then_some((*event, *since))
+            })?;
+        let at = since + self.protocol().stall_timeout_us();
+        let event = trace.events_until(at).saturating_sub(1).max(began);
+        let world = self.run.with_state_at(event + 1, |sim, _| sim.world().clone());
+        let text = pick(self.protocol().goal_text(&world, Goal::Possible), lang);
+        Some(ViolationView { property, at, event, text, culprits: vec![began] })
+    }
+}

@@ -1,0 +1,174 @@
+//! [`Player`], the page's interface to a run. `presentation::playback` implements it for all
+//! protocols, `presentation::imported_trace` for imported traces. Everything that a player returns
+//! can be imported from here.
+
+use std::any::Any;
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+pub use splitbrain_base::lang::LocalizedText;
+pub use splitbrain_sim::event::{EventCategory, LossReason};
+use splitbrain_sim::fault::MessageName;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::time::Time;
+
+pub use crate::cluster_info::{
+    ClusterInfo, ClusterNode, Glyph, Hue, MessageKind, ParamText, PropertyText, Unit,
+};
+use crate::costs::Costs;
+pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
+use crate::history::ClientAct;
+use crate::lanes::{At, Clients, Lanes};
+use crate::logs::{LogMessage, Logs, Origin};
+use crate::manner::Manner;
+pub use crate::picture::{
+    Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
+};
+pub use crate::property_view::{FaultOutcome, PropertyView, Verdict, ViolationView};
+use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
+pub use crate::window::{Band, BandKind, Cone, Mark, Window};
+
+/// A run that is simulated and shown. Reading from it never changes the run.
+pub trait Player: Any {
+    /// Simulates up to `events` more events, and fewer if they take much work.
+    fn advance(&mut self, events: u32) -> Progress;
+    fn progress(&self) -> Progress;
+    /// The part of the run that never changes.
+    fn cluster(&self) -> &ClusterInfo;
+
+    fn event_count(&self) -> u32;
+    /// The number of events at or before `time`.
+    fn events_until(&self, time: Time) -> u32;
+    /// `None` if there is no such event yet. The event runs again, and maybe some before it.
+    fn event(&self, index: u32, lang: Lang) -> Option<EventView>;
+    /// The same without texts, for which nothing has to run.
+    fn outline(&self, index: u32) -> Option<EventOutline> {
+        let EventView { time, node, kind, fault, .. } = self.event(index, Lang::En)?;
+        Some(EventOutline { time, node, kind, is_fault: fault.is_some(), answers: false })
+    }
+    /// The first of the protocol's notes on an event, or the last one.
+    fn note(&self, _index: u32, _is_last: bool) -> Option<LocalizedText> {
+        None
+    }
+    fn message(&self, id: u32) -> Option<MessageView>;
+    /// The copy of a message that is in flight at the moment, or else the first copy sent.
+    fn find_message(&self, name: MessageName, at: Moment) -> Option<u32>;
+
+    fn picture(&self, at: Moment) -> Picture;
+    fn node(&self, node: NodeId, at: Moment) -> NodeView;
+    /// The hash ring as `viewer` sees it, for protocols that have one. `None` lets the protocol
+    /// choose the viewer. An unchanged ring is returned as the same pointer.
+    fn ring(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>>;
+    /// Keys that are being moved between nodes.
+    fn transfers(&self, at: Moment) -> Vec<RingTransfer>;
+    /// The path of a key from its name to its replicas; `None` without a hash ring.
+    fn ring_key(&self, name: &str, viewer: Option<NodeId>, at: Moment) -> Option<KeyPath>;
+    /// A comparison of all placement algorithms under the latest change of membership.
+    fn comparison(&self, viewer: Option<NodeId>, at: Moment) -> Option<Box<dyn Comparing>>;
+    /// The servers' logs; `None` for protocols that replicate none.
+    fn logs(&self, _at: Moment) -> Option<Logs> {
+        None
+    }
+    /// When an entry of a replicated log was committed at this index, and who wanted it.
+    fn commitment(&self, _index: u32) -> Option<(At, Origin)> {
+        None
+    }
+    /// What a message is to a replicated log; `None` if there is no such message yet.
+    fn log_message(&self, _id: u32) -> Option<LogMessage> {
+        None
+    }
+    /// The costs up to a moment.
+    fn costs(&self, at: Moment) -> Costs;
+    fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView>;
+    /// The data of the space-time diagram for a range of time, with at most `marks_max` messages
+    /// and events each.
+    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window;
+    fn cone(&self, event: u32) -> Cone;
+    /// The outcome of each fault that has been injected so far, in the order of the scenario.
+    fn fault_outcomes(&self) -> Vec<FaultOutcome>;
+    /// The first violation of each property in the simulated part of the run.
+    fn violations(&self, lang: Lang) -> Vec<ViolationView>;
+
+    /// What the observer has found so far: events with a sentence about each.
+    fn findings(&self) -> Vec<(u32, LocalizedText)> {
+        Vec::new()
+    }
+
+    /// The request that a node takes in an event, as the scenario writes it.
+    fn request_word(&self, _event: u32) -> Option<RequestText> {
+        None
+    }
+
+    /// Who asks for something in this run.
+    fn clients(&self) -> Clients {
+        Clients::Others
+    }
+
+    /// How copies are kept, if clients read and write them.
+    fn manner(&self) -> Option<Manner> {
+        None
+    }
+
+    /// The operations of clients that are nodes, what nodes did for others, and what they hold or
+    /// believe.
+    fn lanes(&self) -> &Lanes {
+        static NOTHING: Lanes = Lanes::NOTHING;
+        &NOTHING
+    }
+
+    /// The client's part of an event: requests, answers, crashes.
+    fn client_acts(&self, _event: u32) -> Vec<ClientAct> {
+        Vec::new()
+    }
+
+    /// The memory of a node and its record on disk as `Debug` writes them, for exports with types.
+    fn debug_state(&self, _node: NodeId, _at: Moment) -> [String; 2] {
+        Default::default()
+    }
+    /// The content of a message in the same form.
+    fn debug_message(&self, _id: u32) -> String {
+        String::new()
+    }
+
+    /// The parts of a script that ran in an event, in order; empty for all other protocols.
+    fn ran(&self, _event: u32) -> Vec<RanPart> {
+        Vec::new()
+    }
+
+    /// The steps that a script has taken so far, to simulate and to answer; 0 for other protocols.
+    fn steps_taken(&self) -> u64 {
+        0
+    }
+
+    /// The hash of all events simulated so far.
+    fn trace_hash(&self) -> u64;
+    /// The run as text, for golden files and the command `run`.
+    fn timeline(&self) -> String;
+}
+
+/// A part of a script that ran.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RanPart {
+    /// The first byte of the part, and the one behind it.
+    pub range: (u32, u32),
+    /// The value of a condition, or the new value of a variable.
+    pub value: Option<String>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Progress {
+    /// The time up to which the run is simulated.
+    pub simulated: Time,
+    pub finished: bool,
+    /// Nothing more can happen before the end of the scenario.
+    pub quiet: bool,
+}
+
+/// A position of the playhead: the number of events that have happened, and the time. Several
+/// events can have the same time, and the time can lie between two events.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Moment {
+    pub applied: u32,
+    pub time: Time,
+}

@@ -1,0 +1,176 @@
+//! Requests as sentences with fields: "to move 30 from a at R1 to b at R2" for `t1a2b30`. Each
+//! protocol lists its forms in its `view`.
+
+use splitbrain_base::lang::{Lang, LocalizedText, Piece, StaticText, pieces};
+use splitbrain_sim::request_text::RequestText;
+
+/// A kind of request: its sentence, and the text that its fields make.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RequestForm {
+    /// What the client asks of a node. Fields are in braces, by their numbers; `{verb}` is
+    /// [`RequestForm::verb`].
+    pub sentence: StaticText,
+    /// The word by which people choose among the forms of a protocol.
+    pub verb: StaticText,
+    /// The request's text with the same fields, for instance `t{0}{1}{2}`.
+    pub text: &'static str,
+    pub fields: Vec<RequestField>,
+    /// What a person should know who asks for this; may be empty.
+    pub hint: StaticText,
+    /// Requests of this form to offer, the best one first.
+    pub offers: Vec<&'static str>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RequestField {
+    pub name: StaticText,
+    pub entry: Entry,
+}
+
+/// What a field takes.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Entry {
+    /// Small letters and digits.
+    Word,
+    /// A whole number from 1 on.
+    Number,
+    /// One of these texts, each with its name. No two fields of a request have the same.
+    Choice(Vec<(String, LocalizedText)>),
+}
+
+impl RequestForm {
+    /// The form of a request that no other form fits: its text is the only field.
+    pub fn plain() -> RequestForm {
+        RequestForm {
+            sentence: StaticText::new("for {0}", "{0}"),
+            verb: StaticText::default(),
+            text: "{0}",
+            fields: vec![RequestField {
+                name: StaticText::new("Request", "请求"),
+                entry: Entry::Word,
+            }],
+            hint: StaticText::default(),
+            offers: Vec::new(),
+        }
+    }
+
+    /// The entries in the fields; `None` if the text is not of this form.
+    pub fn read(&self, text: &str) -> Option<Vec<String>> {
+        let (mut rest, mut entries) = (text, Vec::new());
+        for piece in pieces(self.text) {
+            match piece {
+                Piece::Text(letters) => rest = rest.strip_prefix(letters)?,
+                Piece::Field(_) => {
+                    let field = self.fields.get(entries.len())?;
+                    let (entry, after) = rest.split_at(field.entry.length_in(rest)?);
+                    entries.push(entry.to_string());
+                    rest = after;
+                }
+            }
+        }
+        rest.is_empty().then_some(entries)
+    }
+
+    /// The request with these entries; `None` if it is too long or has other characters.
+    pub fn write(&self, entries: &[String]) -> Option<RequestText> {
+        let mut entries = entries.iter();
+        let parts = pieces(self.text).map(|piece| match piece {
+            Piece::Text(letters) => Some(letters),
+            Piece::Field(_) => entries.next().map(|entry| entry.trim()),
+        });
+        RequestText::new(&parts.collect::<Option<String>>()?)
+    }
+}
+
+impl Entry {
+    /// The length of the entry that `text` begins with.
+    fn length_in(&self, text: &str) -> Option<usize> {
+        let length = match self {
+            Entry::Word => text.len(),
+            Entry::Number => {
+                text.len() - text.trim_start_matches(|c: char| c.is_ascii_digit()).len()
+            }
+            Entry::Choice(choices) => {
+                choices.iter().find(|(choice, _)| text.starts_with(choice))?.0.len()
+            }
+        };
+        (length > 0).then_some(length)
+    }
+}
+
+/// The form of a request and the entries in its fields.
+pub fn read(forms: &[RequestForm], request: RequestText) -> (RequestForm, Vec<String>) {
+    let found = forms.iter().find_map(|form| Some((form.clone(), form.read(request.as_str())?)));
+    found.unwrap_or_else(|| (RequestForm::plain(), vec![request.to_string()]))
+}
+
+/// What a client asks of a node, in words: `for “blue”`.
+pub fn sentence(forms: &[RequestForm], request: RequestText, lang: Lang) -> String {
+    let (form, entries) = read(forms, request);
+    let entry = |index: usize| -> Option<String> {
+        let (entry, field) = (entries.get(index)?, form.fields.get(index)?);
+        Some(match &field.entry {
+            Entry::Word => format!("“{entry}”"),
+            Entry::Number => entry.clone(),
+            Entry::Choice(choices) => {
+                let choice = choices.iter().find(|(text, _)| text == entry);
+                choice.map_or(entry.as_str(), |(_, name)| name.get(lang)).to_string()
+            }
+        })
+    };
+    let parts = pieces(form.sentence.get(lang)).map(|piece| match piece {
+        Piece::Text(text) => text.to_string(),
+        Piece::Field(field) => {
+            let index = field.parse().ok();
+            index.and_then(entry).unwrap_or_else(|| form.verb.get(lang).to_string())
+        }
+    });
+    parts.collect()
+}
+
+/// A request to offer: the first one that nobody has asked for yet.
+pub fn offer(forms: &[RequestForm], asked: &[RequestText]) -> Option<RequestText> {
+    let offers = forms.iter().flat_map(|form| &form.offers);
+    let offers: Vec<RequestText> = offers.filter_map(|offer| RequestText::new(offer)).collect();
+    let fresh = offers.iter().find(|offer| !asked.contains(offer));
+    fresh.or(offers.first()).copied()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn transfer() -> RequestForm {
+        let account = |at: &str| (at.to_string(), LocalizedText::same(at));
+        let accounts = Entry::Choice(vec![account("1a"), account("2b")]);
+        let field = |entry| RequestField { name: StaticText::default(), entry };
+        RequestForm {
+            text: "t{0}{1}x{2}",
+            fields: vec![field(accounts.clone()), field(accounts), field(Entry::Number)],
+            offers: vec!["t1a2bx30", "t2b1ax30"],
+            ..RequestForm::plain()
+        }
+    }
+
+    #[test]
+    fn entries_are_read_from_a_request_and_make_it_again() {
+        let entries = transfer().read("t1a2bx30").expect("a transfer");
+        assert_eq!(entries, ["1a", "2b", "30"]);
+        assert_eq!(transfer().write(&entries), RequestText::new("t1a2bx30"));
+        for other in ["t1a2b", "t1a2bx", "t1a3cx5", "t1a2bx5r", "blue", ""] {
+            assert_eq!(transfer().read(other), None, "{other}");
+        }
+        let (form, entries) = read(&[transfer()], RequestText::new("r1a").expect("a word"));
+        assert_eq!((form.text, entries), ("{0}", vec!["r1a".to_string()]));
+        assert_eq!(RequestForm::plain().write(&["two words".to_string()]), None);
+    }
+
+    #[test]
+    fn what_was_asked_for_is_not_offered_again() {
+        let [first, second] = ["t1a2bx30", "t2b1ax30"].map(RequestText::new);
+        let forms = [transfer()];
+        assert_eq!(offer(&forms, &[]), first);
+        assert_eq!(offer(&forms, &[first.expect("a word")]), second);
+        assert_eq!(offer(&forms, &[first, second].map(|word| word.expect("a word"))), first);
+    }
+}

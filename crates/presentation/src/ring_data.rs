@@ -1,0 +1,159 @@
+//! The hash ring at one moment as plain data: made by the protocol's view, drawn by the page.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::cluster_info::Hue;
+
+/// The colours of owners. Red is reserved for problems.
+pub const OWNER_HUES: [Hue; 6] =
+    [Hue::Blue, Hue::Green, Hue::Orange, Hue::Sky, Hue::Pink, Hue::Ink];
+
+/// Colour and texture of an owner. If there are more owners than colours, the texture grows
+/// stronger.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OwnerStyle {
+    pub hue: Hue,
+    /// The index of the colour, each of which has its own texture.
+    pub texture: u8,
+    /// How many times all colours were used before this owner, up to 2.
+    pub round: u8,
+}
+
+pub fn dress(owner: NodeId) -> OwnerStyle {
+    let texture = owner.index() % OWNER_HUES.len();
+    let round = (owner.index() / OWNER_HUES.len()).min(2);
+    OwnerStyle { hue: OWNER_HUES[texture], texture: texture as u8, round: round as u8 }
+}
+
+/// The most keys drawn individually; with more, the ring shows densities.
+pub const KEYS_DRAWN_MAX: usize = 2_000;
+/// The number of equal slots in which densities are counted, clockwise from the top.
+pub const DENSITY_SLOTS: usize = 360;
+
+/// The ring as one node sees it, with the keys where they are stored.
+#[derive(Clone, Debug, PartialEq)]
+pub struct RingPicture {
+    /// The node whose view of the membership is shown.
+    pub viewer: NodeId,
+    /// Running nodes that see another membership.
+    pub disagreeing: Vec<NodeId>,
+    /// Whether the algorithm has points and arcs. Otherwise (modulo, rendezvous, …), the picture
+    /// shows one slice of the circle for each node, as large as its share of the keys.
+    pub has_points: bool,
+    /// Sorted by position, clockwise. A point's node owns the arc that ends at the point.
+    pub points: Vec<RingPoint>,
+    pub keys: RingKeys,
+    /// All members sorted by id, including those that are down.
+    pub members: Vec<MemberLook>,
+    /// The most keys that a member of weight 1 may own, if there is a bound.
+    pub bound_keys: Option<u64>,
+    /// The latest change of the viewer's membership and the keys it moved.
+    pub change: Option<RingChange>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RingPoint {
+    pub position: u32,
+    pub owner: NodeId,
+    /// Added by the latest change.
+    pub fresh: bool,
+    /// The number of the point among those of its owner, from 0; `None` if it can't be moved.
+    pub number: Option<u32>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum RingKeys {
+    Each(Vec<KeyMark>),
+    /// For each of [`DENSITY_SLOTS`] slots, the number of keys and how many of them the latest
+    /// change moved.
+    Density(Vec<(u32, u32)>),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyMark {
+    pub name: String,
+    pub position: u32,
+    pub owner: NodeId,
+    /// The latest change gave it another owner.
+    pub moved: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct MemberLook {
+    pub node: NodeId,
+    pub up: bool,
+    pub points: u32,
+    pub weight: u32,
+    pub rack: u32,
+    /// The number of keys it owns in the view shown.
+    pub keys: u64,
+    /// Its share of the circle, per million.
+    pub arc_ppm: u32,
+    /// Requests served since its last start; zero while it is down.
+    pub served: u32,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct RingChange {
+    /// For instance `E joined at 2.0 s`.
+    pub text: LocalizedText,
+    pub moved: u64,
+    pub keys: u64,
+    /// The smallest share that any algorithm has to move, per million.
+    pub ideal_ppm: u32,
+    /// The share that `h(x) mod n` would move, per million of the keys.
+    pub modulo_ppm: u32,
+    /// Numbers of keys by former and new owner.
+    pub flows: Vec<(NodeId, NodeId, u64)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RingTransfer {
+    pub from: NodeId,
+    pub to: NodeId,
+    /// The arc of the keys, clockwise: from (excluded), to (included).
+    pub arc: (u32, u32),
+    pub keys: u32,
+    pub message: u32,
+}
+
+/// The path of a key from its name to its replicas.
+#[derive(Clone, Debug, PartialEq)]
+pub struct KeyPath {
+    pub name: String,
+    /// The steps of the computation: label and value.
+    pub steps: Vec<(LocalizedText, String)>,
+    pub position: u32,
+    /// The owner comes first.
+    pub replicas: Vec<NodeId>,
+}
+
+/// A comparison of all placement algorithms under the latest change of membership, computed in
+/// small steps.
+pub trait Comparing {
+    /// Computes a little more; returns whether there is more to do.
+    fn work(&mut self) -> bool;
+    fn rows(&self) -> Vec<ComparisonRow>;
+}
+
+/// The result of one algorithm.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ComparisonRow {
+    /// For instance `ring, 8 points`.
+    pub algorithm: LocalizedText,
+    /// The algorithm of this run.
+    pub current: bool,
+    /// `None` until all keys are placed.
+    pub measured: Option<Measured>,
+    /// The complexity of a lookup, for instance `O(log vn)`.
+    pub lookup: &'static str,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Measured {
+    pub moved_ppm: u32,
+    /// The keys of the fullest node in relation to the mean, in thousandths.
+    pub peak_permille: u32,
+    pub table_entries: u64,
+}

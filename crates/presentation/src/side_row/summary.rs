@@ -1,0 +1,209 @@
+//! A side of a comparison in two lines: what its clients could rely on, and what was wrong or who
+//! had to wait.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_judge::operation::Action;
+use splitbrain_judge::verdict::Level;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::lanes::verdict::{JudgedLanes, Promise, SHOWN, Standing, level_text};
+use crate::lanes::{ClientOperation, value_text};
+use crate::player::{ClusterInfo, Moment};
+use crate::side_row::SideRow;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Summary {
+    pub headline: LocalizedText,
+    /// Whether a client was wronged in a way that nobody overlooks.
+    pub is_bad: bool,
+    pub sentence: LocalizedText,
+}
+
+/// Each promise that the page shows, the weakest first, and how it stands at the moment.
+pub fn rungs(judged: &JudgedLanes, at: Moment) -> [Standing; SHOWN.len()] {
+    let mut rungs = SHOWN.map(|level| standing(judged, level, at));
+    rungs.reverse();
+    rungs
+}
+
+fn standing(judged: &JudgedLanes, level: Level, at: Moment) -> Standing {
+    judged.at(Promise::Consistency(level), at.applied)
+}
+
+/// The operations that broke a promise by now.
+pub fn culprits(judged: &JudgedLanes, at: Moment) -> Vec<usize> {
+    let broken = SHOWN.into_iter().filter_map(|level| culprit(judged, level, at));
+    broken.collect()
+}
+
+fn culprit(judged: &JudgedLanes, level: Level, at: Moment) -> Option<usize> {
+    let is_broken = matches!(standing(judged, level, at), Standing::Broken(_));
+    let (operation, _) = judged.verdicts.broken_by(level).filter(|_| is_broken)?;
+    Some(operation)
+}
+
+/// What can be said of the side at the moment.
+pub fn summary(row: &SideRow, judged: &JudgedLanes, cluster: &ClusterInfo, at: Moment) -> Summary {
+    let told = Told { judged, cluster };
+    // These two are the worst for a client, and the easiest to understand.
+    if let Some(read) = culprit(judged, Level::ReadsOwnWrites, at) {
+        return told.forgotten(read);
+    }
+    if let Some(read) = culprit(judged, Level::NeverBackwards, at) {
+        return told.backwards(read);
+    }
+    let strongest = SHOWN.into_iter().find(|level| standing(judged, *level, at) == Standing::Holds);
+    let headline = strongest.map(|level| level_text(level).0).unwrap_or_default();
+    let broken = SHOWN.into_iter().find_map(|level| culprit(judged, level, at));
+    Summary {
+        headline: LocalizedText::new(headline.en, headline.zh),
+        is_bad: false,
+        sentence: match broken {
+            Some(read) => told.outdated(read),
+            // Without a price in peace nobody can tell what is late.
+            None if strongest.is_none() || row.prices.is_none() => LocalizedText::default(),
+            None => told.waiting(row, at),
+        },
+    }
+}
+
+/// What clients were told, and by what names.
+struct Told<'a> {
+    judged: &'a JudgedLanes,
+    cluster: &'a ClusterInfo,
+}
+
+impl Told<'_> {
+    fn name(&self, client: NodeId) -> &str {
+        self.cluster.nodes.get(client.index()).map_or("", |node| &node.name)
+    }
+
+    fn operation(&self, index: usize) -> &ClientOperation {
+        &self.judged.lanes.operations[index]
+    }
+
+    /// The latest operation that had been answered when this one was asked, with the same key,
+    /// another value, and whatever else is wanted.
+    fn before(
+        &self,
+        asked: &ClientOperation,
+        is_wanted: impl Fn(&ClientOperation) -> bool,
+    ) -> Option<&ClientOperation> {
+        let is_earlier = |one: &&ClientOperation| {
+            one.answered().is_some_and(|at| at <= asked.asked)
+                && one.access.key == asked.access.key
+                && one.access.action.result() != asked.access.action.result()
+                && is_wanted(one)
+        };
+        let earlier = self.judged.lanes.operations.iter().filter(is_earlier);
+        earlier.max_by_key(|one| one.answered())
+    }
+
+    /// A client does not find what it wrote.
+    fn forgotten(&self, index: usize) -> Summary {
+        let read = self.operation(index);
+        let is_own = |one: &ClientOperation| one.client == read.client && is_write(one);
+        let (who, key) = (self.name(read.client), self.judged.lanes.key_name(read.access.key));
+        let [found_en, found_zh] = found(read);
+        let written = self.before(read, is_own);
+        let sentence = written.map(|one| {
+            let written = value_text(one.access.action.result());
+            LocalizedText::new(
+                format!("It was told that {key} = {written} is written, then read {found_en}"),
+                format!("它得知 {key} = {written} 已写入，之后却读到{found_zh}"),
+            )
+        });
+        Summary {
+            headline: LocalizedText::new(
+                format!("{who} doesn’t find what it wrote"),
+                format!("{who} 读不到自己写的值"),
+            ),
+            is_bad: true,
+            sentence: sentence.unwrap_or_else(|| self.outdated(index)),
+        }
+    }
+
+    /// A client finds something older than before.
+    fn backwards(&self, index: usize) -> Summary {
+        let read = self.operation(index);
+        let is_own = |one: &ClientOperation| one.client == read.client && !is_write(one);
+        let (who, key) = (self.name(read.client), self.judged.lanes.key_name(read.access.key));
+        let [found_en, found_zh] = found(read);
+        let known = self.before(read, is_own);
+        let sentence = known.map(|one| {
+            let known = value_text(one.access.action.result());
+            LocalizedText::new(
+                format!("It read {key} = {known}, then {found_en}"),
+                format!("它先读到 {key} = {known}，之后读到{found_zh}"),
+            )
+        });
+        Summary {
+            headline: LocalizedText::new(
+                format!("{who} is taken back in time"),
+                format!("{who} 读到的值倒退了"),
+            ),
+            is_bad: true,
+            sentence: sentence.unwrap_or_else(|| self.outdated(index)),
+        }
+    }
+
+    /// A client finds something that others know to be replaced.
+    fn outdated(&self, read: usize) -> LocalizedText {
+        let read = self.operation(read);
+        let (who, key) = (self.name(read.client), self.judged.lanes.key_name(read.access.key));
+        let [found_en, found_zh] = found(read);
+        let known = self.before(read, is_write).or_else(|| self.before(read, |_| true));
+        let Some(known) = known.filter(|_| !is_write(read)) else {
+            return LocalizedText::new(
+                format!("No order of all operations explains what {who} was told"),
+                format!("没有一种顺序能解释 {who} 得到的答复"),
+            );
+        };
+        let (other, value) = (self.name(known.client), value_text(known.access.action.result()));
+        let (did_en, did_zh) =
+            if is_write(known) { ("written", "写入") } else { ("read", "读到") };
+        LocalizedText::new(
+            format!(
+                "{who} reads {key} and finds {found_en}, although {other} had {did_en} {value}"
+            ),
+            format!("{who} 读 {key}，得到{found_zh}，而 {other} 已{did_zh} {value}"),
+        )
+    }
+
+    /// Who had to wait, and who noticed nothing.
+    fn waiting(&self, row: &SideRow, at: Moment) -> LocalizedText {
+        let begun = self.judged.lanes.operations.iter().filter(|one| one.asked.time <= at.time);
+        let late: Vec<NodeId> =
+            begun.filter(|one| row.is_late(one, at.time)).map(|one| one.client).collect();
+        let (late, others): (Vec<NodeId>, Vec<NodeId>) =
+            row.clients.iter().partition(|client| late.contains(client));
+        let names = |clients: &[NodeId], and: &str| {
+            clients.iter().map(|client| self.name(*client)).collect::<Vec<_>>().join(and)
+        };
+        if late.is_empty() {
+            return LocalizedText::new("Nobody has to wait", "没有人需要等待");
+        }
+        let mut text = LocalizedText::new(
+            format!("{} had to wait", names(&late, " and ")),
+            format!("{} 需要等待", names(&late, " 和 ")),
+        );
+        if !others.is_empty() {
+            let verb = if others.len() == 1 { "notices" } else { "notice" };
+            text.en.push_str(&format!(", {} {verb} nothing", names(&others, " and ")));
+            text.zh.push_str(&format!("，{} 毫无察觉", names(&others, " 和 ")));
+        }
+        text
+    }
+}
+
+fn is_write(operation: &ClientOperation) -> bool {
+    !matches!(operation.access.action, Action::Read(_))
+}
+
+/// What a read has found, in both languages.
+fn found(read: &ClientOperation) -> [String; 2] {
+    match read.access.action.result() {
+        Some(value) => [value.to_string(), format!(" {value}")],
+        None => [String::from("nothing"), String::from("空值")],
+    }
+}

@@ -1,0 +1,109 @@
+//! The story of a counterexample, told by the events of its run up to the violation.
+
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_scenario::scenario::{Story, StoryNote};
+
+use crate::narration::causes::with_causes;
+use crate::narration::own_notes;
+use crate::player::{ParamText, Player};
+
+pub const IN_EVERY_SCHEDULE: StaticText = StaticText::new(
+    "Found by going through every schedule, and made as small as it can be.",
+    "遍历所有调度后找到，并已缩到最小。",
+);
+pub const WITH_CLOCKS: StaticText = StaticText::new(
+    "Found among random runs with running clocks. Faults that it does not need are taken out.",
+    "在时钟走动的随机运行中找到，不需要的故障已被去掉。",
+);
+
+/// A rule that the scenario changes.
+pub struct BrokenRule<'a> {
+    pub param: &'a ParamText,
+    pub value: &'a str,
+}
+
+/// Writes the story of a finished run that violates a property. `mended`: the same script violates
+/// nothing once the rules have their default values.
+pub fn tell(
+    player: &dyn Player,
+    property: usize,
+    rules: &[BrokenRule<'_>],
+    mended: bool,
+    how_found: StaticText,
+) -> Story {
+    let name = player.cluster().properties[property].text;
+    let found = |lang| {
+        let mut violations = player.violations(lang).into_iter();
+        violations.find(|violation| violation.property == property)
+    };
+    let (Some(found_en), Some(found_zh)) = (found(Lang::En), found(Lang::Zh)) else {
+        return Story::default();
+    };
+    let own = own_notes(player, 0, &with_causes(player, &found_en)).into_iter();
+    let before = own.filter(|note| note.moment.applied <= found_en.event);
+    let mut notes: Vec<StoryNote> =
+        before.map(|note| StoryNote { at: note.moment.time, text: note.text }).collect();
+    let verdict = LocalizedText::new(
+        format!("Broken: {}. {}", name.en, found_en.text),
+        format!("违反：{}。{}", name.zh, found_zh.text),
+    );
+    notes.push(StoryNote { at: found_en.at, text: verdict });
+    Story {
+        title: title(name),
+        summary: summary(name, rules, how_found),
+        try_this: advice(rules, mended),
+        notes,
+    }
+}
+
+fn title(name: StaticText) -> LocalizedText {
+    let [en, zh] = [Lang::En, Lang::Zh].map(|lang| name.name(lang));
+    LocalizedText::new(format!("A counterexample: {en}"), format!("反例：{zh}"))
+}
+
+fn summary(name: StaticText, rules: &[BrokenRule<'_>], how_found: StaticText) -> LocalizedText {
+    let because = |lang| {
+        let rules = rules.iter().map(|rule| {
+            let title = rule.param.title.get(lang);
+            let value = shown(rule.param, rule.value, lang);
+            match lang {
+                Lang::En => format!(" The rule “{title}” is “{value}” here."),
+                Lang::Zh => format!("这里的规则“{title}”是“{value}”。"),
+            }
+        });
+        rules.collect::<String>()
+    };
+    LocalizedText::new(
+        format!("{} It breaks: {}.{}", how_found.en, name.en, because(Lang::En)),
+        format!("{}它违反：{}。{}", how_found.zh, name.zh, because(Lang::Zh)),
+    )
+}
+
+fn advice(rules: &[BrokenRule<'_>], mended: bool) -> LocalizedText {
+    if !mended || rules.is_empty() {
+        return LocalizedText::new(
+            "Take out any one of the faults: each of them is needed.",
+            "去掉任何一个故障：每一个都不可少。",
+        );
+    }
+    let back = |lang| {
+        let rules = rules.iter().map(|rule| {
+            let title = rule.param.title.get(lang);
+            let value = shown(rule.param, rule.param.spec.default, lang);
+            match lang {
+                Lang::En => format!("“{title}” back to “{value}”"),
+                Lang::Zh => format!("“{title}”改回“{value}”"),
+            }
+        });
+        rules.collect::<Vec<_>>()
+    };
+    LocalizedText::new(
+        format!("Set {}: under the same script nothing is broken.", back(Lang::En).join(" and ")),
+        format!("把{}：同样的脚本就不再违反任何性质。", back(Lang::Zh).join("，")),
+    )
+}
+
+fn shown(param: &ParamText, value: &str, lang: Lang) -> String {
+    let text = param.values.iter().find(|(known, _)| *known == value);
+    text.map_or(value.to_string(), |(_, text)| text.get(lang).to_string())
+}

@@ -1,0 +1,102 @@
+//! Messages and timers.
+
+use std::fmt;
+
+use crate::atomic_commit::shared::transaction::{Id, Transaction};
+use crate::atomic_commit::shared::{AcceptorIndex, Ballot, Outcome, Values, Vote};
+use crate::paxos_acceptor;
+
+/// A proposal for all instances of a transaction.
+pub type Proposal = paxos_acceptor::Proposal<Values, AcceptorIndex>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    /// The operations of a transaction; asks for a vote.
+    Prepare(Transaction),
+    /// Phase 2a of ballot 0, by the participant whose instance it is.
+    Vote(Transaction, Vote),
+    /// Phase 1a.
+    NewBallot(Transaction, Ballot),
+    /// Phase 1b, with what was accepted in the highest ballot so far.
+    Promise(Transaction, Ballot, Option<Proposal>),
+    /// Phase 2a of a later ballot.
+    Accept(Transaction, Proposal),
+    /// Phase 2b.
+    Accepted(Transaction, Proposal),
+    /// A higher ballot is promised.
+    Reject(Id, Ballot),
+    Decision(Transaction, Outcome),
+    /// A prepared participant asks for the outcome.
+    Inquire(Transaction),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// Votes are missing.
+    Votes(Id),
+    /// Time to lead a ballot, or a higher one.
+    Ballot(Id),
+    /// A transaction has waited too long for a lock.
+    Lock(Id),
+    /// The participant is prepared and has heard nothing.
+    Doubt(Id),
+}
+
+impl Message {
+    /// The transaction it is about.
+    pub fn id(&self) -> Id {
+        match self {
+            Message::Prepare(transaction)
+            | Message::Vote(transaction, _)
+            | Message::NewBallot(transaction, _)
+            | Message::Promise(transaction, ..)
+            | Message::Accept(transaction, _)
+            | Message::Accepted(transaction, _)
+            | Message::Decision(transaction, _)
+            | Message::Inquire(transaction) => transaction.id,
+            Message::Reject(id, _) => *id,
+        }
+    }
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let id = self.id();
+        match self {
+            Message::Prepare(transaction) => write!(f, "Prepare {transaction}"),
+            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => write!(f, "Prepared {id}"),
+            Message::Vote(_, Vote::No) => write!(f, "Aborted {id}"),
+            Message::NewBallot(_, ballot) => write!(f, "NewBallot {} {id}", ballot.number(id)),
+            Message::Promise(_, ballot, None) => write!(f, "Promise {} {id}", ballot.number(id)),
+            Message::Promise(_, ballot, Some(accepted)) => {
+                write!(f, "Promise {} {id} · {}", ballot.number(id), in_short(id, accepted))
+            }
+            Message::Accept(_, proposal) => write!(f, "Accept {id} · {}", in_short(id, proposal)),
+            Message::Accepted(_, proposal) => {
+                write!(f, "Accepted {id} · {}", in_short(id, proposal))
+            }
+            Message::Reject(_, promised) => {
+                write!(f, "Reject {id} · promised {}", promised.number(id))
+            }
+            Message::Decision(_, Outcome::Commit) => write!(f, "Commit {id}"),
+            Message::Decision(_, Outcome::Abort) => write!(f, "Abort {id}"),
+            Message::Inquire(_) => write!(f, "Inquire {id}"),
+        }
+    }
+}
+
+/// `1·A2: R1 prepared, R2 aborted`
+fn in_short(id: Id, proposal: &Proposal) -> String {
+    format!("{}: {}", proposal.ballot.number(id), proposal.value)
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Timer::Votes(id) => write!(f, "votes {id}"),
+            Timer::Ballot(id) => write!(f, "ballot {id}"),
+            Timer::Lock(id) => write!(f, "lock {id}"),
+            Timer::Doubt(id) => write!(f, "doubt {id}"),
+        }
+    }
+}

@@ -1,0 +1,242 @@
+//! Paxos Commit on the page: where its nodes stand, how they look, and what they say.
+
+pub mod text;
+
+use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::atomic_commit::paxos_commit::acceptor::{Acceptor, FIRST, Leadership};
+use crate::atomic_commit::paxos_commit::view::text as words;
+use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, Proposal, State, blocked};
+use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::transaction::Id;
+use crate::atomic_commit::shared::view as bank;
+use crate::atomic_commit::shared::view::client_history as clients;
+use crate::atomic_commit::shared::view::requests;
+use crate::atomic_commit::shared::view::text as shared;
+use crate::atomic_commit::shared::{Ballot, CommitProtocol, Finding, Note, Outcome, Vote};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 11] = [
+    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+    MessageKind::new("Prepared", Hue::Green, Glyph::Ring)
+        .saying("Can commit, said to the acceptors", "可以提交，告知接受者"),
+    MessageKind::new("Aborted", Hue::Orange, Glyph::Triangle)
+        .saying("Can't commit, said to the acceptors", "不能提交，告知接受者"),
+    MessageKind::new("Accepted", Hue::Sky, Glyph::Ring)
+        .saying("Has accepted the votes", "已接受投票"),
+    MessageKind::new("Commit", Hue::Green, Glyph::Square)
+        .saying("The decision: carry the transaction out", "决定：执行事务"),
+    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+        .saying("The decision: drop the transaction", "决定：放弃事务"),
+    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+        .saying("Asks what was decided", "询问作出的决定"),
+    MessageKind::new("NewBallot", Hue::Blue, Glyph::Diamond)
+        .saying("Asks acceptors to promise this ballot", "请求接受者承诺这个编号"),
+    MessageKind::new("Promise", Hue::Sky, Glyph::Diamond).saying(
+        "Refuses earlier ballots, and tells what was accepted",
+        "拒绝更早的编号，并告知已接受的投票",
+    ),
+    MessageKind::new("Accept", Hue::Pink, Glyph::Disc)
+        .saying("Asks acceptors to accept these votes", "请求接受者接受这些投票"),
+    MessageKind::new("Reject", Hue::Orange, Glyph::Diamond)
+        .saying("Has promised a later ballot", "已承诺更晚的编号"),
+];
+
+impl ProtocolView for PaxosCommit {
+    fn cluster(&self) -> ClusterInfo {
+        let ids = (0..self.nodes()).map(NodeId);
+        ClusterInfo {
+            nodes: ids.map(|id| cast_node(self, id)).collect(),
+            links: links(self),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(PaxosCommit::PARAMS, words::param),
+            properties: shared::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.roles.coordinator_ids().collect(),
+            requests: requests::forms(self.roles),
+            state_labels: shared::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Prepare(_) => 0,
+            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => 1,
+            Message::Vote(_, Vote::No) => 2,
+            Message::Accepted(..) => 3,
+            Message::Decision(_, Outcome::Commit) => 4,
+            Message::Decision(_, Outcome::Abort) => 5,
+            Message::Inquire(_) => 6,
+            Message::NewBallot(..) => 7,
+            Message::Promise(..) => 8,
+            Message::Accept(..) => 9,
+            Message::Reject(..) => 10,
+        }
+    }
+
+    fn message_label(&self, message: &Message) -> String {
+        match message {
+            Message::Prepare(transaction) => bank::prepare_label(transaction),
+            other => other.to_string(),
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Log) -> NodeAppearance {
+        match state {
+            Some(State::Acceptor(acceptor)) => acceptor_look(acceptor),
+            Some(State::Participant(participant)) => bank::look(self.roles, me, &participant.bank),
+            None if self.roles.is_coordinator(me) || self.is_own_acceptor(me) => look_down(disk),
+            None => bank::look_down(self.roles, me, disk),
+        }
+    }
+
+    fn work(&self, of: Attribution<PaxosCommit>) -> Option<String> {
+        match of {
+            Attribution::Message(message) => Some(message.id().to_string()),
+            Attribution::Response(answer) => Some(answer.id.to_string()),
+            Attribution::Note(Note::Ends(id, _)) => Some(id.to_string()),
+            Attribution::Note(_) => None,
+        }
+    }
+
+    fn written(&self, before: &Log, after: &Log) -> Option<Written> {
+        bank::written(before, after)
+    }
+
+    fn locks(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Vec<Lock> {
+        if self.is_own_acceptor(me) {
+            return Vec::new();
+        }
+        bank::locks(self, me, state, disk)
+    }
+
+    fn blocked(&self, world: &dyn WorldView<PaxosCommit>) -> Vec<Block> {
+        bank::blocks(blocked(self, world), |_| LocalizedText {
+            en: String::from("a quorum of acceptors"),
+            zh: String::from("法定人数的接受者"),
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Transactors
+    }
+
+    fn request_steps(&self, of: &Reaction<PaxosCommit>) -> Vec<RequestStep> {
+        clients::request_steps(self, of)
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        shared::note(note)
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<PaxosCommit>, goal: Goal) -> LocalizedText {
+        bank::goal_text(self.roles, goal, || blocked(self, world))
+    }
+}
+
+/// A transaction's coordinator is its first acceptor; the others stand between it and the
+/// participants.
+fn cast_node(config: &PaxosCommit, id: NodeId) -> ClusterNode {
+    let roles = config.roles();
+    if !config.is_own_acceptor(id) {
+        return bank::cast_node(roles, id);
+    }
+    let (index, count) = (id.0 - roles.count(), 2 * config.tolerates);
+    let place = (0.36, 0.1 + 0.8 * along(index, count));
+    ClusterNode { id, name: config.name(id), role: words::ACCEPTOR, hue: Hue::Sky, place }
+}
+
+/// Acceptors talk with everybody, participants with acceptors only.
+fn links(config: &PaxosCommit) -> Vec<(NodeId, NodeId)> {
+    let count = config.nodes();
+    let pairs = (0..count).flat_map(|one| (one + 1..count).map(move |other| (one, other)));
+    let is_participant =
+        |node: u16| !config.roles.is_coordinator(NodeId(node)) && node < config.roles.count();
+    let talk = |(one, other): &(u16, u16)| {
+        let is_coordinator = |node: u16| config.roles.is_coordinator(NodeId(node));
+        let alike = |is: &dyn Fn(u16) -> bool| is(*one) && is(*other);
+        !(alike(&is_coordinator) || alike(&is_participant))
+    };
+    pairs.filter(talk).map(|(one, other)| (NodeId(one), NodeId(other))).collect()
+}
+
+/// The latest transaction: how it ended, or what this acceptor does to find out.
+fn acceptor_look(acceptor: &Acceptor) -> NodeAppearance {
+    let plain = NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+    let Some((id, case)) = acceptor.cases.iter().next_back() else { return plain };
+    if let Some(outcome) = case.outcome {
+        return NodeAppearance { badge: Some(bank::badge(*id, &outcome.to_string())), ..plain };
+    }
+    let accepted = case.register.accepted.map(|proposal| accepted_text(&proposal));
+    let named = |ballot: Ballot| Some(ballot_badge(*id, ballot));
+    let (ring, badge, text) = match &case.lead {
+        Leadership::Collects(_) => {
+            let missing = case.missing();
+            let text = (!missing.is_empty()).then(|| LocalizedText {
+                en: format!("nothing from {missing}"),
+                zh: format!("尚无 {missing} 的消息"),
+            });
+            (Outline::Dashed, named(FIRST), accepted.or(text))
+        }
+        Leadership::Asks { ballot, .. }
+        | Leadership::Proposes { proposal: Proposal { ballot, .. }, .. } => {
+            let text = LocalizedText { en: String::from("leads"), zh: String::from("领导") };
+            (Outline::Double, named(*ballot), Some(text))
+        }
+        Leadership::Nothing | Leadership::Waits => {
+            (Outline::Plain, case.register.promised.and_then(named), accepted)
+        }
+    };
+    let caption = text.map(|text| Caption { text, chip: false });
+    NodeAppearance { ring, badge, caption }
+}
+
+fn look_down(disk: &Log) -> NodeAppearance {
+    let accepted = disk.records.iter().rev().find_map(|record| match record.kind {
+        Kind::Accepted(proposal) => Some((record.transaction.id, proposal)),
+        _ => None,
+    });
+    NodeAppearance {
+        ring: Outline::Plain,
+        badge: accepted.map(|(id, proposal)| ballot_badge(id, proposal.ballot)),
+        caption: None,
+    }
+}
+
+fn ballot_badge(id: Id, ballot: Ballot) -> NodeBadge {
+    let number = ballot.number(id);
+    NodeBadge::new(LocalizedText::new(
+        format!("{id} ballot {number}"),
+        format!("{id} 编号 {number}"),
+    ))
+}
+
+fn accepted_text(proposal: &Proposal) -> LocalizedText {
+    let (prepared, aborted) = (proposal.value.prepared, proposal.value.aborted);
+    match aborted.is_empty() {
+        true => LocalizedText {
+            en: format!("accepted: {prepared} prepared"),
+            zh: format!("已接受：{prepared} 已准备"),
+        },
+        false => LocalizedText {
+            en: format!("accepted: {aborted} aborted"),
+            zh: format!("已接受：{aborted} 已中止"),
+        },
+    }
+}

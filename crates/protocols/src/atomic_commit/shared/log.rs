@@ -1,0 +1,129 @@
+//! The write-ahead log, which a node reads after a crash. It is never truncated, so that the costs
+//! of a run can be counted from it.
+
+use std::fmt;
+
+use splitbrain_sim::protocol::{Effects, StateRows};
+
+use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
+use crate::atomic_commit::shared::{AcceptorIndex, Ballot, CommitProtocol, Outcome, Values};
+use crate::paxos_acceptor::Proposal;
+
+/// The kinds of log records, with the papers' names.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Kind {
+    /// Presumed commit: the coordinator is about to ask these participants.
+    Collecting,
+    /// The participant can commit and abort, and may no longer decide alone.
+    Prepare,
+    Decision(Outcome),
+    /// All acknowledgements have arrived: the coordinator may forget the transaction.
+    End,
+    /// Three-phase commit: all have voted yes, and the decision is still to come.
+    Precommit,
+    /// Paxos Commit: the acceptor accepts nothing of a lower ballot from now on.
+    Promised(Ballot),
+    /// Paxos Commit: the values that the acceptor has accepted.
+    Accepted(Proposal<Values, AcceptorIndex>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Record {
+    pub kind: Kind,
+    pub transaction: Transaction,
+    /// At a coordinator: the participants that have to hear of the decision.
+    pub tell: Members,
+    pub forced: bool,
+}
+
+/// The durable state of a node.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Log {
+    /// How often this coordinator has started; part of its transactions' names.
+    pub starts: u32,
+    pub records: Vec<Record>,
+}
+
+/// The most records that are shown; the rest is counted.
+const SHOWN: usize = 4;
+
+impl Log {
+    /// Appends a record. After a forced one, later effects in `fx` wait for the disk.
+    pub fn append<P: CommitProtocol>(&mut self, record: Record, fx: &mut Effects<P>) {
+        self.records.push(record);
+        if record.forced {
+            fx.write_forced(self.clone());
+        } else {
+            fx.write_lazy(self.clone());
+        }
+    }
+
+    /// The transactions in the order of their first records.
+    pub fn transactions(&self) -> Vec<Transaction> {
+        let mut transactions: Vec<Transaction> = Vec::new();
+        for record in &self.records {
+            if !transactions.contains(&record.transaction) {
+                transactions.push(record.transaction);
+            }
+        }
+        transactions
+    }
+
+    pub fn of(&self, id: Id) -> impl Iterator<Item = &Record> {
+        self.records.iter().filter(move |record| record.transaction.id == id)
+    }
+
+    pub fn facts(&self) -> StateRows {
+        let mut facts = Vec::new();
+        if self.starts > 0 {
+            facts.push(("starts", self.starts.to_string()));
+        }
+        let earlier = self.records.len().saturating_sub(SHOWN);
+        let mut text = String::new();
+        if earlier > 0 {
+            text.push_str(&format!("{earlier} records …"));
+        }
+        for record in &self.records[earlier..] {
+            if !text.is_empty() {
+                text.push_str(" · ");
+            }
+            text.push_str(&record.to_string());
+        }
+        if text.is_empty() {
+            text.push('–');
+        }
+        facts.push(("log", text));
+        facts
+    }
+}
+
+impl fmt::Display for Record {
+    /// `▪` is forced, `▫` is lazy.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.kind {
+            Kind::Collecting => write!(f, "collecting {}", self.transaction)?,
+            Kind::Prepare => write!(f, "prepare {}", self.transaction)?,
+            Kind::Decision(Outcome::Commit) => write!(f, "commit {}", self.transaction.id)?,
+            Kind::Decision(Outcome::Abort) => write!(f, "abort {}", self.transaction.id)?,
+            Kind::Precommit => write!(f, "precommit {}", self.transaction.id)?,
+            Kind::End => write!(f, "end {}", self.transaction.id)?,
+            Kind::Promised(ballot) => {
+                write!(
+                    f,
+                    "promise {} of {}",
+                    ballot.number(self.transaction.id),
+                    self.transaction.id
+                )?;
+            }
+            Kind::Accepted(Proposal { ballot, value }) => {
+                write!(
+                    f,
+                    "accept {} of {}: {value}",
+                    ballot.number(self.transaction.id),
+                    self.transaction.id
+                )?;
+            }
+        }
+        f.write_str(if self.forced { " ▪" } else { " ▫" })
+    }
+}

@@ -1,0 +1,482 @@
+//! The observer: judges what the nodes have done by their states and logs, not by what anybody
+//! says. Transactions that only read are left out: both outcomes are the same.
+//!
+//! - Atomicity: no transaction commits at one node, and at another one aborts or is unknown in the
+//!   end.
+//! - Validity: a transaction commits only if all its participants voted yes (or read-only).
+//! - No undo: no node reverses what it has decided or carried out.
+//! - Durability: a decision outlives crashes: who is in doubt is not told the opposite, and no
+//!   participant loses what it was prepared to do.
+//! - Conservation: with nothing in doubt, the accounts add up to what they began with.
+//! - Isolation, against dirty reads and dirty writes: no transaction gets at what another, still
+//!   undecided, has changed.
+//! - Progress, the liveness goal: every transaction that was begun has ended everywhere.
+
+use std::fmt;
+use std::ops::Deref;
+
+use litemap::LiteMap;
+use splitbrain_sim::protocol::{NodeId, Observation, Property};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Part, Phase};
+use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
+use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who};
+
+pub const ATOMICITY: Property = Property::safety("Atomicity");
+pub const VALIDITY: Property = Property::safety("Validity");
+pub const NO_UNDO: Property = Property::safety("No undo");
+pub const DURABILITY: Property = Property::safety("Durability");
+pub const CONSERVATION: Property = Property::safety("Conservation");
+pub const ISOLATION: Property = Property::safety("Isolation");
+pub const PROGRESS: Property = Property::liveness("Progress");
+
+/// The observer's memory of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Observer {
+    fates: LiteMap<Id, TransactionRecord>,
+    /// A wrong total was reported; it is reported once.
+    does_not_add_up: bool,
+    /// The dirty accesses reported so far, as pairs of reader and writer.
+    dirty: LiteMap<(Id, Id), ()>,
+}
+
+/// The history of one transaction.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+struct TransactionRecord {
+    voted: Members,
+    /// Participants that were prepared, so that their work must not be lost.
+    prepared: Members,
+    committed: Members,
+    aborted: Members,
+    /// Leaders that have decided: the first, whom findings name, and the others sorted.
+    decided_commit: Vec<NodeId>,
+    decided_abort: Vec<NodeId>,
+    split: bool,
+    unvoted: bool,
+    lost: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Finding {
+    /// A leader decides, or a participant carries it out.
+    Ends {
+        who: Who,
+        id: Id,
+        outcome: Outcome,
+    },
+    Split {
+        id: Id,
+        committed: Who,
+        aborted: Who,
+    },
+    /// Carried out by one participant, while another one has no record of it.
+    HalfDone {
+        id: Id,
+        committed: Who,
+        missing: Who,
+    },
+    NotAllVotedYes {
+        id: Id,
+        missing: Members,
+    },
+    Undone {
+        who: Who,
+        id: Id,
+    },
+    DecisionLost {
+        who: Who,
+        id: Id,
+        decided: Outcome,
+        doubts: Who,
+    },
+    WorkLost {
+        who: Who,
+        id: Id,
+    },
+    AddsUpTo {
+        total: i64,
+        expected: i64,
+    },
+    Dirty {
+        who: Who,
+        id: Id,
+        writer: Id,
+    },
+}
+
+type Found = Vec<Observation<Finding>>;
+
+/// The bank by which a participant is judged: the one in memory, or the one on disk while the node
+/// is down or has not finished writing.
+pub enum View<'a> {
+    Memory(&'a Bank),
+    Disk(Bank),
+}
+
+impl Deref for View<'_> {
+    type Target = Bank;
+
+    fn deref(&self) -> &Bank {
+        match self {
+            View::Memory(bank) => bank,
+            View::Disk(bank) => bank,
+        }
+    }
+}
+
+fn on_disk<P: CommitProtocol>(config: &P, node: NodeId, disk: &Log) -> Bank {
+    let roles = config.roles();
+    Bank::replay(roles.accounts, roles.index(node), disk)
+}
+
+fn view<'a, P: CommitProtocol>(config: &P, world: &'a dyn WorldView<P>, node: NodeId) -> View<'a> {
+    let at = world.node(node);
+    match at.state.and_then(P::bank) {
+        Some(bank) if !at.writing => View::Memory(bank),
+        _ => View::Disk(on_disk(config, node, at.synced)),
+    }
+}
+
+/// A participant's bank in memory, or on disk while it is down.
+pub fn present<'a, P: CommitProtocol>(
+    config: &P,
+    world: &'a dyn WorldView<P>,
+    node: NodeId,
+) -> View<'a> {
+    let at = world.node(node);
+    match at.state.and_then(P::bank) {
+        Some(bank) => View::Memory(bank),
+        _ => View::Disk(on_disk(config, node, at.synced)),
+    }
+}
+
+/// The part of a leader's log that other nodes may have been told of.
+fn told<P: CommitProtocol>(world: &dyn WorldView<P>, node: NodeId) -> &Log {
+    let at = world.node(node);
+    match at.state.and_then(P::log) {
+        Some(log) if !at.writing => log,
+        _ => at.synced,
+    }
+}
+
+impl TransactionRecord {
+    /// A node that committed and a different one that aborted, participants before leaders.
+    fn split_between<P: CommitProtocol>(&self, config: &P) -> Option<(Who, Who)> {
+        let names = |members: Members, leaders: &[NodeId]| -> Vec<Who> {
+            let participants = members.iter().map(|at| config.roles().participant(at));
+            participants.chain(leaders.iter().copied()).map(|node| config.who(node)).collect()
+        };
+        let committed = names(self.committed, &self.decided_commit);
+        let aborted = names(self.aborted, &self.decided_abort);
+        let pairs = committed.iter().flat_map(|c| aborted.iter().map(move |a| (*c, *a)));
+        pairs.into_iter().find(|(committed, aborted)| committed != aborted)
+    }
+}
+
+impl Observer {
+    pub fn look<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        found: &mut Found,
+    ) {
+        for node in config.roles().participant_ids() {
+            self.look_at_memory(config, world, node, found);
+        }
+        for node in config.leaders() {
+            self.look_at_leader(config, world, node, found);
+        }
+        let views: Vec<View> =
+            config.roles().participant_ids().map(|n| view(config, world, n)).collect();
+        for (index, bank) in views.iter().enumerate() {
+            self.look_at_participant(config, index as u16, bank, found);
+        }
+        self.look_for_losses(config, world, &views, found);
+        self.add_up(config, &views, found);
+    }
+
+    fn fate(&mut self, transaction: &Transaction) -> &mut TransactionRecord {
+        self.fates.entry(transaction.id).or_default()
+    }
+
+    /// Records votes that need no disk, and judges isolation.
+    fn look_at_memory<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        node: NodeId,
+        found: &mut Found,
+    ) {
+        let Some(bank) = world.node(node).state.and_then(P::bank) else { return };
+        let at = config.roles().index(node);
+        let holders: Vec<&Part> = bank.in_doubt().collect();
+        for part in bank.parts.values() {
+            let fresh = match part.phase {
+                Phase::ReadOnly => {
+                    let fate = self.fate(&part.transaction);
+                    let fresh = !fate.voted.contains(at);
+                    fate.voted.insert(at);
+                    fresh
+                }
+                Phase::Prepared | Phase::Precommitted => {
+                    if !config.terms().forces_prepare {
+                        self.fate(&part.transaction).voted.insert(at);
+                    }
+                    true
+                }
+                Phase::Waiting | Phase::Committed | Phase::Aborted => false,
+            };
+            // Who was prepared in an earlier step, or has the earlier record, was there first.
+            let first = |holder: &Part| match part.phase {
+                Phase::ReadOnly => self
+                    .fates
+                    .get(&holder.transaction.id)
+                    .is_some_and(|fate| fate.prepared.contains(at)),
+                _ => {
+                    let mine = prepared_at(bank, part.transaction.id);
+                    prepared_at(bank, holder.transaction.id) < mine
+                }
+            };
+            let in_the_way = |holder: &&Part| {
+                fresh && holder.transaction.changes_what(&part.transaction, at) && first(holder)
+            };
+            let others: Vec<&Part> = holders.iter().copied().filter(in_the_way).collect();
+            for holder in others {
+                let (id, writer) = (part.transaction.id, holder.transaction.id);
+                if self.dirty.insert((id, writer), ()).is_none() {
+                    let who = config.roles().who(node);
+                    found.push(Observation::violation(
+                        Finding::Dirty { who, id, writer },
+                        ISOLATION,
+                    ));
+                }
+            }
+        }
+    }
+
+    fn look_at_leader<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        node: NodeId,
+        found: &mut Found,
+    ) {
+        let who = config.who(node);
+        for record in &told(world, node).records {
+            let Kind::Decision(outcome) = record.kind else { continue };
+            let transaction = record.transaction;
+            let fate = self.fate(&transaction);
+            let (this, other) = match outcome {
+                Outcome::Commit => (&mut fate.decided_commit, &fate.decided_abort),
+                Outcome::Abort => (&mut fate.decided_abort, &fate.decided_commit),
+            };
+            if this.contains(&node) || transaction.only_reads() {
+                continue;
+            }
+            // Other leaders may only have heard of it.
+            if this.is_empty() {
+                found.push(ends(who, transaction.id, outcome));
+            }
+            this.push(node);
+            this[1..].sort_unstable();
+            if other.contains(&node) {
+                found.push(Observation::violation(
+                    Finding::Undone { who, id: transaction.id },
+                    NO_UNDO,
+                ));
+            }
+            self.check(config, &transaction, outcome, found);
+        }
+    }
+
+    fn look_at_participant<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        at: u16,
+        bank: &Bank,
+        found: &mut Found,
+    ) {
+        let who = config.roles().who(config.roles().participant(at));
+        for part in bank.parts.values() {
+            let transaction = part.transaction;
+            let fate = self.fate(&transaction);
+            let outcome = match part.phase {
+                Phase::Committed => Outcome::Commit,
+                Phase::Aborted => Outcome::Abort,
+                Phase::Prepared | Phase::Precommitted => {
+                    fate.voted.insert(at);
+                    fate.prepared.insert(at);
+                    continue;
+                }
+                Phase::Waiting | Phase::ReadOnly => continue,
+            };
+            let (this, other) = match outcome {
+                Outcome::Commit => (&mut fate.committed, fate.aborted),
+                Outcome::Abort => (&mut fate.aborted, fate.committed),
+            };
+            if this.contains(at) || transaction.only_reads() {
+                continue;
+            }
+            this.insert(at);
+            found.push(ends(who, transaction.id, outcome));
+            if other.contains(at) {
+                found.push(Observation::violation(
+                    Finding::Undone { who, id: transaction.id },
+                    NO_UNDO,
+                ));
+            }
+            self.check(config, &transaction, outcome, found);
+        }
+    }
+
+    /// Judges atomicity and validity when a node decides, commits or aborts.
+    fn check<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        transaction: &Transaction,
+        outcome: Outcome,
+        found: &mut Found,
+    ) {
+        let fate = self.fate(transaction);
+        let missing = transaction.members().without(fate.voted);
+        if outcome == Outcome::Commit && !missing.is_empty() && !fate.unvoted {
+            fate.unvoted = true;
+            let finding = Finding::NotAllVotedYes { id: transaction.id, missing };
+            found.push(Observation::violation(finding, VALIDITY));
+        }
+        if let Some((committed, aborted)) = fate.split_between(config)
+            && !fate.split
+        {
+            fate.split = true;
+            let finding = Finding::Split { id: transaction.id, committed, aborted };
+            found.push(Observation::violation(finding, ATOMICITY));
+        }
+    }
+
+    /// Judges durability: finds decisions that a coordinator would deny to a participant in doubt,
+    /// and prepared work of which a participant has no record.
+    fn look_for_losses<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        views: &[View],
+        found: &mut Found,
+    ) {
+        for (id, fate) in self.fates.iter_mut() {
+            let decided = match (fate.decided_commit.is_empty(), fate.decided_abort.is_empty()) {
+                (false, true) => Outcome::Commit,
+                (true, false) => Outcome::Abort,
+                _ => continue,
+            };
+            if fate.lost {
+                continue;
+            }
+            let phase = |at: u16| views[at as usize].parts.get(id).map(|part| part.phase);
+            let mut in_doubt =
+                fate.prepared.iter().filter(|at| phase(*at).is_some_and(Phase::is_in_doubt));
+            let who = NodeId(id.coordinator);
+            if let Some(at) = in_doubt.next()
+                && answer(config, world, *id).is_some_and(|answer| answer != decided)
+            {
+                fate.lost = true;
+                let doubts = config.roles().who(config.roles().participant(at));
+                let who = config.roles().who(who);
+                let finding = Finding::DecisionLost { who, id: *id, decided, doubts };
+                found.push(Observation::violation(finding, DURABILITY));
+            }
+            let gone = |at: &u16| {
+                let at_node = world.node(config.roles().participant(*at));
+                phase(*at).is_none() && !(at_node.state.is_some() && at_node.writing)
+            };
+            let voted_yes =
+                if decided == Outcome::Commit { fate.prepared } else { Members::default() };
+            if let Some(at) = voted_yes.iter().find(gone) {
+                fate.lost = true;
+                let who = config.roles().who(config.roles().participant(at));
+                found.push(Observation::violation(Finding::WorkLost { who, id: *id }, DURABILITY));
+            }
+        }
+    }
+
+    fn add_up<P: CommitProtocol>(&mut self, config: &P, views: &[View], found: &mut Found) {
+        let open = |part: &Part| part.phase.is_in_doubt() || part.phase == Phase::Waiting;
+        let in_doubt = views.iter().any(|view| view.parts.values().any(open));
+        if in_doubt || self.does_not_add_up {
+            return;
+        }
+        let accounts = config.roles().participants as i64 * config.roles().accounts as i64;
+        let expected = accounts * OPENING_BALANCE;
+        let total: i64 = views.iter().flat_map(|view| view.balances.iter()).sum();
+        if total != expected {
+            self.does_not_add_up = true;
+            let half_done = self.half_done(config, views).into_iter();
+            found.extend(half_done.map(|finding| Observation::violation(finding, ATOMICITY)));
+            found.push(Observation::violation(Finding::AddsUpTo { total, expected }, CONSERVATION));
+        }
+    }
+
+    /// A transaction that is decided and that one participant has committed, while another one
+    /// knows nothing of it.
+    fn half_done<P: CommitProtocol>(&self, config: &P, views: &[View]) -> Option<Finding> {
+        let who = |at: u16| config.roles().who(config.roles().participant(at));
+        let mut decided = self.fates.iter().filter(|(_, fate)| !fate.decided_commit.is_empty());
+        decided.find_map(|(id, fate)| {
+            let committed = fate.committed.iter().next()?;
+            let part = views[committed as usize].parts.get(id)?;
+            let knows = |at: &u16| views[*at as usize].parts.contains_key(id);
+            let missing = part.transaction.members().iter().find(|at| !knows(at))?;
+            Some(Finding::HalfDone { id: *id, committed: who(committed), missing: who(missing) })
+        })
+    }
+}
+
+/// The place of the prepare record in the log, which says who was prepared first.
+fn prepared_at(bank: &Bank, id: Id) -> Option<usize> {
+    bank.log.records.iter().position(|record| record.transaction.id == id)
+}
+
+fn ends(who: Who, id: Id, outcome: Outcome) -> Observation<Finding> {
+    let bears_on: &'static [Property] =
+        &[ATOMICITY, VALIDITY, NO_UNDO, DURABILITY, CONSERVATION, ISOLATION, PROGRESS];
+    Observation::evidence(Finding::Ends { who, id, outcome }, bears_on)
+}
+
+/// The coordinator's answer to an inquiry at this moment.
+fn answer<P: CommitProtocol>(config: &P, world: &dyn WorldView<P>, id: Id) -> Option<Outcome> {
+    let at = world.node(NodeId(id.coordinator));
+    if at.writing { None } else { config.answer(at.state?, id) }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Finding::Ends { who, id, outcome: Outcome::Commit } => write!(f, "{who} commits {id}"),
+            Finding::Ends { who, id, outcome: Outcome::Abort } => write!(f, "{who} aborts {id}"),
+            Finding::Split { id, committed, aborted } => {
+                write!(f, "{id} is committed at {committed} and aborted at {aborted}")
+            }
+            Finding::HalfDone { id, committed, missing } => {
+                write!(f, "{id} is committed at {committed}, and {missing} has no record of it")
+            }
+            Finding::NotAllVotedYes { id, missing } => {
+                write!(f, "{id} is committed, and {missing} never voted yes")
+            }
+            Finding::Undone { who, id } => write!(f, "{who} reverses what it decided on {id}"),
+            Finding::DecisionLost { who, id, decided, doubts } => write!(
+                f,
+                "{who} decided {decided} of {id} and would now deny it to {doubts}, which is in doubt"
+            ),
+            Finding::WorkLost { who, id } => {
+                write!(f, "{who} voted yes to {id}, which is committed, and has lost its part")
+            }
+            Finding::AddsUpTo { total, expected } => {
+                write!(f, "the accounts add up to {total}, not {expected}")
+            }
+            Finding::Dirty { who, id, writer } => {
+                write!(f, "at {who}, {id} gets at what {writer}, still undecided, has changed")
+            }
+        }
+    }
+}

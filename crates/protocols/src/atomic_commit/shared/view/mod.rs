@@ -1,0 +1,218 @@
+//! The common part of the views of all commit protocols: positions of nodes, appearance of a bank,
+//! its locks and its writes.
+
+#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+
+pub mod client_history;
+pub mod requests;
+pub mod text;
+
+use splitbrain_presentation::costs::{Block, Lock, Written};
+use splitbrain_presentation::player::{
+    Caption, ClusterNode, Hue, LocalizedText, NodeBadge, Outline,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, along};
+use splitbrain_sim::protocol::{Goal, NodeId};
+
+use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Phase};
+use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::transaction::{Id, Operation, Transaction};
+use crate::atomic_commit::shared::view::text as words;
+use crate::atomic_commit::shared::{Blocked, CommitProtocol, Outcome, Roles};
+
+pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
+    let (role, hue) = if roles.is_coordinator(id) {
+        (words::COORDINATOR, Hue::Green)
+    } else {
+        (words::PARTICIPANT, Hue::Blue)
+    };
+    ClusterNode { id, name: roles.who(id).to_string(), role, hue, place: place(roles, id) }
+}
+
+/// Coordinators on the left, participants on an arc to the right, in two when there are many.
+fn place(roles: Roles, id: NodeId) -> (f32, f32) {
+    if roles.is_coordinator(id) {
+        return (0.1, along(id.0, roles.coordinators));
+    }
+    let columns = roles.participants.div_ceil(5);
+    let rows = roles.participants.div_ceil(columns);
+    let index = roles.index(id);
+    let (column, row) = (index / rows, index % rows);
+    let y = along(row, rows.min(roles.participants - column * rows));
+    let bulge = 1.0 - (2.0 * y - 1.0) * (2.0 * y - 1.0);
+    let left = if columns > 1 { 0.42 + 0.32 * column as f32 } else { 0.68 };
+    (left + 0.16 * bulge, y)
+}
+
+/// Each coordinator with each participant, and the participants among each other.
+pub fn all_pairs(roles: Roles) -> Vec<(NodeId, NodeId)> {
+    let mut pairs = Vec::new();
+    for (one, other) in roles.participant_ids().flat_map(|p| (0..p.0).map(move |o| (NodeId(o), p)))
+    {
+        pairs.push((one, other));
+    }
+    pairs.sort();
+    pairs
+}
+
+/// A participant that is down: what its log will make of it.
+pub fn look_down(roles: Roles, me: NodeId, disk: &Log) -> NodeAppearance {
+    look(roles, me, &Bank::replay(roles.accounts, roles.index(me), disk))
+}
+
+/// What is open, else what it holds.
+pub fn look(roles: Roles, me: NodeId, bank: &Bank) -> NodeAppearance {
+    if let Some(part) = bank.in_doubt().next() {
+        let id = part.transaction.id;
+        // Its locks are drawn beside it.
+        let caption = (part.asked > 0).then(|| {
+            let text = LocalizedText { en: format!("in doubt {id}"), zh: format!("{id} 存疑") };
+            Caption { text, chip: false }
+        });
+        let badge = Some(badge(id, in_doubt_word(part.phase)));
+        return NodeAppearance { ring: Outline::Double, badge, caption };
+    }
+    let waiting = bank.parts.values().filter(|part| part.phase == Phase::Waiting);
+    let (waiting, keys): (Vec<_>, Vec<String>) =
+        waiting.map(|part| (part.transaction.id, part.keys(roles.index(me)))).unzip();
+    if let Some(id) = waiting.first() {
+        let keys = keys.join(" ");
+        let (en, zh) = (format!("waits for {keys}"), format!("等待 {keys} 的锁"));
+        let caption = Some(Caption { text: LocalizedText { en, zh }, chip: false });
+        return NodeAppearance { ring: Outline::Dashed, badge: Some(badge(*id, "waits")), caption };
+    }
+    // Only what has changed: the accounts of a node are its own, and no copies.
+    let changed = bank.balances_text(roles.index(me), |balance| balance != OPENING_BALANCE);
+    let caption =
+        (!changed.is_empty()).then(|| Caption { text: LocalizedText::same(changed), chip: true });
+    let ended = bank.parts.iter().rev().find_map(|(id, part)| match part.phase {
+        Phase::Committed => Some(badge(*id, "committed")),
+        Phase::Aborted => Some(badge(*id, "aborted")),
+        _ => None,
+    });
+    NodeAppearance { ring: Outline::Plain, badge: ended, caption }
+}
+
+/// The label of a message that asks a participant to prepare. What it is to do there is written in
+/// a code that only requests need.
+pub fn prepare_label(transaction: &Transaction) -> String {
+    format!("Prepare {}", transaction.id)
+}
+
+/// The badge of a transaction in a state that [`words::STATE_LABELS`] translates.
+pub fn badge(id: Id, state: &str) -> NodeBadge {
+    let known = words::STATE_LABELS.iter().find(|known| known.en == state);
+    let zh = known.map_or(state, |known| known.zh);
+    NodeBadge::new(LocalizedText::new(format!("{id} {state}"), format!("{id} {zh}")))
+}
+
+/// The count of starts is in no transaction's cost.
+pub fn written(before: &Log, after: &Log) -> Option<Written> {
+    let record = after.records.get(before.records.len())?;
+    let kind = match record.kind {
+        Kind::Collecting => "collecting",
+        Kind::Prepare => "prepare",
+        Kind::Decision(Outcome::Commit) => "commit",
+        Kind::Decision(Outcome::Abort) => "abort",
+        Kind::End => "end",
+        Kind::Precommit => "precommit",
+        Kind::Promised(_) => "promise",
+        Kind::Accepted(_) => "accept",
+    };
+    let work = record.transaction.id.to_string();
+    Some(Written { name: format!("{kind} {work}"), work: Some(work) })
+}
+
+/// Of a participant that is down, what it will find locked in its log.
+pub fn locks<P: CommitProtocol>(
+    config: &P,
+    me: NodeId,
+    state: Option<&P::State>,
+    disk: &Log,
+) -> Vec<Lock> {
+    let roles = config.roles();
+    if roles.is_coordinator(me) || !config.terms().strict {
+        return Vec::new();
+    }
+    let at = roles.index(me);
+    let on_disk = state.is_none().then(|| Bank::replay(roles.accounts, at, disk));
+    let Some(bank) = state.and_then(P::bank).or(on_disk.as_ref()) else { return Vec::new() };
+    let mut locks = Vec::new();
+    for part in bank.in_doubt() {
+        for operation in part.transaction.operations_at(at) {
+            let clashes = |wanted: &Operation| {
+                wanted.account == operation.account && (wanted.writes() || operation.writes())
+            };
+            let waits = bank.waiting().into_iter();
+            let waits =
+                waits.filter(|transaction| transaction.operations_at(at).iter().any(clashes));
+            locks.push(Lock {
+                key: operation.account.to_string(),
+                holder: part.transaction.id.to_string(),
+                waiters: waits.map(|transaction| transaction.id.to_string()).collect(),
+            });
+        }
+    }
+    locks
+}
+
+/// One sentence on whether every transaction ends.
+pub fn goal_text(roles: Roles, goal: Goal, blocked: impl Fn() -> Vec<Blocked>) -> LocalizedText {
+    let plain = |en: &str, zh: &str| LocalizedText { en: en.to_string(), zh: zh.to_string() };
+    match goal {
+        Goal::Idle => plain("nobody has asked yet", "尚无请求"),
+        Goal::Reached => plain("every transaction has ended", "所有事务都已结束"),
+        Goal::Possible => plain(
+            "a transaction goes on with the next message or time-out",
+            "有事务尚未结束，等待下一条消息或超时",
+        ),
+        Goal::Impossible => blocked_text(roles, &blocked()),
+    }
+}
+
+/// Who is blocked; how, the list of the blocked says.
+pub fn blocked_text(roles: Roles, list: &[Blocked]) -> LocalizedText {
+    let names = |is_down: bool| {
+        let mut names: Vec<String> = Vec::new();
+        for one in list.iter().filter(|one| one.is_down == is_down) {
+            let name = roles.who(one.node).to_string();
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        names
+    };
+    let (mut en, mut zh) = (Vec::new(), Vec::new());
+    for (names, text_en, text_zh) in
+        [(names(false), "blocked", "阻塞"), (names(true), "down and prepared", "已崩溃且已准备")]
+    {
+        if !names.is_empty() {
+            en.push(format!("{text_en}: {}", names.join(", ")));
+            zh.push(format!("{text_zh}：{}", names.join("、")));
+        }
+    }
+    if en.is_empty() {
+        return LocalizedText {
+            en: String::from("who has to hear of a decision, or to tell it, can't be reached"),
+            zh: String::from("需要得知或告知决定的节点联系不上"),
+        };
+    }
+    LocalizedText { en: en.join("; "), zh: zh.join("；") }
+}
+
+/// `waits_for` says of one of them who or what could help it.
+pub fn blocks(list: Vec<Blocked>, waits_for: impl Fn(&Blocked) -> LocalizedText) -> Vec<Block> {
+    let block = |one: Blocked| Block {
+        node: one.node,
+        work: one.id.to_string(),
+        state: in_doubt_word(one.phase),
+        waits_for: waits_for(&one),
+        keys: one.keys,
+        is_down: one.is_down,
+    };
+    list.into_iter().map(block).collect()
+}
+
+fn in_doubt_word(phase: Phase) -> &'static str {
+    if phase == Phase::Precommitted { "precommitted" } else { "prepared" }
+}

@@ -1,0 +1,111 @@
+//! The votes on one transaction, and what they allow its coordinator to decide.
+
+use std::fmt;
+
+use crate::atomic_commit::shared::transaction::{Id, Members};
+use crate::atomic_commit::shared::{Outcome, Vote};
+use crate::paxos_acceptor;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Votes {
+    pub yes: Members,
+    pub no: Members,
+    pub read: Members,
+}
+
+impl Votes {
+    pub fn insert(&mut self, at: u16, vote: Vote) {
+        let votes = match vote {
+            Vote::Yes => &mut self.yes,
+            Vote::No => &mut self.no,
+            Vote::ReadOnly => &mut self.read,
+        };
+        votes.insert(at);
+    }
+
+    pub fn missing(&self, members: Members) -> Members {
+        members.without(self.yes).without(self.no).without(self.read)
+    }
+
+    /// The decision that the votes allow: abort after one no, commit after every yes, unless that
+    /// rule is off. `late` says that no more votes are waited for.
+    pub fn outcome(&self, members: Members, late: bool, all_must: bool) -> Option<Outcome> {
+        let complete = self.missing(members).is_empty();
+        let refused = if all_must {
+            !self.no.is_empty() || !complete
+        } else {
+            self.yes.is_empty() && self.read.is_empty()
+        };
+        let settled = complete || late || all_must && !self.no.is_empty();
+        settled.then_some(if refused { Outcome::Abort } else { Outcome::Commit })
+    }
+}
+
+/// The values of a transaction's consensus instances in Paxos Commit, one for each participant.
+/// Participants in neither set have no value yet.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Values {
+    pub prepared: Members,
+    pub aborted: Members,
+}
+
+impl Values {
+    pub fn insert(&mut self, at: u16, vote: Vote) {
+        match vote {
+            Vote::Yes | Vote::ReadOnly => self.prepared.insert(at),
+            Vote::No => self.aborted.insert(at),
+        }
+    }
+
+    pub fn missing(&self, members: Members) -> Members {
+        members.without(self.prepared).without(self.aborted)
+    }
+
+    /// The value of a participant's instance.
+    pub fn of(&self, at: u16) -> Option<Vote> {
+        match (self.prepared.contains(at), self.aborted.contains(at)) {
+            (true, _) => Some(Vote::Yes),
+            (_, true) => Some(Vote::No),
+            _ => None,
+        }
+    }
+}
+
+/// The place of an acceptor in Paxos Commit among those of a transaction. The coordinator is the
+/// first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct AcceptorIndex(pub u16);
+
+impl AcceptorIndex {
+    pub fn name(self, id: Id) -> String {
+        match self.0 {
+            0 => format!("C{}", id.coordinator + 1),
+            rank => format!("A{}", rank + 1),
+        }
+    }
+}
+
+pub type Ballot = paxos_acceptor::Ballot<AcceptorIndex>;
+
+impl Ballot {
+    /// The ballot's name, such as `2·A3`. Ballot 0 belongs to no leader.
+    pub fn number(self, id: Id) -> String {
+        match self.round {
+            0 => String::from("0"),
+            round => format!("{round}·{}", self.proposer.name(id)),
+        }
+    }
+}
+
+impl fmt::Display for Values {
+    /// `R1 R2 prepared, R3 aborted`
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let sets = [(self.prepared, "prepared"), (self.aborted, "aborted")];
+        let mut rest = false;
+        for (members, what) in sets.into_iter().filter(|(members, _)| !members.is_empty()) {
+            write!(f, "{}{members} {what}", if rest { ", " } else { "" })?;
+            rest = true;
+        }
+        if rest { Ok(()) } else { f.write_str("nothing") }
+    }
+}

@@ -1,0 +1,187 @@
+//! Three-phase commit on the page: where its nodes stand, how they look, and what they say.
+
+pub mod text;
+
+use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::atomic_commit::shared::log::Log;
+use crate::atomic_commit::shared::view as bank;
+use crate::atomic_commit::shared::view::client_history as clients;
+use crate::atomic_commit::shared::view::requests;
+use crate::atomic_commit::shared::view::text as shared;
+use crate::atomic_commit::shared::{Finding, Note, Outcome, Vote};
+use crate::atomic_commit::three_phase::coordinator::{Coordinator, Stage};
+use crate::atomic_commit::three_phase::participant::{Participant, TerminationState};
+use crate::atomic_commit::three_phase::view::text as words;
+use crate::atomic_commit::three_phase::{Message, State, ThreePhase, blocked};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 12] = [
+    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+    MessageKind::new("Yes", Hue::Green, Glyph::Ring)
+        .saying("Can commit, and waits", "可以提交，等待"),
+    MessageKind::new("No", Hue::Orange, Glyph::Triangle)
+        .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
+    MessageKind::new("Precommit", Hue::Sky, Glyph::Disc)
+        .saying("All have said yes: get ready to commit", "全部赞成：准备提交"),
+    MessageKind::new("Retreat", Hue::Orange, Glyph::Disc).saying("Get ready to abort", "准备中止"),
+    MessageKind::new("Ack", Hue::Ink, Glyph::Ring).saying("Is ready", "已就绪"),
+    MessageKind::new("Commit", Hue::Green, Glyph::Square)
+        .saying("The decision: carry the transaction out", "决定：执行事务"),
+    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+        .saying("The decision: drop the transaction", "决定：放弃事务"),
+    MessageKind::new("Poll", Hue::Pink, Glyph::Disc).saying("Asks who is up", "询问谁在线"),
+    MessageKind::new("Here", Hue::Pink, Glyph::Ring).saying("Is up", "在线"),
+    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+        .saying("Asks what was decided", "询问作出的决定"),
+    MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
+        .saying("Was down itself, and doesn't know the decision", "自己也曾崩溃，不知道决定"),
+];
+
+impl ProtocolView for ThreePhase {
+    fn cluster(&self) -> ClusterInfo {
+        let ids = (0..self.nodes()).map(NodeId);
+        ClusterInfo {
+            nodes: ids.map(|id| bank::cast_node(self.roles, id)).collect(),
+            links: bank::all_pairs(self.roles),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(ThreePhase::PARAMS, words::param),
+            properties: shared::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.roles.coordinator_ids().collect(),
+            requests: requests::forms(self.roles),
+            state_labels: shared::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Prepare(_) => 0,
+            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => 1,
+            Message::Vote(_, Vote::No) => 2,
+            Message::Precommit(_) => 3,
+            Message::Retreat(_) => 4,
+            Message::Ack(_) => 5,
+            Message::Decision(_, Outcome::Commit) => 6,
+            Message::Decision(_, Outcome::Abort) => 7,
+            Message::Poll(_) => 8,
+            Message::Here(_) => 9,
+            Message::Inquire(_) => 10,
+            Message::Unsure(_) => 11,
+        }
+    }
+
+    fn message_label(&self, message: &Message) -> String {
+        match message {
+            Message::Prepare(transaction) => bank::prepare_label(transaction),
+            other => other.to_string(),
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Log) -> NodeAppearance {
+        match state {
+            Some(State::Coordinator(coordinator)) => coordinator_look(coordinator),
+            Some(State::Participant(participant)) => self.participant_look(me, participant),
+            None if self.roles.is_coordinator(me) => {
+                NodeAppearance { ring: Outline::Plain, badge: None, caption: None }
+            }
+            None => bank::look_down(self.roles, me, disk),
+        }
+    }
+
+    fn work(&self, of: Attribution<ThreePhase>) -> Option<String> {
+        match of {
+            Attribution::Message(message) => Some(message.id().to_string()),
+            Attribution::Response(answer) => Some(answer.id.to_string()),
+            Attribution::Note(Note::Ends(id, _)) => Some(id.to_string()),
+            Attribution::Note(_) => None,
+        }
+    }
+
+    fn written(&self, before: &Log, after: &Log) -> Option<Written> {
+        bank::written(before, after)
+    }
+
+    fn locks(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Vec<Lock> {
+        bank::locks(self, me, state, disk)
+    }
+
+    fn blocked(&self, world: &dyn WorldView<ThreePhase>) -> Vec<Block> {
+        bank::blocks(blocked(self, world), |_| LocalizedText {
+            en: String::from("somebody who knows"),
+            zh: String::from("知道结局的节点"),
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Transactors
+    }
+
+    fn request_steps(&self, of: &Reaction<ThreePhase>) -> Vec<RequestStep> {
+        clients::request_steps(self, of)
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        shared::note(note)
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<ThreePhase>, goal: Goal) -> LocalizedText {
+        bank::goal_text(self.roles, goal, || blocked(self, world))
+    }
+}
+
+impl ThreePhase {
+    /// Who leads for want of a coordinator says so.
+    fn participant_look(&self, me: NodeId, participant: &Participant) -> NodeAppearance {
+        let mut look = bank::look(self.roles, me, &participant.bank);
+        if let Some((_, special)) = participant.special.iter().next() {
+            let (en, zh) = match special {
+                TerminationState::Polls => ("who is up?", "还有谁在？"),
+                TerminationState::Moves { .. } => ("backup coordinator", "后备协调者"),
+                TerminationState::Recovers { .. } => ("was down, asks", "曾崩溃，正在询问"),
+            };
+            let text = LocalizedText { en: en.to_string(), zh: zh.to_string() };
+            look.caption = Some(Caption { text, chip: false });
+        }
+        look
+    }
+}
+
+fn coordinator_look(coordinator: &Coordinator) -> NodeAppearance {
+    let Some((id, open)) = coordinator.open.iter().next() else {
+        return NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+    };
+    let (ring, state, en, zh) = match &open.stage {
+        Stage::Collecting(votes) => {
+            let missing = votes.missing(open.transaction.members());
+            let (en, zh) = (format!("no vote from {missing}"), format!("尚缺 {missing} 的投票"));
+            (Outline::Dashed, "collecting", en, zh)
+        }
+        Stage::Precommitting { acks_missing } => {
+            let missing = acks_missing;
+            let (en, zh) = (format!("no ack from {missing}"), format!("尚缺 {missing} 的确认"));
+            (Outline::Double, "precommitted", en, zh)
+        }
+        Stage::Recovering { .. } => {
+            let (en, zh) = (String::from("was down, asks"), String::from("曾崩溃，正在询问"));
+            (Outline::Dashed, "in doubt", en, zh)
+        }
+    };
+    let caption = Some(Caption { text: LocalizedText { en, zh }, chip: false });
+    NodeAppearance { ring, badge: Some(bank::badge(*id, state)), caption }
+}

@@ -1,0 +1,60 @@
+//! Messages and timers.
+
+use std::fmt;
+
+use crate::atomic_commit::shared::transaction::{Id, Transaction};
+use crate::atomic_commit::shared::{Outcome, Vote};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    /// The operations of a transaction; asks for a vote.
+    Prepare(Transaction),
+    Vote(Transaction, Vote),
+    Decision(Transaction, Outcome),
+    Ack(Id),
+    /// A prepared participant asks for the outcome.
+    Inquire(Transaction),
+    /// The participant that was asked is in doubt itself.
+    Unsure(Id),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// Votes are missing.
+    Votes(Id),
+    /// Acknowledgements are missing.
+    Acks(Id),
+    /// A transaction has waited too long for a lock.
+    Lock(Id),
+    /// The participant is prepared and has heard nothing.
+    Doubt(Id),
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Message::Prepare(transaction) => write!(f, "Prepare {transaction}"),
+            Message::Vote(transaction, Vote::Yes) => write!(f, "Yes {}", transaction.id),
+            Message::Vote(transaction, Vote::No) => write!(f, "No {}", transaction.id),
+            Message::Vote(transaction, Vote::ReadOnly) => write!(f, "ReadOnly {}", transaction.id),
+            Message::Decision(transaction, Outcome::Commit) => {
+                write!(f, "Commit {}", transaction.id)
+            }
+            Message::Decision(transaction, Outcome::Abort) => write!(f, "Abort {}", transaction.id),
+            Message::Ack(id) => write!(f, "Ack {id}"),
+            Message::Inquire(transaction) => write!(f, "Inquire {}", transaction.id),
+            Message::Unsure(id) => write!(f, "Unsure {id}"),
+        }
+    }
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Timer::Votes(id) => write!(f, "votes {id}"),
+            Timer::Acks(id) => write!(f, "acks {id}"),
+            Timer::Lock(id) => write!(f, "lock {id}"),
+            Timer::Doubt(id) => write!(f, "doubt {id}"),
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Progress: which participants are blocked, and whether every open transaction can end in the
+//! present state of the cluster.
+
+use splitbrain_sim::protocol::{Goal, NodeId};
+use splitbrain_sim::world_view::{WorldView, can_talk, is_running};
+
+use crate::atomic_commit::shared::bank::Phase;
+use crate::atomic_commit::shared::log::Kind;
+use crate::atomic_commit::shared::transaction::Transaction;
+use crate::atomic_commit::shared::{Blocked, present};
+use crate::atomic_commit::two_phase::coordinator::Stage;
+use crate::atomic_commit::two_phase::{State, TwoPhase};
+
+/// The prepared participants that can't learn the decision in the present state of the cluster.
+pub fn blocked(config: &TwoPhase, world: &dyn WorldView<TwoPhase>) -> Vec<Blocked> {
+    let mut list = Vec::new();
+    for node in config.roles.participant_ids() {
+        for part in present(config, world, node).parts.values() {
+            if part.phase.is_in_doubt() && !may_learn(config, world, node, &part.transaction) {
+                list.push(Blocked {
+                    node,
+                    id: part.transaction.id,
+                    phase: part.phase,
+                    keys: part.keys(config.roles.index(node)),
+                    is_down: world.node(node).state.is_none(),
+                });
+            }
+        }
+    }
+    list
+}
+
+fn may_learn(
+    config: &TwoPhase,
+    world: &dyn WorldView<TwoPhase>,
+    node: NodeId,
+    transaction: &Transaction,
+) -> bool {
+    if can_talk(world, node, NodeId(transaction.id.coordinator)) {
+        return true;
+    }
+    let others = transaction.members().iter().map(|at| config.roles.participant(at));
+    let helps = |other: &NodeId| {
+        let phase =
+            present(config, world, *other).parts.get(&transaction.id).map(|part| part.phase);
+        let may_have_read =
+            config.terms.read_only && transaction.only_reads_at(config.roles.index(*other));
+        let knows = match phase {
+            Some(Phase::Committed | Phase::Aborted | Phase::Waiting) => true,
+            Some(Phase::Prepared | Phase::Precommitted | Phase::ReadOnly) => false,
+            None => !may_have_read,
+        };
+        *other != node && knows && can_talk(world, node, *other)
+    };
+    config.cooperative && others.into_iter().any(|other| helps(&other))
+}
+
+/// The liveness goal is possible when every open transaction can end now.
+pub fn goal(config: &TwoPhase, world: &dyn WorldView<TwoPhase>) -> Goal {
+    if !world.has_asked() {
+        return Goal::Idle;
+    }
+    let (mut open, mut can_end) = (false, true);
+    for node in config.roles.participant_ids() {
+        for part in present(config, world, node).parts.values() {
+            can_end &= match part.phase {
+                Phase::Waiting => is_running(world, node),
+                Phase::Prepared | Phase::Precommitted => {
+                    may_learn(config, world, node, &part.transaction)
+                }
+                Phase::ReadOnly | Phase::Committed | Phase::Aborted => continue,
+            };
+            open = true;
+        }
+    }
+    for node in config.roles.coordinator_ids() {
+        match world.node(node).state {
+            Some(State::Coordinator(coordinator)) => {
+                for transaction in coordinator.open.values() {
+                    open = true;
+                    can_end &= is_running(world, node);
+                    if let Stage::Decided { waits_for, .. } = transaction.stage {
+                        let mut unheard = waits_for.iter().map(|at| config.roles.participant(at));
+                        can_end &= unheard.all(|other| can_talk(world, node, other));
+                    }
+                }
+            }
+            _ => {
+                let log = world.node(node).synced;
+                let ended = |transaction: &Transaction| match log
+                    .of(transaction.id)
+                    .last()
+                    .map(|record| record.kind)
+                {
+                    Some(Kind::Decision(outcome)) => !config.acknowledged(outcome),
+                    Some(Kind::Collecting) => false,
+                    _ => true,
+                };
+                if !log.transactions().iter().all(ended) {
+                    (open, can_end) = (true, false);
+                }
+            }
+        }
+    }
+    match (open, can_end) {
+        (false, _) => Goal::Reached,
+        (true, true) => Goal::Possible,
+        (true, false) => Goal::Impossible,
+    }
+}

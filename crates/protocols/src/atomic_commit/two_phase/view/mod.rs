@@ -1,0 +1,219 @@
+//! Two-phase commit on the page: where its nodes stand, how they look, and what they say.
+
+pub mod text;
+
+use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::atomic_commit::shared::log::Log;
+use crate::atomic_commit::shared::transaction::Id;
+use crate::atomic_commit::shared::view as bank;
+use crate::atomic_commit::shared::view::client_history as clients;
+use crate::atomic_commit::shared::view::requests;
+use crate::atomic_commit::shared::view::text as shared;
+use crate::atomic_commit::shared::{Finding, Note, Outcome, Vote};
+use crate::atomic_commit::two_phase::coordinator::{Coordinator, Stage};
+use crate::atomic_commit::two_phase::view::text as words;
+use crate::atomic_commit::two_phase::{Message, State, TwoPhase, blocked};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 9] = [
+    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+    MessageKind::new("Yes", Hue::Green, Glyph::Ring)
+        .saying("Can commit, and waits for the decision", "可以提交，等待决定"),
+    MessageKind::new("No", Hue::Orange, Glyph::Triangle)
+        .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
+    MessageKind::new("ReadOnly", Hue::Sky, Glyph::Ring)
+        .saying("Only reads, so it need not hear the decision", "只读，不需要得知决定"),
+    MessageKind::new("Commit", Hue::Green, Glyph::Square)
+        .saying("The decision: carry the transaction out", "决定：执行事务"),
+    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+        .saying("The decision: drop the transaction", "决定：放弃事务"),
+    MessageKind::new("Ack", Hue::Ink, Glyph::Ring).saying("Has heard the decision", "已得知决定"),
+    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+        .saying("Asks what was decided", "询问作出的决定"),
+    MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
+        .saying("Doesn't know the decision either", "也不知道决定"),
+];
+
+impl ProtocolView for TwoPhase {
+    fn cluster(&self) -> ClusterInfo {
+        let ids = (0..self.nodes()).map(NodeId);
+        ClusterInfo {
+            nodes: ids.map(|id| bank::cast_node(self.roles, id)).collect(),
+            links: self.talking_pairs(),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(TwoPhase::PARAMS, words::param),
+            properties: shared::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.roles.coordinator_ids().collect(),
+            requests: requests::forms(self.roles),
+            state_labels: shared::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Prepare(_) => 0,
+            Message::Vote(_, Vote::Yes) => 1,
+            Message::Vote(_, Vote::No) => 2,
+            Message::Vote(_, Vote::ReadOnly) => 3,
+            Message::Decision(_, Outcome::Commit) => 4,
+            Message::Decision(_, Outcome::Abort) => 5,
+            Message::Ack(_) => 6,
+            Message::Inquire(_) => 7,
+            Message::Unsure(_) => 8,
+        }
+    }
+
+    fn message_label(&self, message: &Message) -> String {
+        match message {
+            Message::Prepare(transaction) => bank::prepare_label(transaction),
+            other => other.to_string(),
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Log) -> NodeAppearance {
+        match state {
+            Some(State::Coordinator(coordinator)) => coordinator_look(coordinator),
+            Some(State::Participant(participant)) => bank::look(self.roles, me, &participant.bank),
+            // Down: what its log will make of it.
+            None if self.roles.is_coordinator(me) => {
+                NodeAppearance { ring: Outline::Plain, badge: None, caption: None }
+            }
+            None => bank::look_down(self.roles, me, disk),
+        }
+    }
+
+    fn work(&self, of: Attribution<TwoPhase>) -> Option<String> {
+        Some(work(of)?.to_string())
+    }
+
+    fn written(&self, before: &Log, after: &Log) -> Option<Written> {
+        bank::written(before, after)
+    }
+
+    fn locks(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Vec<Lock> {
+        bank::locks(self, me, state, disk)
+    }
+
+    fn blocked(&self, world: &dyn WorldView<TwoPhase>) -> Vec<Block> {
+        bank::blocks(blocked(self, world), |one| {
+            let coordinator = self.roles.who(NodeId(one.id.coordinator)).to_string();
+            LocalizedText { en: coordinator.clone(), zh: coordinator }
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Transactors
+    }
+
+    fn request_steps(&self, of: &Reaction<TwoPhase>) -> Vec<RequestStep> {
+        clients::request_steps(self, of)
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        shared::note(note)
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<TwoPhase>, goal: Goal) -> LocalizedText {
+        bank::goal_text(self.roles, goal, || blocked(self, world))
+    }
+}
+
+impl TwoPhase {
+    /// The pairs that ever talk.
+    fn talking_pairs(&self) -> Vec<(NodeId, NodeId)> {
+        let participants: Vec<NodeId> = self.roles.participant_ids().collect();
+        let mut pairs = Vec::new();
+        for coordinator in self.roles.coordinator_ids() {
+            pairs.extend(participants.iter().map(|participant| (coordinator, *participant)));
+        }
+        if self.cooperative {
+            for (index, one) in participants.iter().enumerate() {
+                pairs.extend(participants[index + 1..].iter().map(|other| (*one, *other)));
+            }
+        }
+        pairs
+    }
+}
+
+fn work(of: Attribution<TwoPhase>) -> Option<Id> {
+    match of {
+        Attribution::Message(message) => Some(match message {
+            Message::Prepare(transaction)
+            | Message::Vote(transaction, _)
+            | Message::Decision(transaction, _)
+            | Message::Inquire(transaction) => transaction.id,
+            Message::Ack(id) | Message::Unsure(id) => *id,
+        }),
+        Attribution::Response(answer) => Some(answer.id),
+        Attribution::Note(Note::Ends(id, _)) => Some(*id),
+        Attribution::Note(_) => None,
+    }
+}
+
+fn coordinator_look(coordinator: &Coordinator) -> NodeAppearance {
+    let Some((id, open)) = coordinator.open.iter().next() else {
+        return NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+    };
+    let (ring, state, en, zh) = match &open.stage {
+        Stage::Collecting(votes) => {
+            let missing = votes.missing(open.transaction.members());
+            let (en, zh) = (format!("no vote from {missing}"), format!("尚缺 {missing} 的投票"));
+            (Outline::Dashed, "collecting".to_string(), en, zh)
+        }
+        Stage::Decided { outcome, waits_for, .. } => {
+            let (en, zh) = (format!("no ack from {waits_for}"), format!("尚缺 {waits_for} 的确认"));
+            (Outline::Double, outcome.to_string(), en, zh)
+        }
+    };
+    let caption = Some(Caption { text: LocalizedText { en, zh }, chip: false });
+    NodeAppearance { ring, badge: Some(bank::badge(*id, &state)), caption }
+}
+
+#[cfg(test)]
+#[expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+mod tests {
+    use splitbrain_sim::params::Params;
+
+    use super::*;
+
+    /// In a picture of 16 : 9, in heights.
+    fn apart(a: (f32, f32), b: (f32, f32)) -> f32 {
+        ((a.0 - b.0) * 16.0 / 9.0).hypot(a.1 - b.1)
+    }
+
+    #[test]
+    fn nodes_keep_apart_in_clusters_of_every_size() {
+        for (coordinators, n) in (1..=3).flat_map(|c| (1..=9).map(move |n| (c, n))) {
+            let mut params = Params::default();
+            for (key, count) in [("coord", coordinators), ("n", n)] {
+                params.set(TwoPhase::PARAMS, key, &count.to_string()).expect("a size");
+            }
+            let cluster = TwoPhase::from_params(&params).expect("well-formed").cluster();
+            for (index, node) in cluster.nodes.iter().enumerate() {
+                let inside = |x: f32| (0.0..=1.0).contains(&x);
+                assert!(inside(node.place.0) && inside(node.place.1), "{}", node.name);
+                for other in &cluster.nodes[..index] {
+                    let gap = apart(node.place, other.place);
+                    assert!(gap > 0.15, "{} and {} are {gap} apart", node.name, other.name);
+                }
+            }
+        }
+    }
+}

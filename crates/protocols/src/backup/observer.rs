@@ -1,0 +1,215 @@
+//! The observer judges what clients were told, and whether the servers keep what they owe them.
+
+use std::fmt;
+
+use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::operation::Value;
+use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
+use splitbrain_sim::world_view::{WorldView, can_talk};
+
+use crate::backup::{Acknowledge, PrimaryBackup, Server, ServerId, State};
+use crate::quorum::majority;
+use crate::register_clients::log::remember_written;
+use crate::register_clients::{broken_answer, judge_answer, key_name, value_text};
+
+/// The newest primary has every write that a client was told is written.
+pub const DURABLE: Property = Property::safety("Durable");
+/// No server answers as primary after another one has taken over.
+pub const ONE_PRIMARY: Property = Property::safety("One primary");
+/// A backup that has a log of the newest term has a beginning of its primary's.
+pub const PREFIX: Property = Property::safety("Prefix");
+
+/// What the observer remembers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Seen {
+    pub clients: WatchedClients,
+    /// Keys and values that clients were told are written. Sorted.
+    acknowledged: Vec<(u8, Value)>,
+    /// Those of them that a primary did not have.
+    lost: Vec<(u8, Value)>,
+    /// The newest term that had a primary, and that server.
+    newest: (u16, ServerId),
+    /// The answers that each server has given as primary of a term, by server.
+    answers: Vec<(u16, u16)>,
+    /// The backups that have something else than their primary. Sorted.
+    apart: Vec<ServerId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Finding {
+    Answer(BrokenAnswer),
+    Lost { key: u8, value: Value, primary: ServerId },
+    TwoPrimaries { old: ServerId, new: ServerId },
+    Apart { backup: ServerId, primary: ServerId },
+}
+
+impl From<BrokenAnswer> for Finding {
+    fn from(broken: BrokenAnswer) -> Finding {
+        Finding::Answer(broken)
+    }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Finding::Answer(broken) => f.write_str(&broken_answer(*broken)),
+            Finding::Lost { key, value, primary } => {
+                let (key, value) = (key_name(*key), value_text(*value));
+                write!(f, "{key} = {value} was acknowledged, and {primary} does not have it")
+            }
+            Finding::TwoPrimaries { old, new } => {
+                write!(f, "{old} answers as primary, although {new} has taken over")
+            }
+            Finding::Apart { backup, primary } => {
+                write!(f, "{backup} has a write that its primary {primary} does not have there")
+            }
+        }
+    }
+}
+
+impl Seen {
+    pub fn observe(
+        &mut self,
+        backup: &PrimaryBackup,
+        world: &dyn WorldView<PrimaryBackup>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let changed = world.changed();
+        for node in backup.client_ids().filter(|node| changed.contains(&node.0)) {
+            let session = match world.node(node).state {
+                Some(State::Client(client)) => Some(&client.workload.session),
+                _ => None,
+            };
+            judge_answer(&mut self.clients, node, session, found);
+            remember_written(&mut self.acknowledged, session);
+        }
+        self.watch_answers(backup, world, found);
+        let (term, id) = self.newest;
+        if let Some(primary) = server(backup, world, id)
+            && primary.primary.is_some()
+            && primary.term == term
+        {
+            self.judge_log(id, primary, found);
+            self.judge_backups(backup, world, (id, primary), found);
+        }
+    }
+
+    fn watch_answers(
+        &mut self,
+        backup: &PrimaryBackup,
+        world: &dyn WorldView<PrimaryBackup>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        self.answers.resize(usize::from(backup.servers), (0, 0));
+        for id in backup.server_ids() {
+            let Some(Server { term, primary: Some(primary), .. }) = server(backup, world, id)
+            else {
+                continue;
+            };
+            let now = (*term, primary.answers);
+            let before = std::mem::replace(&mut self.answers[usize::from(id.0)], now);
+            let known = if before.0 == *term { before.1 } else { 0 };
+            let (newest, new) = self.newest;
+            if *term > newest {
+                self.newest = (*term, id);
+            } else if *term < newest && primary.answers > known {
+                let finding = Finding::TwoPrimaries { old: id, new };
+                found.push(Observation::violation(finding, ONE_PRIMARY));
+            }
+        }
+    }
+
+    fn judge_log(&mut self, id: ServerId, primary: &Server, found: &mut Vec<Observation<Finding>>) {
+        for (key, value) in self.acknowledged.iter().copied() {
+            let is_kept = primary.log.iter().any(|entry| (entry.key, entry.value) == (key, value));
+            if !is_kept && !self.lost.contains(&(key, value)) {
+                self.lost.push((key, value));
+                let finding = Finding::Lost { key, value, primary: id };
+                found.push(Observation::violation(finding, DURABLE));
+            }
+        }
+    }
+
+    fn judge_backups(
+        &mut self,
+        backup: &PrimaryBackup,
+        world: &dyn WorldView<PrimaryBackup>,
+        (id, primary): (ServerId, &Server),
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let is_apart = |other: &ServerId| {
+            let other = server(backup, world, *other);
+            other.is_some_and(|other| {
+                other.log_term == primary.term && !primary.log.starts_with(&other.log)
+            })
+        };
+        let apart: Vec<ServerId> = backup.server_ids().filter(is_apart).collect();
+        for other in apart.iter().filter(|other| !self.apart.contains(other)) {
+            let finding = Finding::Apart { backup: *other, primary: id };
+            found.push(Observation::violation(finding, PREFIX));
+        }
+        self.apart = apart;
+    }
+}
+
+fn server<'a>(
+    backup: &PrimaryBackup,
+    world: &'a dyn WorldView<PrimaryBackup>,
+    id: ServerId,
+) -> Option<&'a Server> {
+    match world.node(backup.node_of(id)).state {
+        Some(State::Server(server)) => Some(server),
+        _ => None,
+    }
+}
+
+/// An operation can end if its client, the monitor and a server that may be primary reach each
+/// other, and that server reaches enough backups.
+pub fn goal(backup: &PrimaryBackup, seen: &Seen, world: &dyn WorldView<PrimaryBackup>) -> Goal {
+    if !world.has_asked() {
+        return Goal::Idle;
+    }
+    if !seen.clients.is_waiting() {
+        return Goal::Reached;
+    }
+    let waits = |node: &NodeId| match world.node(*node).state {
+        Some(State::Client(client)) => client.workload.session.open.is_some(),
+        _ => false,
+    };
+    let can_end = |client: NodeId| {
+        let reached = |server: &ServerId| can_talk(world, client, backup.node_of(*server));
+        can_talk(world, client, backup.monitor())
+            && possible_primaries(backup, world).iter().any(reached)
+    };
+    match backup.client_ids().filter(waits).any(can_end) {
+        true => Goal::Possible,
+        false => Goal::Impossible,
+    }
+}
+
+/// The present primary if the monitor hears it; otherwise those that could replace it.
+fn possible_primaries(
+    backup: &PrimaryBackup,
+    world: &dyn WorldView<PrimaryBackup>,
+) -> Vec<ServerId> {
+    let Some(State::Monitor(monitor)) = world.node(backup.monitor()).state else {
+        return Vec::new();
+    };
+    let is_heard = |id: &ServerId| can_talk(world, backup.monitor(), backup.node_of(*id));
+    let leads = |id: ServerId| server(backup, world, id).is_some_and(|it| it.primary.is_some());
+    let has_enough = |id: &ServerId| match backup.acknowledge {
+        Acknowledge::All => monitor.in_sync.contains(*id),
+        Acknowledge::Majority => {
+            let near = backup.server_ids().filter(|other| {
+                other == id || can_talk(world, backup.node_of(*id), backup.node_of(*other))
+            });
+            near.count() >= usize::from(majority(backup.servers))
+        }
+        Acknowledge::Primary => true,
+    };
+    let present = Some(monitor.primary).filter(|id| is_heard(id) && leads(*id));
+    match present {
+        Some(id) => vec![id],
+        None => backup.server_ids().filter(is_heard).filter(has_enough).collect(),
+    }
+}

@@ -1,0 +1,211 @@
+//! Primary–backup replication on the page: where its nodes stand, how they look, and its texts.
+
+pub mod text;
+
+use splitbrain_judge::operation::Action;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    PropertyText, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::backup::view::text as words;
+use crate::backup::{Finding, Message, Monitor, Note, PrimaryBackup, Record, State};
+use crate::register_clients::log::latest;
+use crate::register_clients::view as clients;
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 14] = [
+    MessageKind::new("Write", Hue::Ink, Glyph::Square)
+        .saying("A client wants to write a value", "客户端要写入一个值"),
+    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+        .saying("A client wants to read a value", "客户端要读取一个值"),
+    MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
+        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+    MessageKind::new("Copy", Hue::Pink, Glyph::Square)
+        .saying("The primary’s log, for a backup", "主节点发给备份的日志"),
+    MessageKind::new("Copied", Hue::Green, Glyph::Diamond)
+        .saying("The backup has that log on disk", "备份已把这份日志写入磁盘"),
+    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+        .saying("The primary asks for a new lease", "主节点请求续租")
+        .background(),
+    MessageKind::new("Lease", Hue::Green, Glyph::Ring)
+        .saying("The primary may go on for a while", "主节点可以继续工作一段时间")
+        .background(),
+    MessageKind::new("Stop", Hue::Red, Glyph::Square)
+        .saying("A new term begins: stop, and say how far you are", "新任期开始：停下，报告进度"),
+    MessageKind::new("Report", Hue::Orange, Glyph::Ring)
+        .saying("The server has stopped, and has so many writes", "服务器已停下，并报告写入的数量"),
+    MessageKind::new("Lead", Hue::Blue, Glyph::Diamond)
+        .saying("You are the primary now", "现在由你担任主节点"),
+    MessageKind::new("Follow", Hue::Blue, Glyph::Ring)
+        .saying("Tells a client who is primary", "告诉客户端谁是主节点"),
+    MessageKind::new("Lookup", Hue::Orange, Glyph::Disc)
+        .saying("A client asks who is primary", "客户端询问谁是主节点"),
+    MessageKind::new("Ping", Hue::Ink, Glyph::Disc)
+        .saying("Is this backup there again?", "这个备份恢复了吗？")
+        .background(),
+    MessageKind::new("Pong", Hue::Ink, Glyph::Ring)
+        .saying("It is, and needs the log", "恢复了，需要日志")
+        .background(),
+];
+
+impl ProtocolView for PrimaryBackup {
+    fn cluster(&self) -> ClusterInfo {
+        let servers: Vec<NodeId> = self.server_ids().map(|id| self.node_of(id)).collect();
+        let mut links = Vec::new();
+        for (index, server) in servers.iter().enumerate() {
+            links.extend(self.client_ids().map(|client| (client, *server)));
+            links.extend(servers[index + 1..].iter().map(|other| (*server, *other)));
+            links.push((*server, self.monitor()));
+        }
+        let (goal, safety) = clients::PROPERTIES.split_last().expect("properties of clients");
+        let own = words::PROPERTIES.iter();
+        let properties: Vec<PropertyText> =
+            safety.iter().chain(own).chain([goal]).copied().collect();
+        ClusterInfo {
+            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
+            links,
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(PrimaryBackup::PARAMS, words::param),
+            properties,
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.client_ids().collect(),
+            requests: clients::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
+            Message::Answer { .. } => 2,
+            Message::Copy { .. } => 3,
+            Message::Copied { .. } => 4,
+            Message::Alive { .. } => 5,
+            Message::Lease { .. } => 6,
+            Message::Stop { .. } => 7,
+            Message::Report { .. } => 8,
+            Message::Lead { .. } => 9,
+            Message::Follow { .. } => 10,
+            Message::Lookup => 11,
+            Message::Ping => 12,
+            Message::Pong => 13,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let plain = NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+        match state {
+            Some(State::Client(client)) => {
+                let caption = clients::doing(&client.workload.session);
+                let caption = caption.map(|text| Caption { text, chip: false });
+                NodeAppearance { caption, ..plain }
+            }
+            Some(State::Server(server)) => {
+                let leads = server.primary.is_some();
+                let ring = if leads { Outline::Double } else { Outline::Plain };
+                let badge = leads.then(|| term_badge(server.term));
+                NodeAppearance { ring, badge, caption: clients::log_chip(&server.log) }
+            }
+            Some(State::Monitor(monitor)) => {
+                NodeAppearance { caption: monitor_caption(monitor), ..plain }
+            }
+            None => match disk {
+                Record::Server { log, .. } => {
+                    NodeAppearance { caption: clients::log_chip(log), ..plain }
+                }
+                _ => plain,
+            },
+        }
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.workload.session),
+            _ => None,
+        }
+    }
+
+    /// A primary is in charge as far as it knows; a backup holds its copies.
+    fn manner(&self) -> Option<Manner> {
+        Some(words::manner(self.acknowledge))
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
+        match (state, disk) {
+            (Some(State::Server(server)), _) => match &server.primary {
+                Some(primary) => Some(Holding {
+                    text: LocalizedText::new(
+                        format!("primary, term {}", server.term),
+                        format!("主节点，任期 {}", server.term),
+                    ),
+                    value: None,
+                    is_belief: true,
+                    term: None,
+                    until_clock_us: self.has_leases.then_some(primary.lease_until_us),
+                }),
+                None => clients::held(latest(&server.log).into_iter()),
+            },
+            (None, Record::Server { log, .. }) => clients::held(latest(log).into_iter()),
+            _ => None,
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(*finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<PrimaryBackup>, goal: Goal) -> LocalizedText {
+        clients::goal_text(goal)
+    }
+}
+
+impl PrimaryBackup {
+    fn node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue, place) = if id.0 < self.clients {
+            (clients::CLIENT, Hue::Green, (0.1, along(id.0, self.clients)))
+        } else if id == self.monitor() {
+            (words::MONITOR, Hue::Orange, clients::OVERSEER_PLACE)
+        } else {
+            (words::SERVER, Hue::Blue, clients::server_place(self.server_of(id).0, self.servers))
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place }
+    }
+}
+
+fn term_badge(term: u16) -> NodeBadge {
+    NodeBadge::explained(
+        LocalizedText::same(term),
+        LocalizedText::new(format!("primary in term {term}"), format!("任期 {term} 的主节点")),
+    )
+}
+
+fn monitor_caption(monitor: &Monitor) -> Option<Caption> {
+    let text = match monitor.reports {
+        Some(_) => LocalizedText::new("looks for a new primary", "正在寻找新的主节点"),
+        None => {
+            let primary = monitor.primary;
+            LocalizedText::new(format!("primary: {primary}"), format!("主节点：{primary}"))
+        }
+    };
+    Some(Caption { text, chip: false })
+}

@@ -1,0 +1,284 @@
+//! Chain replication: updates enter at the head and are passed from server to server, and the tail
+//! answers. Van Renesse and Schneider, "Chain Replication for Supporting High Throughput and
+//! Availability", OSDI 2004. With reads at every server it is CRAQ: Terrace and Freedman, "Object
+//! Storage on CRAQ: High-Throughput Chain Replication for Read-Mostly Workloads", USENIX 2009.
+//!
+//! It gives clients registers that they can read and write as if there were one copy, as long as
+//! one server is left.
+//!
+//! Rules, and behind each the keys of the parameters that break it:
+//!
+//! 1. Every server passes updates on to its successor in the order in which it has them. The tail
+//!    answers the client of an update, for then every server has it (`ack`).
+//! 2. The tail answers reads, or in CRAQ every server does. One that has an update which may not be
+//!    committed asks the tail first (`reads`).
+//! 3. Each server keeps what it has passed on in `Sent` until the tail has acknowledged it. When
+//!    its successor fails, the next one says how far it is and is sent the rest (`resend`).
+//! 4. Servers are fail-stop: one that is taken for dead answers nothing any more. Here a lease sees
+//!    to that (`lease`).
+//!
+//! A master that clients and servers know notices failures. When a server in the middle fails, it
+//! tells the successor first, so that nothing of the dead server arrives after the successor has
+//! said how far it is. A server that comes back joins behind the tail.
+//!
+//! # Caveats
+//!
+//! - In the paper the master never fails. Here it can be crashed, and finds its record on disk.
+//!   While it is down nobody renews leases, and soon nobody answers reads.
+//! - In the paper failures are noticed without mistakes. No network can promise that, so the master
+//!   waits until the lease of a silent server is over.
+//! - Links may lose and reorder messages: each one repeats the whole of `Sent`.
+//! - Two neighbours that can't reach each other stop the chain while the master reaches both.
+//! - A server that returns with an empty disk before it is missed does not know what it has lost.
+//! - A client has one operation open at a time. What it is asked for meanwhile waits its turn.
+
+mod client;
+mod master;
+mod messages;
+mod observer;
+mod place;
+mod server;
+pub mod stories;
+pub mod view;
+
+use splitbrain_judge::operation::Action;
+use splitbrain_sim::params::{ParamError, ParamSpec, Params};
+use splitbrain_sim::protocol::{
+    Configured, Effects, Goal, Never, NodeId, Observation, Protocol, StateRows,
+};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::world_view::WorldView;
+
+pub use crate::chain::client::Client;
+pub use crate::chain::master::Master;
+pub use crate::chain::messages::*;
+pub use crate::chain::observer::{DURABLE, Finding, PROPAGATION, Seen};
+pub use crate::chain::server::Server;
+use crate::register_clients::{Answer, Request, requests};
+
+/// The configuration: sizes, and the rules that may be broken.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ChainReplication {
+    pub clients: u16,
+    pub servers: u16,
+    pub reads: Reads,
+    /// The head answers the client of an update before it passes the update on.
+    pub head_acknowledges: bool,
+    /// A server sends a new successor what that one lacks.
+    pub resends: bool,
+    /// Only servers with a lease answer reads.
+    pub has_leases: bool,
+}
+
+/// Who answers a read, and with what.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Reads {
+    /// The tail.
+    Tail,
+    /// Any server, which asks the tail if its newest update may not be committed: CRAQ.
+    Ask,
+    /// Any server, with the newest update that it knows to be committed.
+    Clean,
+    /// Any server, with the newest update that it has.
+    Any,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum State {
+    Client(Client),
+    Server(Server),
+    Master(Master),
+}
+
+const PARAMS: [ParamSpec; 6] = [
+    ParamSpec::number("clients", 1, 5, "2"),
+    ParamSpec::number("n", 1, 9, "3"),
+    ParamSpec::rule("ack", &["tail", "head"], "tail"),
+    ParamSpec::rule("reads", &["tail", "ask", "clean", "any"], "tail"),
+    ParamSpec::rule("resend", &["on", "off"], "on"),
+    ParamSpec::rule("lease", &["on", "off"], "on"),
+];
+
+/// Clients come first, then the servers, then the master.
+impl ChainReplication {
+    pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.clients).map(NodeId)
+    }
+
+    pub fn server_ids(&self) -> impl Iterator<Item = ServerId> + use<> {
+        (0..self.servers).map(ServerId)
+    }
+
+    pub fn master(&self) -> NodeId {
+        NodeId(self.clients + self.servers)
+    }
+
+    pub fn node_of(&self, server: ServerId) -> NodeId {
+        NodeId(self.clients + server.0)
+    }
+
+    pub fn server_of(&self, node: NodeId) -> ServerId {
+        ServerId(node.0 - self.clients)
+    }
+
+    /// The chain at the beginning.
+    pub fn first_chain(&self) -> Chain {
+        Chain::of(self.server_ids())
+    }
+
+    /// Whether any server may answer, and not the tail alone.
+    pub fn may_read_anywhere(&self, action: Action) -> bool {
+        self.reads != Reads::Tail && matches!(action, Action::Read(_))
+    }
+}
+
+impl Configured for ChainReplication {
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+
+    fn from_params(params: &Params) -> Result<ChainReplication, ParamError> {
+        let values = params.values(ChainReplication::PARAMS);
+        let reads = [
+            ("tail", Reads::Tail),
+            ("ask", Reads::Ask),
+            ("clean", Reads::Clean),
+            ("any", Reads::Any),
+        ];
+        Ok(ChainReplication {
+            clients: values.number("clients") as u16,
+            servers: values.number("n") as u16,
+            reads: values.choice("reads", &reads),
+            head_acknowledges: values.is("ack", "head"),
+            resends: values.is("resend", "on"),
+            has_leases: values.is("lease", "on"),
+        })
+    }
+}
+
+impl Protocol for ChainReplication {
+    type Message = Message;
+    type Timer = Timer;
+    type Choice = Never;
+    type Request = Request;
+    type Response = Answer;
+    type Note = Note;
+    type Durable = Record;
+    type State = State;
+    type Observer = Seen;
+    type Finding = Finding;
+
+    fn reads_clock(&self) -> bool {
+        self.has_leases
+    }
+
+    fn stall_timeout_us(&self) -> u64 {
+        500_000
+    }
+
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Request, String> {
+        if node.0 < self.clients {
+            requests::parse(word).map(Request)
+        } else {
+            Err(format!("{} is no client: ask one of those", self.name(node)))
+        }
+    }
+
+    fn nodes(&self) -> u16 {
+        self.clients + self.servers + 1
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        if node.0 < self.clients {
+            format!("C{}", node.0 + 1)
+        } else if node == self.master() {
+            String::from("M")
+        } else {
+            self.server_of(node).to_string()
+        }
+    }
+
+    fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<ChainReplication>) -> State {
+        if me.0 < self.clients {
+            State::Client(Client::start(self, me, disk, fx))
+        } else if me == self.master() {
+            State::Master(Master::start(self, disk, fx))
+        } else {
+            State::Server(Server::start(self, me, disk, fx))
+        }
+    }
+
+    fn on_message(
+        &self,
+        _: NodeId,
+        state: &mut State,
+        from: NodeId,
+        message: &Message,
+        fx: &mut Effects<ChainReplication>,
+    ) {
+        match state {
+            State::Client(client) => client.on_message(self, message, fx),
+            State::Server(server) => server.on_message(self, from, message, fx),
+            State::Master(master) => master.on_message(self, from, message, fx),
+        }
+    }
+
+    fn on_timer(
+        &self,
+        _: NodeId,
+        state: &mut State,
+        timer: &Timer,
+        fx: &mut Effects<ChainReplication>,
+    ) {
+        match (state, timer) {
+            (State::Client(client), _) => client.on_retry(self, fx),
+            (State::Server(server), _) => server.on_heartbeat(self, fx),
+            (State::Master(master), Timer::Patience(server)) => {
+                master.on_patience(self, *server, fx);
+            }
+            (State::Master(_), _) => {}
+        }
+    }
+
+    fn on_request(
+        &self,
+        _: NodeId,
+        state: &mut State,
+        request: &Request,
+        fx: &mut Effects<ChainReplication>,
+    ) {
+        if let State::Client(client) = state {
+            client.on_request(self, request.0, fx);
+        }
+    }
+
+    fn memory(&self, _: NodeId, state: &State) -> StateRows {
+        match state {
+            State::Client(client) => client.rows(self),
+            State::Server(server) => server.rows(self),
+            State::Master(master) => master.rows(),
+        }
+    }
+
+    fn disk(&self, _: NodeId, disk: &Record) -> StateRows {
+        match disk {
+            Record::Empty => Vec::new(),
+            Record::Client { starts } => vec![("starts", starts.to_string())],
+            Record::Server { history, version, .. } => {
+                vec![("history", log_text(history)), ("version", version.to_string())]
+            }
+            Record::Master { chain, .. } => vec![("chain", chain.to_string())],
+        }
+    }
+
+    fn observe(
+        &self,
+        seen: &mut Seen,
+        world: &dyn WorldView<ChainReplication>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        seen.observe(self, world, found);
+    }
+
+    fn goal(&self, seen: &Seen, world: &dyn WorldView<ChainReplication>) -> Goal {
+        observer::goal(self, seen, world)
+    }
+}

@@ -1,0 +1,157 @@
+//! The observer judges what clients were told, and whether the servers keep what they owe them.
+
+use std::fmt;
+
+use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::operation::Value;
+use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
+use splitbrain_sim::world_view::{WorldView, can_talk};
+
+use crate::chain::{ChainReplication, Server, ServerId, State};
+use crate::register_clients::log::remember_written;
+use crate::register_clients::{broken_answer, judge_answer, key_name, value_text};
+
+/// A server has the beginning of what the server before it has.
+pub const PROPAGATION: Property = Property::safety("Propagation");
+/// Every server of the chain has every write that a client was told is written.
+pub const DURABLE: Property = Property::safety("Durable");
+
+/// What the observer remembers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Seen {
+    pub clients: WatchedClients,
+    /// Keys and values that clients were told are written. Sorted.
+    acknowledged: Vec<(u8, Value)>,
+    /// Those of them that a server did not have.
+    lost: Vec<(u8, Value)>,
+    /// The servers that have something else than the server before them.
+    apart: Vec<ServerId>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Finding {
+    Answer(BrokenAnswer),
+    Lost { key: u8, value: Value, server: ServerId },
+    Apart { server: ServerId, predecessor: ServerId },
+}
+
+impl From<BrokenAnswer> for Finding {
+    fn from(broken: BrokenAnswer) -> Finding {
+        Finding::Answer(broken)
+    }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Finding::Answer(broken) => f.write_str(&broken_answer(*broken)),
+            Finding::Lost { key, value, server } => {
+                let (key, value) = (key_name(*key), value_text(*value));
+                write!(f, "{key} = {value} was acknowledged, and {server} does not have it")
+            }
+            Finding::Apart { server, predecessor } => {
+                write!(f, "{server} has something else than {predecessor} before it")
+            }
+        }
+    }
+}
+
+impl Seen {
+    pub fn observe(
+        &mut self,
+        protocol: &ChainReplication,
+        world: &dyn WorldView<ChainReplication>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let changed = world.changed();
+        for node in protocol.client_ids().filter(|node| changed.contains(&node.0)) {
+            let session = match world.node(node).state {
+                Some(State::Client(client)) => Some(&client.workload.session),
+                _ => None,
+            };
+            judge_answer(&mut self.clients, node, session, found);
+            remember_written(&mut self.acknowledged, session);
+        }
+        let members = members(protocol, world);
+        for (key, value) in self.acknowledged.iter().copied() {
+            let has_it = |server: &&Server| {
+                server.history.iter().any(|entry| (entry.key, entry.value) == (key, value))
+            };
+            let without = members.iter().find(|(_, server)| !has_it(server));
+            if let Some((server, _)) = without
+                && !self.lost.contains(&(key, value))
+            {
+                self.lost.push((key, value));
+                let finding = Finding::Lost { key, value, server: *server };
+                found.push(Observation::violation(finding, DURABLE));
+            }
+        }
+        self.compare_neighbours(&members, found);
+    }
+
+    fn compare_neighbours(
+        &mut self,
+        members: &[(ServerId, &Server)],
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let pairs = members.iter().zip(members.iter().skip(1));
+        let apart = pairs.filter(|((_, before), (_, it))| !before.history.starts_with(&it.history));
+        let apart: Vec<_> = apart.map(|((before, _), (server, _))| (*before, *server)).collect();
+        for (predecessor, server) in apart.iter().copied() {
+            if !self.apart.contains(&server) {
+                let finding = Finding::Apart { server, predecessor };
+                found.push(Observation::violation(finding, PROPAGATION));
+            }
+        }
+        self.apart = apart.into_iter().map(|(_, server)| server).collect();
+    }
+}
+
+/// The servers of the chain that are up and have everything, in its order.
+fn members<'a>(
+    protocol: &ChainReplication,
+    world: &'a dyn WorldView<ChainReplication>,
+) -> Vec<(ServerId, &'a Server)> {
+    let Some(State::Master(master)) = world.node(protocol.master()).state else {
+        return Vec::new();
+    };
+    let member = |id: ServerId| match world.node(protocol.node_of(id)).state {
+        Some(State::Server(server)) if server.is_ready => Some((id, server)),
+        _ => None,
+    };
+    master.chain.servers().filter_map(member).collect()
+}
+
+/// An operation can end if its client, the master and all servers that the master hears reach each
+/// other, and one of those has everything.
+pub fn goal(
+    protocol: &ChainReplication,
+    seen: &Seen,
+    world: &dyn WorldView<ChainReplication>,
+) -> Goal {
+    if !world.has_asked() {
+        return Goal::Idle;
+    }
+    if !seen.clients.is_waiting() {
+        return Goal::Reached;
+    }
+    let master = protocol.master();
+    let servers = protocol.server_ids().map(|id| protocol.node_of(id));
+    let heard: Vec<NodeId> = servers.filter(|node| can_talk(world, master, *node)).collect();
+    let members = members(protocol, world);
+    let has_everything = members.iter().any(|(id, _)| heard.contains(&protocol.node_of(*id)));
+    let reach_each_other =
+        heard.iter().all(|a| heard.iter().all(|b| a == b || can_talk(world, *a, *b)));
+    let waits = |node: &NodeId| match world.node(*node).state {
+        Some(State::Client(client)) => client.workload.session.open.is_some(),
+        _ => false,
+    };
+    let can_end = |client: NodeId| {
+        can_talk(world, client, master) && heard.iter().all(|node| can_talk(world, client, *node))
+    };
+    let is_possible = has_everything && reach_each_other;
+    match is_possible && protocol.client_ids().filter(waits).any(can_end) {
+        true => Goal::Possible,
+        false => Goal::Impossible,
+    }
+}

@@ -1,0 +1,207 @@
+//! Chain replication on the page: where its nodes stand, how they look, and its texts.
+
+pub mod text;
+
+use splitbrain_judge::operation::Action;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    PropertyText, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::chain::view::text as words;
+use crate::chain::{ChainReplication, Finding, Master, Message, Note, Record, Server, State};
+use crate::register_clients::log::latest;
+use crate::register_clients::view as clients;
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 13] = [
+    MessageKind::new("Write", Hue::Ink, Glyph::Square)
+        .saying("A client wants to write a value", "客户端要写入一个值"),
+    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+        .saying("A client wants to read a value", "客户端要读取一个值"),
+    MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
+        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+    MessageKind::new("Pass", Hue::Pink, Glyph::Square)
+        .saying("Updates for the next server", "发给下一个服务器的更新"),
+    MessageKind::new("Ack", Hue::Green, Glyph::Diamond)
+        .saying("The tail has so many updates", "链尾已有这么多更新"),
+    MessageKind::new("Check", Hue::Orange, Glyph::Disc)
+        .saying("Is my newest value committed?", "我最新的值提交了吗？"),
+    MessageKind::new("Committed", Hue::Orange, Glyph::Ring)
+        .saying("So many updates are", "已提交这么多更新"),
+    MessageKind::new("Chain", Hue::Blue, Glyph::Diamond)
+        .saying("The servers in their new order", "服务器的新顺序"),
+    MessageKind::new("Has", Hue::Blue, Glyph::Ring)
+        .saying("The server has so many updates", "服务器已有这么多更新"),
+    MessageKind::new("Join", Hue::Blue, Glyph::Disc)
+        .saying("A server wants to be in the chain again", "服务器想重新加入链"),
+    MessageKind::new("Lookup", Hue::Orange, Glyph::Square)
+        .saying("Who is in the chain?", "链上有哪些服务器？"),
+    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+        .saying("A server asks for a new lease", "服务器请求续租")
+        .background(),
+    MessageKind::new("Lease", Hue::Green, Glyph::Ring)
+        .saying("The server may answer for a while", "服务器可以继续答复一段时间")
+        .background(),
+];
+
+impl ProtocolView for ChainReplication {
+    fn cluster(&self) -> ClusterInfo {
+        let servers: Vec<NodeId> = self.server_ids().map(|id| self.node_of(id)).collect();
+        let mut links = Vec::new();
+        for (index, server) in servers.iter().enumerate() {
+            links.extend(self.client_ids().map(|client| (client, *server)));
+            links.extend(servers[index + 1..].iter().map(|other| (*server, *other)));
+            links.push((*server, self.master()));
+        }
+        let (goal, safety) = clients::PROPERTIES.split_last().expect("properties of clients");
+        let own = words::PROPERTIES.iter();
+        let properties: Vec<PropertyText> =
+            safety.iter().chain(own).chain([goal]).copied().collect();
+        ClusterInfo {
+            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
+            links,
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(ChainReplication::PARAMS, words::param),
+            properties,
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.client_ids().collect(),
+            requests: clients::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
+            Message::Answer { .. } => 2,
+            Message::Pass { .. } => 3,
+            Message::Ack { .. } => 4,
+            Message::Check(_) => 5,
+            Message::Committed { .. } => 6,
+            Message::Chain { .. } => 7,
+            Message::Has { .. } => 8,
+            Message::Join { .. } => 9,
+            Message::Lookup => 10,
+            Message::Alive { .. } => 11,
+            Message::Lease { .. } => 12,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let plain = NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+        match state {
+            Some(State::Client(client)) => {
+                let caption = clients::doing(&client.workload.session);
+                let caption = caption.map(|text| Caption { text, chip: false });
+                NodeAppearance { caption, ..plain }
+            }
+            Some(State::Server(server)) => {
+                let ring = if server.is_tail() { Outline::Double } else { Outline::Plain };
+                NodeAppearance { ring, badge: place_badge(server), caption: values_chip(server) }
+            }
+            Some(State::Master(master)) => {
+                NodeAppearance { caption: Some(master_caption(master)), ..plain }
+            }
+            None => match disk {
+                Record::Server { history, .. } => {
+                    NodeAppearance { caption: clients::log_chip(history), ..plain }
+                }
+                _ => plain,
+            },
+        }
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.workload.session),
+            _ => None,
+        }
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(words::MANNER)
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
+        match (state, disk) {
+            (Some(State::Server(server)), _) => {
+                let held = clients::held(latest(&server.history).into_iter());
+                // The head takes writes, and the tail answers.
+                let Some(NodeBadge { meaning, .. }) = place_badge(server) else { return held };
+                let value = held.and_then(|held| held.value);
+                Some(Holding { is_belief: true, ..Holding::of_value(meaning, value) })
+            }
+            (None, Record::Server { history, .. }) => clients::held(latest(history).into_iter()),
+            _ => None,
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(*finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<ChainReplication>, goal: Goal) -> LocalizedText {
+        clients::goal_text(goal)
+    }
+}
+
+impl ChainReplication {
+    fn node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue, place) = if id.0 < self.clients {
+            (clients::CLIENT, Hue::Green, (0.1, along(id.0, self.clients)))
+        } else if id == self.master() {
+            (words::MASTER, Hue::Orange, clients::OVERSEER_PLACE)
+        } else {
+            let place = clients::server_place(self.server_of(id).0, self.servers);
+            (words::SERVER, Hue::Blue, place)
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place }
+    }
+}
+
+fn place_badge(server: &Server) -> Option<NodeBadge> {
+    let (text, meaning) = match (server.is_head(), server.is_tail()) {
+        (true, true) => (("HT", "首尾"), ("head and tail of the chain", "既是链首也是链尾")),
+        (true, false) => (("H", "首"), ("head of the chain", "链首")),
+        (false, true) => (("T", "尾"), ("tail of the chain", "链尾")),
+        (false, false) => return None,
+    };
+    let text = LocalizedText::new(text.0, text.1);
+    Some(NodeBadge::explained(text, LocalizedText::new(meaning.0, meaning.1)))
+}
+
+/// The values that a server has. Behind one that may not be committed stands a question mark.
+fn values_chip(server: &Server) -> Option<Caption> {
+    let values = latest(&server.history).into_iter().map(|copy| {
+        let text = clients::held([copy].into_iter()).map_or(String::new(), |held| held.text.en);
+        if server.is_dirty(copy.0) { format!("{text}?") } else { text }
+    });
+    let text = values.collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then(|| Caption { text: LocalizedText::same(text), chip: true })
+}
+
+fn master_caption(master: &Master) -> Caption {
+    Caption {
+        text: LocalizedText::same(master.chain.to_string().replace(' ', " → ")), chip: false
+    }
+}

@@ -1,0 +1,155 @@
+//! Dynamo on the page: where its nodes stand, how they look, and its texts.
+
+mod text;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::dynamo::view::text as words;
+use crate::dynamo::{Data, Dynamo, Forgotten, Message, Note, Record, ServerId, Siblings, State};
+use crate::register_clients::view as clients;
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 11] = [
+    MessageKind::new("Get", Hue::Ink, Glyph::Disc)
+        .saying("A client asks for the newest versions", "客户端索要最新的版本"),
+    MessageKind::new("Found", Hue::Ink, Glyph::Ring)
+        .saying("The newest versions that enough servers know", "足够多的服务器所知的最新版本"),
+    MessageKind::new("Put", Hue::Ink, Glyph::Square)
+        .saying("A client replaces the versions that it got", "客户端替换它读到的版本"),
+    MessageKind::new("Done", Hue::Ink, Glyph::Diamond)
+        .saying("Enough servers have stored it", "足够多的服务器已保存"),
+    MessageKind::new("Query", Hue::Sky, Glyph::Disc)
+        .saying("Which versions do you have?", "你有哪些版本？"),
+    MessageKind::new("Versions", Hue::Sky, Glyph::Ring).saying("I have these", "我有这些"),
+    MessageKind::new("Store", Hue::Pink, Glyph::Square)
+        .saying("Please store these versions", "请保存这些版本"),
+    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+        .saying("They are on my disk, or newer ones", "它们或更新的版本已写入我的磁盘"),
+    MessageKind::new("Repair", Hue::Blue, Glyph::Square)
+        .saying("Your copy is old: take these versions", "你的副本旧了，请收下这些版本"),
+    MessageKind::new("Handoff", Hue::Orange, Glyph::Square)
+        .saying("I have kept this for you", "这是我替你保管的"),
+    MessageKind::new("Taken", Hue::Orange, Glyph::Diamond)
+        .saying("I have it now, you may drop it", "我已收到，你可以删掉了"),
+];
+
+impl ProtocolView for Dynamo {
+    fn cluster(&self) -> ClusterInfo {
+        let mut links = Vec::new();
+        for home in self.home_ids().map(|id| self.node_of(id)) {
+            links.extend(self.client_ids().map(|client| (client, home)));
+            links.extend((home.0 + 1..self.nodes()).map(|other| (home, NodeId(other))));
+        }
+        ClusterInfo {
+            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
+            links,
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(Dynamo::PARAMS, words::param),
+            properties: words::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.client_ids().collect(),
+            requests: words::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Get(..) => 0,
+            Message::Found(..) => 1,
+            Message::Put(..) => 2,
+            Message::Done(..) => 3,
+            Message::Query(..) => 4,
+            Message::Versions(..) => 5,
+            Message::Store(..) => 6,
+            Message::Stored(..) => 7,
+            Message::Repair(..) => 8,
+            Message::Handoff(..) => 9,
+            Message::Taken(..) => 10,
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let caption = match state {
+            Some(State::Client(client)) => {
+                words::doing(client).map(|text| Caption { text, chip: false })
+            }
+            _ => self.holding(me, state, disk).map(|held| Caption { text: held.text, chip: true }),
+        };
+        NodeAppearance { ring: Outline::Plain, badge: None, caption }
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.session),
+            State::Server(_) => None,
+        }
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        let order =
+            StaticText::new("the servers that answer, no leader", "有答复的服务器，没有领导者");
+        Some(Manner { name: words::PROTOCOL, order })
+    }
+
+    /// A single version has a colour. Carts are negative, to differ from the values of registers.
+    fn holding(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
+        let copies = match state {
+            Some(State::Server(server)) => &server.copies,
+            _ => &disk.copies,
+        };
+        let mut versions = copies.values().flat_map(Siblings::iter);
+        let value = match (versions.next()?.change.data, versions.next()) {
+            (Data::Cart(items), None) => Some(-1 - i64::from(items)),
+            (Data::Register(_, value), None) => value,
+            _ => None,
+        };
+        Some(Holding::of_value(words::copies(copies, self.server_of(me)?), value))
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(note) }
+    }
+
+    fn finding(&self, finding: &Forgotten) -> LocalizedText {
+        let (client, data) = (self.name(finding.0.client), words::data_zh(finding.0.data));
+        let zh = format!("{client} 对 {data} 的那次写入消失了，而后来的写入都没有读到过它");
+        LocalizedText { en: finding.to_string(), zh }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<Dynamo>, goal: Goal) -> LocalizedText {
+        clients::goal_text(goal)
+    }
+}
+
+impl Dynamo {
+    fn node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue, place) = match self.server_of(id) {
+            None => (clients::CLIENT, Hue::Green, (0.05, along(id.0, self.clients))),
+            Some(ServerId(index)) if index < self.homes => {
+                let (x, y) = clients::server_place(index, self.homes);
+                // Further left, the homes leave room for the links to the spare servers.
+                (words::HOME, Hue::Blue, (x - 0.1, y))
+            }
+            Some(ServerId(index)) => {
+                (words::SPARE, Hue::Orange, (0.97, along(index - self.homes, self.spares.max(2))))
+            }
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place }
+    }
+}

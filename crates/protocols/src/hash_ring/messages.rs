@@ -1,0 +1,329 @@
+//! Messages, timers, requests, answers and notes of the hash ring.
+
+use std::cmp::Ordering;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+
+use crate::hash_ring::arcs::ArcSet;
+use crate::hash_ring::history::MembershipHistory;
+use crate::hash_ring::membership::{Delta, Entry};
+use crate::hash_ring::name;
+
+/// The version of a key. Versions are totally ordered, and no two writes share one unless a disk is
+/// lost: an owner that has forgotten its numbers begins anew.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Version {
+    /// The number of the write, from 1. A key stored from the start has 0 until a client writes it.
+    pub count: u32,
+    pub writer: NodeId,
+    pub value: Value,
+}
+
+/// What a client wrote, named by the put: its coordinator and the coordinator's count of requests.
+/// Nodes compare versions and never values, so a value makes no difference between two versions,
+/// nor between two runs.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Value(pub Option<(NodeId, u32)>);
+
+impl PartialEq for Value {
+    fn eq(&self, _: &Value) -> bool {
+        true
+    }
+}
+
+impl Eq for Value {}
+
+impl PartialOrd for Value {
+    fn partial_cmp(&self, other: &Value) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for Value {
+    fn cmp(&self, _: &Value) -> Ordering {
+        Ordering::Equal
+    }
+}
+
+impl Hash for Value {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+/// A client's request, identified by its coordinator and the coordinator's count of requests.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Ask {
+    pub coordinator: NodeId,
+    pub serial: u32,
+    pub key: RequestText,
+}
+
+impl Ask {
+    /// What a put of this name writes.
+    pub fn value(self) -> Value {
+        Value(Some((self.coordinator, self.serial)))
+    }
+}
+
+/// A get that its first receiver could not answer, with the version that it had, if any: a node may
+/// have a write before it has the rest of the arc.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ForwardedGet(pub Option<Version>);
+
+/// The number of a node's question about what others hold. Answers to older questions don't count.
+pub type QueryId = (u32, u32);
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    /// A probe of the failure detector, with all changes of membership that the sender knows.
+    Gossip(Delta, MembershipHistory),
+    /// The answer to a probe, with the changes that the receiver knows.
+    Ack(Delta, MembershipHistory),
+    Get {
+        ask: Ask,
+        passed: Option<ForwardedGet>,
+    },
+    Put {
+        ask: Ask,
+        forwarded: bool,
+    },
+    /// The answer to a get, for the coordinator; `None` if nothing is stored under the key.
+    Found {
+        ask: Ask,
+        version: Option<Version>,
+    },
+    Stored {
+        ask: Ask,
+        version: Version,
+    },
+    Replicate {
+        serial: QueryId,
+        key: RequestText,
+        version: Version,
+    },
+    /// Confirms that the write is on disk, and that the sender takes itself for a replica.
+    Replicated {
+        serial: QueryId,
+        key: RequestText,
+        version: Version,
+    },
+    Fetch {
+        arcs: ArcSet,
+    },
+    /// Keys of the arcs that the receiver has fetched; empty if the sender has none of them.
+    Transfer {
+        arcs: ArcSet,
+        keys: u32,
+        bytes: u64,
+        written: Vec<(RequestText, Version)>,
+    },
+    /// Asks whether the receiver holds these arcs, so that the sender may drop them.
+    Check {
+        serial: QueryId,
+        arcs: ArcSet,
+    },
+    /// Confirms that the sender holds these arcs, and takes itself for a replica of them.
+    Holds {
+        serial: QueryId,
+        arcs: ArcSet,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Gossip,
+    /// Set behind a forced write, so that it fires when the record is on disk.
+    OnDisk,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Request {
+    Join,
+    Leave,
+    Weight(u32),
+    Put(RequestText),
+    Get(RequestText),
+    /// Moves one of the node's points, by its number from 0, to another place.
+    Move(u32, u32),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Answer {
+    Stored {
+        ask: Ask,
+        version: Version,
+    },
+    /// `None` if nothing is stored under the key.
+    Found {
+        ask: Ask,
+        version: Option<Version>,
+    },
+    Unavailable {
+        key: RequestText,
+    },
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Note {
+    Joins,
+    Leaves,
+    Weighs(u32),
+    /// The node's view of the membership changed: these nodes joined, left or changed their weight.
+    /// The list is empty if only the order of changes is another one, which AnchorHash depends on.
+    Sees(Vec<NodeId>),
+    Suspects(NodeId),
+    Declares(NodeId),
+    Refutes,
+    /// Keys that were transferred and are now on the node's disk.
+    Receives {
+        from: NodeId,
+        keys: u32,
+    },
+    Releases {
+        keys: u32,
+    },
+    Refers {
+        key: RequestText,
+        to: NodeId,
+    },
+    Waits {
+        key: RequestText,
+    },
+    GivesUp {
+        key: RequestText,
+    },
+    Moves {
+        number: u32,
+        place: u32,
+    },
+}
+
+fn names(list: &[NodeId]) -> String {
+    let names: Vec<String> = list.iter().map(|id| name(*id)).collect();
+    names.join(" ")
+}
+
+fn delta(f: &mut fmt::Formatter<'_>, word: &str, list: &[(NodeId, Entry)]) -> fmt::Result {
+    f.write_str(word)?;
+    for (id, entry) in list.iter().take(8) {
+        write!(f, " · {} {entry}", name(*id))?;
+    }
+    if list.len() > 8 { write!(f, " · and {} more", list.len() - 8) } else { Ok(()) }
+}
+
+fn order(f: &mut fmt::Formatter<'_>, past: &MembershipHistory) -> fmt::Result {
+    if past.0.is_empty() { Ok(()) } else { write!(f, " · in the order {}", names(&past.0)) }
+}
+
+impl fmt::Display for ArcSet {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mark = if self.arcs().len() > 1 { "s" } else { "" };
+        write!(f, "{} arc{mark}", self.arcs().len())?;
+        for (low, high) in self.arcs().iter().take(2) {
+            write!(f, " {low:08x}–{high:08x}")?;
+        }
+        if self.arcs().len() > 2 { f.write_str(" …") } else { Ok(()) }
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.count {
+            0 => f.write_str("v0"),
+            count => write!(f, "v{count}·{}", name(self.writer)),
+        }
+    }
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Message::Gossip(list, past) => {
+                delta(f, "Gossip", list)?;
+                order(f, past)
+            }
+            Message::Ack(list, past) => {
+                delta(f, "Ack", list)?;
+                order(f, past)
+            }
+            Message::Get { ask, .. } => write!(f, "Get {} for {}", ask.key, name(ask.coordinator)),
+            Message::Put { ask, .. } => write!(f, "Put {} for {}", ask.key, name(ask.coordinator)),
+            Message::Found { ask, version: Some(version) } => {
+                write!(f, "Found {} {version}", ask.key)
+            }
+            Message::Found { ask, version: None } => write!(f, "Found no {}", ask.key),
+            Message::Stored { ask, version } => write!(f, "Stored {} {version}", ask.key),
+            Message::Replicate { key, version, .. } => write!(f, "Replicate {key} {version}"),
+            Message::Replicated { key, version, .. } => write!(f, "Replicated {key} {version}"),
+            Message::Fetch { arcs } => write!(f, "Fetch {arcs}"),
+            Message::Transfer { arcs, .. } if arcs.is_empty() => f.write_str("Transfer nothing"),
+            Message::Transfer { arcs, keys, bytes, .. } => {
+                write!(f, "Transfer {keys} keys, {bytes} bytes · {arcs}")
+            }
+            Message::Check { arcs, .. } => write!(f, "Check {arcs}"),
+            Message::Holds { arcs, .. } => write!(f, "Holds {arcs}"),
+        }
+    }
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Timer::Gossip => "gossip",
+            Timer::OnDisk => "on disk",
+        })
+    }
+}
+
+impl fmt::Display for Request {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Request::Join => f.write_str("join"),
+            Request::Leave => f.write_str("leave"),
+            Request::Weight(weight) => write!(f, "w{weight}"),
+            Request::Move(number, place) => {
+                let place = format!("{place:08x}");
+                let digits = place.trim_end_matches('0');
+                write!(f, "m{}x{}", number + 1, if digits.is_empty() { "0" } else { digits })
+            }
+            Request::Put(key) => write!(f, "p{key}"),
+            Request::Get(key) => write!(f, "g{key}"),
+        }
+    }
+}
+
+impl fmt::Display for Answer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Answer::Stored { ask, version } => write!(f, "{} stored as {version}", ask.key),
+            Answer::Found { ask, version: Some(version) } => write!(f, "{} is {version}", ask.key),
+            Answer::Found { ask, version: None } => write!(f, "{} is not there", ask.key),
+            Answer::Unavailable { key } => write!(f, "{key} unavailable"),
+        }
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Note::Joins => f.write_str("joins the ring"),
+            Note::Leaves => f.write_str("leaves the ring"),
+            Note::Weighs(weight) => write!(f, "takes weight {weight}"),
+            Note::Moves { number, place } => {
+                write!(f, "puts point {} at {place:08x}", number + 1)
+            }
+            Note::Sees(list) if list.is_empty() => f.write_str("sees another order of changes"),
+            Note::Sees(list) => write!(f, "sees a change of {}", names(list)),
+            Note::Suspects(node) => write!(f, "suspects {}", name(*node)),
+            Note::Declares(node) => write!(f, "declares {} down", name(*node)),
+            Note::Refutes => f.write_str("refutes what is said of it"),
+            Note::Receives { from, keys } => write!(f, "receives {keys} keys of {}", name(*from)),
+            Note::Releases { keys } => write!(f, "lets go of {keys} keys"),
+            Note::Refers { key, to } => write!(f, "passes {key} on to {}", name(*to)),
+            Note::Waits { key } => write!(f, "cannot serve {key} yet"),
+            Note::GivesUp { key } => write!(f, "gives {key} up, nobody answers"),
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! The parameters of a ring, as links name them.
+
+use splitbrain_placement::error::POINTS_MAX;
+use splitbrain_placement::hash::HashKind;
+use splitbrain_sim::params::{ParamError, ParamKind, ParamSpec, Params};
+use splitbrain_sim::protocol::Configured;
+
+use crate::hash_ring::table::PlacementCache;
+use crate::hash_ring::{HashRing, WEIGHT_MAX};
+use crate::quorum::Quorum;
+
+const NODES_MAX: u32 = 1_000;
+const REPLICAS_MAX: u32 = 5;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Algorithm {
+    Ring,
+    Rendezvous,
+    Jump,
+    Maglev,
+    Anchor,
+    Modulo,
+}
+
+/// How the nodes of a preference list must differ (rule 1).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ReplicaSeparation {
+    Nodes,
+    Racks,
+    /// Not at all: replicas go to the next points, which may belong to the same node.
+    Off,
+}
+
+/// The place of the keys that a full node does not take (rule 8).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum WhenFull {
+    /// To the next node clockwise that has room.
+    Pass,
+    /// To the node with the most room, wherever it is.
+    Emptiest,
+    /// They stay with the full node.
+    Stay,
+}
+
+impl Algorithm {
+    pub const ALL: [Algorithm; 6] = [
+        Algorithm::Ring,
+        Algorithm::Rendezvous,
+        Algorithm::Jump,
+        Algorithm::Maglev,
+        Algorithm::Anchor,
+        Algorithm::Modulo,
+    ];
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Algorithm::Ring => "ring",
+            Algorithm::Rendezvous => "rendezvous",
+            Algorithm::Jump => "jump",
+            Algorithm::Maglev => "maglev",
+            Algorithm::Anchor => "anchor",
+            Algorithm::Modulo => "modulo",
+        }
+    }
+}
+
+const PARAMS: [ParamSpec; 17] = [
+    ParamSpec::number("n", 1, NODES_MAX, "4"),
+    ParamSpec::number("spare", 0, NODES_MAX - 1, "1"),
+    ParamSpec::rule("algo", &["ring", "rendezvous", "jump", "maglev", "anchor", "modulo"], "ring"),
+    ParamSpec::rule("hash", &["md5", "sha1", "xxh64", "murmur3", "poor"], "md5"),
+    ParamSpec::number("v", 1, 256, "8"),
+    ParamSpec::number("r", 1, REPLICAS_MAX, "2"),
+    ParamSpec::rule("apart", &["nodes", "racks", "off"], "nodes"),
+    ParamSpec::number("racks", 1, 100, "1"),
+    ParamSpec::rule("handover", &["before", "after"], "before"),
+    ParamSpec::number("bound", 0, 400, "0"),
+    ParamSpec::rule("full", &["pass", "emptiest", "stay"], "pass"),
+    ParamSpec::number("keys", 0, 1_000_000, "240"),
+    ParamSpec::number("vsize", 1, 1_000_000, "1024"),
+    ParamSpec::number("gossip", 20, 60_000, "500"),
+    ParamSpec::number("suspicion", 1, 20, "2"),
+    ParamSpec::variant("reads", &["owner", "spread"], "owner"),
+    ParamSpec {
+        key: "w",
+        kind: ParamKind::Quorum { max: REPLICAS_MAX },
+        default: "all",
+        is_rule: true,
+    },
+];
+
+impl Configured for HashRing {
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+
+    fn from_params(params: &Params) -> Result<HashRing, ParamError> {
+        let values = params.values(HashRing::PARAMS);
+        let (members, spare, points) =
+            (values.number("n"), values.number("spare"), values.number("v"));
+        let together = |message: String| Err(ParamError::Together { message });
+        if members + spare > NODES_MAX {
+            return together(format!(
+                "n is {members} and spare {spare}: more than {NODES_MAX} nodes"
+            ));
+        }
+        if u64::from((members + spare) * points * WEIGHT_MAX) > POINTS_MAX {
+            return together(format!("v is {points}: too many points for so many nodes"));
+        }
+        let algorithm = Algorithm::ALL.into_iter().find(|one| one.name() == values.get("algo"));
+        let algorithm = algorithm.unwrap_or(Algorithm::Ring);
+        let bound_percent = values.number("bound");
+        if algorithm != Algorithm::Ring && bound_percent > 0 {
+            return together(format!("bound is for algo ring, not {}", algorithm.name()));
+        }
+        let (replicas, found) = (values.number("r"), values.get("w"));
+        let fits = |quorum: &Quorum| u32::from(quorum.size(replicas as u16)) <= replicas;
+        let Some(write_quorum) = Quorum::parse(found).filter(fits) else {
+            return together(format!("w is {found}, but r gives only {replicas} replicas"));
+        };
+        let apart = [
+            ("nodes", ReplicaSeparation::Nodes),
+            ("racks", ReplicaSeparation::Racks),
+            ("off", ReplicaSeparation::Off),
+        ];
+        let full =
+            [("pass", WhenFull::Pass), ("emptiest", WhenFull::Emptiest), ("stay", WhenFull::Stay)];
+        Ok(HashRing {
+            members: members as u16,
+            spare: spare as u16,
+            algorithm,
+            hash: HashKind::from_name(values.get("hash")).unwrap_or(HashKind::Md5),
+            points,
+            replicas,
+            write_quorum,
+            apart: values.choice("apart", &apart),
+            racks: values.number("racks") as u16,
+            transfers_first: values.is("handover", "before"),
+            bound_percent,
+            when_full: values.choice("full", &full),
+            keys: values.number("keys"),
+            value_bytes: values.number("vsize"),
+            gossip_us: u64::from(values.number("gossip")) * 1_000,
+            suspicion: values.number("suspicion"),
+            spreads_reads: values.is("reads", "spread"),
+            memo: PlacementCache::default(),
+        })
+    }
+}

@@ -1,0 +1,290 @@
+//! Consistent hashing on the page: its nodes on a circle, how they look, and every word in both
+//! languages.
+
+#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+
+mod clients;
+pub mod comparison;
+pub mod picture;
+pub mod requests;
+pub mod text;
+
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
+use splitbrain_presentation::ring_data::dress;
+use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::hash_ring::view::text as words;
+use crate::hash_ring::{Finding, HashRing, Message, Note, Record, State, name, views_agree};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 12] = [
+    MessageKind::new("Gossip", Hue::Ink, Glyph::Ring).background().saying(
+        "Asks whether a node is up, and tells what is known of the others",
+        "探测节点是否在线，并告知所知的其他节点",
+    ),
+    MessageKind::new("Ack", Hue::Ink, Glyph::Disc)
+        .background()
+        .saying("Is up, and tells what it knows of the others", "在线，并告知所知的其他节点"),
+    MessageKind::new("Get", Hue::Sky, Glyph::Ring)
+        .saying("Asks the owner for a key", "向归属节点读取键"),
+    MessageKind::new("Found", Hue::Sky, Glyph::Disc)
+        .saying("The key's latest version", "键的最新版本"),
+    MessageKind::new("Put", Hue::Green, Glyph::Square)
+        .saying("Asks the owner to store a key", "请求归属节点写入键"),
+    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+        .saying("All replicas have the key", "所有副本都有这个键"),
+    MessageKind::new("Replicate", Hue::Blue, Glyph::Square)
+        .saying("A copy for a replica", "给副本的一份拷贝"),
+    MessageKind::new("Replicated", Hue::Blue, Glyph::Diamond)
+        .saying("The replica has it on disk", "副本已落盘"),
+    MessageKind::new("Fetch", Hue::Orange, Glyph::Triangle)
+        .saying("Asks for keys that now belong to the sender", "索取现在归发送者的键"),
+    MessageKind::new("Transfer", Hue::Pink, Glyph::Square)
+        .saying("Keys on their way to their new owner", "正移往新归属节点的键"),
+    MessageKind::new("Check", Hue::Ink, Glyph::Triangle)
+        .saying("Asks whether the new owner has its keys", "询问新归属节点是否已有它的键"),
+    MessageKind::new("Holds", Hue::Ink, Glyph::Diamond)
+        .saying("Has its keys; others may let go of them", "已有它的键，其他节点可以放手"),
+];
+
+/// The lines between all pairs are drawn up to so many nodes.
+const ALL_PAIRS_MAX: u16 = 12;
+
+impl ProtocolView for HashRing {
+    fn cluster(&self) -> ClusterInfo {
+        let ids = (0..self.nodes()).map(NodeId);
+        let node = |id: NodeId| ClusterNode {
+            id,
+            name: name(id),
+            role: if id.0 < self.members { words::MEMBER } else { words::SPARE },
+            hue: dress(id).hue,
+            place: place(id.0, self.nodes()),
+        };
+        ClusterInfo {
+            nodes: ids.clone().map(node).collect(),
+            links: pairs(self.nodes()),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(HashRing::PARAMS, words::param),
+            properties: words::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: ids.collect(),
+            requests: requests::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Gossip(..) => 0,
+            Message::Ack(..) => 1,
+            Message::Get { .. } => 2,
+            Message::Found { .. } => 3,
+            Message::Put { .. } => 4,
+            Message::Stored { .. } => 5,
+            Message::Replicate { .. } => 6,
+            Message::Replicated { .. } => 7,
+            Message::Fetch { .. } => 8,
+            Message::Transfer { .. } => 9,
+            Message::Check { .. } => 10,
+            Message::Holds { .. } => 11,
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let Some(state) = state else {
+            let badge = Some(keys_badge(self.keys_in(&disk.held)));
+            return NodeAppearance { ring: Outline::Plain, badge, caption: None };
+        };
+        let is_member = state.placing.weight(me).is_some();
+        // Most nodes are, most of the time, and then nothing is to be counted.
+        let (awaits, excess) = if state.is_settled {
+            (0, 0)
+        } else {
+            (self.keys_in(&state.missing(me)), self.keys_in(&state.excess(me)))
+        };
+        let (en, zh) = if awaits > 0 {
+            (format!("awaits {awaits} keys"), format!("等待 {awaits} 个键"))
+        } else if excess > 0 {
+            (format!("may let go of {excess}"), format!("可放手 {excess} 个键"))
+        } else if !is_member {
+            (String::from("not in the ring"), String::from("不在环中"))
+        } else {
+            let holds = if state.is_settled {
+                self.keys_kept(&state.placing, me)
+            } else {
+                self.keys_in(&state.record.held)
+            };
+            (format!("holds {holds} keys"), format!("持有 {holds} 个键"))
+        };
+        let owns = self.keys_owned(&state.placing, me);
+        NodeAppearance {
+            ring: if is_member { Outline::Plain } else { Outline::Dashed },
+            badge: is_member.then(|| keys_badge(owns)),
+            caption: Some(Caption { text: LocalizedText { en, zh }, chip: false }),
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        let zh = match note {
+            Note::Joins => String::from("加入哈希环"),
+            Note::Leaves => String::from("离开哈希环"),
+            Note::Weighs(weight) => format!("权重改为 {weight}"),
+            Note::Moves { number, place } => format!("把第 {} 个点放到 {place:08x}", number + 1),
+            Note::Sees(list) if list.is_empty() => String::from("看到另一种变化次序"),
+            Note::Sees(list) => format!("看到成员变化：{}", names(list)),
+            Note::Suspects(node) => format!("怀疑 {}", name(*node)),
+            Note::Declares(node) => format!("认定 {} 已停机", name(*node)),
+            Note::Refutes => String::from("反驳关于自己的说法"),
+            Note::Receives { from, keys } => format!("从 {} 收到 {keys} 个键", name(*from)),
+            Note::Releases { keys } => format!("放手 {keys} 个键"),
+            Note::Refers { key, to } => format!("把 {key} 转给 {}", name(*to)),
+            Note::Waits { key } => format!("暂时不能处理 {key}"),
+            Note::GivesUp { key } => format!("放弃 {key}，无人答复"),
+        };
+        LocalizedText { en: note.to_string(), zh }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        let zh = match finding {
+            Finding::Ownerless { place } => format!("位置 {place:08x} 没有归属"),
+            Finding::Moves { changed, moved, keys } => {
+                format!("{} 变化，{keys} 个键中移动 {moved} 个", names(changed))
+            }
+            Finding::Strays { from, to, keys } => {
+                let (from, to) = (name(*from), name(*to));
+                format!("{keys} 个键从 {from} 移到 {to}，而这两个节点都没有变化")
+            }
+            Finding::Doubled { place, node } => {
+                format!("位置 {place:08x} 的副本有两个在 {} 上", name(*node))
+            }
+            Finding::Overloaded { node, keys, bound } => {
+                format!("{} 拥有 {keys} 个键，上限是 {bound}", name(*node))
+            }
+            Finding::KeysLost { node, keys } => {
+                format!("{keys} 个键已不在任何磁盘上，最后由 {} 持有", name(*node))
+            }
+            Finding::Acknowledged { key, version } => format!("{key} {version} 已确认"),
+            Finding::WriteLost { key, version } => {
+                format!("{key} {version} 已确认，却不在任何磁盘上")
+            }
+            Finding::Denied { node, key } => {
+                format!("{} 说 {key} 不存在，而它是存了的", name(*node))
+            }
+            Finding::Older { key, version, latest, promised } => {
+                let found = match version {
+                    Some(version) => format!("读取 {key} 得到 {version}"),
+                    None => format!("读取 {key} 一无所得"),
+                };
+                let why = if *promised { "" } else { "；看法不一，或环已改变" };
+                format!("{found}，而发问之前 {latest} 已确认{why}")
+            }
+            Finding::Overwritten { key, version, by } => {
+                format!("{key} {version} 已确认，却已不在任何磁盘上：取代它的 {by} 并非由它而来")
+            }
+            Finding::Sibling { key, version, other } => {
+                format!("读取 {key} 得到 {version}，它并非由发问之前已确认的 {other} 而来")
+            }
+        };
+        LocalizedText { en: finding.to_string(), zh }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<HashRing>, goal: Goal) -> LocalizedText {
+        let (en, zh) = match goal {
+            Goal::Idle | Goal::Reached => (
+                "all views agree, and every key is where it belongs",
+                "各节点的看法一致，每个键都在该在的地方",
+            ),
+            Goal::Possible if views_agree(self, world) => {
+                ("all views agree, and keys are still on their way", "看法一致，键还在路上")
+            }
+            Goal::Possible => ("views of the ring differ", "各节点对环的看法不同"),
+            Goal::Impossible => (
+                "links are cut, a node is paused, or some keys are on no running node",
+                "有链路被切断、有节点暂停，或有键不在任何运行中的节点上",
+            ),
+        };
+        LocalizedText { en: en.to_string(), zh: zh.to_string() }
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Readers
+    }
+
+    fn request_steps(&self, of: &Reaction<HashRing>) -> Vec<RequestStep> {
+        clients::request_steps(self, of)
+    }
+
+    fn carried(&self, message: &Message) -> Vec<((u32, u32), u32)> {
+        let Message::Transfer { arcs, .. } = message else { return Vec::new() };
+        let arcs = arcs.arcs().iter().copied();
+        // Pictures have arcs without their first place.
+        arcs.map(|(low, high)| ((low.wrapping_sub(1), high), self.keys_between(low, high)))
+            .collect()
+    }
+
+    fn ring(&self, world: &dyn WorldView<HashRing>, viewer: Option<NodeId>) -> Option<RingPicture> {
+        picture::ring(self, world, viewer)
+    }
+
+    fn ring_stamp(&self, world: &dyn WorldView<HashRing>, viewer: Option<NodeId>) -> Option<u64> {
+        picture::stamp(self, world, viewer)
+    }
+
+    fn ring_key(
+        &self,
+        world: &dyn WorldView<HashRing>,
+        viewer: Option<NodeId>,
+        key: &str,
+    ) -> Option<KeyPath> {
+        picture::key_path(self, world, viewer, key)
+    }
+
+    fn comparison(
+        &self,
+        world: &dyn WorldView<HashRing>,
+        viewer: Option<NodeId>,
+    ) -> Option<Box<dyn Comparing>> {
+        comparison::comparing(self, world, viewer)
+    }
+}
+
+fn keys_badge(keys: impl std::fmt::Display) -> NodeBadge {
+    let meaning = LocalizedText::new(format!("{keys} keys"), format!("{keys} 个键"));
+    NodeBadge::explained(LocalizedText::same(keys), meaning)
+}
+
+fn names(list: &[NodeId]) -> String {
+    let names: Vec<String> = list.iter().map(|id| name(*id)).collect();
+    names.join(" ")
+}
+
+/// Clockwise from the top, in rings one inside the other when there are many.
+fn place(index: u16, count: u16) -> (f32, f32) {
+    const TO_A_CIRCLE: u16 = 24;
+    let circles = count.div_ceil(TO_A_CIRCLE).max(1);
+    let (circle, at) = (index % circles, index / circles);
+    let on_circle = (count + circles - 1 - circle) / circles;
+    let turn = std::f32::consts::TAU * (at as f32 + circle as f32 / circles as f32)
+        / on_circle.max(1) as f32;
+    let radius = 0.46 * (1.0 - 0.8 * circle as f32 / circles as f32);
+    // The picture is wider than high.
+    (0.5 + radius * 0.62 * turn.sin(), 0.5 - radius * turn.cos())
+}
+
+fn pairs(count: u16) -> Vec<(NodeId, NodeId)> {
+    if count > ALL_PAIRS_MAX {
+        return Vec::new();
+    }
+    let pair = |a: u16| (a + 1..count).map(move |b| (NodeId(a), NodeId(b)));
+    (0..count).flat_map(pair).collect()
+}

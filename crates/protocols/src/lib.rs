@@ -1,0 +1,20 @@
+//! Protocols as pure reactions, each written from its paper.
+
+#![warn(clippy::disallowed_macros, clippy::disallowed_types)]
+
+pub mod atomic_commit;
+pub mod backup;
+pub mod chain;
+pub mod dynamo;
+pub mod hash_ring;
+pub mod lock;
+pub mod multi_paxos;
+pub mod own;
+pub mod paxos;
+pub mod paxos_acceptor;
+pub mod quorum;
+pub mod raft;
+pub mod register;
+pub mod register_clients;
+pub mod replicated_log;
+pub mod viewstamped;

@@ -1,0 +1,245 @@
+//! Distributed locks on the page: where their nodes stand, how they look, and their texts.
+
+pub mod text;
+
+use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::lanes::Holding;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::world_view::WorldView;
+
+use crate::lock::view::text as words;
+use crate::lock::{
+    Answer, Client, DistributedLock, Finding, LockNode, Message, Note, Phase, Record, State,
+    Stored, Token,
+};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 9] = [
+    MessageKind::new("Acquire", Hue::Blue, Glyph::Disc)
+        .called("请求锁")
+        .saying("Asks for the lock", "请求锁"),
+    MessageKind::new("Granted", Hue::Green, Glyph::Diamond)
+        .called("已授予")
+        .saying("The client has the lock, with this token", "客户端得到了锁，附带这个令牌"),
+    MessageKind::new("Wait", Hue::Ink, Glyph::Ring)
+        .called("请等待")
+        .saying("Somebody else has the lock", "锁在别人手里"),
+    MessageKind::new("Free", Hue::Sky, Glyph::Ring)
+        .called("锁已空出")
+        .saying("What the client waited for has ended", "客户端等待的锁已经结束"),
+    MessageKind::new("Renew", Hue::Sky, Glyph::Disc)
+        .called("续期")
+        .saying("The holder asks for more time", "持有者请求延长时间"),
+    MessageKind::new("Release", Hue::Ink, Glyph::Disc)
+        .called("释放")
+        .saying("The client needs the lock no longer", "客户端不再需要锁"),
+    MessageKind::new("Write", Hue::Pink, Glyph::Square)
+        .called("写入")
+        .saying("Writes to the storage, with the token of the lock", "写入存储，附带锁的令牌"),
+    MessageKind::new("Stored", Hue::Green, Glyph::Ring)
+        .called("已保存")
+        .saying("The storage has taken the write", "存储接受了写入"),
+    MessageKind::new("Refused", Hue::Orange, Glyph::Triangle)
+        .called("已拒绝")
+        .saying("The storage has seen a higher token", "存储见过更高的令牌"),
+];
+
+impl ProtocolView for DistributedLock {
+    fn cluster(&self) -> ClusterInfo {
+        let lock_nodes = self.lock_node_ids().chain([self.storage_id()]);
+        let others: Vec<NodeId> = lock_nodes.collect();
+        let links = self.client_ids().flat_map(|client| {
+            others.iter().map(move |other| (client, *other)).collect::<Vec<_>>()
+        });
+        ClusterInfo {
+            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
+            links: links.collect(),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(DistributedLock::PARAMS, words::param),
+            properties: words::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.client_ids().collect(),
+            requests: words::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Acquire { .. } => 0,
+            Message::Granted { .. } => 1,
+            Message::Wait { .. } => 2,
+            Message::Free => 3,
+            Message::Renew { .. } => 4,
+            Message::Release { .. } => 5,
+            Message::Write { .. } => 6,
+            Message::Stored { .. } => 7,
+            Message::Refused { .. } => 8,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let plain = NodeAppearance { ring: Outline::Plain, badge: None, caption: None };
+        match state {
+            Some(State::Client(client)) => NodeAppearance {
+                badge: client.lease.map(|lease| token_badge(lease.token)),
+                caption: client_caption(client),
+                ..plain
+            },
+            Some(State::LockNode(node)) => NodeAppearance { caption: held_chip(node), ..plain },
+            Some(State::Storage(storage)) => {
+                NodeAppearance { caption: storage.stored.map(stored_chip), ..plain }
+            }
+            // Down: what its disk holds.
+            None => NodeAppearance { caption: disk.storage.stored.map(stored_chip), ..plain },
+        }
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
+        match state {
+            Some(State::Client(client)) => {
+                let lease = client.lease?;
+                let token = lease.token;
+                Some(Holding {
+                    text: LocalizedText::new(
+                        format!("believes · {token}"),
+                        format!("自认持有 · {token}"),
+                    ),
+                    value: Some(token.into()),
+                    is_belief: true,
+                    term: None,
+                    until_clock_us: lease.until_us,
+                })
+            }
+            Some(State::LockNode(node)) => held(node),
+            Some(State::Storage(storage)) => storage.stored.map(stored_holding),
+            None => disk.storage.stored.map(stored_holding),
+        }
+    }
+
+    fn operation(&self, value: &RequestText) -> Operation {
+        Operation { f: "write", value: Edn::text(value) }
+    }
+
+    fn completion(&self, answer: &Answer) -> Completion {
+        let outcome = match answer {
+            Answer::Written(_) => Outcome::Ok,
+            Answer::Refused(_) => Outcome::Fail,
+        };
+        Completion { outcome, value: None }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: words::note_en(*note), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        let zh = match finding {
+            Finding::TwoHolders(first, second) => format!("{first} 和 {second} 都得到了锁"),
+            Finding::TwoBelievers(first, second) => format!("{first} 和 {second} 都认为自己持有锁"),
+            Finding::StaleWrite { value, late, after } => {
+                format!("{late} 写入了 {value}，而后来得到锁的 {after} 已经写过")
+            }
+        };
+        LocalizedText { en: finding.to_string(), zh }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<DistributedLock>, goal: Goal) -> LocalizedText {
+        let (en, zh) = match goal {
+            Goal::Idle => ("nobody has asked yet", "尚无请求"),
+            Goal::Reached => (
+                "nobody waits, or a running client has the lock",
+                "没有人在等，或者运行中的客户端持有锁",
+            ),
+            Goal::Possible => (
+                "a client waits, and no running client has the lock",
+                "有客户端在等锁，而锁不在任何运行中的客户端手里",
+            ),
+            Goal::Impossible => (
+                "a client waits, and can’t reach the lock service",
+                "有客户端在等锁，但联系不上锁服务",
+            ),
+        };
+        LocalizedText::new(en, zh)
+    }
+}
+
+impl DistributedLock {
+    /// Clients on the left, the lock service in the middle or at the top, the storage on the right.
+    fn node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue, place) = if self.is_client(id) {
+            (words::CLIENT, Hue::Green, (0.12, along(id.0, self.clients)))
+        } else if id == self.storage_id() {
+            (words::STORAGE, Hue::Orange, (0.88, 0.85))
+        } else if self.lock_nodes == 1 {
+            (words::LOCK_SERVICE, Hue::Blue, (0.88, 0.15))
+        } else {
+            let index = id.0 - self.clients;
+            (words::LOCK_NODE, Hue::Blue, (0.55, along(index, self.lock_nodes)))
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place }
+    }
+}
+
+fn token_badge(token: Token) -> NodeBadge {
+    let meaning = LocalizedText::new(
+        format!("believes that it has the lock, with token {token}"),
+        format!("认为自己持有锁，令牌为 {token}"),
+    );
+    NodeBadge::explained(LocalizedText::same(token), meaning)
+}
+
+/// What a client wants to write, and whether it waits for the lock.
+fn client_caption(client: &Client) -> Option<Caption> {
+    let value = client.tasks.first()?;
+    let text = match client.phase {
+        Phase::Acquiring { .. } => {
+            LocalizedText::new(format!("waits to write “{value}”"), format!("等着写 “{value}”"))
+        }
+        _ => LocalizedText::new(format!("writes “{value}”"), format!("写 “{value}”")),
+    };
+    Some(Caption { text, chip: false })
+}
+
+fn held(node: &LockNode) -> Option<Holding> {
+    let place = node.places.first()?;
+    let (client, token) = (place.client.0 + 1, place.token);
+    let (text, value) = match place.is_closed {
+        true => (LocalizedText::new("closed", "关闭中"), None),
+        false => {
+            let en = format!("C{client} holds · {token}");
+            (LocalizedText::new(en, format!("C{client} 持有 · {token}")), Some(token.into()))
+        }
+    };
+    Some(Holding::of_value(text, value))
+}
+
+fn held_chip(node: &LockNode) -> Option<Caption> {
+    let place = node.places.first()?;
+    let text = match place.is_closed {
+        true => LocalizedText::new("closed", "关闭中"),
+        false => LocalizedText::same(format!("C{} · {}", place.client.0 + 1, place.token)),
+    };
+    Some(Caption { text, chip: true })
+}
+
+fn stored_chip(stored: Stored) -> Caption {
+    Caption { text: stored_text(stored), chip: true }
+}
+
+fn stored_holding(stored: Stored) -> Holding {
+    let value = Some(stored.token.into());
+    Holding::of_value(stored_text(stored), value)
+}
+
+fn stored_text(stored: Stored) -> LocalizedText {
+    LocalizedText::same(format!("{} · {}", stored.value, stored.token))
+}

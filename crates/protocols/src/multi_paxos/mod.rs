@@ -1,0 +1,202 @@
+//! Multi-Paxos: a log whose every slot is decided by Paxos, with one leader for all of them. Leslie
+//! Lamport, "Paxos Made Simple", 2001, section 3; Robbert van Renesse and Deniz Altinbuken, "Paxos
+//! Made Moderately Complex", 2015 (cited as *PMMC*), which has the window and the heartbeats.
+//!
+//! It gives clients registers that they can read and write as if there were one copy, as long as a
+//! majority of the servers is up and connected. Each server is proposer, acceptor and learner.
+//!
+//! Rules, and behind each the key of the parameter that breaks it:
+//!
+//! 1. An acceptor promises to take part in no lower ballot, and reports its votes in all slots. So
+//!    one phase 1 is enough for the whole log. Promises and votes are on disk before it answers.
+//! 2. A leader needs the promises of a majority (`q1`).
+//! 3. In every slot for which a vote is reported, it proposes the value of the highest ballot, also
+//!    behind a gap. Gaps are filled with no-ops (`adopt`).
+//! 4. A value is chosen when a majority has accepted it in the same ballot.
+//! 5. Commands are executed in the order of the slots, none before its predecessors (`apply`), and
+//!    each once, however often its client has sent it (`sessions`).
+//! 6. A leader proposes at most `window` slots ahead of the last one that is chosen with all
+//!    before.
+//!
+//! # Caveats
+//!
+//! - Members don't change. That is what the window is for: slot i decides who decides slot i +
+//!   window.
+//! - Votes stay on disk for ever.
+//! - Reads go through the log like writes.
+//! - Leaders are found by heartbeats and random time-outs, on which the papers leave the choice
+//!   open.
+
+mod acceptor;
+mod leader;
+mod messages;
+mod observer;
+mod params;
+mod server;
+pub mod stories;
+pub mod view;
+
+use splitbrain_judge::session::Access;
+use splitbrain_sim::protocol::{Effects, Goal, Never, NodeId, Observation, Protocol, StateRows};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::time::Span;
+use splitbrain_sim::world_view::WorldView;
+
+pub use crate::multi_paxos::leader::{Leader, Proposal};
+pub use crate::multi_paxos::messages::*;
+pub use crate::multi_paxos::observer::*;
+pub use crate::multi_paxos::params::Adopt;
+pub use crate::multi_paxos::server::{Role, Server};
+use crate::quorum::majority;
+use crate::register_clients::Answer;
+use crate::replicated_log::{self, Stimulus};
+pub use crate::replicated_log::{
+    Client, ClientMessage, ClientNote, Command, Log, LogEntry, Machine, Node, ReplicatedLog,
+    Request, ServerId,
+};
+
+/// Time-outs are from ten to twenty times the latency of a message.
+const TIMEOUT_US: u64 = 150_000;
+
+/// The configuration: sizes, and the rules that may be broken.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct MultiPaxos {
+    pub clients: u16,
+    pub servers: u16,
+    /// How many promises a leader needs.
+    pub promises: u16,
+    pub adopt: Adopt,
+    /// No command is executed before those of the slots before.
+    pub executes_in_order: bool,
+    pub has_sessions: bool,
+    pub window: u32,
+}
+
+pub type State = Node<Server>;
+
+impl MultiPaxos {
+    /// Rule 4: how many have to accept a value.
+    pub fn enough(&self) -> usize {
+        usize::from(majority(self.servers))
+    }
+
+    pub fn timeout(&self) -> Span {
+        Span::between(TIMEOUT_US, 2 * TIMEOUT_US)
+    }
+}
+
+impl Protocol for MultiPaxos {
+    type Message = Message;
+    type Timer = Timer;
+    type Choice = Never;
+    type Request = Request;
+    type Response = Answer;
+    type Note = Note;
+    type Durable = Record;
+    type State = State;
+    type Observer = Seen;
+    type Finding = Finding;
+
+    fn stall_timeout_us(&self) -> u64 {
+        8 * TIMEOUT_US
+    }
+
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Request, String> {
+        Request::parse(self, node, word)
+    }
+
+    fn nodes(&self) -> u16 {
+        self.clients + self.servers
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.name_of(node)
+    }
+
+    fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<MultiPaxos>) -> State {
+        Node::start(self, me, disk, fx)
+    }
+
+    fn on_message(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        from: NodeId,
+        message: &Message,
+        fx: &mut Effects<MultiPaxos>,
+    ) {
+        state.react(self, me, Stimulus::Message { from, message }, fx);
+    }
+
+    fn on_timer(&self, me: NodeId, state: &mut State, timer: &Timer, fx: &mut Effects<MultiPaxos>) {
+        state.react(self, me, Stimulus::Timer(timer), fx);
+    }
+
+    fn on_request(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        request: &Request,
+        fx: &mut Effects<MultiPaxos>,
+    ) {
+        state.react(self, me, Stimulus::Request(request), fx);
+    }
+
+    fn memory(&self, _: NodeId, state: &State) -> StateRows {
+        state.rows()
+    }
+
+    fn disk(&self, _: NodeId, disk: &Record) -> StateRows {
+        match disk {
+            Record::Empty => Vec::new(),
+            Record::Client { starts } => vec![("starts", starts.to_string())],
+            Record::Server { promised, votes } => {
+                let votes = replicated_log::log_text(votes, Slot::to_string);
+                vec![("promised", promised.to_string()), ("accepted", votes)]
+            }
+        }
+    }
+
+    fn observe(
+        &self,
+        seen: &mut Seen,
+        world: &dyn WorldView<MultiPaxos>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        seen.observe(self, world, found);
+    }
+
+    fn goal(&self, seen: &Seen, world: &dyn WorldView<MultiPaxos>) -> Goal {
+        replicated_log::goal(self, &seen.clients, world)
+    }
+}
+
+impl ReplicatedLog for MultiPaxos {
+    type Server = Server;
+
+    const RETRY: Timer = Timer::Retry;
+
+    fn clients(&self) -> u16 {
+        self.clients
+    }
+
+    fn servers(&self) -> u16 {
+        self.servers
+    }
+
+    fn client_record(starts: u16) -> Record {
+        Record::Client { starts }
+    }
+
+    fn starts(disk: &Record) -> u16 {
+        if let Record::Client { starts } = disk { *starts } else { 0 }
+    }
+
+    fn client_message(message: &Message) -> Option<&ClientMessage> {
+        if let Message::Client(message) = message { Some(message) } else { None }
+    }
+
+    fn access(request: &Request) -> Option<Access> {
+        request.access()
+    }
+}

@@ -1,0 +1,221 @@
+//! Multi-Paxos on the page: where its nodes stand, how they look, and its texts.
+
+mod text;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_sim::fingerprint;
+use splitbrain_sim::protocol::{Goal, NodeId};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::multi_paxos::view::text as words;
+use crate::multi_paxos::{
+    Finding, Log, Message, MultiPaxos, Node, Note, Record, ReplicatedLog, Role, ServerId, Slot,
+    State, Value,
+};
+use crate::register_clients::view as clients;
+use crate::replicated_log::view as shared;
+use crate::replicated_log::view::logs::{self, Row};
+
+const BALLOT: &StaticText = &StaticText::new("ballot", "编号");
+
+/// The kinds of messages between servers. Before them come those that clients send and get.
+const KINDS: [MessageKind; 8] = [
+    MessageKind::of_term("Prepare", BALLOT, Glyph::Square)
+        .saying("I want to lead with this ballot", "我想用这个编号领导"),
+    MessageKind::of_term("Promise", BALLOT, Glyph::Square).saying(
+        "I take part in no lower ballot, and these are my votes",
+        "我不再参与编号更低的提案，这是我投过的票",
+    ),
+    MessageKind::of_term("Accept", BALLOT, Glyph::Square)
+        .saying("Please accept this value in this slot", "请在这个槽位接受这个值"),
+    MessageKind::of_term("Accepted", BALLOT, Glyph::Diamond)
+        .saying("I have accepted it", "我已接受"),
+    MessageKind::of_term("Reject", BALLOT, Glyph::Diamond)
+        .saying("I have promised a higher ballot", "我已承诺更高的编号"),
+    MessageKind::of_term("Alive", BALLOT, Glyph::Ring)
+        .saying("The leader is there, and so much is chosen", "领导者还在，并已选定到此处")
+        .background(),
+    MessageKind::new("Fetch", Hue::Ink, Glyph::Ring)
+        .saying("What is chosen behind this slot?", "这个槽位之后选定了什么？"),
+    MessageKind::new("Learned", Hue::Ink, Glyph::Square)
+        .saying("These values are chosen", "这些值已选定"),
+];
+
+impl ProtocolView for MultiPaxos {
+    fn cluster(&self) -> ClusterInfo {
+        shared::cluster(self, shared::KINDS.into_iter().chain(KINDS).collect(), &words::WORDS)
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Client(message) => shared::kind(message),
+            Message::Prepare { .. } => 4,
+            Message::Promise { .. } => 5,
+            Message::Accept { .. } => 6,
+            Message::Accepted { .. } => 7,
+            Message::Reject { .. } => 8,
+            Message::Alive { .. } => 9,
+            Message::Fetch { .. } => 10,
+            Message::Learned { .. } => 11,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {
+        shared::look(state, |server| {
+            let ring = match server.role {
+                Role::Follower => Outline::Plain,
+                Role::Candidate(_) => Outline::Dashed,
+                Role::Leader(_) => Outline::Double,
+            };
+            let ballot = server.promised;
+            let (en, zh) = (format!("promised {ballot}"), format!("已承诺 {ballot}"));
+            let badge = shared::badge(ballot.round, en, zh);
+            NodeAppearance { ring, badge, caption: shared::held(&server.machine) }
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Multi-Paxos"),
+            order: StaticText::new(
+                "a leader with a ballot, and a majority",
+                "持有编号的领导者和多数派",
+            ),
+        })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        Some(fingerprint::of(&(server.promised, matches!(server.role, Role::Leader(_)))))
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
+        let server = state?.server()?;
+        let (leads, ballot) = (matches!(server.role, Role::Leader(_)), server.promised);
+        let text = || {
+            let zh = format!("以编号 {ballot} 领导");
+            LocalizedText::new(format!("leads with ballot {ballot}"), zh)
+        };
+        Some(shared::holding(ballot.round, leads.then(text)))
+    }
+
+    fn logs(&self, world: &dyn WorldView<MultiPaxos>, committed: Option<&Finding>) -> Option<Logs> {
+        let chosen = match committed {
+            Some(Finding::Chosen(values)) => values.clone(),
+            _ => Log::default(),
+        };
+        let rows = self.server_ids().map(|id| row(self, world, id, &chosen)).collect();
+        Some(logs::logs(rows, chosen.length(), |index| {
+            chosen.after(index).iter().map(Value::to_string).collect()
+        }))
+    }
+
+    fn tells_commitment(&self, finding: &Finding) -> bool {
+        matches!(finding, Finding::Chosen(_))
+    }
+
+    fn committed_origin(&self, finding: &Finding, index: u32) -> Option<Origin> {
+        let Finding::Chosen(log) = finding else { return None };
+        log.get(index).map(shared::origin)
+    }
+
+    fn log_message(&self, message: &Message) -> LogMessage {
+        match message {
+            Message::Client(message) => shared::log_message(self, message),
+            Message::Accept { vote, .. } => LogMessage::OfTerm(vote.ballot.round),
+            Message::Prepare { ballot, .. }
+            | Message::Promise { ballot, .. }
+            | Message::Accepted { ballot, .. }
+            | Message::Reject { promised: ballot }
+            | Message::Alive { ballot, .. } => LogMessage::OfTerm(ballot.round),
+            Message::Fetch { .. } | Message::Learned { .. } => LogMessage::Other,
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<MultiPaxos>, goal: Goal) -> LocalizedText {
+        shared::goal_text(goal)
+    }
+}
+
+/// What a server has learned in each slot, or else its vote there. Slots without either are gaps.
+fn row<'a>(
+    paxos: &MultiPaxos,
+    world: &'a dyn WorldView<MultiPaxos>,
+    id: ServerId,
+    chosen: &'a Log<Value>,
+) -> Row<'a> {
+    let node = world.node(paxos.node_of(id));
+    let server = node.state.and_then(Node::server);
+    let (promised, disk) = match node.synced {
+        Record::Server { promised, votes } => (promised.round, votes.clone()),
+        _ => (0, Log::default()),
+    };
+    let votes = server.map_or(&disk, |server| &server.votes).clone();
+    let learned = server.map_or_else(Log::default, |server| server.chosen.clone());
+    let known = learned.common(chosen);
+    let voted = votes.after(known).into_iter().zip(chosen.after(known));
+    let voted = voted.take_while(|(slot, value)| slot.0.is_some_and(|vote| vote.value == *value));
+    let empty = logs::empty(paxos.node_of(id));
+    Row {
+        server: ServerLog {
+            is_up: server.is_some(),
+            is_leader: server.is_some_and(|server| matches!(server.role, Role::Leader(_))),
+            term: server.map_or(promised, |server| server.promised.round),
+            commit_index: server.map(|server| server.chosen.length()),
+            ..empty.server
+        },
+        length: votes.length().max(learned.length()),
+        committed: known + voted.count() as u32,
+        after: Box::new(move |index| entries([&votes, &disk], [&learned, chosen], index)),
+    }
+}
+
+/// The entries behind an index.
+fn entries(
+    [votes, disk]: [&Log<Slot>; 2],
+    [learned, chosen]: [&Log<Value>; 2],
+    index: u32,
+) -> Vec<LogEntry> {
+    let (votes, stored) = (votes.after(index), disk.after(index));
+    let (learned, chosen) = (learned.after(index), chosen.after(index));
+    let entry = |at: usize| {
+        let vote = votes.get(at).and_then(|slot| slot.0);
+        let value = learned.get(at).copied().or(vote.map(|vote| vote.value));
+        let vote = vote.filter(|vote| Some(vote.value) == value);
+        LogEntry {
+            term: vote.map_or(0, |vote| vote.ballot.round),
+            command: value.map_or_else(|| String::from("–"), |value| value.to_string()),
+            origin: value.as_ref().map_or(Origin::Server, shared::origin),
+            is_on_disk: vote.is_some() && stored.get(at).is_some_and(|slot| slot.0 == vote),
+            is_committed: value.is_some() && chosen.get(at).copied() == value,
+        }
+    };
+    (0..votes.len().max(learned.len())).map(entry).collect()
+}

@@ -1,0 +1,46 @@
+//! The meter of a script: counts its steps, and traces a reaction when asked to. What it measures
+//! changes no run.
+
+use std::mem;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use splitbrain_script::interpreter::Ran;
+
+#[derive(Debug, Default)]
+pub struct Meter {
+    steps: AtomicU64,
+    /// What ran in the last reaction; `None` while nothing is traced.
+    traced: Mutex<Option<Vec<Ran>>>,
+}
+
+impl Meter {
+    pub fn steps(&self) -> u64 {
+        self.steps.load(Ordering::Relaxed)
+    }
+
+    pub fn is_tracing(&self) -> bool {
+        self.traced().is_some()
+    }
+
+    /// Counts the steps of a reaction, and keeps what ran if that is traced.
+    pub fn count(&self, steps: u32, ran: Vec<Ran>) {
+        self.steps.fetch_add(steps.into(), Ordering::Relaxed);
+        if !ran.is_empty()
+            && let Some(traced) = &mut *self.traced()
+        {
+            *traced = ran;
+        }
+    }
+
+    /// Calls `react` and returns what ran in its last reaction.
+    pub fn trace(&self, react: &mut dyn FnMut()) -> Vec<Ran> {
+        *self.traced() = Some(Vec::new());
+        react();
+        mem::take(&mut *self.traced()).unwrap_or_default()
+    }
+
+    fn traced(&self) -> MutexGuard<'_, Option<Vec<Ran>>> {
+        self.traced.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

@@ -1,0 +1,369 @@
+//! A protocol of one's own: a script, written in the language of `splitbrain_script`. Its text is the
+//! only parameter, so that links, files, comparisons and searches work as for every protocol.
+//!
+//! The properties are those of the script and one more: **the script runs**. It breaks when a
+//! reaction or a property goes wrong, for instance by a division by zero or by too many steps. The
+//! node then does nothing more until it restarts, and the run goes on.
+//!
+//! # Caveats
+//!
+//! - A record on disk is written as a whole: a forced write also writes what is lazy.
+//! - A node's answers count for properties when the node waits for no disk.
+//! - A node with `on read` or `on write` is a client of a register that does one thing after
+//!   another. What it is asked for meanwhile waits its turn, and is lost in a crash.
+//! - A run ends early with too many messages in flight, or when its recording is full; see
+//!   `splitbrain_sim::recording::load`.
+
+mod client;
+mod goals;
+mod meter;
+mod names;
+mod observer;
+pub mod program;
+mod sizes;
+pub mod stories;
+mod values;
+pub mod view;
+
+use std::any::Any;
+use std::sync::Arc;
+
+use splitbrain_judge::operation::Action;
+use splitbrain_script::interpreter::{
+    self, Circumstances, Effect, Outcome, REACTION_STEPS_MAX, Ran, Trigger,
+};
+use splitbrain_script::program::WRITTEN_MAX;
+use splitbrain_script::value::{Node, Value};
+use splitbrain_sim::params::{ParamError, ParamKind, ParamSpec, Params};
+use splitbrain_sim::protocol::{
+    Configured, Effects, Goal, NodeId, Observation, Protocol, StateRows,
+};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::time::Span;
+use splitbrain_sim::world_view::WorldView;
+
+use crate::own::client::Client;
+use crate::own::meter::Meter;
+pub use crate::own::observer::{Finding, Memory, SCRIPT_RUNS};
+use crate::own::program::NamedProgram;
+pub use crate::own::values::{Choice, Label, Message, Note, State, Timer};
+
+/// The script that the protocol's bare id stands for.
+pub const PLAIN: &str = include_str!("scripts/plain.sb");
+/// The key of the one parameter.
+pub const TEXT: &str = "text";
+/// A goal has stalled when it takes this much longer than the whole run of its script.
+const STALL_MARGIN_MS: u64 = 100;
+/// An event, and each of its effects, takes the simulator about as long as so many steps.
+const EVENT_STEPS: u32 = 80;
+
+/// How a reaction ended.
+#[derive(Default)]
+struct ReactionEnd {
+    /// A choice is open, after which the reaction goes on.
+    is_open: bool,
+    /// The node waits for its disk.
+    writes: bool,
+}
+
+/// A protocol that was written as a script.
+#[derive(Clone, Debug)]
+pub struct OwnProtocol {
+    pub program: Arc<NamedProgram>,
+    meter: Arc<Meter>,
+}
+
+impl Configured for OwnProtocol {
+    const PARAMS: &'static [ParamSpec] =
+        &[ParamSpec { key: TEXT, kind: ParamKind::Text, default: PLAIN, is_rule: false }];
+
+    fn from_params(params: &Params) -> Result<OwnProtocol, ParamError> {
+        let program = program::read_parameter(params.get(&Self::PARAMS[0]))?;
+        Ok(OwnProtocol { program, meter: Arc::default() })
+    }
+}
+
+impl OwnProtocol {
+    fn node(&self, id: NodeId) -> Node {
+        self.program.script.node(id.0)
+    }
+
+    /// Lets a node react. A client without an open operation then begins the next one that it was
+    /// asked for, and there may be nothing else to react to.
+    fn react(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        trigger: Option<Trigger>,
+        fx: &mut Effects<Self>,
+    ) {
+        if state.stopped.is_some() {
+            return;
+        }
+        state.answers.clear();
+        if let Some(client) = &mut state.client {
+            client.forget_passed();
+        }
+        // The operations that a client goes on with share the steps of the reaction.
+        let steps_left = &mut match trigger {
+            Some(Trigger::Start { .. }) => interpreter::start_steps_max(&self.program.script),
+            _ => REACTION_STEPS_MAX,
+        };
+        let mut end = match trigger {
+            Some(trigger) => self.run(me, state, trigger, steps_left, fx),
+            None => ReactionEnd::default(),
+        };
+        while !end.is_open && state.stopped.is_none() {
+            let next = state.client.as_mut().and_then(Client::begin_next);
+            let then = match next {
+                None => break,
+                Some(Action::Read(_)) => self.run(me, state, Trigger::Read, steps_left, fx),
+                Some(action) => {
+                    let value = action.result().map_or(Value::None, Value::Number);
+                    self.run(me, state, Trigger::Write(&value), steps_left, fx)
+                }
+            };
+            end = ReactionEnd { is_open: then.is_open, writes: end.writes || then.writes };
+        }
+        if let Some(client) = &mut state.client {
+            client.react_ended(end.writes);
+        }
+    }
+
+    /// Runs a reaction of the script and passes its effects on.
+    fn run(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        trigger: Trigger,
+        steps_left: &mut u32,
+        fx: &mut Effects<Self>,
+    ) -> ReactionEnd {
+        let circumstances = Circumstances {
+            clock_ms: (fx.clock_us() / 1_000) as i64,
+            is_reading: state.client.as_ref().is_some_and(Client::is_reading),
+            is_traced: self.meter.is_tracing(),
+        };
+        let (script, variables) = (&self.program.script, &mut state.variables);
+        let (node, steps_before) = (self.node(me), *steps_left);
+        let Outcome { effects, error, ran } =
+            interpreter::react(script, node, variables, trigger, circumstances, steps_left);
+        let steps = steps_before - *steps_left + variables.len() as u32;
+        self.meter.count(steps + EVENT_STEPS * (1 + effects.len() as u32), ran);
+        let end = ReactionEnd {
+            is_open: effects.iter().any(|effect| matches!(effect, Effect::Choose(_))),
+            writes: effects.iter().any(|effect| matches!(effect, Effect::Force(_))),
+        };
+        for effect in effects {
+            self.pass_on(me, effect, state, fx);
+        }
+        if let Some(error) = error {
+            let error = Arc::new(error);
+            fx.note(Note::Stops(error.clone()));
+            state.stopped = Some(error);
+        }
+        end
+    }
+
+    fn pass_on(&self, me: NodeId, effect: Effect, state: &mut State, fx: &mut Effects<Self>) {
+        match effect {
+            Effect::Send { to, message: kind, values } => {
+                let name = self.program.message(kind);
+                fx.send(NodeId(to.id), Message { kind, name, values });
+            }
+            Effect::Start { timer, min_ms, max_ms } => {
+                let span = Span::between(min_ms * 1_000, max_ms * 1_000);
+                fx.set_timer(self.timer(me, timer), span);
+            }
+            Effect::Stop { timer } => fx.cancel_timer(self.timer(me, timer)),
+            Effect::Force(record) => fx.write_forced(record),
+            Effect::Write(record) => fx.write_lazy(record),
+            Effect::Answer(value) => {
+                if self.program.script.reads_answers {
+                    state.answers.push(value.clone());
+                }
+                if let Some(client) = &mut state.client {
+                    client.answer(&value);
+                }
+                fx.reply(value);
+            }
+            Effect::Note(value) => fx.note(Note::Said(value)),
+            Effect::Choose(choices) => {
+                let named = |open: interpreter::OpenChoice| Choice {
+                    name: self.program.branch(open.branch),
+                    open,
+                };
+                fx.choose(choices.into_iter().map(named).collect());
+            }
+        }
+    }
+
+    fn timer(&self, me: NodeId, index: u16) -> Timer {
+        Timer { index, name: self.program.timer(me.0, index) }
+    }
+
+    /// The parts of the script that run while `react` lets a node react.
+    pub fn trace(&self, react: &mut dyn FnMut()) -> Vec<Ran> {
+        self.meter.trace(react)
+    }
+}
+
+impl Protocol for OwnProtocol {
+    type Message = Message;
+    type Timer = Timer;
+    type Choice = Choice;
+    type Request = Value;
+    type Response = Value;
+    type Note = Note;
+    /// The variables that are kept on disk, in their order; empty before the first write.
+    type Durable = Vec<Value>;
+    type State = State;
+    type Observer = Memory;
+    type Finding = Finding;
+
+    fn reads_clock(&self) -> bool {
+        self.program.script.reads_clock
+    }
+
+    fn stall_timeout_us(&self) -> u64 {
+        (self.program.run_ms + STALL_MARGIN_MS) * 1_000
+    }
+
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Value, String> {
+        if usize::from(node.0) >= self.program.script.nodes.len() {
+            return Err(String::from("there is no such node"));
+        }
+        let (role, text) = (self.program.script.role(node.0), word.as_str());
+        if role.is_client() {
+            let written = text.strip_prefix("write").filter(|_| role.can_write());
+            return match written.and_then(|value| value.parse::<i64>().ok()) {
+                Some(value @ 1..=WRITTEN_MAX) => Ok(Value::text(&format!("write {value}"))),
+                None if text == "read" && role.can_read() => Ok(Value::text(text)),
+                _ => Err(format!("{} is asked to read, or to write3", self.name(node))),
+            };
+        }
+        if !self.program.script.takes_requests(node.0) {
+            return Err(format!("{} has no \"on request\"", self.name(node)));
+        }
+        // A whole number is one in the script, too.
+        let number = text.parse::<i64>().ok().filter(|number| number.to_string() == text);
+        Ok(number.map_or_else(|| Value::text(text), Value::Number))
+    }
+
+    fn nodes(&self) -> u16 {
+        self.program.script.nodes.len() as u16
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        self.node(node).to_string()
+    }
+
+    fn on_start(&self, me: NodeId, disk: &Vec<Value>, fx: &mut Effects<Self>) -> State {
+        let client = self.program.script.role(me.0).is_client().then(Client::new);
+        let mut state = State { variables: Vec::new(), answers: Vec::new(), stopped: None, client };
+        self.react(me, &mut state, Some(Trigger::Start { disk }), fx);
+        // An error leaves variables out.
+        let variables = self.program.script.role(me.0).variables.len();
+        state.variables.resize(variables, Value::None);
+        state
+    }
+
+    fn on_message(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        from: NodeId,
+        message: &Message,
+        fx: &mut Effects<Self>,
+    ) {
+        if !self.program.script.reacts_to(me.0, message.kind) {
+            state.answers.clear();
+            fx.note(Note::Ignores);
+            return;
+        }
+        let from = self.node(from);
+        let trigger = Trigger::Message { kind: message.kind, values: &message.values, from };
+        self.react(me, state, Some(trigger), fx);
+    }
+
+    fn on_timer(&self, me: NodeId, state: &mut State, timer: &Timer, fx: &mut Effects<Self>) {
+        self.react(me, state, Some(Trigger::Timer(timer.index)), fx);
+    }
+
+    fn on_request(&self, me: NodeId, state: &mut State, request: &Value, fx: &mut Effects<Self>) {
+        if let Some(client) = &mut state.client {
+            client.add(request);
+            return self.react(me, state, None, fx);
+        }
+        self.react(me, state, Some(Trigger::Request(request)), fx);
+    }
+
+    fn on_choice(&self, me: NodeId, state: &mut State, choice: &Choice, fx: &mut Effects<Self>) {
+        self.react(me, state, Some(Trigger::Choice(&choice.open)), fx);
+    }
+
+    fn memory(&self, me: NodeId, state: &State) -> StateRows {
+        let mut rows = self.program.rows(me.0, false, &state.variables);
+        rows.extend(state.client.iter().flat_map(Client::rows));
+        if let Some(error) = &state.stopped {
+            rows.push(("stopped", error.en.clone()));
+        }
+        rows
+    }
+
+    fn disk(&self, me: NodeId, disk: &Vec<Value>) -> StateRows {
+        let variables = self.program.with_disk(me.0, None, disk);
+        self.program.rows(me.0, true, &variables)
+    }
+
+    fn observe(
+        &self,
+        seen: &mut Memory,
+        world: &dyn WorldView<Self>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let steps = observer::observe(&self.program, seen, world, found);
+        self.meter.count(steps, Vec::new());
+    }
+
+    fn goal(&self, seen: &Memory, world: &dyn WorldView<Self>) -> Goal {
+        let (goal, steps) = goals::goal(&self.program, seen, world);
+        self.meter.count(steps, Vec::new());
+        goal
+    }
+
+    fn steps_taken(&self) -> Option<u64> {
+        Some(self.meter.steps())
+    }
+
+    fn values_in(&self, part: &dyn Any) -> u32 {
+        sizes::values_in(part)
+    }
+}
+
+/// Protocols are equal if their scripts are.
+impl PartialEq for OwnProtocol {
+    fn eq(&self, other: &OwnProtocol) -> bool {
+        self.program.script.text == other.program.script.text
+    }
+}
+
+impl Eq for OwnProtocol {}
+
+impl PartialOrd for OwnProtocol {
+    fn partial_cmp(&self, other: &OwnProtocol) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for OwnProtocol {
+    fn cmp(&self, other: &OwnProtocol) -> std::cmp::Ordering {
+        self.program.script.text.cmp(&other.program.script.text)
+    }
+}
+
+impl std::hash::Hash for OwnProtocol {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        self.program.script.text.hash(state);
+    }
+}

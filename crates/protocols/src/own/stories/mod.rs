@@ -1,0 +1,174 @@
+//! Scripts as scenarios, and the scripts of the gallery.
+
+mod exercises;
+mod gallery;
+
+use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_scenario::gallery::{Entry, Gallery, Topic, build};
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_script::error::{LineStarts, ScriptError};
+use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
+pub use splitbrain_script::{LANGUAGE_VERSION, is_script};
+use splitbrain_sim::protocol::{Configured, NodeId};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::sort::sort_by_number;
+use splitbrain_sim::time::Time;
+
+pub use crate::own::program::MISTAKES;
+use crate::own::program::read;
+use crate::own::{OwnProtocol, PLAIN, TEXT};
+
+impl Gallery for OwnProtocol {
+    const ID: &'static str = "own";
+    const ENTRIES: &'static [&'static [Entry]] = &[gallery::ENTRIES, exercises::ENTRIES];
+    const TOPIC: Topic = Topic {
+        question: StaticText::new("Write your own", "自己写一个"),
+        answer: StaticText::new(
+            "Thirty lines are a protocol that can be played, broken and searched.",
+            "三十行代码就是一个可以播放、打破和穷举的协议。",
+        ),
+        names: &[
+            "script",
+            "脚本",
+            "own protocol",
+            "自己的协议",
+            "editor",
+            "编辑器",
+            "exercise",
+            "练习",
+        ],
+        path: &[
+            "own.ping",
+            "own.lease",
+            "own.election",
+            "own.commit",
+            "own.paxos",
+            "own.counter",
+            "own.again",
+            "own.twice",
+            "own.late",
+            "own.vote",
+            "own.doubt",
+            "own.count",
+            "own.quorum",
+            "own.adopt",
+        ],
+    };
+
+    fn plain() -> Scenario {
+        // A test reads this script.
+        scenario(PLAIN).unwrap_or_else(|_| build::plain(Self::ID, Program::default().run_ms(), &[]))
+    }
+}
+
+/// The scenario of a script, with the requests that it asks for.
+pub fn scenario(text: &str) -> Result<Scenario, ScriptError> {
+    let program = read(text)?;
+    let requests = requests(&program.script);
+    let mut scenario = build::plain(OwnProtocol::ID, program.run_ms, &[]);
+    build::set(&mut scenario, OwnProtocol::PARAMS, TEXT, text);
+    Ok(Scenario { requests, ..scenario })
+}
+
+/// Replaces a part of a scenario's script. One that is not there is left alone; a test sees to it
+/// that every experiment changes its scenario.
+fn replace(scenario: &mut Scenario, old: &str, new: &str) {
+    if let Ok(changed) = with_text(scenario, &text(scenario).replacen(old, new, 1)) {
+        *scenario = changed;
+    }
+}
+
+/// The scenario after a change of its script. Its requests stay until the script asks for others,
+/// and its duration until the script needs another. A duration set by hand is never shortened.
+pub fn with_text(scenario: &Scenario, text: &str) -> Result<Scenario, ScriptError> {
+    let new = read(text)?;
+    let mut changed = scenario.clone();
+    if let Ok(old) = read(self::text(scenario)) {
+        let asked = requests(&new.script);
+        if requests(&old.script) != asked {
+            changed.requests = asked;
+        }
+        let (before, until) = (Time::from_ms(old.run_ms), Time::from_ms(new.run_ms));
+        if until != before && (scenario.until == before || scenario.until < until) {
+            changed.until = until;
+        }
+    }
+    build::set(&mut changed, OwnProtocol::PARAMS, TEXT, text);
+    Ok(changed)
+}
+
+/// The script of a scenario of this protocol.
+pub fn text(scenario: &Scenario) -> &str {
+    scenario.params.get(&OwnProtocol::PARAMS[0])
+}
+
+/// The part of a script that is shown to who opens it: of an exercise all that comes before it.
+pub fn shown(text: &str) -> &str {
+    let start = read(text).ok().and_then(|program| Some(program.script.exercise.as_ref()?.start));
+    start.and_then(|start| text.get(..start as usize)).unwrap_or(text)
+}
+
+/// The question and the hint of an exercise.
+pub fn exercise(text: &str) -> Option<[LocalizedText; 2]> {
+    let Exercise { question, hint, .. } = read(text).ok()?.script.exercise.clone()?;
+    Some([question, hint].map(|[en, zh]| LocalizedText { en, zh }))
+}
+
+/// Where the properties of a script stand.
+pub struct PropertyLines {
+    /// The names of `always` and `final`, each with its line.
+    pub named: Vec<(String, u32)>,
+    /// The same of every `eventually`.
+    pub goals: Vec<(String, u32)>,
+}
+
+impl PropertyLines {
+    /// The goals that a verdict with this text is about: the only one, or those that it quotes.
+    pub fn missed_goals(&self, verdict: &str) -> impl Iterator<Item = &(String, u32)> {
+        let is_only = self.goals.len() == 1;
+        self.goals.iter().filter(move |(name, _)| is_only || verdict.contains(&format!("“{name}”")))
+    }
+}
+
+pub fn property_lines(text: &str) -> PropertyLines {
+    let mut lines = PropertyLines { named: Vec::new(), goals: Vec::new() };
+    let Ok(program) = read(text) else { return lines };
+    let starts = LineStarts::of(text);
+    for Property { kind, name, range, .. } in &program.script.properties {
+        let list =
+            if *kind == PropertyKind::Eventually { &mut lines.goals } else { &mut lines.named };
+        list.push((name.clone(), starts.index(range.start) + 1));
+    }
+    lines
+}
+
+/// Whether the script looks at clocks, which stand still in a search.
+pub fn uses_clocks(text: &str) -> bool {
+    read(text).is_ok_and(|program| program.script.uses_clocks())
+}
+
+/// Whether the script has timers, which end in a search only if its budget allows that.
+pub fn has_timers(text: &str) -> bool {
+    read(text).is_ok_and(|program| program.script.roles.iter().any(|role| !role.timers.is_empty()))
+}
+
+/// The script of a scenario; `None` if it is of another protocol.
+pub fn script_of(scenario: &Scenario) -> Option<&str> {
+    (scenario.protocol == OwnProtocol::ID).then(|| text(scenario))
+}
+
+/// What the script wants a search of every schedule to allow, such as `crash=1,timer=2`.
+pub fn budget(text: &str) -> Option<String> {
+    read(text).ok()?.script.search.clone()
+}
+
+/// What a script asks its nodes for, sorted by time.
+fn requests(program: &Program) -> Vec<TimedRequest> {
+    let asked = program.requests.iter().filter_map(|asked| {
+        let word = RequestText::new(&asked.word)?;
+        Some(TimedRequest { at: Time::from_ms(asked.at_ms), node: NodeId(asked.node.id), word })
+    });
+    let mut requests: Vec<TimedRequest> = asked.collect();
+    sort_by_number(&mut requests, |request| request.at.us().into());
+    requests
+}

@@ -1,0 +1,253 @@
+//! Scripts on the page. Places, colours and shapes come from what a script declares.
+
+#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+
+use std::f32::consts::TAU;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    PropertyText, RanPart, Unit,
+};
+use splitbrain_presentation::protocol_view::{
+    NODES_ONLY_STOP, NodeAppearance, ProtocolView, along,
+};
+use splitbrain_presentation::request_form::RequestForm;
+use splitbrain_script::display::listed;
+use splitbrain_script::interpreter;
+use splitbrain_script::program::{Formula, REQUEST_WORD, Role};
+use splitbrain_script::value::Value;
+use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::own::values::MESSAGE_BYTES_MAX;
+use crate::own::{Finding, Message, Note, OwnProtocol, SCRIPT_RUNS, State, goals};
+use crate::register_clients::PROGRESS;
+use crate::register_clients::view as clients;
+
+const HUES: [Hue; 6] = [Hue::Blue, Hue::Green, Hue::Orange, Hue::Pink, Hue::Sky, Hue::Red];
+const GLYPHS: [Glyph; 5] =
+    [Glyph::Disc, Glyph::Square, Glyph::Diamond, Glyph::Triangle, Glyph::Ring];
+/// With more kinds of nodes than this, all stand in one circle.
+const COLUMNS_MAX: usize = 4;
+/// The most that is shown of a value in the picture, and beside a line of the script, in bytes.
+const LABEL_BYTES_MAX: usize = 100;
+
+const UNTITLED: StaticText = StaticText::new("A protocol of your own", "你自己的协议");
+const NO_TIME_IN_SEARCHES: StaticText = StaticText::new(
+    "The search of every schedule knows no real time: clocks stand still, and timers of different nodes end in any order.",
+    "穷举所有调度时没有真实时间：时钟不走，不同节点的定时器可以按任意顺序结束。",
+);
+const RUNS_TEXT: StaticText = StaticText::new(
+    "The script runs — no reaction and no property goes wrong",
+    "脚本正常运行 — 没有反应或性质出错",
+);
+
+impl ProtocolView for OwnProtocol {
+    fn cluster(&self) -> ClusterInfo {
+        let (program, script) = (&self.program, &self.program.script);
+        let ids = || (0..self.nodes()).map(NodeId);
+        let role = |id: NodeId| usize::from(script.role_of[id.index()]);
+        let talk = |a: NodeId, b: NodeId| {
+            script.talks_to(role(a), role(b)) || script.talks_to(role(b), role(a))
+        };
+        let pairs = ids().flat_map(|a| ids().filter(move |b| a < *b).map(move |b| (a, b)));
+        let own = program.properties.iter().chain([&program.goal]);
+        let own = own.map(|(property, text)| PropertyText {
+            property: *property,
+            text: StaticText::same(text),
+        });
+        let mut properties: Vec<PropertyText> = own.collect();
+        let runs = PropertyText { property: SCRIPT_RUNS, text: RUNS_TEXT };
+        // The liveness goal is the last.
+        properties.insert(program.properties.len(), runs);
+        let is_judged = script.roles.iter().any(Role::is_client);
+        if is_judged {
+            let promises = clients::PROPERTIES.into_iter().filter(|text| text.property != PROGRESS);
+            properties.splice(0..0, promises);
+        }
+        let kinds = (0..script.messages.len()).map(|kind| {
+            let name = program.message(kind as u16).0;
+            MessageKind::new(name, HUES[kind % HUES.len()], GLYPHS[kind % GLYPHS.len()])
+        });
+        let title = program.title;
+        ClusterInfo {
+            nodes: ids().map(|id| self.placed(id)).collect(),
+            links: pairs.filter(|(a, b)| talk(*a, *b)).collect(),
+            message_kinds: kinds.collect(),
+            params: Vec::new(),
+            properties,
+            protocol: if title.is_empty() { UNTITLED } else { StaticText::same(title) },
+            caveats: if is_judged {
+                vec![NO_TIME_IN_SEARCHES, clients::LIMITS_OF_JUDGING, NODES_ONLY_STOP]
+            } else {
+                vec![NO_TIME_IN_SEARCHES, NODES_ONLY_STOP]
+            },
+            askable: ids().filter(|id| script.takes_requests(id.0)).collect(),
+            requests: self.forms(),
+            state_labels: &[],
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        message.kind as u8
+    }
+
+    fn message_label(&self, message: &Message) -> String {
+        message.shown(LABEL_BYTES_MAX)
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Vec<Value>) -> NodeAppearance {
+        let role = self.program.script.role(me.0);
+        let variables = match state {
+            Some(state) => state.variables.clone(),
+            // Down: what its disk holds.
+            None => self.program.with_disk(me.0, None, disk),
+        };
+        let value = |formula: &Option<Formula>| -> Option<Value> {
+            let formula = formula.as_ref()?;
+            let node = self.program.script.node(me.0);
+            let value = interpreter::look(&self.program.script, node, &variables, formula);
+            value.ok().filter(Value::holds)
+        };
+        let text = |formula| value(formula).map(|value| LocalizedText::same(label(value)));
+        let leads = state.is_some() && value(&role.leads).is_some();
+        NodeAppearance {
+            ring: if leads { Outline::Double } else { Outline::Plain },
+            badge: text(&role.badge).map(NodeBadge::new),
+            caption: text(&role.caption).map(|text| Caption { text, chip: true }),
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        let zh = match note {
+            Note::Said(value) => {
+                return LocalizedText::same(listed(std::slice::from_ref(value), MESSAGE_BYTES_MAX));
+            }
+            Note::Ignores => String::from("忽略它"),
+            Note::Stops(error) => format!("脚本在此停止：{}", error.zh),
+        };
+        LocalizedText { en: note.to_string(), zh }
+    }
+
+    fn clients(&self) -> Clients {
+        let is_judged = self.program.script.roles.iter().any(Role::is_client);
+        if is_judged { Clients::Nodes } else { Clients::Others }
+    }
+
+    fn sessions<'a>(&self, state: &'a State, is_writing: bool) -> Vec<&'a Session> {
+        state.client.as_ref().map(|client| client.sessions(is_writing)).unwrap_or_default()
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        if let Finding::Answer { client, broken } = finding {
+            return clients::finding_of(client.name(), *broken);
+        }
+        LocalizedText { en: finding.to_string(), zh: finding.zh() }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<OwnProtocol>, goal: Goal) -> LocalizedText {
+        let (en, zh) = match goal {
+            Goal::Idle => ("nothing is wanted yet", "尚无目标"),
+            Goal::Reached => ("it is reached", "已达到"),
+            Goal::Possible => ("it is not reached yet", "尚未达到"),
+            Goal::Impossible => (
+                "it is not reached while a node is down or a link is cut",
+                "有节点停机或链路断开，尚未达到",
+            ),
+        };
+        let missed = goals::missed(&self.program, world);
+        if missed.is_empty() || matches!(goal, Goal::Idle | Goal::Reached) {
+            return LocalizedText::new(en, zh);
+        }
+        LocalizedText {
+            en: format!("{en}: “{}”", missed.join("” or “")),
+            zh: format!("{zh}：“{}”", missed.join("”或“")),
+        }
+    }
+
+    fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
+        let ran = self.trace(react).into_iter();
+        let parts = ran.map(|part| RanPart {
+            range: (part.range.start, part.range.end),
+            value: part.value.map(label),
+        });
+        parts.collect()
+    }
+}
+
+fn label(value: Value) -> String {
+    listed(&[value], LABEL_BYTES_MAX)
+}
+
+impl OwnProtocol {
+    /// Each kind of node has a column, in the order of the script; one kind alone has a circle.
+    fn placed(&self, id: NodeId) -> ClusterNode {
+        let script = &self.program.script;
+        let (column, columns) = (usize::from(script.role_of[id.index()]), script.roles.len());
+        let role = &script.roles[column];
+        let place = if columns == 1 || columns > COLUMNS_MAX {
+            let turn = TAU * (f32::from(id.0) / script.nodes.len() as f32 - 0.25);
+            match script.nodes.len() {
+                1 => (0.5, 0.5),
+                _ => (0.5 + 0.38 * turn.cos(), 0.5 + 0.38 * turn.sin()),
+            }
+        } else {
+            (along(column as u16, columns as u16), along(id.0 - role.first, role.count))
+        };
+        ClusterNode {
+            id,
+            name: self.name(id),
+            role: StaticText::same(self.program.roles[column].name),
+            hue: HUES[column % HUES.len()],
+            place,
+        }
+    }
+
+    /// What can be asked for: to read, to write, or whatever else the script takes.
+    fn forms(&self) -> Vec<RequestForm> {
+        let roles = &self.program.script.roles;
+        let mut forms = Vec::new();
+        if roles.iter().any(Role::can_write) {
+            forms.push(RequestForm {
+                sentence: StaticText::new("to {verb} {0}", "{verb} {0}"),
+                verb: clients::WRITE,
+                text: "write{0}",
+                fields: vec![clients::WRITTEN],
+                hint: clients::NEW_VALUE,
+                offers: vec!["write1", "write2", "write3", "write4", "write5", "write6"],
+            });
+        }
+        if roles.iter().any(Role::can_read) {
+            forms.push(RequestForm {
+                sentence: StaticText::new("to {verb}", "{verb}"),
+                verb: clients::READ,
+                text: "read",
+                fields: Vec::new(),
+                hint: StaticText::default(),
+                offers: vec!["read"],
+            });
+        }
+        if roles.iter().any(|role| role.takes_words()) || forms.is_empty() {
+            forms.push(self.form());
+        }
+        forms
+    }
+
+    /// What a client asks for: any word, or just that something begins.
+    fn form(&self) -> RequestForm {
+        if self.program.script.reads_requests() {
+            return RequestForm { offers: self.program.words.clone(), ..RequestForm::plain() };
+        }
+        RequestForm {
+            sentence: StaticText::new("to begin", "开始"),
+            text: REQUEST_WORD,
+            fields: Vec::new(),
+            offers: vec![REQUEST_WORD],
+            ..RequestForm::plain()
+        }
+    }
+}

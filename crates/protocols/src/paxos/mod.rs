@@ -1,0 +1,310 @@
+//! Single-decree Paxos: Leslie Lamport, "Paxos Made Simple", ACM SIGACT News 32 (4), 2001; with the
+//! quorums of Howard, Malkhi and Spiegelman, "Flexible Paxos", OPODIS 2016.
+//!
+//! It solves consensus: of the values that clients ask for, one is chosen, although processes crash
+//! and restart and messages are lost, duplicated, delayed and reordered.
+//!
+//! Rules, with the paper's names, and behind each the keys of the parameters that break it:
+//!
+//! 1. A proposer picks a ballot higher than any it has used, records it on stable storage, and
+//!    sends `Prepare` to the acceptors (phase 1a) (`store`).
+//! 2. An acceptor answers a `Prepare` whose ballot is higher than any it has answered, promising to
+//!    accept nothing lower, with the proposal of the highest ballot it has accepted (phase 1b).
+//!    Otherwise it may say so (`Reject`), an optimisation of §2.2.
+//! 3. P2c. With promises of a quorum (`q1`) the proposer sends `Accept` (phase 2a) with the value
+//!    of the highest-numbered proposal among the promises, or, when there is none, any value it
+//!    likes (`adopt`). One ballot carries one value (`one`).
+//! 4. P1a. An acceptor accepts unless it has promised a higher ballot (`promise`), and answers
+//!    `Accepted` (phase 2b).
+//! 5. Acceptors record promises and acceptances on stable storage before they answer (§2.5)
+//!    (`store`).
+//! 6. A value is chosen when a quorum of acceptors has accepted it in one ballot (`q2`). Learners
+//!    are told by the acceptors; a ballot's proposer is the distinguished learner and tells the
+//!    others (§2.3).
+//! 7. A proposer that hears nothing, or is refused, tries a higher ballot after a while. Random
+//!    back-off (`backoff`), or a distinguished proposer (§2.4) (`lead`), lets one of them win.
+//!
+//! # Caveats
+//!
+//! - The distinguished proposer is the lowest-numbered one whose heartbeats arrive: time-outs, not
+//!   an election. Two may think they are it for a while, and one whose heartbeats arrive is
+//!   followed although it reaches no majority; that costs progress, never safety.
+//! - A learner that missed everything learns from the next ballot; it does not ask on its own. A
+//!   proposer with a waiting client runs such a ballot.
+//! - A proposer that gave a ballot up counts no more of its answers. If the ballot is chosen after
+//!   all, the proposer finds out by a further ballot.
+//! - One decision, not a log: Multi-Paxos is another protocol. Acceptors never forget old ballots.
+//! - Progress is judged by the paper's majority, whatever quorums are set: where a rule asks for
+//!   more acceptors than a majority, a run that waits for them counts as stalled.
+//! - A proposer keeps its clients' requests in memory: a crash loses them, and the client has to
+//!   ask again.
+
+mod acceptor;
+mod learner;
+mod messages;
+mod observer;
+mod proposer;
+pub mod stories;
+pub mod view;
+
+use splitbrain_sim::params::{ParamError, ParamSpec, Params};
+use splitbrain_sim::protocol::{
+    Configured, Effects, Goal, Never, NodeId, Observation, Protocol, StateRows,
+};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::world_view::WorldView;
+
+pub use crate::paxos::acceptor::Acceptor;
+pub use crate::paxos::learner::Learner;
+pub use crate::paxos::messages::*;
+pub use crate::paxos::observer::{Finding, Observer, Who, best_reach};
+pub use crate::paxos::proposer::{PendingRequest, Phase, Proposer};
+pub use crate::paxos_acceptor::Adopt;
+use crate::quorum::{Quorum, majority};
+
+/// The configuration: sizes, and the rules that may be broken.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Paxos {
+    pub proposers: u16,
+    pub acceptors: u16,
+    pub learners: u16,
+    /// The promises that a proposer needs, and the acceptances that choose a value.
+    pub phase1: Quorum,
+    pub phase2: Quorum,
+    pub adopt: Adopt,
+    /// An acceptor refuses ballots lower than its promise.
+    pub keeps_promise: bool,
+    pub store: Store,
+    /// A ballot carries one value.
+    pub one_value: bool,
+    pub random_backoff: bool,
+    pub distinguished: bool,
+}
+
+/// The way in which state is recorded before an answer (rules 1 and 5).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Store {
+    Forced,
+    /// Written, but the answer does not wait for the disk.
+    Lazy,
+    None,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Proposer,
+    Acceptor,
+    Learner,
+}
+
+/// The durable state. A proposer uses the round, an acceptor the rest.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Record {
+    pub round: u32,
+    pub promised: Option<Ballot>,
+    pub accepted: Option<Proposal>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum State {
+    Proposer(Proposer),
+    Acceptor(Acceptor),
+    Learner(Learner),
+}
+
+const NODES_MAX: u32 = 99;
+
+const PARAMS: [ParamSpec; 11] = [
+    ParamSpec::number("p", 1, 5, "2"),
+    ParamSpec::number("n", 1, NODES_MAX, "3"),
+    ParamSpec::number("l", 0, 5, "0"),
+    ParamSpec::quorum("q1", NODES_MAX),
+    ParamSpec::quorum("q2", NODES_MAX),
+    ParamSpec::rule("adopt", &["highest", "ignore", "lowest"], "highest"),
+    ParamSpec::rule("promise", &["keep", "break"], "keep"),
+    ParamSpec::rule("store", &["forced", "lazy", "none"], "forced"),
+    ParamSpec::rule("one", &["keep", "break"], "keep"),
+    ParamSpec::rule("backoff", &["random", "fixed"], "random"),
+    ParamSpec::variant("lead", &["off", "on"], "off"),
+];
+
+impl Paxos {
+    pub fn role(&self, node: NodeId) -> Role {
+        if node.0 < self.proposers {
+            Role::Proposer
+        } else if node.0 < self.proposers + self.acceptors {
+            Role::Acceptor
+        } else {
+            Role::Learner
+        }
+    }
+
+    pub fn proposer_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.proposers).map(NodeId)
+    }
+
+    pub fn acceptor_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (self.proposers..self.proposers + self.acceptors).map(NodeId)
+    }
+
+    pub fn learner_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+        let first = self.proposers + self.acceptors;
+        (first..first + self.learners).map(NodeId)
+    }
+
+    /// The number of promises that phase 1 needs.
+    pub fn phase1_size(&self) -> usize {
+        self.phase1.size(self.acceptors) as usize
+    }
+
+    /// The number of acceptances that choose a value.
+    pub fn phase2_size(&self) -> usize {
+        self.phase2.size(self.acceptors) as usize
+    }
+
+    /// A majority of the acceptors, whatever quorums are set.
+    pub fn majority(&self) -> usize {
+        majority(self.acceptors) as usize
+    }
+
+    /// Records state in the way that is set. Later effects in `fx` wait for a forced write.
+    fn record(&self, record: Record, fx: &mut Effects<Paxos>) {
+        match self.store {
+            Store::Forced => fx.write_forced(record),
+            Store::Lazy => fx.write_lazy(record),
+            Store::None => {}
+        }
+    }
+}
+
+impl Configured for Paxos {
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+
+    fn from_params(params: &Params) -> Result<Paxos, ParamError> {
+        let values = params.values(Paxos::PARAMS);
+        let acceptors = values.number("n") as u16;
+        let quorum = |key| Quorum::from_param(values, key, acceptors, "acceptors");
+        let adopt =
+            [("highest", Adopt::Highest), ("ignore", Adopt::Ignore), ("lowest", Adopt::Lowest)];
+        let store = [("forced", Store::Forced), ("lazy", Store::Lazy), ("none", Store::None)];
+        Ok(Paxos {
+            proposers: values.number("p") as u16,
+            acceptors,
+            learners: values.number("l") as u16,
+            phase1: quorum("q1")?,
+            phase2: quorum("q2")?,
+            adopt: values.choice("adopt", &adopt),
+            keeps_promise: values.is("promise", "keep"),
+            store: values.choice("store", &store),
+            one_value: values.is("one", "keep"),
+            random_backoff: values.is("backoff", "random"),
+            distinguished: values.is("lead", "on"),
+        })
+    }
+}
+
+impl Protocol for Paxos {
+    type Message = Message;
+    type Timer = Timer;
+    type Choice = Never;
+    type Request = RequestText;
+    type Response = RequestText;
+    type Note = Note;
+    type Durable = Record;
+    type State = State;
+    type Observer = Observer;
+    type Finding = Finding;
+
+    fn stall_timeout_us(&self) -> u64 {
+        400_000
+    }
+
+    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<RequestText, String> {
+        match self.role(node) {
+            Role::Proposer => Ok(word),
+            _ => Err(format!("{} is not a proposer: clients ask proposers", self.name(node))),
+        }
+    }
+
+    fn nodes(&self) -> u16 {
+        self.proposers + self.acceptors + self.learners
+    }
+
+    fn name(&self, node: NodeId) -> String {
+        Who::of(self, node).to_string()
+    }
+
+    fn interchangeable(&self) -> Vec<Vec<NodeId>> {
+        vec![self.acceptor_ids().collect()]
+    }
+
+    fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<Paxos>) -> State {
+        match self.role(me) {
+            Role::Proposer => State::Proposer(Proposer::start(self, me, disk, fx)),
+            Role::Acceptor => State::Acceptor(Acceptor::start(disk)),
+            Role::Learner => State::Learner(Learner::default()),
+        }
+    }
+
+    fn on_message(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        from: NodeId,
+        message: &Message,
+        fx: &mut Effects<Paxos>,
+    ) {
+        match state {
+            State::Proposer(proposer) => proposer.on_message(self, me, from, message, fx),
+            State::Acceptor(acceptor) => acceptor.on_message(self, from, message, fx),
+            State::Learner(learner) => learner.on_message(self, from, message, fx),
+        }
+    }
+
+    fn on_timer(&self, me: NodeId, state: &mut State, timer: &Timer, fx: &mut Effects<Paxos>) {
+        if let State::Proposer(proposer) = state {
+            proposer.on_timer(self, me, *timer, fx);
+        }
+    }
+
+    fn on_request(
+        &self,
+        me: NodeId,
+        state: &mut State,
+        value: &RequestText,
+        fx: &mut Effects<Paxos>,
+    ) {
+        if let State::Proposer(proposer) = state {
+            proposer.on_request(self, me, *value, fx);
+        }
+    }
+
+    fn memory(&self, _: NodeId, state: &State) -> StateRows {
+        match state {
+            State::Proposer(proposer) => proposer.facts(self),
+            State::Acceptor(acceptor) => acceptor.facts(),
+            State::Learner(learner) => learner.facts(self),
+        }
+    }
+
+    fn disk(&self, me: NodeId, disk: &Record) -> StateRows {
+        match self.role(me) {
+            Role::Proposer => vec![("round", disk.round.to_string())],
+            Role::Acceptor => acceptor::promised_and_accepted(disk.promised, disk.accepted),
+            Role::Learner => Vec::new(),
+        }
+    }
+
+    fn observe(
+        &self,
+        seen: &mut Observer,
+        world: &dyn WorldView<Paxos>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        seen.look(self, world, found);
+    }
+
+    fn goal(&self, seen: &Observer, world: &dyn WorldView<Paxos>) -> Goal {
+        observer::goal(self, seen, world)
+    }
+}

@@ -1,0 +1,358 @@
+//! Paxos on the page: where its nodes stand, how they look, and every word in both languages.
+
+#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+
+pub mod requests;
+pub mod text;
+
+use splitbrain_presentation::history::{Edn, Operation};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::world_view::WorldView;
+
+use crate::paxos::view::text as words;
+use crate::paxos::{
+    Ballot, Finding, Message, Note, Paxos, Phase, Proposal, Proposer, Record, Role, State,
+    best_reach,
+};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 8] = [
+    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+        .saying("Asks acceptors to promise this round", "请求接受者承诺这一轮"),
+    MessageKind::new("Promise", Hue::Sky, Glyph::Ring).saying(
+        "Refuses earlier rounds from now on, and tells what was accepted",
+        "从此拒绝更早的轮次，并告知已接受的值",
+    ),
+    MessageKind::new("Accept", Hue::Pink, Glyph::Square)
+        .saying("Asks acceptors to accept this value", "请求接受者接受这个值"),
+    MessageKind::new("Accepted", Hue::Green, Glyph::Diamond)
+        .saying("Has accepted the value", "已接受这个值"),
+    MessageKind::new("Reject", Hue::Orange, Glyph::Triangle)
+        .saying("Has promised a later round", "已承诺更晚的轮次"),
+    MessageKind::new("Learned", Hue::Ink, Glyph::Disc)
+        .saying("Tells which value is chosen", "告知选定的值"),
+    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+        .background()
+        .saying("Shows that the leading proposer is up", "表明主提议者在线"),
+    MessageKind::new("Forward", Hue::Ink, Glyph::Square)
+        .saying("Hands a request on to the leading proposer", "把请求转给主提议者"),
+];
+
+impl ProtocolView for Paxos {
+    fn cluster(&self) -> ClusterInfo {
+        let ids = (0..self.nodes()).map(NodeId);
+        // Messages of the distinguished-proposer option only where it is on.
+        let kinds = if self.distinguished { KINDS.len() } else { KINDS.len() - 2 };
+        ClusterInfo {
+            nodes: ids.map(|id| self.cast_node(id)).collect(),
+            links: self.talking_pairs(),
+            message_kinds: KINDS[..kinds].to_vec(),
+            params: param_texts(Paxos::PARAMS, words::param),
+            properties: words::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.proposer_ids().collect(),
+            requests: requests::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Prepare(_) => 0,
+            Message::Promise(..) => 1,
+            Message::Accept(_) => 2,
+            Message::Accepted(_) => 3,
+            Message::Reject { .. } => 4,
+            Message::Learned(_) => 5,
+            Message::Alive => 6,
+            Message::Forward(_) => 7,
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        match state {
+            Some(State::Proposer(proposer)) => self.proposer_look(proposer),
+            Some(State::Acceptor(acceptor)) => NodeAppearance {
+                ring: Outline::Plain,
+                badge: acceptor.promised.map(promised),
+                caption: acceptor.accepted.map(value_chip),
+            },
+            Some(State::Learner(learner)) => NodeAppearance {
+                ring: Outline::Plain,
+                badge: None,
+                caption: learner.learned.map(|value| knows(value.as_str())),
+            },
+            // Down: what its disk holds, which is what it will come back with.
+            None if self.role(me) == Role::Acceptor => NodeAppearance {
+                ring: Outline::Plain,
+                badge: disk.promised.map(promised),
+                caption: disk.accepted.map(value_chip),
+            },
+            None => NodeAppearance { ring: Outline::Plain, badge: None, caption: None },
+        }
+    }
+
+    /// What was chosen is the answer, whoever proposed it.
+    fn operation(&self, request: &RequestText) -> Operation {
+        Operation { f: "propose", value: Edn::text(request) }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        let (en, zh) = match note {
+            Note::Accepts(Proposal { value, .. }) => {
+                (format!("accepts “{value}”"), format!("接受 “{value}”"))
+            }
+            Note::Proposes(Proposal { value, .. }) => {
+                (format!("proposes “{value}”, its own value"), format!("提出自己的值 “{value}”"))
+            }
+            Note::Adopts(Proposal { value, .. }) => (
+                format!("proposes “{value}”, which was accepted before"),
+                format!("提出先前已被接受的 “{value}”"),
+            ),
+            Note::ProposesMore(Proposal { value, .. }) => (
+                format!("proposes “{value}” in the same round"),
+                format!("在同一轮中又提出 “{value}”"),
+            ),
+            Note::Learns(value) => (format!("learns “{value}”"), format!("得知 “{value}”")),
+            Note::Promises(ballot) => {
+                let LocalizedText { en, zh } = round_of(*ballot);
+                (format!("promises {en}"), format!("承诺 {zh}"))
+            }
+            Note::Refuses { ballot, promised } => {
+                let (refused, later) = (round_of(*ballot), round_of(*promised));
+                (
+                    format!("refuses {}, for it has promised {}", refused.en, later.en),
+                    format!("拒绝 {}，因为已承诺 {}", refused.zh, later.zh),
+                )
+            }
+            Note::GivesUp { ballot, promised } => {
+                let (left, later) = (round_of(*ballot), round_of(*promised));
+                (
+                    format!("gives up {}, for {} is promised", left.en, later.en),
+                    format!("放弃 {}，已有承诺 {}", left.zh, later.zh),
+                )
+            }
+            Note::TimesOut(ballot) => {
+                let LocalizedText { en, zh } = round_of(*ballot);
+                (
+                    format!("gives up {en}, no quorum answered"),
+                    format!("放弃 {zh}，未得到法定人数的答复"),
+                )
+            }
+            Note::Leads => (note.to_string(), String::from("自认为是主提议者")),
+            Note::Follows(node) => (note.to_string(), format!("跟随 P{}", node.0 + 1)),
+        };
+        LocalizedText { en, zh }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        let zh = match finding {
+            Finding::Chosen(Proposal { ballot, value }) => {
+                let LocalizedText { en, zh } = round_of(*ballot);
+                return LocalizedText::new(
+                    format!("“{value}” is chosen in {en}"),
+                    format!("“{value}” 在 {zh}被选定"),
+                );
+            }
+            // Acceptors may hold the second one only.
+            Finding::TwoChosen { first, second } => {
+                return LocalizedText::new(
+                    format!("“{first}” was chosen, and now “{second}” is, too"),
+                    format!("先选定了 “{first}”，现在又选定了 “{second}”"),
+                );
+            }
+            Finding::NoLongerAlone { first, second } => {
+                format!("先选定了 “{first}”，后来又选定 “{second}”")
+            }
+            Finding::NeverAsked(value) => format!("选定了 “{value}”，但没有客户端请求过它"),
+            Finding::Forgotten { value, holders, needed } => {
+                format!("“{value}” 曾被选定，需要 {needed} 个接受者持有，现在只有 {holders} 个")
+            }
+            Finding::Learned { who, value } => format!("{who} 得知 “{value}”"),
+            Finding::LearnedUnchosen { who, value } => {
+                format!("{who} 得知 “{value}”，但它并未被选定")
+            }
+            Finding::LearnedTwo { who, first, second } => {
+                format!("{who} 先得知 “{first}”，后又得知 “{second}”")
+            }
+        };
+        LocalizedText { en: finding.to_string(), zh }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<Paxos>, goal: Goal) -> LocalizedText {
+        let (en, zh) = match goal {
+            Goal::Idle => (String::from("nobody has asked yet"), String::from("尚无请求")),
+            Goal::Reached => (String::from("a value is chosen"), String::from("已选定一个值")),
+            Goal::Possible => (
+                String::from("a majority is up and connected, yet nothing is chosen"),
+                String::from("多数派在线且互通，但尚未选定任何值"),
+            ),
+            Goal::Impossible => match best_reach(self, world) {
+                Some(reach) => {
+                    let majority = self.majority();
+                    (
+                        format!(
+                            "a majority is {majority} acceptors, but a proposer reaches {reach}, \
+                             so no majority can choose its value"
+                        ),
+                        format!(
+                            "多数派需要 {majority} 个接受者，提议者只能联系到 {reach} 个，\
+                             所以没有多数派能选定它的值"
+                        ),
+                    )
+                }
+                None => (
+                    String::from("no running proposer wants anything"),
+                    String::from("没有运行中的提议者在提出值"),
+                ),
+            },
+        };
+        LocalizedText { en, zh }
+    }
+}
+
+impl Paxos {
+    fn cast_node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue) = match self.role(id) {
+            Role::Proposer => (words::PROPOSER, Hue::Green),
+            Role::Acceptor => (words::ACCEPTOR, Hue::Blue),
+            Role::Learner => (words::LEARNER, Hue::Orange),
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place: self.place(id) }
+    }
+
+    /// Proposers on the left, acceptors on an arc to the right (in columns when there are many),
+    /// learners at the far right.
+    fn place(&self, id: NodeId) -> (f32, f32) {
+        let right = if self.learners > 0 { 0.78 } else { 0.94 };
+        match self.role(id) {
+            Role::Proposer => (0.06, along(id.0, self.proposers)),
+            Role::Learner => (0.97, along(id.0 - self.proposers - self.acceptors, self.learners)),
+            Role::Acceptor => {
+                let index = id.0 - self.proposers;
+                let columns = self.acceptors.div_ceil(9).max(1);
+                let rows = self.acceptors.div_ceil(columns);
+                let (column, row) = (index / rows, index % rows);
+                let in_column = rows.min(self.acceptors - column * rows);
+                let y = along(row, in_column);
+                let bulge = 1.0 - (2.0 * y - 1.0) * (2.0 * y - 1.0);
+                let left = if columns > 1 { 0.3 } else { right - 0.16 };
+                let step = if columns > 1 { (right - left) / (columns - 1) as f32 } else { 0.0 };
+                let arc = if columns > 1 { 0.0 } else { 0.16 * bulge };
+                (left + step * column as f32 + arc, y)
+            }
+        }
+    }
+
+    /// The pairs that ever talk.
+    fn talking_pairs(&self) -> Vec<(NodeId, NodeId)> {
+        let to = |node: NodeId, others: Vec<NodeId>| others.into_iter().map(move |o| (node, o));
+        let proposers: Vec<NodeId> = self.proposer_ids().collect();
+        let acceptors: Vec<NodeId> = self.acceptor_ids().collect();
+        let learners: Vec<NodeId> = self.learner_ids().collect();
+        let mut pairs: Vec<(NodeId, NodeId)> =
+            proposers.iter().flat_map(|p| to(*p, acceptors.clone())).collect();
+        pairs.extend(acceptors.iter().flat_map(|a| to(*a, learners.clone())));
+        pairs.extend(proposers.windows(2).map(|pair| (pair[0], pair[1])));
+        pairs
+    }
+
+    fn proposer_look(&self, proposer: &Proposer) -> NodeAppearance {
+        let ring = match proposer.phase {
+            Phase::Preparing { .. } => Outline::Dashed,
+            Phase::Accepting { .. } => Outline::Double,
+            Phase::Idle | Phase::BackingOff => Outline::Plain,
+        };
+        let badge = proposer
+            .ballot()
+            .map(|ballot| NodeBadge::explained(LocalizedText::same(ballot), round_of(ballot)));
+        let says = |en: &str, zh: &str, value: &str| {
+            let text = LocalizedText::new(format!("{en} “{value}”"), format!("{zh} “{value}”"));
+            Some(Caption { text, chip: false })
+        };
+        let caption = match (proposer.learner.learned, &proposer.phase, proposer.wishes.first()) {
+            (Some(value), ..) => Some(knows(value.as_str())),
+            (None, Phase::Accepting { proposal }, _) => {
+                says("proposes", "提出", proposal.value.as_str())
+            }
+            (None, _, Some(wish)) => says("wants", "想要", wish.value.as_str()),
+            (None, _, None) => None,
+        };
+        NodeAppearance { ring, badge, caption }
+    }
+}
+
+/// The name of a round. Where there is no room for it, `1·P2` is round 1 of P2.
+fn round_of(ballot: Ballot) -> LocalizedText {
+    let (round, proposer) = (ballot.round, ballot.proposer.0 + 1);
+    LocalizedText::new(
+        format!("round {round} of P{proposer}"),
+        format!("P{proposer} 的第 {round} 轮"),
+    )
+}
+
+fn promised(ballot: Ballot) -> NodeBadge {
+    let LocalizedText { en, zh } = round_of(ballot);
+    let meaning = LocalizedText::new(
+        format!("has promised to refuse what comes before {en}"),
+        format!("已承诺拒绝早于{zh}的提案"),
+    );
+    NodeBadge::explained(LocalizedText::same(ballot), meaning)
+}
+
+fn value_chip(proposal: Proposal) -> Caption {
+    let text = format!("“{}”", proposal.value);
+    Caption { text: LocalizedText { en: text.clone(), zh: text }, chip: true }
+}
+
+fn knows(value: &str) -> Caption {
+    let (en, zh) = (format!("knows “{value}”"), format!("已知 “{value}”"));
+    Caption { text: LocalizedText { en, zh }, chip: true }
+}
+
+#[cfg(test)]
+mod tests {
+    use splitbrain_sim::params::Params;
+    use splitbrain_sim::protocol::Configured;
+
+    use super::*;
+
+    fn paxos(sizes: [(&str, u16); 3]) -> Paxos {
+        let mut params = Params::default();
+        for (key, count) in sizes {
+            params.set(Paxos::PARAMS, key, &count.to_string()).expect("a size in its range");
+        }
+        Paxos::from_params(&params).expect("sizes that go together")
+    }
+
+    /// In a picture of 16 : 9, in heights.
+    fn apart(a: (f32, f32), b: (f32, f32)) -> f32 {
+        ((a.0 - b.0) * 16.0 / 9.0).hypot(a.1 - b.1)
+    }
+
+    #[test]
+    fn nodes_keep_apart_in_clusters_of_every_size() {
+        for (p, l) in [(1, 0), (2, 1), (5, 0), (5, 5)] {
+            for n in 1..=99 {
+                let cluster = paxos([("p", p), ("n", n), ("l", l)]).cluster();
+                for (index, node) in cluster.nodes.iter().enumerate() {
+                    let inside = |x: f32| (0.0..=1.0).contains(&x);
+                    assert!(inside(node.place.0) && inside(node.place.1), "{}", node.name);
+                    for other in &cluster.nodes[..index] {
+                        let gap = apart(node.place, other.place);
+                        let pair = format!("{} and {}", node.name, other.name);
+                        assert!(gap > 0.08, "p={p} n={n} l={l}: {pair} are {gap} apart");
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,226 @@
+//! The log of a server, and what stands in it.
+
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+use crate::raft::{Members, Snapshot};
+use crate::replicated_log::{self, Command, LogEntry};
+
+/// Entries that a log's text shows; of a longer log it shows the last ones.
+const SHOWN_MAX: u32 = 8;
+
+/// All entries from the first one on.
+pub type Entries = replicated_log::Log<Entry>;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Entry {
+    /// The term of the leader that has created it.
+    pub term: u32,
+    pub content: Content,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Content {
+    /// With this a leader begins.
+    Noop,
+    Command(Command),
+    /// From here on these servers decide.
+    Members(Members),
+}
+
+/// An entry's term and index. The higher one is newer: the term counts first. Before the first
+/// entry stands index 0 of term 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Position {
+    pub term: u32,
+    pub index: u32,
+}
+
+/// A server's log: the snapshot that stands for its first entries, if there is one, and the entries
+/// behind that.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Log {
+    /// With those that only the snapshot has. No server looks at them again; the observer does, as
+    /// it has to know what the snapshot should hold.
+    whole: Entries,
+    snapshot: Option<Arc<Snapshot>>,
+    /// The indexes of the configurations that it has, so that nobody has to search for them. The
+    /// first one may be the snapshot's.
+    members: Vec<(u32, Members)>,
+}
+
+impl Entries {
+    /// The position of the last entry.
+    pub fn end(&self) -> Position {
+        let term = self.last().map_or(0, |entry| entry.term);
+        Position { term, index: self.length() }
+    }
+}
+
+impl Log {
+    pub fn whole(&self) -> &Entries {
+        &self.whole
+    }
+
+    pub fn snapshot(&self) -> Option<&Snapshot> {
+        self.snapshot.as_deref()
+    }
+
+    /// The last entry that the snapshot covers.
+    pub fn start(&self) -> Position {
+        self.snapshot().map_or(Position::default(), |snapshot| snapshot.end)
+    }
+
+    /// The position of the last entry.
+    pub fn end(&self) -> Position {
+        self.whole.end()
+    }
+
+    /// The index of the last entry.
+    pub fn length(&self) -> u32 {
+        self.whole.length()
+    }
+
+    pub fn push(&mut self, entry: Entry) {
+        self.whole.push(entry);
+        if let Content::Members(members) = entry.content {
+            self.members.push((self.length(), members));
+        }
+    }
+
+    /// The last configuration and its index; `None` if the first one is still in force.
+    pub fn members(&self) -> Option<(u32, Members)> {
+        self.members.last().copied()
+    }
+
+    /// The entries behind the snapshot with their indexes, the newest first.
+    pub fn newest_first(&self) -> impl Iterator<Item = (u32, &Entry)> {
+        let start = self.start().index;
+        self.whole.newest_first().take_while(move |(index, _)| *index > start)
+    }
+
+    /// The entries behind this index that it still has.
+    pub fn after(&self, index: u32) -> Vec<Entry> {
+        self.whole.after(index.max(self.start().index))
+    }
+
+    /// The entries behind the first index, up to the second one.
+    pub fn between(&self, index: u32, last: u32) -> Vec<Entry> {
+        self.whole.up_to(last).after(index.max(self.start().index))
+    }
+
+    /// The term of the entry at this index, if the log knows it. Before the first one it is 0.
+    pub fn term_at(&self, index: u32) -> Option<u32> {
+        let start = self.start();
+        if index == start.index {
+            return Some(start.term);
+        }
+        let end = self.whole.up_to(index).end();
+        (index > start.index && end.index == index).then_some(end.term)
+    }
+
+    /// The last position not behind `limit.index` whose term is not above `limit.term`: there the
+    /// log may agree with another one that ends at `limit`. If only the snapshot has it, its index
+    /// is one within that.
+    pub fn last_not_above(&self, limit: Position) -> Position {
+        let start = self.start();
+        let entries = self.newest_first().map(|(index, it)| Position { term: it.term, index });
+        let mut positions = entries.chain([start]);
+        let found = positions.find(|at| at.index <= limit.index && at.term <= limit.term);
+        found.unwrap_or(Position { term: 0, index: start.index.saturating_sub(1) })
+    }
+
+    /// Removes the entries behind this index.
+    pub fn cut(&mut self, index: u32) {
+        let last = index.max(self.start().index);
+        self.whole = self.whole.up_to(last).clone();
+        self.members.retain(|(index, _)| *index <= last);
+    }
+
+    /// Lets the snapshot stand for the entries up to its end.
+    pub fn compact(&mut self, snapshot: Snapshot) {
+        let covered = self.members.partition_point(|(index, _)| *index <= snapshot.end.index);
+        self.members.drain(..covered.saturating_sub(1));
+        self.snapshot = Some(Arc::new(snapshot));
+    }
+
+    /// The snapshot alone, with nothing behind it.
+    pub fn beginning(&self) -> Log {
+        let mut log = self.clone();
+        log.cut(0);
+        log
+    }
+}
+
+impl LogEntry for Entry {
+    fn command(&self) -> Option<Command> {
+        match self.content {
+            Content::Command(command) => Some(command),
+            Content::Noop | Content::Members(_) => None,
+        }
+    }
+}
+
+impl FromIterator<Entry> for Log {
+    fn from_iter<I: IntoIterator<Item = Entry>>(entries: I) -> Log {
+        let mut log = Log::default();
+        entries.into_iter().for_each(|entry| log.push(entry));
+        log
+    }
+}
+
+/// A log without a snapshot has the fingerprint of its entries: hashes of runs are made of it.
+impl Hash for Log {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.whole.hash(state);
+        if let Some(snapshot) = &self.snapshot {
+            snapshot.hash(state);
+        }
+    }
+}
+
+impl fmt::Debug for Log {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_list().entries(self.after(0)).finish()
+    }
+}
+
+impl fmt::Display for Position {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}@{}", self.index, self.term)
+    }
+}
+
+impl fmt::Display for Entry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.content {
+            Content::Command(command) => command.fmt(f),
+            Content::Noop => f.write_str("no-op"),
+            Content::Members(members) => members.fmt(f),
+        }
+    }
+}
+
+/// Entries as people read them, each with its position: `2@1 x=1, 3@1 x=2`.
+pub fn entries_text(entries: &[Entry], first_index: u32) -> String {
+    let text = |(index, entry): (u32, &Entry)| {
+        let position = Position { term: entry.term, index };
+        format!("{position} {entry}")
+    };
+    (first_index..).zip(entries).map(text).collect::<Vec<_>>().join(", ")
+}
+
+impl fmt::Display for Log {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let start = self.start().index;
+        let first = self.length().saturating_sub(SHOWN_MAX).max(start);
+        match (self.length() - start, first - start) {
+            (0, _) if start > 0 => return f.write_str("nothing more"),
+            (0, _) => return f.write_str("nothing"),
+            (_, 0) => {}
+            (_, hidden) => write!(f, "{hidden} entries, then ")?,
+        }
+        f.write_str(&entries_text(&self.after(first), first + 1))
+    }
+}

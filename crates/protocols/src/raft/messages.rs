@@ -1,0 +1,323 @@
+//! Messages, timers, notes, and what is on disk.
+
+use std::fmt;
+
+use crate::raft::{
+    ClientMessage, ClientNote, Entry, Log, Members, Position, ServerId, Servers, entries_text,
+};
+
+/// Entries that a message's text shows.
+const ENTRIES_SHOWN_MAX: usize = 3;
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Message {
+    Client(ClientMessage),
+    /// A candidate wants to lead this term, and its log ends here.
+    RequestVote {
+        term: u32,
+        campaign: Campaign,
+        end: Position,
+    },
+    Vote {
+        term: u32,
+        is_pre_vote: bool,
+        is_granted: bool,
+    },
+    AppendEntries(AppendEntries),
+    /// The answer to `AppendEntries`.
+    Appended {
+        term: u32,
+        round: u32,
+        result: AppendResult,
+    },
+    /// For a follower that lacks entries which only the leader's snapshot has: the beginning of the
+    /// leader's log. The answer is that to `AppendEntries`.
+    InstallSnapshot {
+        term: u32,
+        log: Log,
+        round: u32,
+    },
+    /// The leader of this term wants the receiver to lead in its place.
+    TimeoutNow {
+        term: u32,
+    },
+}
+
+/// Why a server asks for votes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Campaign {
+    Election,
+    /// It only asks whether it would get the vote.
+    PreVote,
+    /// The leader wants it to lead.
+    Transfer,
+}
+
+/// A leader's entries for a follower. Without any it is a heartbeat.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct AppendEntries {
+    pub term: u32,
+    /// The position of the entry before them.
+    pub previous: Position,
+    pub entries: Vec<Entry>,
+    /// The leader's commit index.
+    pub commit: u32,
+    /// It grows with every read that the leader has to confirm.
+    pub round: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum AppendResult {
+    /// The follower's log is the leader's up to this index.
+    Matches(u32),
+    /// The follower does not have the entry before, at index `previous`. Its log may agree with the
+    /// leader's up to `hint`.
+    Refused { previous: u32, hint: Position },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// A server has heard nothing from a leader.
+    Election,
+    /// The leader tells its followers that it is there.
+    Heartbeat,
+    /// A client asks again.
+    Retry,
+}
+
+/// Why a server refuses its vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Refusal {
+    /// Its own term is that late.
+    TermHasBegun(u32),
+    HasVoted(ServerId),
+    /// The candidate's log is older than its own.
+    OlderLog,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Note {
+    /// A server has not heard its leader for an election time-out.
+    MissesLeader(ServerId),
+    /// A server asks whether it could win this term.
+    AsksFirst {
+        term: u32,
+    },
+    RunsFor {
+        term: u32,
+    },
+    VotesFor {
+        candidate: ServerId,
+        term: u32,
+    },
+    RefusesVote(Refusal),
+    /// A server does not listen to a candidate, because it hears a leader.
+    HearsLeader(ServerId),
+    Leads {
+        term: u32,
+    },
+    StepsDown {
+        term: u32,
+    },
+    /// A leader has not heard a majority for an election time-out.
+    LosesMajority,
+    /// A follower does not have the entry before those that it gets.
+    Lacks(Position),
+    /// A leader's term is over.
+    RefusesTerm {
+        term: u32,
+    },
+    /// A follower removes an entry that conflicts with the leader's.
+    Removes(Position),
+    Commits {
+        index: u32,
+    },
+    Client(ClientNote),
+    /// The log up to here becomes a snapshot.
+    Compacts(Position),
+    /// A follower takes over the leader's snapshot in place of its log.
+    Installs(Position),
+    /// A leader wants this server to lead.
+    HandsOver(ServerId),
+    /// It refuses a write, because this server is to lead.
+    TakesNoWrites(ServerId),
+    /// The server that was to lead does not take over.
+    KeepsLeading,
+    /// A leader appends a configuration.
+    Changes(Members),
+    /// A new server gets the log before it counts.
+    Teaches(ServerId),
+    /// It has led until its removal was committed.
+    Leaves,
+    /// It neither runs nor votes, as it is no member.
+    IsNoMember,
+    /// It does not run, as it has no vote.
+    OnlyLearns,
+    /// A leader answers a read at once, as nobody else can lead yet.
+    HasLease,
+    /// A server may have heard a leader before it restarted, and does not vote yet.
+    HasRestarted,
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Record {
+    #[default]
+    Empty,
+    /// How often the client has started. Answers to an earlier session are not for a later one.
+    Client {
+        starts: u16,
+    },
+    Server {
+        term: u32,
+        voted_for: Option<ServerId>,
+        log: Log,
+    },
+}
+
+impl Record {
+    /// A server's log; a client has none.
+    pub fn log(&self) -> Option<&Log> {
+        match self {
+            Record::Server { log, .. } => Some(log),
+            _ => None,
+        }
+    }
+}
+
+impl Message {
+    /// The follower's log is the leader's up to this index.
+    pub fn matches(term: u32, round: u32, index: u32) -> Message {
+        Message::Appended { term, round, result: AppendResult::Matches(index) }
+    }
+}
+
+impl From<ClientMessage> for Message {
+    fn from(message: ClientMessage) -> Message {
+        Message::Client(message)
+    }
+}
+
+impl From<ClientNote> for Note {
+    fn from(note: ClientNote) -> Note {
+        Note::Client(note)
+    }
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Message::Client(message) => message.fmt(f),
+            Message::RequestVote { term, campaign, end } => {
+                let name = if *campaign == Campaign::PreVote { "PreVote" } else { "RequestVote" };
+                write!(f, "{name} · log ends at {end} · term {term}")?;
+                if *campaign == Campaign::Transfer {
+                    f.write_str(" · for the leader")?;
+                }
+                Ok(())
+            }
+            Message::Vote { term, is_pre_vote, is_granted } => {
+                let name = if *is_pre_vote { "Would vote" } else { "Vote" };
+                let answer = if *is_granted { "yes" } else { "no" };
+                write!(f, "{name} {answer} · term {term}")
+            }
+            Message::AppendEntries(append) => append.fmt(f),
+            Message::Appended { term, result, .. } => match result {
+                AppendResult::Matches(index) => write!(f, "Appended up to {index} · term {term}"),
+                AppendResult::Refused { previous, .. } => {
+                    write!(f, "Refused · after {previous} · term {term}")
+                }
+            },
+            Message::InstallSnapshot { term, log, .. } => {
+                f.write_str("InstallSnapshot")?;
+                if let Some(snapshot) = log.snapshot() {
+                    write!(f, " up to {snapshot}")?;
+                }
+                write!(f, " · term {term}")
+            }
+            Message::TimeoutNow { term } => write!(f, "TimeoutNow · term {term}"),
+        }
+    }
+}
+
+impl fmt::Display for AppendEntries {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let AppendEntries { term, previous, entries, commit, .. } = self;
+        match entries.is_empty() {
+            true => f.write_str("Heartbeat")?,
+            false => {
+                let shown = &entries[..entries.len().min(ENTRIES_SHOWN_MAX)];
+                write!(f, "AppendEntries {}", entries_text(shown, previous.index + 1))?;
+                let hidden = entries.len() - shown.len();
+                if hidden > 0 {
+                    write!(f, " and {hidden} more")?;
+                }
+            }
+        }
+        write!(f, " · after {previous} · commit {commit} · term {term}")
+    }
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Timer::Election => "election",
+            Timer::Heartbeat => "heartbeat",
+            Timer::Retry => "retry",
+        })
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Refusal::TermHasBegun(term) => write!(f, "term {term} has begun"),
+            Refusal::HasVoted(candidate) => write!(f, "it has voted for {candidate}"),
+            Refusal::OlderLog => f.write_str("the candidate's log is older"),
+        }
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Note::MissesLeader(leader) => write!(f, "misses {leader}"),
+            Note::AsksFirst { term } => write!(f, "asks whether it could win term {term}"),
+            Note::RunsFor { term } => write!(f, "runs for leader of term {term}"),
+            Note::VotesFor { candidate, term } => {
+                write!(f, "votes for {candidate} in term {term}")
+            }
+            Note::RefusesVote(why) => write!(f, "refuses its vote: {why}"),
+            Note::HearsLeader(leader) => write!(f, "ignores the candidate: it hears {leader}"),
+            Note::Leads { term } => write!(f, "leads term {term}"),
+            Note::StepsDown { term } => write!(f, "steps down, term {term} has begun"),
+            Note::LosesMajority => f.write_str("hears no majority, and steps down"),
+            Note::Lacks(position) => write!(f, "does not have {position}"),
+            Note::RefusesTerm { term } => {
+                write!(f, "refuses the leader of term {term}, it is over")
+            }
+            Note::Removes(position) => write!(f, "removes {position}"),
+            Note::Commits { index } => write!(f, "commits up to {index}"),
+            Note::Client(note) => note.fmt(f),
+            Note::Compacts(end) => write!(f, "compacts its log up to {end}"),
+            Note::Installs(end) => write!(f, "takes over the snapshot up to {end}"),
+            Note::HandsOver(to) => write!(f, "wants {to} to lead"),
+            Note::TakesNoWrites(to) => write!(f, "takes no writes: {to} is to lead"),
+            Note::Changes(members) => {
+                let deciding = Members { learners: Servers::NONE, ..*members };
+                write!(f, "wants {deciding} to decide")?;
+                match members.learners.is_empty() {
+                    true => Ok(()),
+                    false => write!(f, ", and {} to learn", members.learners),
+                }
+            }
+            Note::Teaches(server) => write!(f, "brings {server} up to date before it counts"),
+            Note::Leaves => f.write_str("is no member any more, and steps down"),
+            Note::IsNoMember => f.write_str("is no member by its own log"),
+            Note::OnlyLearns => f.write_str("only learns, and does not run"),
+            Note::HasLease => f.write_str("has a lease, and asks nobody"),
+            Note::HasRestarted => f.write_str("does not vote so soon after a restart"),
+            Note::KeepsLeading => f.write_str("leads on: nobody has taken over"),
+        }
+    }
+}

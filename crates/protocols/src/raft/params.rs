@@ -1,0 +1,250 @@
+//! The parameters: sizes, and the rules that may be broken.
+
+use splitbrain_sim::params::{ParamError, ParamSpec, Params};
+use splitbrain_sim::protocol::Configured;
+
+use crate::raft::{FirstLogs, Members, Raft, Servers};
+
+/// How a server keeps to its vote.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Vote {
+    Once,
+    /// The vote is not on disk.
+    Forgotten,
+    /// A candidate that follows the leader of its own term may vote again.
+    Reset,
+    /// Only servers vote that are members by their own logs.
+    Members,
+}
+
+/// Up to where servers take entries for committed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Commit {
+    /// A leader counts copies only for entries of its own term.
+    OwnTerm,
+    /// It counts them for every entry.
+    Counted,
+    /// A follower commits whatever is in its log, up to the leader's commit index.
+    WholeLog,
+}
+
+/// How entries get to disk before they are acknowledged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Store {
+    Forced,
+    Lazy,
+    Never,
+}
+
+/// How a read is answered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Reads {
+    /// By the leader, when a majority has answered a heartbeat that was sent after the read came.
+    Index,
+    /// As a command in the log.
+    Log,
+    /// By whoever takes itself for the leader, at once.
+    Local,
+    /// By any server, at once.
+    Follower,
+    /// As `Index`, but the leader need not have committed an entry of its term.
+    Early,
+    /// As `Index`, but a read outlives the term in which it came.
+    Survive,
+    /// As `Index`, but the answer to an older heartbeat counts, too.
+    OldAnswers,
+    /// By the leader, at once, while its lease runs.
+    Lease,
+}
+
+/// What a snapshot is made of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Snapshots {
+    /// What is committed, with the term of the last entry and what is known of clients.
+    Whole,
+    /// All that is in the log, committed or not.
+    Uncommitted,
+    WithoutTerm,
+    WithoutSessions,
+}
+
+/// When a follower takes over the leader's snapshot in place of its log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Install {
+    /// Unless its log has the last entry that the snapshot covers.
+    UnlessKnown,
+    Always,
+    /// If its log is shorter. One that is longer stays, even if it conflicts.
+    IntoShorterLogs,
+}
+
+/// When a leader may change the members.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Changes {
+    /// When the last change is committed, and an entry of its own term. It changes one server at a
+    /// time, or several by joint consensus.
+    Safe,
+    /// Several servers at a time, without joint consensus.
+    Any,
+    /// Before the last change is committed.
+    Overlap,
+    /// Before it has committed an entry of its own term: the rules as first published.
+    BeforeFirstCommit,
+}
+
+/// How many members elect a leader or commit an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Enough {
+    Majority,
+    One,
+    Half,
+}
+
+/// Who decides while several servers are changed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Joint {
+    /// A majority of those before and one of those after.
+    Both,
+    /// Only those after.
+    New,
+    /// Both, but the leader does not wait until that is committed.
+    LeftEarly,
+}
+
+pub const PARAMS: [ParamSpec; 30] = [
+    ParamSpec::number("clients", 1, 5, "2"),
+    ParamSpec::number("n", 1, 9, "3"),
+    ParamSpec::rule("vote", &["once", "forget", "reset", "members"], "once"),
+    ParamSpec::rule("newer", &["on", "off"], "on"),
+    ParamSpec::rule("majority", &["most", "one", "half"], "most"),
+    ParamSpec::rule("match", &["on", "off"], "on"),
+    ParamSpec::rule("cut", &["conflict", "always"], "conflict"),
+    ParamSpec::rule("commit", &["own", "counted", "last"], "own"),
+    ParamSpec::rule("store", &["forced", "lazy", "none"], "forced"),
+    ParamSpec::rule("acks", &["term", "any"], "term"),
+    ParamSpec::rule("noop", &["on", "off"], "on"),
+    ParamSpec::rule("timeouts", &["random", "fixed"], "random"),
+    ParamSpec::rule("quorum", &["on", "off"], "on"),
+    ParamSpec::rule("prevote", &["on", "off"], "on"),
+    ParamSpec::rule("sticky", &["on", "off"], "on"),
+    ParamSpec::rule(
+        "reads",
+        &["index", "log", "local", "follower", "early", "survive", "old", "lease"],
+        "index",
+    ),
+    ParamSpec::rule("sessions", &["on", "off"], "on"),
+    ParamSpec::number("compact", 0, 99, "0"),
+    ParamSpec::rule("snapshot", &["whole", "uncommitted", "noterm", "nosessions"], "whole"),
+    ParamSpec::rule("install", &["conflict", "always", "shorter"], "conflict"),
+    ParamSpec::rule("transfer", &["ready", "early", "lease"], "ready"),
+    ParamSpec::number("members", 0, 9, "0"),
+    ParamSpec::rule("change", &["safe", "any", "overlap", "2015"], "safe"),
+    ParamSpec::rule("joint", &["both", "new", "early"], "both"),
+    ParamSpec::rule("catchup", &["on", "off"], "on"),
+    ParamSpec::rule("removed", &["leads", "leaves"], "leads"),
+    ParamSpec::number("lease", 1, 300, "135"),
+    ParamSpec::variant("hints", &["on", "off"], "on"),
+    ParamSpec::variant("batch", &["all", "1"], "all"),
+    ParamSpec::variant("logs", &["empty", "figure7", "quiz"], "empty"),
+];
+
+/// What the values of the rules stand for.
+const ENOUGH: [(&str, Enough); 3] =
+    [("most", Enough::Majority), ("one", Enough::One), ("half", Enough::Half)];
+const VOTE: [(&str, Vote); 4] = [
+    ("once", Vote::Once),
+    ("forget", Vote::Forgotten),
+    ("reset", Vote::Reset),
+    ("members", Vote::Members),
+];
+const COMMIT: [(&str, Commit); 3] =
+    [("own", Commit::OwnTerm), ("counted", Commit::Counted), ("last", Commit::WholeLog)];
+const STORE: [(&str, Store); 3] =
+    [("forced", Store::Forced), ("lazy", Store::Lazy), ("none", Store::Never)];
+const READS: [(&str, Reads); 8] = [
+    ("index", Reads::Index),
+    ("log", Reads::Log),
+    ("local", Reads::Local),
+    ("follower", Reads::Follower),
+    ("early", Reads::Early),
+    ("survive", Reads::Survive),
+    ("old", Reads::OldAnswers),
+    ("lease", Reads::Lease),
+];
+const SNAPSHOTS: [(&str, Snapshots); 4] = [
+    ("whole", Snapshots::Whole),
+    ("uncommitted", Snapshots::Uncommitted),
+    ("noterm", Snapshots::WithoutTerm),
+    ("nosessions", Snapshots::WithoutSessions),
+];
+const INSTALL: [(&str, Install); 3] = [
+    ("conflict", Install::UnlessKnown),
+    ("always", Install::Always),
+    ("shorter", Install::IntoShorterLogs),
+];
+const CHANGES: [(&str, Changes); 4] = [
+    ("safe", Changes::Safe),
+    ("any", Changes::Any),
+    ("overlap", Changes::Overlap),
+    ("2015", Changes::BeforeFirstCommit),
+];
+const JOINT: [(&str, Joint); 3] =
+    [("both", Joint::Both), ("new", Joint::New), ("early", Joint::LeftEarly)];
+
+const LOGS: [(&str, FirstLogs); 3] =
+    [("empty", FirstLogs::Empty), ("figure7", FirstLogs::Figure7), ("quiz", FirstLogs::Quiz)];
+
+impl Configured for Raft {
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+
+    fn from_params(params: &Params) -> Result<Raft, ParamError> {
+        let values = params.values(Raft::PARAMS);
+        let servers = values.number("n") as u16;
+        let members = values.number("members") as u16;
+        if members > servers {
+            let message = format!("members is {members}, but n gives only {servers} servers");
+            return Err(ParamError::Together { message });
+        }
+        let members = if members == 0 { servers } else { members };
+        let first_logs = values.choice("logs", &LOGS);
+        let logs = first_logs.terms().len();
+        if logs > 0 && usize::from(servers) != logs {
+            let name = if first_logs == FirstLogs::Figure7 { "figure7" } else { "quiz" };
+            let message = format!("logs is {name}, which has {logs} servers, but n is {servers}");
+            return Err(ParamError::Together { message });
+        }
+        Ok(Raft {
+            clients: values.number("clients") as u16,
+            servers,
+            enough: values.choice("majority", &ENOUGH),
+            vote: values.choice("vote", &VOTE),
+            compares_logs: values.is("newer", "on"),
+            checks_match: values.is("match", "on"),
+            cuts_always: values.is("cut", "always"),
+            commit: values.choice("commit", &COMMIT),
+            store: values.choice("store", &STORE),
+            takes_old_terms: values.is("acks", "any"),
+            has_noop: values.is("noop", "on"),
+            has_random_timeouts: values.is("timeouts", "random"),
+            checks_quorum: values.is("quorum", "on"),
+            has_pre_vote: values.is("prevote", "on"),
+            is_sticky: values.is("sticky", "on"),
+            reads: values.choice("reads", &READS),
+            has_sessions: values.is("sessions", "on"),
+            entries_max: Some(values.number("compact")).filter(|max| *max > 0),
+            snapshots: values.choice("snapshot", &SNAPSHOTS),
+            install: values.choice("install", &INSTALL),
+            waits_for_successor: !values.is("transfer", "early"),
+            keeps_lease: values.is("transfer", "lease"),
+            lease_us: u64::from(values.number("lease")) * 1_000,
+            first_members: Members::new(Servers::first(members)),
+            changes: values.choice("change", &CHANGES),
+            joint: values.choice("joint", &JOINT),
+            new_servers_learn: values.is("catchup", "on"),
+            leaves_at_once: values.is("removed", "leaves"),
+            gives_hints: values.is("hints", "on"),
+            sends_one: values.is("batch", "1"),
+            first_logs,
+        })
+    }
+}

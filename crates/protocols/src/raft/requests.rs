@@ -1,0 +1,90 @@
+//! What clients and servers are asked for, in the texts of links: [`commands`] at a client;
+//! `timeout`, `leads2`, `adds4`, `removes1`,
+//! `learns4`, `set134` and `set13l4` at a server.
+
+use std::fmt;
+
+use splitbrain_judge::session::Access;
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::request_text::RequestText;
+
+use crate::raft::{Change, Members, Raft, ReplicatedLog, ServerId, Servers};
+use crate::register_clients;
+use crate::replicated_log::commands;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Request {
+    /// For a client.
+    Access(Access),
+    /// For a server: its election time-out is over now.
+    TimeOut,
+    /// For the leader: another server shall lead.
+    Lead(ServerId),
+    /// For the leader: other servers shall be members.
+    Change(Change),
+}
+
+impl Request {
+    pub fn parse(raft: &Raft, node: NodeId, word: RequestText) -> Result<Request, String> {
+        if node.0 < raft.clients {
+            return commands::parse(word).map(Request::Access);
+        }
+        let text = word.as_str();
+        let server = |prefix: &str| {
+            let number: u16 = text.strip_prefix(prefix)?.parse().ok()?;
+            raft.server_ids().find(|id| id.0 + 1 == number && text == format!("{prefix}{number}"))
+        };
+        if text == "timeout" {
+            Ok(Request::TimeOut)
+        } else if let Some(to) = server("leads") {
+            Ok(Request::Lead(to))
+        } else if let Some(added) = server("adds") {
+            Ok(Request::Change(Change::Add(added)))
+        } else if let Some(removed) = server("removes") {
+            Ok(Request::Change(Change::Remove(removed)))
+        } else if let Some(learner) = server("learns") {
+            Ok(Request::Change(Change::Learn(learner)))
+        } else if let Some(change) = text.strip_prefix("set").and_then(|it| arranged(raft, it)) {
+            Ok(Request::Change(change))
+        } else {
+            let (name, last) = (raft.name(node), raft.servers);
+            Err(format!(
+                "{name} is a server: it can be asked for \"timeout\" (run for leader now), \
+                 \"leads{last}\" (let S{last} lead), \"adds{last}\", \"removes{last}\", \
+                 \"learns{last}\" (get the log without a vote), \"set1{last}\" (make S1 and \
+                 S{last} the members) and \"set1l{last}\" (S1 votes, S{last} learns), not for \
+                 \"{text}\""
+            ))
+        }
+    }
+}
+
+/// `12` has the numbers of all voters; in `12l3` S3 is a learner.
+fn arranged(raft: &Raft, digits: &str) -> Option<Change> {
+    let Some((voters, learners)) = digits.split_once('l') else {
+        return listed(raft, digits).map(Change::Set);
+    };
+    let (voters, learners) = (listed(raft, voters)?, listed(raft, learners)?);
+    let members = Members { learners, ..Members::new(voters) };
+    (voters.shared(learners) == 0).then_some(Change::Arrange(members))
+}
+
+/// The servers with these numbers, of which each is a digit, in their order.
+fn listed(raft: &Raft, digits: &str) -> Option<Servers> {
+    let number = |id: ServerId| (id.0 + 1).to_string();
+    let found = raft.server_ids().filter(|id| digits.contains(&number(*id)));
+    let servers: Vec<ServerId> = found.collect();
+    let is_exact = servers.iter().copied().map(number).collect::<String>() == digits;
+    (is_exact && !servers.is_empty()).then(|| servers.into_iter().collect())
+}
+
+impl fmt::Display for Request {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Request::Access(access) => register_clients::Request(*access).fmt(f),
+            Request::TimeOut => f.write_str("time out"),
+            Request::Lead(to) => write!(f, "let {to} lead"),
+            Request::Change(change) => change.fmt(f),
+        }
+    }
+}

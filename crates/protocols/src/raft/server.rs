@@ -1,0 +1,197 @@
+//! The server: what it remembers, what it writes to disk, and what reaches it.
+
+use std::collections::BTreeSet;
+
+use splitbrain_sim::protocol::{Effect, Effects, NodeId, StateRows};
+
+use crate::raft::reads::Read;
+use crate::raft::{
+    Campaign, ClientMessage, FirstLogs, Leader, Log, Machine, Message, Note, Raft, Reads, Record,
+    ReplicatedLog, Request, ServerId, Store, Timer, Vote,
+};
+use crate::replicated_log::{LogServer, Stimulus};
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Server {
+    /// The newest term that the server has heard of.
+    pub term: u32,
+    pub voted_for: Option<ServerId>,
+    pub log: Log,
+    /// Entries up to this index are committed, and executed by the state machine.
+    pub commit: u32,
+    pub machine: Machine,
+    pub role: Role,
+    /// The leader that it has heard within the last election time-out; a leader hears itself.
+    pub hears: Option<ServerId>,
+    /// It has restarted within the last election time-out, and may have heard a leader before.
+    pub(super) is_new: bool,
+    /// Reads that wait until the leader is sure that it leads.
+    pub(super) reads: Vec<Read>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Role {
+    Follower,
+    /// It asks whether it could win the next term. These would vote for it.
+    PreCandidate(BTreeSet<ServerId>),
+    /// It runs for leader of its term. These have voted for it.
+    Candidate(BTreeSet<ServerId>),
+    Leader(Leader),
+}
+
+impl LogServer<Raft> for Server {
+    fn start(raft: &Raft, me: ServerId, disk: &Record, fx: &mut Effects<Raft>) -> Server {
+        let (term, voted_for, log) = match disk {
+            Record::Server { term, voted_for, log } => (*term, *voted_for, log.clone()),
+            _ => (raft.first_logs.term(), None, raft.first_logs.of(me)),
+        };
+        fx.set_timer(Timer::Election, raft.election_span());
+        let server = Server {
+            term,
+            voted_for,
+            commit: log.start().index,
+            machine: log.snapshot().map_or_else(Machine::default, |it| it.machine.clone()),
+            log,
+            role: Role::Follower,
+            hears: None,
+            is_new: raft.reads == Reads::Lease && *disk != Record::Empty,
+            reads: Vec::new(),
+        };
+        if raft.first_logs != FirstLogs::Empty && *disk == Record::Empty {
+            fx.write_forced(server.record(raft));
+        }
+        server
+    }
+
+    /// Rules 1 and 5: messages wait until all that has changed is on disk.
+    fn react(
+        &mut self,
+        raft: &Raft,
+        me: ServerId,
+        stimulus: Stimulus<Raft>,
+        fx: &mut Effects<Raft>,
+    ) {
+        let (term, voted_for, before) = (self.term, self.voted_for, self.record(raft));
+        match stimulus {
+            Stimulus::Message { from, message } => self.on_message(raft, me, from, message, fx),
+            Stimulus::Timer(Timer::Heartbeat) => self.on_heartbeat(raft, fx),
+            Stimulus::Timer(_) => self.on_silence(raft, me, fx),
+            Stimulus::Request(request) => self.on_request(raft, me, *request, fx),
+        }
+        self.compact(raft, fx);
+        let after = self.record(raft);
+        let is_log_alone = (term, voted_for) == (self.term, self.voted_for);
+        let write = (after != before).then(|| match raft.store {
+            Store::Lazy if is_log_alone => Effect::Write(after),
+            _ => Effect::Persist(after),
+        });
+        fx.write_before_sending(write);
+    }
+
+    fn rows(&self) -> StateRows {
+        let names = |servers: &BTreeSet<ServerId>| {
+            servers.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ")
+        };
+        let (role, own) = match &self.role {
+            Role::Follower => ("follower", self.hears.map(|it| ("leader", it.to_string()))),
+            Role::PreCandidate(votes) => ("pre-candidate", Some(("would vote", names(votes)))),
+            Role::Candidate(votes) => ("candidate", Some(("votes", names(votes)))),
+            Role::Leader(leader) => ("leader", Some(("match", leader.matches()))),
+        };
+        let mut rows = vec![("role", role.to_string())];
+        rows.extend(self.log.members().map(|(_, members)| ("members", members.to_string())));
+        rows.extend(own);
+        if let Role::Leader(Leader { transfer: Some(transfer), .. }) = &self.role {
+            rows.push(("hands over to", transfer.to.to_string()));
+        }
+        rows.push(("commit index", self.commit.to_string()));
+        rows
+    }
+}
+
+impl Server {
+    /// What has to be on disk.
+    fn record(&self, raft: &Raft) -> Record {
+        let voted_for = self.voted_for.filter(|_| raft.vote != Vote::Forgotten);
+        let log = if raft.store == Store::Never { Log::default() } else { self.log.clone() };
+        Record::Server { term: self.term, voted_for, log }
+    }
+
+    fn on_request(&mut self, raft: &Raft, me: ServerId, request: Request, fx: &mut Effects<Raft>) {
+        match request {
+            Request::TimeOut => self.on_time_out(raft, me, fx),
+            Request::Lead(to) => self.on_transfer(raft, to, fx),
+            Request::Change(change) => self.on_change(raft, change, fx),
+            Request::Access(_) => {}
+        }
+    }
+
+    fn on_message(
+        &mut self,
+        raft: &Raft,
+        me: ServerId,
+        from: NodeId,
+        message: &Message,
+        fx: &mut Effects<Raft>,
+    ) {
+        if let Message::Client(ClientMessage::Ask { operation, access }) = message {
+            return self.on_ask(raft, me, from, *operation, *access, fx);
+        }
+        let server = raft.server_of(from);
+        match message {
+            Message::RequestVote { .. }
+                if raft.vote == Vote::Members && !self.members(raft).voting().contains(me) =>
+            {
+                fx.note(Note::IsNoMember);
+            }
+            Message::RequestVote { campaign, .. }
+                if self.is_new && raft.is_sticky && *campaign != Campaign::Transfer =>
+            {
+                fx.note(Note::HasRestarted);
+            }
+            Message::RequestVote { term, campaign, end } => {
+                let is_granted = self.judge_candidate(raft, server, *term, *campaign, *end, fx);
+                let Some(is_granted) = is_granted else { return };
+                let is_pre_vote = *campaign == Campaign::PreVote;
+                let term = if is_pre_vote && is_granted { *term } else { self.term };
+                fx.send(from, Message::Vote { term, is_pre_vote, is_granted });
+            }
+            Message::Vote { term, is_pre_vote, is_granted } => {
+                self.on_vote(raft, me, server, *term, (*is_pre_vote, *is_granted), fx);
+            }
+            Message::AppendEntries(append) => {
+                if let Some(answer) = self.on_append(raft, server, append, fx) {
+                    fx.send(from, answer);
+                }
+            }
+            Message::InstallSnapshot { term, log, round } => {
+                let answer = self.on_install(raft, server, (*term, *round), log, fx);
+                answer.into_iter().for_each(|answer| fx.send(from, answer));
+            }
+            Message::TimeoutNow { term } => self.on_timeout_now(raft, me, *term, fx),
+            Message::Appended { term, round, result } => {
+                self.on_appended(raft, server, *term, *round, *result, fx);
+            }
+            _ => {}
+        }
+    }
+
+    /// Takes over a later term, in which it has not voted yet.
+    pub(super) fn begin_term(&mut self, raft: &Raft, term: u32, fx: &mut Effects<Raft>) {
+        (self.term, self.voted_for) = (term, None);
+        if let Role::Leader(_) = self.role {
+            fx.note(Note::StepsDown { term });
+        }
+        self.follow(raft, fx);
+    }
+
+    /// Becomes a follower that hears nobody yet.
+    pub(super) fn follow(&mut self, raft: &Raft, fx: &mut Effects<Raft>) {
+        if let Role::Leader(_) = self.role {
+            fx.cancel_timer(Timer::Heartbeat);
+            fx.set_timer(Timer::Election, raft.election_span());
+        }
+        (self.role, self.hears) = (Role::Follower, None);
+        self.forget_reads(raft);
+    }
+}

@@ -1,0 +1,213 @@
+//! Raft on the page: where its nodes stand, how they look, and its texts.
+
+mod administration;
+mod logs;
+mod requests;
+pub mod rules;
+pub mod text;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, Glyph, LocalizedText, MessageKind, NodeBadge, Outline,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_sim::fingerprint;
+use splitbrain_sim::protocol::{Goal, NodeId};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::raft::view::text as words;
+use crate::raft::{
+    AppendResult, Campaign, Entries, Finding, Message, Note, Position, Raft, Record, Refusal,
+    ReplicatedLog, Role, Server, State,
+};
+use crate::register_clients::view as clients;
+use crate::replicated_log::view as shared;
+
+const TERM: &StaticText = &StaticText::new("term", "任期");
+
+/// The kinds of messages between servers. Before them come those that clients send and get.
+const KINDS: [MessageKind; 10] = [
+    MessageKind::of_term("PreVote", TERM, Glyph::Ring)
+        .saying("Would you vote for me?", "你会投票给我吗？"),
+    MessageKind::of_term("Would vote", TERM, Glyph::Ring)
+        .saying("Yes or no. Nothing is promised", "会或不会，不作任何承诺"),
+    MessageKind::of_term("RequestVote", TERM, Glyph::Square)
+        .saying("A candidate wants to lead a new term", "候选人希望领导新的任期"),
+    MessageKind::of_term("Vote", TERM, Glyph::Square)
+        .saying("Yes or no. A server says yes once a term", "同意或拒绝；每个任期只同意一次"),
+    MessageKind::of_term("AppendEntries", TERM, Glyph::Square)
+        .saying("New entries for a follower’s log", "给跟随者日志的新条目"),
+    MessageKind::of_term("Heartbeat", TERM, Glyph::Ring)
+        .saying(
+            "AppendEntries without entries: the leader is there",
+            "不带条目的 AppendEntries：领导者还在",
+        )
+        .background(),
+    MessageKind::of_term("Appended", TERM, Glyph::Diamond)
+        .saying(
+            "The follower’s log agrees with the leader’s so far",
+            "跟随者的日志到此处与领导者一致",
+        )
+        .background(),
+    MessageKind::of_term("Refused", TERM, Glyph::Diamond)
+        .saying("The term is over, or the entry before is missing", "任期已结束，或缺少前一个条目"),
+    MessageKind::of_term("InstallSnapshot", TERM, Glyph::Diamond).saying(
+        "The leader’s state, for a follower that lacks entries long compacted",
+        "领导者的状态；跟随者缺少的条目早已被压缩",
+    ),
+    MessageKind::of_term("TimeoutNow", TERM, Glyph::Diamond)
+        .saying("The leader wants you to lead", "领导者希望由你来领导"),
+];
+
+impl ProtocolView for Raft {
+    fn cluster(&self) -> ClusterInfo {
+        let kinds = shared::KINDS.into_iter().chain(KINDS).collect();
+        let cluster = shared::cluster(self, kinds, &words::WORDS);
+        ClusterInfo { requests: requests::forms(self), ..cluster }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Client(message) => shared::kind(message),
+            Message::RequestVote { campaign: Campaign::PreVote, .. } => 4,
+            Message::RequestVote { .. } => 6,
+            Message::Vote { is_pre_vote, .. } => {
+                if *is_pre_vote {
+                    5
+                } else {
+                    7
+                }
+            }
+            Message::AppendEntries(append) => {
+                if append.entries.is_empty() {
+                    9
+                } else {
+                    8
+                }
+            }
+            Message::Appended { result: AppendResult::Matches(_), .. } => 10,
+            Message::Appended { result: AppendResult::Refused { .. }, .. } => 11,
+            Message::InstallSnapshot { .. } => 12,
+            Message::TimeoutNow { .. } => 13,
+        }
+    }
+
+    fn look(&self, me: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {
+        shared::look(state, |server| {
+            let ring = match server.role {
+                Role::Follower => Outline::Plain,
+                Role::PreCandidate(_) | Role::Candidate(_) => Outline::Dashed,
+                Role::Leader(_) => Outline::Double,
+            };
+            let term = server.term;
+            let (en, zh) = match server.voted_for {
+                Some(id) => (format!(", voted for {id}"), format!("，投票给了 {id}")),
+                None => Default::default(),
+            };
+            let badge = shared::badge(term, format!("term {term}{en}"), format!("任期 {term}{zh}"));
+            let voted_for = server.voted_for.map(|id| self.node_of(id)).filter(|node| *node != me);
+            let badge = badge.map(|badge| NodeBadge { voted_for, ..badge });
+            NodeAppearance { ring, badge, caption: caption(server) }
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Raft"),
+            order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
+        })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        Some(fingerprint::of(&(server.term, matches!(server.role, Role::Leader(_)))))
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
+        let server = state?.server()?;
+        let (leads, term) = (matches!(server.role, Role::Leader(_)), server.term);
+        let text = || LocalizedText::new(format!("leads term {term}"), format!("领导任期 {term}"));
+        Some(shared::holding(term, leads.then(text)))
+    }
+
+    fn logs(&self, world: &dyn WorldView<Raft>, committed: Option<&Finding>) -> Option<Logs> {
+        let committed = match committed {
+            Some(Finding::Committed(entries)) => entries.clone(),
+            _ => Entries::default(),
+        };
+        Some(logs::logs(self, world, &committed))
+    }
+
+    fn tells_commitment(&self, finding: &Finding) -> bool {
+        matches!(finding, Finding::Committed(_))
+    }
+
+    fn committed_origin(&self, finding: &Finding, index: u32) -> Option<Origin> {
+        let Finding::Committed(log) = finding else { return None };
+        log.get(index).map(shared::origin)
+    }
+
+    fn log_message(&self, message: &Message) -> LogMessage {
+        match message {
+            Message::Client(message) => shared::log_message(self, message),
+            Message::AppendEntries(append) => LogMessage::OfTerm(append.term),
+            Message::RequestVote { term, .. }
+            | Message::Vote { term, .. }
+            | Message::Appended { term, .. }
+            | Message::InstallSnapshot { term, .. }
+            | Message::TimeoutNow { term } => LogMessage::OfTerm(*term),
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        let en = match note {
+            Note::Lacks(Position { index, term }) => {
+                format!("notices that it has no entry {index} of term {term}")
+            }
+            // It may have voted in that term, and be asked once more whether it would.
+            Note::RefusesVote(Refusal::TermHasBegun(term)) => {
+                format!("says no: term {term} has begun already")
+            }
+            _ => note.to_string(),
+        };
+        LocalizedText { en, zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: words::finding_en(finding), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<Raft>, goal: Goal) -> LocalizedText {
+        shared::goal_text(goal)
+    }
+}
+
+/// What the state machine holds, and the members that the server goes by, once they have changed.
+fn caption(server: &Server) -> Option<Caption> {
+    let held = shared::held(&server.machine);
+    let Some((_, members)) = server.log.members() else { return held };
+    let members = members.to_string();
+    let text = match held {
+        Some(held) => LocalizedText {
+            en: format!("{members} · {}", held.text.en),
+            zh: format!("{members} · {}", held.text.zh),
+        },
+        None => LocalizedText::same(members),
+    };
+    Some(Caption { text, chip: true })
+}

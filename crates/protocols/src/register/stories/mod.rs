@@ -1,0 +1,66 @@
+//! Scenarios of the quorum register: two of three are enough, and what goes wrong without each
+//! rule.
+
+mod cart;
+mod challenges;
+mod quorums;
+mod readers;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_scenario::gallery::build;
+use splitbrain_scenario::gallery::{Entry, Gallery, Topic};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::params::Params;
+use splitbrain_sim::protocol::Configured;
+use splitbrain_sim::world::network::{LinkConfig, Network};
+
+use crate::register::QuorumRegister;
+
+impl Gallery for QuorumRegister {
+    const ID: &'static str = "register";
+    const HAS_CLIENTS: bool = true;
+    const ENTRIES: &'static [&'static [Entry]] = &[
+        &[quorums::FIRST, readers::READERS, quorums::SMALL, readers::CLOCK, cart::CART],
+        challenges::ENTRIES,
+    ];
+    const TOPIC: Topic = Topic {
+        question: StaticText::new("Copies that may disagree", "可能不一致的副本"),
+        answer: StaticText::new(
+            "Ask most of them, and write back what you read.",
+            "询问多数副本，并写回读到的值。",
+        ),
+        names: &[
+            "replication",
+            "复制",
+            "quorum",
+            "法定人数",
+            "ABD",
+            "linearizability",
+            "线性一致",
+            "consistency",
+            "一致性",
+        ],
+        path: &["register.first", "register.readers", "register.small", "register.clock"],
+    };
+
+    fn plain() -> Scenario {
+        build::plain("register", 150, &[(5, 0, "wx1"), (60, 1, "rx")])
+    }
+}
+
+const fn entry(id: &'static str, make: fn() -> Scenario) -> Entry {
+    Entry::story(id, "register", make)
+}
+
+fn params(list: &[(&str, &str)]) -> Params {
+    build::params(QuorumRegister::PARAMS, list)
+}
+
+fn set(scenario: &mut Scenario, key: &str, value: &str) {
+    build::set(scenario, QuorumRegister::PARAMS, key, value);
+}
+
+/// Every message takes 10 ms, so that only what a story delays is late.
+fn even_network() -> Network {
+    Network { default: LinkConfig::fixed(10_000), ..Network::default() }
+}

@@ -1,0 +1,171 @@
+//! The quorum register on the page: where its nodes stand, how they look, and its texts.
+
+pub mod text;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::operation::Value;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::register::view::text as words;
+use crate::register::{
+    Client, Content, Copy, Finding, Message, Note, Phase, QuorumRegister, Record, State,
+};
+use crate::register_clients::view::{self as clients, value_zh};
+use crate::register_clients::{key_name, value_text};
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 4] = [
+    MessageKind::new("Query", Hue::Ink, Glyph::Disc)
+        .called("询问")
+        .saying("Asks a replica for its copy", "向副本询问它的值"),
+    MessageKind::new("Value", Hue::Sky, Glyph::Ring)
+        .called("现有")
+        .saying("The replica’s copy, with its tag", "副本的值及其标签"),
+    MessageKind::new("Store", Hue::Pink, Glyph::Square)
+        .called("请保存")
+        .saying("Asks a replica to store this value", "请副本保存这个值"),
+    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+        .called("已保存")
+        .saying("The replica has it, or something newer, on disk", "副本已把它或更新的值写入磁盘"),
+];
+
+impl ProtocolView for QuorumRegister {
+    fn cluster(&self) -> ClusterInfo {
+        let replicas: Vec<NodeId> = self.replica_ids().collect();
+        let links = self.client_ids().flat_map(|client| {
+            replicas.iter().map(move |replica| (client, *replica)).collect::<Vec<_>>()
+        });
+        ClusterInfo {
+            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
+            links: links.collect(),
+            message_kinds: KINDS.to_vec(),
+            params: param_texts(QuorumRegister::PARAMS, words::param),
+            properties: clients::PROPERTIES.to_vec(),
+            protocol: words::PROTOCOL,
+            caveats: words::CAVEATS.to_vec(),
+            askable: self.client_ids().collect(),
+            requests: clients::forms(),
+            state_labels: words::STATE_LABELS,
+            unit: Unit::Ms,
+        }
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message.content {
+            Content::Query => 0,
+            Content::Value(_) => 1,
+            Content::Store(_) => 2,
+            Content::Stored => 3,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
+        let caption = match state {
+            Some(State::Client(client)) => client_caption(client),
+            Some(State::Replica(replica)) => copies_chip(&replica.copies),
+            None => copies_chip(&disk.copies),
+        };
+        NodeAppearance { ring: Outline::Plain, badge: None, caption }
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.workload.session),
+            State::Replica(_) => None,
+        }
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::new("Quorums", "法定人数"),
+            order: StaticText::new("enough replicas, no leader", "足够多的副本，没有领导者"),
+        })
+    }
+
+    fn holding(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
+        let copies = match state {
+            Some(State::Replica(replica)) => &replica.copies,
+            _ => &disk.copies,
+        };
+        let is_replica = !self.is_client(me);
+        is_replica.then(|| clients::held(copies.iter().map(|(key, copy)| (*key, copy.value))))?
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        let zh = match note {
+            Note::Keeps(value) => format!("保存 {}", value_zh(*value)),
+            Note::KeepsNewer(value) => format!("保留较新的 {}", value_zh(*value)),
+            Note::WritesBack(value) => format!("写回 {}", value_zh(*value)),
+            Note::Reads(value) => format!("读到 {}", value_zh(*value)),
+            Note::HasWritten(value) => format!("已写入 {}", value_zh(*value)),
+        };
+        LocalizedText { en: note.to_string(), zh }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        clients::finding(finding.0)
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<QuorumRegister>, goal: Goal) -> LocalizedText {
+        let (en, zh) = match goal {
+            Goal::Idle => ("nobody has asked yet", "尚无请求"),
+            Goal::Reached => ("every operation has ended", "所有操作都已结束"),
+            Goal::Possible => (
+                "a client waits, and reaches enough replicas",
+                "有客户端在等待，且能联系到足够的副本",
+            ),
+            Goal::Impossible => (
+                "a client waits, and reaches too few replicas",
+                "有客户端在等待，能联系到的副本不够",
+            ),
+        };
+        LocalizedText::new(en, zh)
+    }
+}
+
+impl QuorumRegister {
+    fn node(&self, id: NodeId) -> ClusterNode {
+        let (role, hue, place) = match self.is_client(id) {
+            true => (clients::CLIENT, Hue::Green, (0.18, along(id.0, self.clients))),
+            false => (words::REPLICA, Hue::Blue, (0.8, along(id.0 - self.clients, self.replicas))),
+        };
+        ClusterNode { id, name: self.name(id), role, hue, place }
+    }
+}
+
+/// What a client does, what it has heard so far, or what it was told last.
+fn client_caption(client: &Client) -> Option<Caption> {
+    let text = match &client.phase {
+        Phase::Querying { copies } if !copies.is_empty() => {
+            let heard = |text: fn(Value) -> String| {
+                let heard = copies.iter().map(|(_, copy)| text(copy.value));
+                heard.collect::<Vec<_>>().join(", ")
+            };
+            let (en, zh) = (heard(value_text), heard(value_zh));
+            LocalizedText::new(format!("hears {en}"), format!("听到 {zh}"))
+        }
+        _ => clients::doing(&client.workload.session)?,
+    };
+    Some(Caption { text, chip: false })
+}
+
+fn copies_chip(copies: &[(u8, Copy)]) -> Option<Caption> {
+    let held = copies.iter().map(|(key, copy)| {
+        let (key, value) = (key_name(*key), value_text(copy.value));
+        format!("{key}={value}")
+    });
+    let text = held.collect::<Vec<_>>().join(" ");
+    (!text.is_empty()).then(|| Caption { text: LocalizedText::same(text), chip: true })
+}

@@ -1,0 +1,78 @@
+//! Logs of writes, for protocols whose servers keep them, and the texts of what clients ask them.
+
+use std::fmt;
+
+use splitbrain_judge::operation::{Action, Value};
+use splitbrain_judge::session::{Access, Session};
+use splitbrain_sim::protocol::NodeId;
+
+use crate::register_clients::workload::OperationId;
+use crate::register_clients::{key_name, value_text};
+
+/// A server by its number among the servers, from 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ServerId(pub u16);
+
+/// A write in a server's log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Entry {
+    pub client: NodeId,
+    pub operation: OperationId,
+    pub key: u8,
+    pub value: Value,
+}
+
+/// The value of a key after these writes.
+pub fn value_in(log: &[Entry], key: u8) -> Value {
+    log.iter().rev().find(|entry| entry.key == key).and_then(|entry| entry.value)
+}
+
+/// Each key with the value that the log gives it, sorted.
+pub fn latest(log: &[Entry]) -> Vec<(u8, Value)> {
+    let mut keys: Vec<u8> = log.iter().map(|entry| entry.key).collect();
+    keys.sort_unstable();
+    keys.dedup();
+    keys.into_iter().map(|key| (key, value_in(log, key))).collect()
+}
+
+/// A log as people read it: `x=1 y=2`.
+pub fn log_text(log: &[Entry]) -> String {
+    let entries = log.iter().map(Entry::to_string);
+    if log.is_empty() { String::from("nothing") } else { entries.collect::<Vec<_>>().join(" ") }
+}
+
+/// What a client asks a server.
+pub fn question_text(access: Access) -> String {
+    let key = key_name(access.key);
+    match access.action {
+        Action::Read(_) => format!("Read {key}"),
+        action => format!("Write {key} = {}", value_text(action.result())),
+    }
+}
+
+/// What the server answers.
+pub fn answer_text(access: Access) -> String {
+    format!("Answer {} = {}", key_name(access.key), value_text(access.action.result()))
+}
+
+/// Adds the client's latest write to those that clients were told are done. `written` is sorted.
+pub fn remember_written(written: &mut Vec<(u8, Value)>, session: Option<&Session>) {
+    if let Some(access) = session.and_then(|session| session.answered)
+        && let Action::Write(value) = access.action
+        && let Err(place) = written.binary_search(&(access.key, value))
+    {
+        written.insert(place, (access.key, value));
+    }
+}
+
+impl fmt::Display for ServerId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "S{}", self.0 + 1)
+    }
+}
+
+impl fmt::Display for Entry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}={}", key_name(self.key), value_text(self.value))
+    }
+}

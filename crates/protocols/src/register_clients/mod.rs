@@ -1,0 +1,119 @@
+//! Clients that read and write registers, for every protocol that keeps copies of them: what they
+//! ask for, what they are told, and what is wrong with an answer.
+
+pub mod log;
+pub mod requests;
+pub mod view;
+pub mod workload;
+
+use std::fmt;
+
+use splitbrain_judge::clients::{Broken, BrokenAnswer, WatchedClients};
+use splitbrain_judge::operation::{Action, Update, Value};
+use splitbrain_judge::session::{Access, Session};
+use splitbrain_judge::untimed::Contradiction;
+use splitbrain_sim::protocol::{NodeId, Observation, Property};
+
+/// One order of all operations explains every answer, and keeps operations that did not overlap in
+/// place.
+pub const LINEARIZABLE: Property = Property::safety("Linearizable");
+/// A read finds the last value whose write had ended, or a newer one.
+pub const FRESH: Property = Property::safety("Fresh");
+/// The liveness goal: every operation ends.
+pub const PROGRESS: Property = Property::liveness("Progress");
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Request(pub Access);
+
+/// A read with what it found, or a write that is done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Answer(pub Access);
+
+/// Looks at a client after a step and judges its answer, if it got one.
+pub fn judge_answer<F: From<BrokenAnswer>>(
+    seen: &mut WatchedClients,
+    client: NodeId,
+    session: Option<&Session>,
+    found: &mut Vec<Observation<F>>,
+) {
+    for broken in seen.look(client.0, session) {
+        found.push(Observation::violation(F::from(broken), promise(broken)));
+    }
+}
+
+/// The property that an answer breaks.
+pub fn promise(broken: BrokenAnswer) -> Property {
+    match broken.why {
+        Broken::NoOrder(_) => LINEARIZABLE,
+        Broken::Replaced => FRESH,
+    }
+}
+
+/// A key's name: a small letter.
+pub fn key_name(key: u8) -> &'static str {
+    const LETTERS: &str = "abcdefghijklmnopqrstuvwxyz";
+    let place = usize::from(key.wrapping_sub(b'a'));
+    LETTERS.get(place..place + 1).unwrap_or("?")
+}
+
+/// A value as people read it; a register that nobody has written holds nothing.
+pub fn value_text(value: Value) -> String {
+    value.map_or_else(|| String::from("nothing"), |value| value.to_string())
+}
+
+impl fmt::Display for Request {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let key = key_name(self.0.key);
+        match self.0.action {
+            Action::Read(_) => write!(f, "read {key}"),
+            Action::Write(value) => write!(f, "write {key} = {}", value_text(value)),
+            Action::Update(Update::Add(addend), _) => write!(f, "add {addend} to {key}"),
+            Action::Update(Update::Swap { from, to }, _) => {
+                write!(f, "write {key} = {to} if it is {from}")
+            }
+        }
+    }
+}
+
+impl fmt::Display for Answer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let key = key_name(self.0.key);
+        match self.0.action {
+            Action::Read(value) => write!(f, "{key} is {}", value_text(value)),
+            action if action.changes() => {
+                write!(f, "{key} = {} is written", value_text(action.result()))
+            }
+            action => write!(f, "{key} is {} and stays so", value_text(action.result())),
+        }
+    }
+}
+
+/// What is wrong with an answer, in English. Clients are called C1, C2 and so on.
+pub fn broken_answer(broken: BrokenAnswer) -> String {
+    broken_answer_of(&format!("C{}", broken.client + 1), broken)
+}
+
+/// The same with the client's own name.
+pub fn broken_answer_of(client: &str, broken: BrokenAnswer) -> String {
+    let BrokenAnswer { access, why, .. } = broken;
+    let key = key_name(access.key);
+    let value = value_text(access.action.result());
+    let told = match access.action.changes() {
+        false => format!("{client} finds {key} = {value}"),
+        true => format!("{client} has written {key} = {value}"),
+    };
+    match why {
+        Broken::Replaced => format!("{told}, which had been replaced before it asked"),
+        Broken::NoOrder(Contradiction::NeverWritten) => format!("{told}, which nobody wrote"),
+        Broken::NoOrder(Contradiction::NoWay) => {
+            format!("{told}. No order that keeps to the clock leads to that")
+        }
+        Broken::NoOrder(Contradiction::BothBefore(other)) => {
+            let other = value_text(other);
+            format!(
+                "{told}. No order that keeps to the clock explains that: {key} = {other} would have \
+                 to come both before and after {key} = {value}"
+            )
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! What clients and servers tell each other, and remarks on it.
+
+use std::fmt;
+
+use splitbrain_judge::operation::{Action, Update, Value};
+use splitbrain_judge::session::Access;
+
+use crate::register_clients::workload::OperationId;
+use crate::register_clients::{key_name, value_text};
+
+/// A server by its number among the servers, from 0.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ServerId(pub u16);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ClientMessage {
+    /// A client asks a server.
+    Ask { operation: OperationId, access: Access },
+    /// The leader's answer.
+    Answer { operation: OperationId, access: Access },
+    /// The server that was asked does not lead; it may know who does.
+    NotLeader { operation: OperationId, leader: Option<ServerId> },
+}
+
+/// A remark on what a client asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ClientNote {
+    /// The state machine has executed this command before.
+    KnowsCommand,
+    IsNoLeader,
+    /// A client is done with a read.
+    Finds {
+        key: u8,
+        value: Value,
+    },
+    /// A client is done with a write.
+    HasWritten {
+        key: u8,
+        value: Value,
+    },
+}
+
+/// An update as a log shows it.
+pub fn update_text(key: &str, update: Update) -> String {
+    match update {
+        Update::Add(addend) => format!("{key}+{addend}"),
+        Update::Swap { from, to } => format!("{key}={to} if {from}"),
+    }
+}
+
+impl fmt::Display for ServerId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "S{}", self.0 + 1)
+    }
+}
+
+impl fmt::Display for ClientMessage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ClientMessage::Ask { access, .. } => {
+                let key = key_name(access.key);
+                match access.action {
+                    Action::Read(_) => write!(f, "Read {key}"),
+                    Action::Write(value) => write!(f, "Write {key} = {}", value_text(value)),
+                    Action::Update(update, _) => write!(f, "Write {}", update_text(key, update)),
+                }
+            }
+            ClientMessage::Answer { access, .. } => {
+                let value = value_text(access.action.result());
+                write!(f, "Answer {} = {value}", key_name(access.key))
+            }
+            ClientMessage::NotLeader { leader: None, .. } => f.write_str("NotLeader"),
+            ClientMessage::NotLeader { leader: Some(leader), .. } => {
+                write!(f, "NotLeader · ask {leader}")
+            }
+        }
+    }
+}
+
+impl fmt::Display for ClientNote {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ClientNote::KnowsCommand => f.write_str("has executed this before"),
+            ClientNote::IsNoLeader => f.write_str("is not the leader"),
+            ClientNote::Finds { key, value } => {
+                write!(f, "finds {} = {}", key_name(*key), value_text(*value))
+            }
+            ClientNote::HasWritten { key, value } => {
+                write!(f, "has written {} = {}", key_name(*key), value_text(*value))
+            }
+        }
+    }
+}

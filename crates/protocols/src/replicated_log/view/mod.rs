@@ -1,0 +1,258 @@
+//! Replicated logs on the page: where clients and servers stand, and the texts that the protocols
+//! share.
+
+#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
+
+pub mod logs;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::operation::Action;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::Holding;
+use splitbrain_presentation::logs::{LogMessage, Origin, term_class};
+use splitbrain_presentation::player::{
+    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
+    PropertyText, Unit,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ParamWords, along, param_texts};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId};
+
+use crate::register_clients::key_name;
+use crate::register_clients::view as clients;
+use crate::replicated_log::{
+    Client, ClientMessage, ClientNote, Command, EXACTLY_ONCE, LogEntry, Machine, Node,
+    ReplicatedLog, STATE_MACHINES,
+};
+
+pub const SERVER: StaticText = StaticText::new("server", "服务器");
+
+/// The texts of a protocol with a replicated log.
+pub struct Words {
+    pub protocol: StaticText,
+    /// What a server is called.
+    pub server: StaticText,
+    /// What the servers promise, besides what clients are promised.
+    pub properties: &'static [PropertyText],
+    pub caveats: &'static [StaticText],
+    pub param: fn(&str) -> Option<ParamWords>,
+    pub state_labels: &'static [StaticText],
+}
+
+/// The kinds of [`ClientMessage`], in the order of [`kind`].
+pub const KINDS: [MessageKind; 4] = [
+    MessageKind::new("Write", Hue::Ink, Glyph::Square)
+        .saying("A client wants to write a value", "客户端要写入一个值"),
+    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+        .saying("A client wants to read a value", "客户端要读取一个值"),
+    MessageKind::new("Answer", Hue::Ink, Glyph::Ring)
+        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+    MessageKind::new("NotLeader", Hue::Ink, Glyph::Ring).saying(
+        "Ask another server, the leader if it is known",
+        "请询问别的服务器；若知道领导者就告知",
+    ),
+];
+
+pub fn kind(message: &ClientMessage) -> u8 {
+    match message {
+        ClientMessage::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
+        ClientMessage::Answer { .. } => 2,
+        ClientMessage::NotLeader { .. } => 3,
+    }
+}
+
+pub fn log_message(protocol: &impl ReplicatedLog, message: &ClientMessage) -> LogMessage {
+    match *message {
+        ClientMessage::Ask { operation: id, .. } => LogMessage::Ask((id.start, id.number)),
+        ClientMessage::Answer { operation: id, .. } => LogMessage::Answer((id.start, id.number)),
+        ClientMessage::NotLeader { operation: id, leader } => {
+            LogMessage::NotLeader((id.start, id.number), leader.map(|it| protocol.node_of(it)))
+        }
+    }
+}
+
+/// The client that wanted an entry, or the server if the entry has no command.
+pub fn origin(entry: &impl LogEntry) -> Origin {
+    entry.command().map_or(Origin::Server, |Command { client, operation, .. }| {
+        Origin::Client(client, (operation.start, operation.number))
+    })
+}
+
+pub const STATE_MACHINES_TEXT: PropertyText = PropertyText {
+    property: STATE_MACHINES,
+    text: StaticText::new(
+        "State machines — all execute the same commands",
+        "状态机安全 — 所有服务器执行相同的命令",
+    ),
+};
+
+pub const EXACTLY_ONCE_TEXT: PropertyText = PropertyText {
+    property: EXACTLY_ONCE,
+    text: StaticText::new("Exactly once — no command counts twice", "恰好一次 — 没有命令生效两次"),
+};
+
+/// The fixed part of every run.
+pub fn cluster<P: ReplicatedLog + Configured>(
+    protocol: &P,
+    message_kinds: Vec<MessageKind>,
+    words: &Words,
+) -> ClusterInfo {
+    ClusterInfo {
+        nodes: nodes(protocol, words.server),
+        links: links(protocol),
+        message_kinds,
+        params: param_texts(P::PARAMS, words.param),
+        properties: properties(words.properties),
+        protocol: words.protocol,
+        caveats: words.caveats.to_vec(),
+        askable: protocol.client_ids().collect(),
+        requests: forms(),
+        state_labels: words.state_labels,
+        unit: Unit::Ms,
+    }
+}
+
+/// What clients are promised, then the protocol's `own` properties, then the goal.
+fn properties(own: &[PropertyText]) -> Vec<PropertyText> {
+    let (goal, safety) = clients::PROPERTIES.split_last().expect("properties of clients");
+    safety.iter().chain(own).chain([goal]).copied().collect()
+}
+
+/// Clients stand in a column, servers in a circle, S1 at its top.
+fn nodes<P: ReplicatedLog>(protocol: &P, server: StaticText) -> Vec<ClusterNode> {
+    let node = |id: NodeId| {
+        let (role, hue, place) = if id.0 < protocol.clients() {
+            (clients::CLIENT, Hue::Green, (0.08, along(id.0, protocol.clients())))
+        } else {
+            let turn = f32::from(protocol.server_of(id).0) / f32::from(protocol.servers());
+            let (sin, cos) = (turn * std::f32::consts::TAU).sin_cos();
+            (server, Hue::Blue, (0.62 + 0.3 * sin, 0.5 - 0.42 * cos))
+        };
+        ClusterNode { id, name: protocol.name(id), role, hue, place }
+    };
+    (0..protocol.nodes()).map(NodeId).map(node).collect()
+}
+
+/// Clients talk to servers, and servers to each other.
+fn links<P: ReplicatedLog>(protocol: &P) -> Vec<(NodeId, NodeId)> {
+    let servers: Vec<NodeId> = protocol.server_ids().map(|id| protocol.node_of(id)).collect();
+    let mut links = Vec::new();
+    for (index, server) in servers.iter().enumerate() {
+        links.extend(protocol.client_ids().map(|client| (client, *server)));
+        links.extend(servers[index + 1..].iter().map(|other| (*server, *other)));
+    }
+    links
+}
+
+/// What clients ask for, and the time-out of a server. That one is for stories: it is offered to
+/// nobody, as clients do not understand it.
+pub fn forms() -> Vec<RequestForm> {
+    let number = |name| RequestField { name, entry: Entry::Number };
+    let add = RequestForm {
+        sentence: StaticText::new("to {verb} {1} to {0}", "给 {0} {verb} {1}"),
+        verb: StaticText::new("add", "加"),
+        text: "a{0}{1}",
+        fields: vec![clients::key(), number(StaticText::new("Number to add", "加数"))],
+        hint: StaticText::new("Nothing counts as 0.", "空值算作 0。"),
+        offers: vec!["ax1", "ay1"],
+    };
+    let swap = RequestForm {
+        sentence: StaticText::new(
+            "to {verb} {0}: {2} in place of {1}",
+            "{verb} {0}：把 {1} 换成 {2}",
+        ),
+        verb: StaticText::new("compare and swap", "比较并交换"),
+        text: "c{0}{1}to{2}",
+        fields: vec![
+            clients::key(),
+            number(StaticText::new("Value to compare with", "比较的值")),
+            clients::WRITTEN,
+        ],
+        hint: StaticText::new(
+            "Another value stays as it is. Nothing counts as 0.",
+            "若是别的值则保持不变。空值算作 0。",
+        ),
+        offers: vec!["cx1to2", "cx0to1"],
+    };
+    let time_out = RequestForm {
+        sentence: StaticText::new("to {verb}", "{verb}"),
+        verb: StaticText::new("run for leader now", "立即竞选领导者"),
+        text: "timeout",
+        fields: Vec::new(),
+        hint: StaticText::default(),
+        offers: Vec::new(),
+    };
+    clients::forms().into_iter().chain([add, swap, time_out]).collect()
+}
+
+/// What is on the disk of a node that is down stands in the picture of the logs.
+pub fn look<S>(
+    state: Option<&Node<S>>,
+    server_look: impl Fn(&S) -> NodeAppearance,
+) -> NodeAppearance {
+    match state {
+        Some(Node::Client(client)) => client_look(client),
+        Some(Node::Server(server)) => server_look(server),
+        None => NodeAppearance { ring: Outline::Plain, badge: None, caption: None },
+    }
+}
+
+/// The operations of a client.
+pub fn session<S>(state: &Node<S>) -> Option<&Session> {
+    state.client().map(|client| &client.workload.session)
+}
+
+/// The number of a server's term, ballot or view, with its meaning.
+pub fn badge(number: u32, en: String, zh: String) -> Option<NodeBadge> {
+    let badge = NodeBadge::explained(LocalizedText::same(number), LocalizedText::new(en, zh));
+    Some(NodeBadge { colour: Some(term_class(number)), ..badge })
+}
+
+/// The band on a server's lane: its term, and whether it takes itself for the leader.
+pub fn holding(term: u32, leads: Option<LocalizedText>) -> Holding {
+    let is_belief = leads.is_some();
+    let text = leads.unwrap_or_else(|| LocalizedText::same(term));
+    Holding { is_belief, term: Some(term), ..Holding::of_value(text, None) }
+}
+
+/// A client with what it does, or what it was told last.
+fn client_look(client: &Client) -> NodeAppearance {
+    let caption = clients::doing(&client.workload.session);
+    let caption = caption.map(|text| Caption { text, chip: false });
+    NodeAppearance { ring: Outline::Plain, badge: None, caption }
+}
+
+/// What the state machine holds.
+pub fn held(machine: &Machine) -> Option<Caption> {
+    let text = clients::held(machine.values.iter().copied())?.text;
+    Some(Caption { text, chip: true })
+}
+
+pub fn note_zh(note: ClientNote) -> String {
+    match note {
+        ClientNote::KnowsCommand => String::from("已执行过这个命令"),
+        ClientNote::IsNoLeader => String::from("不是领导者"),
+        ClientNote::Finds { key, value } => {
+            format!("读到 {} = {}", key_name(key), clients::value_zh(value))
+        }
+        ClientNote::HasWritten { key, value } => {
+            format!("已写入 {} = {}", key_name(key), clients::value_zh(value))
+        }
+    }
+}
+
+pub fn goal_text(goal: Goal) -> LocalizedText {
+    let (en, zh) = match goal {
+        Goal::Idle => ("nobody has asked yet", "尚无请求"),
+        Goal::Reached => ("every operation has ended", "所有操作都已结束"),
+        Goal::Possible => (
+            "a client waits, and reaches a server that reaches a majority",
+            "有客户端在等待，且能联系到与多数派相连的服务器",
+        ),
+        Goal::Impossible => (
+            "a client waits, and reaches no server that reaches a majority",
+            "有客户端在等待，联系不到与多数派相连的服务器",
+        ),
+    };
+    LocalizedText::new(en, zh)
+}

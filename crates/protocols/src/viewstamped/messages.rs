@@ -1,0 +1,222 @@
+//! Messages, timers, notes, and what is on disk.
+
+use std::fmt;
+
+use crate::viewstamped::{ClientMessage, ClientNote, Command, Log, Offer, ServerId};
+
+/// Operations that a message's text shows.
+const SHOWN_MAX: usize = 3;
+
+/// The log and the commit-number of a primary.
+pub type PrimaryState = (Log<Command>, u32);
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Message {
+    Client(ClientMessage),
+    /// The primary has given an operation this op-number. All up to `commit` are committed.
+    Prepare {
+        view: u32,
+        op: u32,
+        command: Command,
+        commit: u32,
+    },
+    /// The backup has all operations up to this one.
+    PrepareOk {
+        view: u32,
+        op: u32,
+    },
+    /// The primary is there, and has committed so many operations.
+    Commit {
+        view: u32,
+        commit: u32,
+    },
+    /// A replica wants this view to begin.
+    StartViewChange {
+        view: u32,
+    },
+    /// For the primary of the new view: the sender's log.
+    DoViewChange {
+        view: u32,
+        offer: Offer,
+    },
+    /// The new primary has its log, and the view begins.
+    StartView {
+        view: u32,
+        log: Log<Command>,
+        commit: u32,
+    },
+    /// A replica lacks what comes after this op-number.
+    GetState {
+        view: u32,
+        after: u32,
+    },
+    NewState {
+        view: u32,
+        after: u32,
+        operations: Vec<Command>,
+        commit: u32,
+    },
+    /// A replica has lost its memory. The nonce is new each time.
+    Recovery {
+        nonce: u16,
+    },
+    /// Only a primary adds its state.
+    RecoveryResponse {
+        view: u32,
+        nonce: u16,
+        state: Option<PrimaryState>,
+    },
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// A replica waits for the primary, for the next view, or for its recovery.
+    ViewChange,
+    /// The primary tells how far it has committed.
+    Commit,
+    /// A client asks again.
+    Retry,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Note {
+    Client(ClientNote),
+    MissesPrimary(ServerId),
+    ChangesTo {
+        view: u32,
+    },
+    /// Enough others change to the view, so the replica sends its log.
+    OffersLog {
+        view: u32,
+    },
+    /// As primary, with the log of this replica.
+    Begins {
+        view: u32,
+        log_of: ServerId,
+    },
+    /// As backup.
+    Follows(ServerId),
+    /// It does not have the operation before the one that it gets.
+    Lacks {
+        op: u32,
+    },
+    HearsOf {
+        view: u32,
+    },
+    /// The operations from this one on are removed.
+    CutsFrom {
+        op: u32,
+    },
+    Commits {
+        op: u32,
+    },
+    LostMemory,
+    Recovers {
+        view: u32,
+    },
+}
+
+/// What survives a crash: how often the node has started. Answers to an earlier start are not for a
+/// later one.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Record {
+    pub starts: u16,
+}
+
+impl From<ClientMessage> for Message {
+    fn from(message: ClientMessage) -> Message {
+        Message::Client(message)
+    }
+}
+
+impl From<ClientNote> for Note {
+    fn from(note: ClientNote) -> Note {
+        Note::Client(note)
+    }
+}
+
+impl fmt::Display for Message {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Message::Client(ClientMessage::NotLeader { leader: None, .. }) => {
+                f.write_str("NotPrimary")
+            }
+            Message::Client(ClientMessage::NotLeader { leader: Some(primary), .. }) => {
+                write!(f, "NotPrimary · ask {primary}")
+            }
+            Message::Client(message) => message.fmt(f),
+            Message::Prepare { view, op, command, commit } => {
+                write!(f, "Prepare {op} {command} · commit {commit} · view {view}")
+            }
+            Message::PrepareOk { view, op } => write!(f, "PrepareOk {op} · view {view}"),
+            Message::Commit { view, commit } => write!(f, "Commit {commit} · view {view}"),
+            Message::StartViewChange { view } => write!(f, "StartViewChange · view {view}"),
+            Message::DoViewChange { view, offer } => {
+                let Offer { log, last_normal, commit } = offer;
+                let length = log.length();
+                write!(
+                    f,
+                    "DoViewChange · log to {length} of view {last_normal} · commit {commit} · view {view}"
+                )
+            }
+            Message::StartView { view, log, commit } => {
+                write!(f, "StartView · log to {} · commit {commit} · view {view}", log.length())
+            }
+            Message::GetState { view, after } => {
+                write!(f, "GetState · after {after} · view {view}")
+            }
+            Message::NewState { view, after, operations, commit } => {
+                f.write_str("NewState")?;
+                for (op, command) in (after + 1..).zip(operations.iter().take(SHOWN_MAX)) {
+                    write!(f, " {op} {command}")?;
+                }
+                if operations.len() > SHOWN_MAX {
+                    write!(f, " and {} more", operations.len() - SHOWN_MAX)?;
+                }
+                write!(f, " · after {after} · commit {commit} · view {view}")
+            }
+            Message::Recovery { nonce } => write!(f, "Recovery · nonce {nonce}"),
+            Message::RecoveryResponse { view, nonce, state } => {
+                write!(f, "RecoveryResponse · nonce {nonce} · view {view}")?;
+                match state {
+                    Some((log, commit)) => {
+                        write!(f, " · log to {} · commit {commit}", log.length())
+                    }
+                    None => Ok(()),
+                }
+            }
+        }
+    }
+}
+
+impl fmt::Display for Timer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Timer::ViewChange => "view change",
+            Timer::Commit => "commit",
+            Timer::Retry => "retry",
+        })
+    }
+}
+
+impl fmt::Display for Note {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Note::Client(ClientNote::IsNoLeader) => f.write_str("is not the primary"),
+            Note::Client(note) => note.fmt(f),
+            Note::MissesPrimary(primary) => write!(f, "misses {primary}"),
+            Note::ChangesTo { view } => write!(f, "changes to view {view}"),
+            Note::OffersLog { view } => write!(f, "gives its log to the primary of view {view}"),
+            Note::Begins { view, log_of } => {
+                write!(f, "is primary of view {view}, with the log of {log_of}")
+            }
+            Note::Follows(primary) => write!(f, "is a backup of {primary}"),
+            Note::Lacks { op } => write!(f, "lacks operation {op}"),
+            Note::HearsOf { view } => write!(f, "hears that view {view} has begun"),
+            Note::CutsFrom { op } => write!(f, "cuts its log from operation {op} on"),
+            Note::Commits { op } => write!(f, "commits up to {op}"),
+            Note::LostMemory => f.write_str("takes no part, for it has lost its memory"),
+            Note::Recovers { view } => write!(f, "has recovered, in view {view}"),
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! The observer knows which operations a majority has had in the same view, and so what is
+//! committed, whatever the replicas believe.
+
+use std::fmt;
+
+use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_sim::protocol::{Goal, Observation, Property};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::quorum::majority;
+use crate::register_clients::broken_answer;
+use crate::replicated_log::{
+    self, Broken, Committed, Deviation, Executed, LogFinding, judge_clients,
+};
+pub use crate::replicated_log::{EXACTLY_ONCE, STATE_MACHINES};
+use crate::viewstamped::{
+    Command, Log, Node, Replica, ReplicatedLog, ServerId, Status, Viewstamped,
+};
+
+/// The primary of a view has every operation that was committed in an earlier one.
+pub const KEPT: Property = Property::safety("Kept");
+/// A replica takes nothing for committed that is not.
+pub const HONEST: Property = Property::safety("Honest commits");
+
+/// What the observer remembers.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Seen {
+    clients: WatchedClients,
+    committed: Committed<Command>,
+    executed: Executed<Command>,
+    broken: Broken<Finding>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Finding {
+    Answer(BrokenAnswer),
+    /// A majority has had the last of these operations in the same view.
+    Committed(Log<Command>),
+    Forgotten {
+        primary: ServerId,
+        view: u32,
+        op: u32,
+    },
+    NotCommitted {
+        replica: ServerId,
+        op: u32,
+    },
+    Apart {
+        replica: ServerId,
+        op: u32,
+    },
+    Twice {
+        replica: ServerId,
+        op: u32,
+    },
+}
+
+impl Seen {
+    pub fn observe(
+        &mut self,
+        vr: &Viewstamped,
+        world: &dyn WorldView<Viewstamped>,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        judge_clients(vr, &mut self.clients, world, found);
+        let changed = world.changed();
+        for id in vr.server_ids().filter(|id| changed.contains(&vr.node_of(*id).0)) {
+            if let Some(replica) = replica(vr, world, id) {
+                self.judge(vr, replica, found);
+            }
+        }
+    }
+
+    fn judge(
+        &mut self,
+        vr: &Viewstamped,
+        replica: &Replica,
+        found: &mut Vec<Observation<Finding>>,
+    ) {
+        let Replica { id, view, log, commit, .. } = replica;
+        let (id, view, needed) = (*id, *view, majority(vr.servers));
+        let is_behind = replica.is_primary(vr)
+            && view > self.committed.term
+            && !log.starts_with(&self.committed.log);
+        if is_behind {
+            let op = self.committed.log.common(log) + 1;
+            self.broken.report(Finding::Forgotten { primary: id, view, op }, KEPT, found);
+        }
+        if replica.is_normal() && self.committed.count(id, view, log, needed) {
+            let finding = Finding::Committed(self.committed.log.clone());
+            found.push(Observation::evidence(finding, &[KEPT]));
+        }
+        let believed = log.up_to(*commit);
+        if !self.committed.log.starts_with(believed) {
+            self.broken.report(Finding::NotCommitted { replica: id, op: *commit }, HONEST, found);
+        }
+        match self.executed.judge(believed, &replica.machine) {
+            Some(Deviation::Apart(op)) => {
+                self.broken.report(Finding::Apart { replica: id, op }, STATE_MACHINES, found);
+            }
+            Some(Deviation::Twice) => {
+                self.broken.report(
+                    Finding::Twice { replica: id, op: *commit },
+                    EXACTLY_ONCE,
+                    found,
+                );
+            }
+            None => {}
+        }
+    }
+}
+
+fn replica<'a>(
+    vr: &Viewstamped,
+    world: &'a dyn WorldView<Viewstamped>,
+    id: ServerId,
+) -> Option<&'a Replica> {
+    world.node(vr.node_of(id)).state.and_then(Node::server)
+}
+
+/// An operation can end if its client reaches a replica that reaches a majority, and if all of
+/// these have their memory.
+pub fn goal(vr: &Viewstamped, seen: &Seen, world: &dyn WorldView<Viewstamped>) -> Goal {
+    let has_memory = |id: &&ServerId| {
+        let replica = replica(vr, world, **id);
+        replica.is_some_and(|replica| !matches!(replica.status, Status::Recovering { .. }))
+    };
+    replicated_log::goal_by(vr, &seen.clients, world, |_, reached| {
+        reached.iter().filter(has_memory).count() >= vr.enough()
+    })
+}
+
+impl LogFinding for Finding {
+    fn repeats(&self, other: &Finding) -> bool {
+        match (self, other) {
+            // What comes after the first one rests on it.
+            (Finding::NotCommitted { .. }, Finding::NotCommitted { .. })
+            | (Finding::Apart { .. }, Finding::Apart { .. })
+            | (Finding::Twice { .. }, Finding::Twice { .. }) => true,
+            _ => self == other,
+        }
+    }
+}
+
+impl From<BrokenAnswer> for Finding {
+    fn from(broken: BrokenAnswer) -> Finding {
+        Finding::Answer(broken)
+    }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Finding::Answer(broken) => f.write_str(&broken_answer(*broken)),
+            Finding::Committed(log) => write!(f, "operation {} is committed", log.length()),
+            Finding::Forgotten { primary, view, op } => {
+                write!(
+                    f,
+                    "{primary} is primary of view {view} without operation {op}, which is committed"
+                )
+            }
+            Finding::NotCommitted { replica, op } => {
+                write!(f, "{replica} takes operation {op} for committed, which it is not")
+            }
+            Finding::Apart { replica, op } => {
+                write!(f, "{replica} has executed other operations up to {op} than others")
+            }
+            Finding::Twice { replica, op } => {
+                write!(
+                    f,
+                    "{replica} has executed an operation twice, the second time as number {op}"
+                )
+            }
+        }
+    }
+}

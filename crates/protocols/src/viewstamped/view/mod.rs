@@ -1,0 +1,224 @@
+//! Viewstamped Replication on the page: where its nodes stand, how they look, and its texts.
+
+mod text;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_judge::session::Session;
+use splitbrain_presentation::lanes::{Clients, Holding};
+use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
+use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::player::{
+    ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
+};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_sim::fingerprint;
+use splitbrain_sim::protocol::{Goal, NodeId};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::register_clients::view as clients;
+use crate::replicated_log::view as shared;
+use crate::replicated_log::view::logs::{self, Row};
+use crate::viewstamped::view::text as words;
+use crate::viewstamped::{
+    Command, Finding, Log, Message, Node, Note, Record, ReplicatedLog, ServerId, State, Status,
+    Viewstamped,
+};
+
+const VIEW: &StaticText = &StaticText::new("view", "视图");
+
+/// In the order of [`ProtocolView::message_kind`].
+const KINDS: [MessageKind; 14] = [
+    shared::KINDS[0],
+    shared::KINDS[1],
+    shared::KINDS[2],
+    MessageKind::new("NotPrimary", Hue::Ink, Glyph::Ring).saying(
+        "Ask another replica, the primary if it is known",
+        "请询问别的副本；若知道主节点就告知",
+    ),
+    MessageKind::of_term("Prepare", VIEW, Glyph::Square)
+        .saying("An operation for the backups, with its op-number", "给备份的操作及其编号"),
+    MessageKind::of_term("PrepareOk", VIEW, Glyph::Diamond)
+        .saying("The backup has this operation and all before", "备份已有这个操作及之前的所有操作"),
+    MessageKind::of_term("Commit", VIEW, Glyph::Ring)
+        .saying("The primary is there, and has committed so far", "主节点还在，并已提交到此处")
+        .background(),
+    MessageKind::of_term("StartViewChange", VIEW, Glyph::Ring)
+        .saying("Let us have another primary", "换一个主节点吧"),
+    MessageKind::of_term("DoViewChange", VIEW, Glyph::Square)
+        .saying("A replica’s log, for the new primary to choose", "副本的日志，供新的主节点挑选"),
+    MessageKind::of_term("StartView", VIEW, Glyph::Square)
+        .saying("The new view begins, with this log", "新视图开始，日志以此为准"),
+    MessageKind::of_term("GetState", VIEW, Glyph::Ring)
+        .saying("I lack what comes after this", "我缺少此后的操作"),
+    MessageKind::of_term("NewState", VIEW, Glyph::Square)
+        .saying("The operations that were missing", "所缺少的操作"),
+    MessageKind::new("Recovery", Hue::Ink, Glyph::Ring)
+        .saying("I have lost my memory", "我失去了记忆"),
+    MessageKind::of_term("RecoveryResponse", VIEW, Glyph::Square)
+        .saying("The view, and from the primary also the log", "当前视图；主节点还附上日志"),
+];
+
+impl ProtocolView for Viewstamped {
+    fn cluster(&self) -> ClusterInfo {
+        shared::cluster(self, KINDS.to_vec(), &words::WORDS)
+    }
+
+    fn message_kind(&self, message: &Message) -> u8 {
+        match message {
+            Message::Client(message) => shared::kind(message),
+            Message::Prepare { .. } => 4,
+            Message::PrepareOk { .. } => 5,
+            Message::Commit { .. } => 6,
+            Message::StartViewChange { .. } => 7,
+            Message::DoViewChange { .. } => 8,
+            Message::StartView { .. } => 9,
+            Message::GetState { .. } => 10,
+            Message::NewState { .. } => 11,
+            Message::Recovery { .. } => 12,
+            Message::RecoveryResponse { .. } => 13,
+        }
+    }
+
+    fn look(&self, _: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {
+        shared::look(state, |replica| {
+            let ring = match replica.status {
+                Status::Normal(_) if replica.is_primary(self) => Outline::Double,
+                Status::Normal(_) => Outline::Plain,
+                Status::ViewChange(_) | Status::Recovering { .. } => Outline::Dashed,
+            };
+            let view = replica.view;
+            let badge = shared::badge(view, format!("view {view}"), format!("视图 {view}"));
+            NodeAppearance { ring, badge, caption: shared::held(&replica.machine) }
+        })
+    }
+
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+
+    fn manner(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Viewstamped Replication"),
+            order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
+        })
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let replica = state.server()?;
+        Some(fingerprint::of(&(replica.view, replica.is_primary(self))))
+    }
+
+    fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
+        let replica = state?.server()?;
+        let view = replica.view;
+        let text = || {
+            let zh = format!("视图 {view} 的主节点");
+            LocalizedText::new(format!("primary of view {view}"), zh)
+        };
+        Some(shared::holding(view, replica.is_primary(self).then(text)))
+    }
+
+    /// A replica that is down has no log. The operations of the others are from the last view in
+    /// which they worked normally, as each view takes over all of them. They are as good as on
+    /// disk: nothing has to be stored before they count.
+    fn logs(
+        &self,
+        world: &dyn WorldView<Viewstamped>,
+        committed: Option<&Finding>,
+    ) -> Option<Logs> {
+        let committed = match committed {
+            Some(Finding::Committed(log)) => log.clone(),
+            _ => Log::default(),
+        };
+        let rows = self.server_ids().map(|id| row(self, world, id, &committed)).collect();
+        Some(logs::logs(rows, committed.length(), |index| {
+            committed.after(index).iter().map(Command::to_string).collect()
+        }))
+    }
+
+    fn tells_commitment(&self, finding: &Finding) -> bool {
+        matches!(finding, Finding::Committed(_))
+    }
+
+    fn committed_origin(&self, finding: &Finding, index: u32) -> Option<Origin> {
+        let Finding::Committed(log) = finding else { return None };
+        log.get(index).map(shared::origin)
+    }
+
+    fn log_message(&self, message: &Message) -> LogMessage {
+        match message {
+            Message::Client(message) => shared::log_message(self, message),
+            Message::Prepare { view, .. }
+            | Message::PrepareOk { view, .. }
+            | Message::Commit { view, .. }
+            | Message::StartViewChange { view }
+            | Message::DoViewChange { view, .. }
+            | Message::StartView { view, .. }
+            | Message::GetState { view, .. }
+            | Message::NewState { view, .. }
+            | Message::RecoveryResponse { view, .. } => LogMessage::OfTerm(*view),
+            Message::Recovery { .. } => LogMessage::Other,
+        }
+    }
+
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<Viewstamped>, goal: Goal) -> LocalizedText {
+        match goal {
+            Goal::Impossible => LocalizedText::new(
+                "a client waits, and reaches no replica that reaches a majority with its memory",
+                "有客户端在等待，联系不到与保有记忆的多数派相连的副本",
+            ),
+            _ => shared::goal_text(goal),
+        }
+    }
+}
+
+/// The log of a replica; it has none while it is down.
+fn row<'a>(
+    vr: &Viewstamped,
+    world: &'a dyn WorldView<Viewstamped>,
+    id: ServerId,
+    committed: &'a Log<Command>,
+) -> Row<'a> {
+    let empty = logs::empty(vr.node_of(id));
+    let Some(replica) = world.node(empty.server.node).state.and_then(Node::server) else {
+        return empty;
+    };
+    let entries = move |index| {
+        let (own, committed) = (replica.log.after(index), committed.after(index));
+        let entries = own.into_iter().enumerate().map(|(at, command)| LogEntry {
+            term: replica.last_normal,
+            command: command.to_string(),
+            origin: shared::origin(&command),
+            is_on_disk: true,
+            is_committed: committed.get(at) == Some(&command),
+        });
+        entries.collect()
+    };
+    Row {
+        server: ServerLog {
+            is_up: true,
+            is_leader: replica.is_primary(vr),
+            term: replica.view,
+            commit_index: Some(replica.commit),
+            ..empty.server
+        },
+        length: replica.log.length(),
+        committed: replica.log.common(committed),
+        after: Box::new(entries),
+    }
+}

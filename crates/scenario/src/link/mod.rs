@@ -1,0 +1,197 @@
+//! Links: a scenario as the text behind the `#` of an address. A scenario with a title or notes of
+//! its own is packed (see [`compressed`]); every other scenario is readable, but for scripts in it:
+//!
+//! ```text
+//! SCENARIO[?[c=LENGTH.CHECKSUM&]KEY=VALUE&…&e=EPOCH.HASH]
+//! paxos.duel?n=5&seed=42&f=900c2.1500x0-1.2400r2&e=1
+//! ```
+//! SCENARIO is a gallery entry or a protocol, and the pairs say what differs from it. Links made
+//! here begin with their length and checksum and end with the engine's epoch and the beginning of
+//! the trace hash. Links written by hand may leave both out.
+//!
+//! `beside=PROTOCOL-KEY-VALUE-….PROTOCOL-…` adds sides with other protocols or other rules, which
+//! run under the same script. The hash is then that of all runs together.
+
+pub mod checksum;
+pub mod compressed;
+pub mod error;
+pub mod faults;
+mod packed_text;
+pub mod provenance;
+pub mod reader;
+pub mod repair;
+pub mod syntax;
+
+use std::fmt;
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
+
+use crate::address;
+use crate::comparison::Variant;
+use crate::file;
+use crate::file::error::FileError;
+use crate::link::error::{LinkError, LinkErrorKind};
+pub use crate::link::provenance::{Comparison, Provenance};
+use crate::link::reader::Reader;
+use crate::registry::{self, ProtocolInfo};
+use crate::scenario::Scenario;
+use crate::validate::ValidScenario;
+
+pub const PAYLOAD_BYTES_MAX: usize = 64 * 1024;
+/// The keys that all protocols share, in the order of a link.
+pub const KERNEL_KEYS: &[&str] =
+    &["c", "beside", "seed", "until", "net", "loss", "dup", "fifo", "ln", "disk", "q", "f", "e"];
+
+/// The content of a link or a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decoded {
+    pub scenario: ValidScenario,
+    /// The engine that made the link, if the link names it.
+    pub provenance: Option<Provenance>,
+}
+
+/// Why a scenario has no link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum EncodeError {
+    File(FileError),
+    TooLong { bytes: usize },
+}
+
+impl EncodeError {
+    pub fn message(&self) -> LocalizedText {
+        match self {
+            EncodeError::File(error) => error.message(),
+            EncodeError::TooLong { bytes } => LocalizedText::new(
+                format!("too long for a link: {bytes} bytes, at most {PAYLOAD_BYTES_MAX}"),
+                format!("太长，放不进链接：{bytes} 字节，最多 {PAYLOAD_BYTES_MAX} 字节"),
+            ),
+        }
+    }
+}
+
+impl fmt::Display for EncodeError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message().en)
+    }
+}
+
+impl std::error::Error for EncodeError {}
+
+/// Writes a scenario as the payload of a link. `trace_hash` is that of its finished run, if it is
+/// known.
+pub fn encode(
+    scenario: &ValidScenario,
+    trace_hash: Option<u64>,
+    protocols: &[ProtocolInfo],
+) -> Result<String, EncodeError> {
+    let start = start(scenario, protocols);
+    let made = Provenance::here(trace_hash);
+    let payload = if start.story == scenario.story {
+        readable(scenario, made, &start, protocols)
+    } else {
+        let json = file::difference_json(scenario, made, protocols).map_err(EncodeError::File)?;
+        compressed::pack(&json)
+    };
+    match payload.len() {
+        bytes if bytes > PAYLOAD_BYTES_MAX => Err(EncodeError::TooLong { bytes }),
+        _ => Ok(payload),
+    }
+}
+
+/// Writes a readable link: the pairs that differ from the scenario `start`.
+fn readable(
+    scenario: &ValidScenario,
+    made: Provenance,
+    start: &Scenario,
+    protocols: &[ProtocolInfo],
+) -> String {
+    let info = scenario.info();
+    let from = fields(start, info, protocols);
+    let differs = |field: &(&str, String)| !from.contains(field);
+    let pairs = fields(scenario, info, protocols).into_iter().filter(differs);
+    let mut pairs: Vec<String> = pairs.map(|(key, value)| format!("{key}={value}")).collect();
+    pairs.push(format!("e={}", made.print()));
+    checksum::seal(scenario.base.unwrap_or(info.id), &pairs.join("&"))
+}
+
+/// Writes every setting, whether or not the gallery entry has it too, and no story. Tests compare
+/// these texts to notice when a change of the gallery gives old links another meaning.
+pub fn spell_out(scenario: &ValidScenario, protocols: &[ProtocolInfo]) -> String {
+    let info = scenario.info();
+    let mut pairs = fields(scenario, info, protocols);
+    // An empty comparison is left out.
+    pairs.retain(|(key, value)| *key != "beside" || value != syntax::NONE);
+    let pairs: Vec<String> = pairs.iter().map(|(key, value)| format!("{key}={value}")).collect();
+    format!("{}?{}", info.id, pairs.join("&"))
+}
+
+/// The scenario that the link's first part names: a gallery entry, or the protocol's plain one.
+fn start(scenario: &ValidScenario, protocols: &[ProtocolInfo]) -> Scenario {
+    let entry = scenario.base.and_then(|id| registry::entry(protocols, id));
+    entry.map_or_else(scenario.info().plain, |entry| (entry.make)())
+}
+
+/// Every pair that a link may have, in order.
+fn fields(
+    scenario: &Scenario,
+    info: &ProtocolInfo,
+    protocols: &[ProtocolInfo],
+) -> Vec<(&'static str, String)> {
+    let params = info.specs.iter().map(|spec| (spec.key, print_param(spec, &scenario.params)));
+    let mut fields: Vec<(&'static str, String)> = params.collect();
+    let network = &scenario.network;
+    let links = network.links.iter().map(|(ends, config)| syntax::print_exception(*ends, config));
+    fields.extend([
+        ("beside", join(scenario.compared_with.iter().map(|side| print_side(side, protocols)))),
+        ("seed", scenario.seed.to_string()),
+        ("until", syntax::print_time(scenario.until)),
+        ("net", syntax::print_latency(&network.default.latency)),
+        ("loss", network.default.loss_ppm.to_string()),
+        ("dup", network.default.duplication_ppm.to_string()),
+        ("fifo", u8::from(network.default.fifo).to_string()),
+        ("ln", join(links)),
+        ("disk", syntax::print_disk(&scenario.disk)),
+        ("q", join(scenario.requests.iter().map(syntax::print_request))),
+        ("f", join(scenario.faults.iter().map(faults::print_fault))),
+    ]);
+    fields
+}
+
+/// Writes the value of a parameter. Links have no room for the characters of a text.
+fn print_param(spec: &ParamSpec, params: &Params) -> String {
+    let value = params.get(spec);
+    if spec.kind == ParamKind::Text { packed_text::pack(value) } else { value.to_string() }
+}
+
+/// Writes a side: its protocol, then the parameters that differ from their defaults.
+fn print_side(side: &Variant, protocols: &[ProtocolInfo]) -> String {
+    let mut text = side.protocol.to_string();
+    let specs = registry::find(protocols, side.protocol).map_or(&[][..], |info| info.specs);
+    for spec in specs.iter().filter(|spec| side.params.get(spec) != spec.default) {
+        text.push_str(&format!("-{}-{}", spec.key, print_param(spec, &side.params)));
+    }
+    text
+}
+
+fn join(items: impl Iterator<Item = String>) -> String {
+    let items: Vec<String> = items.collect();
+    if items.is_empty() { syntax::NONE.to_string() } else { items.join(".") }
+}
+
+/// Reads a link. It may be a payload with or without its `#`, a query with the payload in `s=`, or
+/// a whole address.
+pub fn decode(link: &str, protocols: &[ProtocolInfo]) -> Result<Decoded, LinkError> {
+    let payload = address::payload_of(link);
+    let payload = address::without_appended(&payload);
+    if payload.len() > PAYLOAD_BYTES_MAX {
+        let (bytes, max) = (payload.len(), PAYLOAD_BYTES_MAX);
+        return Err(LinkError::of_whole(LinkErrorKind::TooLong { bytes, max }));
+    }
+    if compressed::is_packed(payload) {
+        let read = file::from_json(&compressed::unpack(payload)?, protocols);
+        return read.map_err(|error| LinkError::of_whole(LinkErrorKind::File(error)));
+    }
+    let reader = Reader { payload, protocols };
+    reader.read().map_err(|error| reader.or_newer(error))
+}

@@ -1,0 +1,264 @@
+//! Errors of validation, with messages in both languages.
+
+use std::fmt;
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_sim::params::ParamError;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::world::network::Link;
+
+use crate::validate::TEXT_LEN_MAX;
+
+/// Why a scenario is not well-formed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ScenarioError {
+    UnknownProtocol {
+        id: String,
+    },
+    Param(ParamError),
+    At {
+        place: Place,
+        problem: Problem,
+    },
+    /// The error is in a further side of a comparison; the first is 1.
+    Side {
+        side: usize,
+        error: Box<ScenarioError>,
+    },
+}
+
+impl ScenarioError {
+    /// The id of the unknown protocol, if that is the error, or of what can say more about it.
+    pub fn unknown_protocol(&self) -> Option<&str> {
+        match self {
+            ScenarioError::UnknownProtocol { id } => Some(id),
+            ScenarioError::Side { error, .. } => error.unknown_protocol(),
+            ScenarioError::Param(ParamError::Unexplained { part }) => Some(part),
+            ScenarioError::Param(_) | ScenarioError::At { .. } => None,
+        }
+    }
+}
+
+/// The part of a scenario that is wrong. Positions count from 0 here and from 1 when printed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    Base,
+    Nodes,
+    Until,
+    Network,
+    Link(Link),
+    Disk,
+    Request(usize),
+    Fault(usize),
+    Note(usize),
+    /// A further side of a comparison; the first is 1.
+    Side(usize),
+    Story,
+    /// This and the following are lists as a whole.
+    Requests,
+    Faults,
+    Links,
+    Notes,
+    Sides,
+}
+
+/// The error, without its place.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Problem {
+    NoSuchNode {
+        node: NodeId,
+        nodes: usize,
+    },
+    SameNode {
+        node: NodeId,
+    },
+    TooMany {
+        found: usize,
+        max: usize,
+    },
+    OutOfRange {
+        what: Quantity,
+        found: i64,
+        min: i64,
+        max: i64,
+    },
+    /// The least latency is above the greatest.
+    Backwards {
+        min_us: u64,
+        max_us: u64,
+    },
+    OneSided,
+    Unsorted,
+    OtherProtocol {
+        id: String,
+    },
+    UnknownEntry {
+        id: String,
+    },
+    TextTooLong {
+        chars: usize,
+    },
+    ControlCharacter,
+    /// The protocol refuses the request. The message is the protocol's.
+    Refused {
+        message: String,
+    },
+}
+
+/// The meaning of a number that is out of range.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Quantity {
+    TimeUs,
+    DurationUs,
+    Ppm,
+    RatePermille,
+    Nth,
+}
+
+impl ScenarioError {
+    /// The error as a sentence without its full stop.
+    pub fn message(&self) -> LocalizedText {
+        match self {
+            ScenarioError::UnknownProtocol { id } => LocalizedText::new(
+                format!("there is no protocol called \"{id}\""),
+                format!("没有名为“{id}”的协议"),
+            ),
+            ScenarioError::Param(error) => say_param(error),
+            ScenarioError::At { place, problem } => place.say_of(&problem.message()),
+            ScenarioError::Side { side, error } => Place::Side(*side).say_of(&error.message()),
+        }
+    }
+}
+
+impl fmt::Display for ScenarioError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message().en)
+    }
+}
+
+impl std::error::Error for ScenarioError {}
+
+pub fn say_param(error: &ParamError) -> LocalizedText {
+    let en = error.to_string();
+    match error {
+        ParamError::Unknown { key, known } => {
+            LocalizedText::new(en, format!("没有参数“{key}”(已知参数：{})", known.join("、")))
+        }
+        ParamError::Value { key, found, expected } => {
+            LocalizedText::new(en, format!("参数 {key} 的值“{found}”无效(应为：{expected})"))
+        }
+        ParamError::Text { zh, .. } => LocalizedText::new(en, zh),
+        ParamError::Unexplained { part } => LocalizedText::new(en, format!("{part} 尚未加载")),
+        ParamError::Together { message } => {
+            LocalizedText::new(en, format!("这些参数不能同时使用：{message}"))
+        }
+    }
+}
+
+impl Place {
+    /// Puts the place in front of a problem: "fault 1: node 8 does not exist".
+    pub fn say_of(self, problem: &LocalizedText) -> LocalizedText {
+        let place = self.message();
+        LocalizedText::new(
+            format!("{}: {}", place.en, problem.en),
+            format!("{}:{}", place.zh, problem.zh),
+        )
+    }
+
+    fn message(self) -> LocalizedText {
+        let (en, zh) = match self {
+            Place::Base => ("gallery entry", "所依据的场景"),
+            Place::Nodes => ("nodes", "节点"),
+            Place::Until => ("end of the run", "运行的结束时间"),
+            Place::Network => ("network", "网络"),
+            Place::Disk => ("disk", "磁盘"),
+            Place::Story => ("story", "说明文字"),
+            Place::Requests => ("requests", "请求"),
+            Place::Faults => ("faults", "故障"),
+            Place::Links => ("links", "链路"),
+            Place::Notes => ("notes", "注释"),
+            Place::Sides => ("sides", "并列的运行"),
+            Place::Link((from, to)) => {
+                let (from, to) = (from.0, to.0);
+                let (en, zh) = (
+                    format!("link from node {from} to {to}"),
+                    format!("节点 {from} 到 {to} 的链路"),
+                );
+                return LocalizedText::new(en, zh);
+            }
+            Place::Request(index) => return counted("request", "请求", index),
+            Place::Fault(index) => return counted("fault", "故障", index),
+            Place::Note(index) => return counted("note", "注释", index),
+            Place::Side(index) => return counted("side", "并列的运行", index),
+        };
+        LocalizedText::new(en, zh)
+    }
+}
+
+fn counted(en: &str, zh: &str, index: usize) -> LocalizedText {
+    LocalizedText::new(format!("{en} {}", index + 1), format!("第 {} 个{zh}", index + 1))
+}
+
+impl Problem {
+    /// The problem as a sentence without its place and full stop.
+    pub fn message(&self) -> LocalizedText {
+        match self {
+            Problem::NoSuchNode { node, nodes } => LocalizedText::new(
+                format!("node {} does not exist (there are {nodes}, the first is 0)", node.0),
+                format!("节点 {} 不存在(共 {nodes} 个节点，从 0 开始编号)", node.0),
+            ),
+            Problem::SameNode { node } => LocalizedText::new(
+                format!("both ends are node {}", node.0),
+                format!("两端是同一个节点 {}", node.0),
+            ),
+            Problem::TooMany { found, max } => LocalizedText::new(
+                format!("{found} is too many (at most {max})"),
+                format!("{found} 个太多(最多 {max} 个)"),
+            ),
+            Problem::OutOfRange { what, found, min, max } => {
+                let (en, zh) = what.message();
+                LocalizedText::new(
+                    format!("{en} {found} is out of range ({min} to {max})"),
+                    format!("{zh} {found} 超出范围({min} 到 {max})"),
+                )
+            }
+            Problem::Backwards { min_us, max_us } => LocalizedText::new(
+                format!("the least latency, {min_us} µs, is above the greatest, {max_us} µs"),
+                format!("最小延迟 {min_us} µs 大于最大延迟 {max_us} µs"),
+            ),
+            Problem::OneSided => LocalizedText::new(
+                "a partition needs at least one node on each side",
+                "网络分区的每一侧至少要有一个节点",
+            ),
+            Problem::Unsorted => LocalizedText::new("not in order", "没有按顺序排列"),
+            Problem::OtherProtocol { id } => LocalizedText::new(
+                format!("\"{id}\" belongs to another protocol"),
+                format!("“{id}”属于另一个协议"),
+            ),
+            Problem::UnknownEntry { id } => LocalizedText::new(
+                format!("there is no scenario called \"{id}\""),
+                format!("没有名为“{id}”的场景"),
+            ),
+            Problem::TextTooLong { chars } => LocalizedText::new(
+                format!("a text of {chars} characters is too long (at most {TEXT_LEN_MAX})"),
+                format!("文字有 {chars} 个字符，太长(最多 {TEXT_LEN_MAX} 个)"),
+            ),
+            Problem::ControlCharacter => {
+                LocalizedText::new("a text holds a control character", "文字中含有控制字符")
+            }
+            Problem::Refused { message } => LocalizedText::new(message.clone(), message.clone()),
+        }
+    }
+}
+
+impl Quantity {
+    fn message(self) -> (&'static str, &'static str) {
+        match self {
+            Quantity::TimeUs => ("the time in µs", "时间(µs)"),
+            Quantity::DurationUs => ("the duration in µs", "时长(µs)"),
+            Quantity::Ppm => ("the rate per million", "百万分率"),
+            Quantity::RatePermille => ("the clock rate per thousand", "时钟速率(千分率)"),
+            Quantity::Nth => ("the message's number on its link", "消息在链路上的序号"),
+        }
+    }
+}

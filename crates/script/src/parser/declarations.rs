@@ -1,0 +1,276 @@
+//! Declarations: nodes and what is in them, functions, properties and requests.
+
+use crate::error::{Complaint, TextRange};
+use crate::lexer::TokenKind;
+use crate::parser::Parser;
+use crate::tree::{
+    Ask, Binding, Declaration, Function, Look, Member, Name, NodeKind, Property, PropertyKind,
+    Reaction, Span, Storage, Timer, Translated,
+};
+
+const DECLARATIONS: &[&str] = &[
+    "node",
+    "const",
+    "fn",
+    "always",
+    "final",
+    "eventually",
+    "remember",
+    "ask",
+    "exercise",
+    "hint",
+    "search",
+];
+const MEMBERS: &[&str] =
+    &["let", "disk", "lazy", "on", "timer", "every", "fn", "badge", "caption", "leads"];
+
+impl<'a, E: Complaint> Parser<'a, E> {
+    pub(super) fn declaration(&mut self) -> Result<Declaration<'a>, E> {
+        let kind = match self.word() {
+            "node" => return self.node_kind(),
+            "const" => {
+                self.step();
+                return self.bindings().map(Declaration::Constants);
+            }
+            "fn" => return self.function().map(Declaration::Function),
+            "remember" => return self.remember(),
+            "ask" => return self.asks(),
+            "exercise" => {
+                let (range, question) = self.told()?;
+                return Ok(Declaration::Exercise { range, question });
+            }
+            "hint" => {
+                let (range, text) = self.told()?;
+                return Ok(Declaration::Hint { range, text });
+            }
+            "search" => return self.search(),
+            "always" => PropertyKind::Always,
+            "final" => PropertyKind::Final,
+            "eventually" => PropertyKind::Eventually,
+            "let" | "disk" | "on" | "timer" | "every" | "badge" | "caption" | "leads" => {
+                return Err(self.outside_of_node());
+            }
+            _ => return Err(self.unknown_word(DECLARATIONS)),
+        };
+        self.step();
+        let name = self.quoted_text("the property in words, in quotes", "用引号写出的性质")?;
+        self.expect(":")?;
+        let condition = self.expr()?;
+        Ok(Declaration::Property(Property { kind, name: name.text, range: name.range, condition }))
+    }
+
+    fn outside_of_node(&self) -> E {
+        let word = self.word();
+        E::at(
+            self.range(),
+            format_args!("\"{word}\" stands inside of a node: node Server {{ {word} … }}"),
+            format_args!("“{word}”写在节点里面：node Server {{ {word} … }}"),
+        )
+    }
+
+    fn node_kind(&mut self) -> Result<Declaration<'a>, E> {
+        self.step();
+        let name = self.new_name("a name such as Server", "名字，例如 Server")?;
+        let count = if self.eat("*") { Some(self.expr()?) } else { None };
+        let open = self.range();
+        self.expect("{")?;
+        let mut members = Vec::new();
+        while !self.eat("}") {
+            if self.peek().is_none() || self.is("node") {
+                return Err(E::at(
+                    open,
+                    "this \"{\" is never closed: a \"}\" is missing",
+                    "这个“{”没有关闭：缺少“}”",
+                ));
+            }
+            if ["always", "final", "eventually", "ask", "remember"].contains(&self.word()) {
+                return Err(self.unclosed(open));
+            }
+            members.push(self.member()?);
+            self.end_of_line()?;
+        }
+        Ok(Declaration::Node(NodeKind { name, count, members }))
+    }
+
+    fn member(&mut self) -> Result<Member<'a>, E> {
+        let range = self.range();
+        let look = match self.word() {
+            "let" => return self.variables(Storage::Memory),
+            "disk" => return self.variables(Storage::Disk),
+            "lazy" => {
+                self.step();
+                if !self.is("disk") {
+                    return Err(self.expected("\"disk\"", "“disk”"));
+                }
+                return self.variables(Storage::LazyDisk);
+            }
+            "on" => return self.reaction(),
+            "timer" | "every" => return self.timer(),
+            "fn" => return self.function().map(Member::Function),
+            "badge" => Look::Badge,
+            "caption" => Look::Caption,
+            "leads" => Look::Leads,
+            "function" | "func" | "def" => return Err(self.written("fn")),
+            "var" => return Err(self.written("let")),
+            _ => return Err(self.unknown_word(MEMBERS)),
+        };
+        self.step();
+        Ok(Member::Look { of: look, range, value: self.expr()? })
+    }
+
+    /// The error that other languages have another word for this one.
+    fn written(&self, ours: &str) -> E {
+        let word = self.word();
+        E::at(
+            self.range(),
+            format_args!("\"{word}\" is written \"{ours}\" here"),
+            format_args!("“{word}”在这里写作“{ours}”"),
+        )
+        .mended_by(ours)
+    }
+
+    fn variables(&mut self, storage: Storage) -> Result<Member<'a>, E> {
+        self.step();
+        Ok(Member::Variables(storage, self.bindings()?))
+    }
+
+    /// `name = value, name = value, …`
+    pub(super) fn bindings(&mut self) -> Result<Vec<Binding<'a>>, E> {
+        let mut bindings = Vec::new();
+        loop {
+            let name = self.new_name("a name", "名字")?;
+            if !self.eat("=") {
+                return Err(self.expected(
+                    format_args!("\"=\" and a first value, such as {} = none", name.text),
+                    format_args!("“=”和初始值，例如 {} = none", name.text),
+                ));
+            }
+            bindings.push(Binding { name, value: self.expr()? });
+            if !self.eat(",") {
+                return Ok(bindings);
+            }
+        }
+    }
+
+    fn reaction(&mut self) -> Result<Member<'a>, E> {
+        self.step();
+        let to =
+            self.any_name("a message, \"start\" or \"request\"", "消息、“start”或“request”")?;
+        let parameters = self.parameters()?;
+        let sender = if self.eat("from") {
+            Some(self.new_name("a name for the sender", "发送者的名字")?)
+        } else {
+            None
+        };
+        Ok(Member::Reaction(Reaction { to, parameters, sender, body: self.block()? }))
+    }
+
+    fn timer(&mut self) -> Result<Member<'a>, E> {
+        let repeats = self.is("every");
+        self.step();
+        let name = self.new_name("a name for the timer", "定时器的名字")?;
+        if !self.is("(") {
+            let text = name.text;
+            return Err(self.expected(
+                format_args!("how long it takes, in ms: {text}(50) or {text}(50..80)"),
+                format_args!("时长（毫秒）：{text}(50) 或 {text}(50..80)"),
+            ));
+        }
+        let span = self.span()?;
+        Ok(Member::Timer(Timer { name, repeats, span, body: self.block()? }))
+    }
+
+    /// `(50)` or `(50..80)`
+    pub(super) fn span(&mut self) -> Result<Span<'a>, E> {
+        self.expect("(")?;
+        let min = self.expr()?;
+        let max = if self.eat("..") { Some(self.expr()?) } else { None };
+        self.expect(")")?;
+        Ok(Span { min, max })
+    }
+
+    fn function(&mut self) -> Result<Function<'a>, E> {
+        self.step();
+        let name = self.new_name("a name for the function", "函数名")?;
+        if !self.is("(") {
+            return Err(self.expected("\"(\"", "“(”"));
+        }
+        let parameters = self.parameters()?;
+        Ok(Function { name, parameters, body: self.block()? })
+    }
+
+    fn remember(&mut self) -> Result<Declaration<'a>, E> {
+        self.step();
+        let name = self.new_name("a name", "名字")?;
+        self.expect("=")?;
+        let first = self.expr()?;
+        if !self.eat(":") {
+            return Err(self.expected("\":\" and the value after each step", "“:”和每一步之后的值"));
+        }
+        Ok(Declaration::Remember { name, first, next: self.expr()? })
+    }
+
+    /// `exercise "…"` or `hint "…"`, in English and perhaps in Chinese
+    fn told(&mut self) -> Result<(TextRange, Translated<'a>), E> {
+        let range = self.range();
+        self.step();
+        let en = self.quoted_text("a sentence in quotes", "用引号写出的一句话")?.text;
+        let has_zh = self.kind() == Some(TokenKind::Text);
+        let zh = if has_zh { Some(self.quoted_text("", "")?.text) } else { None };
+        Ok((range, Translated { en, zh }))
+    }
+
+    /// `search`, with what may happen: `search crash=1, timer=2`
+    fn search(&mut self) -> Result<Declaration<'a>, E> {
+        let range = self.range();
+        self.step();
+        let mut budget = Vec::new();
+        while !self.is_new_line() && !self.is(";") {
+            let name = self.any_name("a fault, such as crash=1", "故障，例如 crash=1")?;
+            self.expect("=")?;
+            if self.kind() != Some(TokenKind::Number) {
+                return Err(self.expected("how often it may happen", "最多发生几次"));
+            }
+            budget.push((name, self.digits()));
+            if !self.eat(",") {
+                break;
+            }
+        }
+        Ok(Declaration::Search { range, budget })
+    }
+
+    fn asks(&mut self) -> Result<Declaration<'a>, E> {
+        self.step();
+        let mut asks = Vec::new();
+        loop {
+            let node = self.any_name("a node such as C1", "节点，例如 C1")?;
+            let access = match self.word() {
+                "read" | "write" => Some(self.any_name("", "")?),
+                _ => None,
+            };
+            let word = match self.kind() {
+                Some(TokenKind::Text) => Some(self.quoted_text("a word", "一个词")?),
+                Some(TokenKind::Number) => Some(self.digits()),
+                _ => None,
+            };
+            let mut at_ms = None;
+            if self.eat("at") {
+                if self.kind() != Some(TokenKind::Number) {
+                    return Err(self.expected("a time in ms", "时间（毫秒）"));
+                }
+                at_ms = Some(self.digits());
+            }
+            asks.push(Ask { node, access, word, at_ms });
+            if !self.eat(",") {
+                return Ok(Declaration::Ask(asks));
+            }
+        }
+    }
+
+    /// The next token, a number, as it is written.
+    fn digits(&mut self) -> Name<'a> {
+        let digits = Name { text: self.word(), range: self.range() };
+        self.step();
+        digits
+    }
+}

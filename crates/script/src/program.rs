@@ -1,0 +1,398 @@
+//! A script that has been read and checked. All names are looked up, so that running it needs no
+//! text but for errors.
+
+use std::sync::Arc;
+
+use crate::error::TextRange;
+use crate::parts::Part;
+pub use crate::tree::{PropertyKind, Storage};
+use crate::value::{Node, Value};
+
+/// The largest number of nodes in a script.
+pub const NODES_MAX: usize = 40;
+/// The largest number of properties.
+pub const PROPERTIES_MAX: usize = 32;
+/// The word of a request for which the script gives none.
+pub const REQUEST_WORD: &str = "go";
+/// What can be allowed in a search of every schedule, by the names that the explorer has for it.
+pub const SEARCH_KEYS: &[&str] =
+    &["lose", "duplicate", "crash", "torn", "restart", "disk", "pause", "cut", "timer"];
+/// How often each of them can be allowed.
+pub const SEARCH_COUNT_MAX: u32 = 100;
+/// The longest duration of a timer, in ms.
+pub const TIMER_MS_MAX: i64 = 1_000_000;
+/// The greatest number that a client can write to a register.
+pub const WRITTEN_MAX: i64 = 9_999;
+
+#[derive(Debug, Default)]
+pub struct Program {
+    pub text: Arc<str>,
+    /// The comment that the script begins with.
+    pub title: String,
+    pub roles: Vec<Role>,
+    pub nodes: Vec<Node>,
+    /// The role of each node.
+    pub role_of: Vec<u16>,
+    pub messages: Vec<MessageKind>,
+    pub properties: Vec<Property>,
+    pub requests: Vec<Request>,
+    pub exercise: Option<Exercise>,
+    /// The faults and timers that a search of every schedule allows, such as `crash=1,timer=2`.
+    pub search: Option<String>,
+    /// Whether a reaction reads the node's clock.
+    pub reads_clock: bool,
+    /// Whether a property looks at what clients were told.
+    pub reads_answers: bool,
+    /// Each role with a kind of message that it sends.
+    pub(super) sends: Vec<(u16, u16)>,
+    pub(super) functions: Vec<Body>,
+    /// The choices of every `either`.
+    pub(super) branches: Vec<Branch>,
+    pub remembered: Vec<Remembered>,
+    /// Every name that stands behind a dot.
+    pub(super) members: Vec<Member>,
+}
+
+/// A script with a mistake to mend. Texts are in English and in Chinese.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exercise {
+    pub question: [String; 2],
+    /// Empty if there is none.
+    pub hint: [String; 2],
+    /// The place of the word `exercise`: what follows judges the solution, and is not shown.
+    pub start: u32,
+}
+
+/// A kind of node, such as `Acceptor`, and what its nodes do.
+#[derive(Debug, Default)]
+pub struct Role {
+    pub name: String,
+    /// The first of its nodes, and how many there are.
+    pub first: u16,
+    pub count: u16,
+    /// Whether it was declared with a number, so that its name is a list.
+    pub is_list: bool,
+    pub variables: Vec<Variable>,
+    pub timers: Vec<Timer>,
+    pub(super) on_start: Option<Body>,
+    pub(super) on_request: Option<Body>,
+    pub(super) on_read: Option<Body>,
+    pub(super) on_write: Option<Body>,
+    /// By kind of message.
+    pub(super) on_message: Vec<Option<Body>>,
+    pub badge: Option<Formula>,
+    pub caption: Option<Formula>,
+    /// Whether the node is drawn as a leader.
+    pub leads: Option<Formula>,
+    /// The variable with the name of each of [`Program::members`].
+    pub(super) variable_of: Vec<Option<u16>>,
+}
+
+#[derive(Debug)]
+pub struct Variable {
+    pub name: String,
+    pub storage: Storage,
+    pub(super) first: Formula,
+}
+
+#[derive(Debug)]
+pub struct Timer {
+    pub name: String,
+    /// Whether it starts itself again.
+    pub repeats: bool,
+    /// The longest of its durations that are known before the run.
+    pub(super) longest_ms: u64,
+    pub(super) span: Span<Formula>,
+    pub(super) body: Body,
+}
+
+/// A duration in milliseconds, or the least and the greatest.
+#[derive(Debug)]
+pub struct Span<T> {
+    pub min: T,
+    pub max: Option<T>,
+}
+
+#[derive(Debug)]
+pub struct MessageKind {
+    pub name: String,
+    /// The names of what it carries, by the first reaction to it.
+    pub parameters: Vec<String>,
+}
+
+#[derive(Debug)]
+pub struct Property {
+    pub kind: PropertyKind,
+    /// The part of the text before the dash, by which searches know it.
+    pub name: String,
+    pub text: String,
+    pub range: TextRange,
+    pub condition: Formula,
+}
+
+/// A value that is computed anew after each step of a run.
+#[derive(Debug)]
+pub struct Remembered {
+    pub first: Formula,
+    pub next: Formula,
+}
+
+/// An expression outside of all bodies, and the room that is needed for the items of its functions.
+#[derive(Debug)]
+pub struct Formula {
+    pub value: Expr,
+    pub locals: u16,
+}
+
+/// What a client asks for, from `ask`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    pub at_ms: u64,
+    pub node: Node,
+    /// Letters a–z and digits, at most 12: `read` and `write3` for a client of a register.
+    pub word: String,
+}
+
+/// The statements of a reaction or function.
+#[derive(Debug, Default)]
+pub struct Body {
+    pub parameters: u16,
+    /// The room for parameters and everything that is declared in it.
+    pub locals: u16,
+    pub statements: Vec<Statement>,
+}
+
+#[derive(Debug)]
+pub struct Branch {
+    pub name: String,
+    /// Its parameters are all that the reaction knew when it came to the choice.
+    pub body: Body,
+}
+
+#[derive(Debug)]
+pub struct Member {
+    pub name: Arc<str>,
+    pub part: Option<Part>,
+    /// Whether the script writes the name as the key of a map.
+    pub is_key: bool,
+}
+
+#[derive(Debug)]
+pub struct Statement {
+    pub range: TextRange,
+    pub kind: StatementKind,
+}
+
+#[derive(Debug)]
+pub enum StatementKind {
+    Let(u16, Expr),
+    Change {
+        place: Place,
+        change: Change,
+        value: Expr,
+    },
+    If {
+        condition: Expr,
+        then: Vec<Statement>,
+        otherwise: Vec<Statement>,
+    },
+    For {
+        item: u16,
+        list: Expr,
+        body: Vec<Statement>,
+    },
+    Return(Option<Expr>),
+    /// Without `to` it goes to the sender.
+    Send {
+        message: u16,
+        arguments: Vec<Expr>,
+        to: Option<Expr>,
+    },
+    Answer(Expr),
+    Note(Expr),
+    Start(u16, Option<Span<Expr>>),
+    Stop(u16),
+    Choose(Vec<u16>),
+    Call(Expr),
+}
+
+/// Something that can be changed: a variable, or a part of what it holds.
+#[derive(Debug)]
+pub struct Place {
+    pub range: TextRange,
+    pub root: Root,
+    pub keys: Vec<Expr>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Root {
+    Local(u16),
+    Variable(u16),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Change {
+    Set,
+    /// `+=`
+    Plus,
+    /// `-=`
+    Minus,
+    Push,
+    Add,
+    Remove,
+}
+
+#[derive(Debug)]
+pub struct Expr {
+    pub range: TextRange,
+    pub kind: ExprKind,
+}
+
+#[derive(Debug)]
+pub enum ExprKind {
+    Constant(Value),
+    Local(u16),
+    Variable(u16),
+    Remembered(u16),
+    Me,
+    Sender,
+    Clock,
+    /// The other nodes of the same role.
+    Others,
+    /// What clients were told, by whom.
+    Answers,
+    List(Vec<Expr>),
+    Set(Vec<Expr>),
+    Map(Vec<(Expr, Expr)>),
+    Not(Box<Expr>),
+    Negate(Box<Expr>),
+    Operation(Operator, Box<Expr>, Box<Expr>),
+    And(Box<Expr>, Box<Expr>),
+    Or(Box<Expr>, Box<Expr>),
+    /// `a ?? b`: b if a is none
+    Default(Box<Expr>, Box<Expr>),
+    Conditional(Box<[Expr; 3]>),
+    Index(Box<Expr>, Box<Expr>),
+    /// `value.name`, with an index into [`Program::members`]
+    Member(Box<Expr>, u16),
+    /// `value.has(x)` and the like
+    Method(Box<Expr>, Part, Box<Expr>),
+    /// `value.filter(x => …)` and the like, with the place of the item
+    Each {
+        of: Box<Expr>,
+        part: Part,
+        item: u16,
+        value: Box<Expr>,
+    },
+    Call(u16, Vec<Expr>),
+    Max(Vec<Expr>),
+    Min(Vec<Expr>),
+    Majority(Box<Expr>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Operator {
+    Equal,
+    Unequal,
+    Less,
+    Greater,
+    LessOrEqual,
+    GreaterOrEqual,
+    Plus,
+    Minus,
+    Times,
+    Divided,
+    Modulo,
+}
+
+impl Operator {
+    pub const ALL: &[(&str, Operator)] = &[
+        ("==", Operator::Equal),
+        ("!=", Operator::Unequal),
+        ("<", Operator::Less),
+        (">", Operator::Greater),
+        ("<=", Operator::LessOrEqual),
+        (">=", Operator::GreaterOrEqual),
+        ("+", Operator::Plus),
+        ("-", Operator::Minus),
+        ("*", Operator::Times),
+        ("/", Operator::Divided),
+        ("%", Operator::Modulo),
+    ];
+
+    pub fn sign(self) -> &'static str {
+        Operator::ALL.iter().find(|(_, known)| *known == self).map_or("", |(sign, _)| sign)
+    }
+}
+
+impl Role {
+    /// Whether its nodes read or write a register, so that their answers are judged.
+    pub fn is_client(&self) -> bool {
+        self.on_read.is_some() || self.on_write.is_some()
+    }
+
+    /// Whether clients can ask its nodes for anything.
+    pub fn takes_words(&self) -> bool {
+        self.on_request.is_some()
+    }
+
+    pub fn can_read(&self) -> bool {
+        self.on_read.is_some()
+    }
+
+    pub fn can_write(&self) -> bool {
+        self.on_write.is_some()
+    }
+}
+
+impl Program {
+    /// The role of a node of this program.
+    pub fn role(&self, node: u16) -> &Role {
+        &self.roles[usize::from(self.role_of[usize::from(node)])]
+    }
+
+    pub fn node(&self, id: u16) -> Node {
+        self.nodes[usize::from(id)]
+    }
+
+    /// The nodes of a role.
+    pub fn nodes_of(&self, role: &Role) -> &[Node] {
+        &self.nodes[usize::from(role.first)..usize::from(role.first + role.count)]
+    }
+
+    /// The names of the choices of every `either`.
+    pub fn branch_names(&self) -> impl Iterator<Item = &str> {
+        self.branches.iter().map(|branch| branch.name.as_str())
+    }
+
+    /// Whether a node has a reaction to a kind of message.
+    pub fn reacts_to(&self, node: u16, message: u16) -> bool {
+        self.role(node).on_message[usize::from(message)].is_some()
+    }
+
+    /// Whether nodes of the first role send messages to which those of the second react.
+    pub fn talks_to(&self, from: usize, to: usize) -> bool {
+        let reacts = |kind: u16| self.roles[to].on_message[usize::from(kind)].is_some();
+        self.sends.iter().any(|(role, kind)| usize::from(*role) == from && reacts(*kind))
+    }
+
+    /// Whether clients can ask a node for something.
+    pub fn takes_requests(&self, node: u16) -> bool {
+        self.role(node).on_request.is_some() || self.role(node).is_client()
+    }
+
+    /// Whether a reaction or a property looks at a clock.
+    pub fn uses_clocks(&self) -> bool {
+        let is_clock = |(index, member): (usize, &Member)| {
+            let is_variable = self.roles.iter().any(|role| role.variable_of[index].is_some());
+            member.part == Some(Part::Clock) && !member.is_key && !is_variable
+        };
+        self.reads_clock || self.members.iter().enumerate().any(is_clock)
+    }
+
+    /// Whether some node looks at the word of a request.
+    pub fn reads_requests(&self) -> bool {
+        let mut reactions = self.roles.iter().filter_map(|role| role.on_request.as_ref());
+        reactions.any(|reaction| reaction.parameters > 0)
+    }
+}

@@ -1,0 +1,236 @@
+//! The resolver: looks up every name of a syntax tree and makes a program of it. What a script
+//! can get wrong without being run is found here.
+
+mod declarations;
+mod exercise;
+mod expressions;
+mod node_names;
+mod reactions;
+mod requests;
+mod similar;
+mod statements;
+
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+use crate::Compute;
+use crate::error::{Complaint, TextRange};
+use crate::interpreter::CONSTANT_STEPS_MAX;
+use crate::lexer::BYTE_ORDER_MARK;
+use crate::parts::{Part, Takes};
+use crate::program::{Formula, Member, NODES_MAX, Program, Role};
+use crate::tree::{Declaration, Expr, Name};
+use crate::value::Value;
+
+/// Makes a program of the declarations of `text`.
+pub fn resolve<E: Complaint>(
+    text: &str,
+    declarations: &[Declaration<'_>],
+    compute: Compute,
+) -> Result<Program, E> {
+    let mut resolver = Resolver::new(text, compute);
+    resolver.declare_nodes(declarations)?;
+    resolver.declare_members(declarations)?;
+    for declaration in declarations {
+        resolver.define(declaration)?;
+    }
+    for declaration in declarations {
+        if let Declaration::Ask(asks) = declaration {
+            asks.iter().try_for_each(|ask| resolver.ask(ask))?;
+        }
+    }
+    resolver.finish()
+}
+
+/// Where an expression or statement stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Place {
+    /// Known before the run, such as the value of a `const`.
+    Constant,
+    /// A reaction of a node.
+    Reaction,
+    /// Anything else of a node: its functions, first values and looks.
+    Node,
+    /// A property or a function outside of all nodes.
+    Cluster,
+}
+
+struct FunctionName<'a> {
+    name: &'a str,
+    /// The role that it belongs to.
+    role: Option<usize>,
+    parameters: usize,
+}
+
+struct Resolver<'a, E> {
+    compute: Compute,
+    /// The steps that are left for constants.
+    steps_left: u32,
+    complaint: PhantomData<E>,
+    program: Program,
+    constants: Vec<(&'a str, Value)>,
+    remembered: Vec<&'a str>,
+    /// In the order of [`Program::functions`].
+    functions: Vec<FunctionName<'a>>,
+    /// Keys of maps that the script writes as names.
+    keys: Vec<&'a str>,
+    /// Where each of [`Program::members`] first stands.
+    member_places: Vec<TextRange>,
+    /// Messages that go to nodes which are known before the run, with their kinds.
+    sent: Vec<(Name<'a>, u16, Value)>,
+    place: Place,
+    /// The role whose declarations are being resolved.
+    role: Option<usize>,
+    /// Parameters and variables of the body that is being resolved.
+    locals: Vec<&'a str>,
+    /// The largest number of them at once.
+    locals_max: usize,
+}
+
+impl<'a, E: Complaint> Resolver<'a, E> {
+    fn new(text: &str, compute: Compute) -> Resolver<'a, E> {
+        let first = text.trim_start_matches(BYTE_ORDER_MARK).lines().next().unwrap_or_default();
+        let title = first.trim_start().strip_prefix("//").unwrap_or_default().trim().to_string();
+        Resolver {
+            compute,
+            steps_left: CONSTANT_STEPS_MAX,
+            complaint: PhantomData,
+            program: Program { text: text.into(), title, ..Program::default() },
+            constants: Vec::new(),
+            remembered: Vec::new(),
+            functions: Vec::new(),
+            keys: Vec::new(),
+            member_places: Vec::new(),
+            sent: Vec::new(),
+            place: Place::Constant,
+            role: None,
+            locals: Vec::new(),
+            locals_max: 0,
+        }
+    }
+
+    fn own_role(&self) -> Option<&Role> {
+        self.program.roles.get(self.role?)
+    }
+
+    /// Resolves something with locals of its own, and returns how much room they need.
+    fn scope<T>(
+        &mut self,
+        place: Place,
+        resolve: impl FnOnce(&mut Self) -> Result<T, E>,
+    ) -> Result<(T, u16), E> {
+        self.place = place;
+        self.locals.clear();
+        self.locals_max = 0;
+        let resolved = resolve(self)?;
+        Ok((resolved, self.locals_max as u16))
+    }
+
+    fn formula(&mut self, place: Place, value: &Expr<'a>) -> Result<Formula, E> {
+        let (value, locals) = self.scope(place, |resolver| resolver.expr(value))?;
+        Ok(Formula { value, locals })
+    }
+
+    /// Declares a parameter or variable of a body. No name hides another one.
+    fn declare_local(&mut self, name: Name<'a>) -> Result<u16, E> {
+        let is_variable = self.own_role().is_some_and(|role| variable(role, name.text).is_some());
+        if is_variable {
+            let text = name.text;
+            return Err(E::at(
+                name.range,
+                format_args!(
+                    "the node has a variable \"{text}\": change it without \"let\", or choose another name"
+                ),
+                format_args!("节点已有变量“{text}”：不写“let”直接修改它，或换一个名字"),
+            ));
+        }
+        if self.locals.contains(&name.text) || self.is_global(name.text) {
+            return Err(taken(name));
+        }
+        self.locals.push(name.text);
+        self.locals_max = self.locals_max.max(self.locals.len());
+        Ok(self.locals.len() as u16 - 1)
+    }
+
+    /// Whether a constant, a kind of node or something remembered has this name.
+    fn is_global(&self, name: &str) -> bool {
+        self.constants.iter().any(|(known, _)| *known == name)
+            || self.remembered.contains(&name)
+            || self.program.roles.iter().any(|role| role.name == name)
+    }
+
+    /// The index of a name behind a dot.
+    fn member(&mut self, name: Name<'a>) -> u16 {
+        let members = &mut self.program.members;
+        if let Some(known) = members.iter().position(|member| *member.name == *name.text) {
+            return known as u16;
+        }
+        let part = Part::named(name.text).filter(|(_, takes)| *takes == Takes::Nothing);
+        members.push(Member {
+            name: Arc::from(name.text),
+            part: part.map(|(part, _)| part),
+            is_key: false,
+        });
+        self.member_places.push(name.range);
+        members.len() as u16 - 1
+    }
+
+    /// Refuses a message that nobody takes to whom it is sent.
+    fn check_sent(&self) -> Result<(), E> {
+        for (message, kind, to) in &self.sent {
+            let to = if let Value::Node(_) = to {
+                vec![to.clone()]
+            } else {
+                (0..NODES_MAX).map_while(|place| to.item(place).cloned()).collect()
+            };
+            let takes = |to: &Value| match to {
+                Value::Node(node) => self.program.reacts_to(node.id, *kind),
+                _ => true,
+            };
+            if let Some(Value::Node(first)) = to.first().filter(|_| !to.iter().any(takes)) {
+                let (role, text) = (&self.program.role(first.id).name, message.text);
+                return Err(E::at(
+                    message.range,
+                    format_args!("{role} has no \"on {text}\": the message would do nothing there"),
+                    format_args!("{role} 没有“on {text}”：消息到那里不起作用"),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Finds names behind a dot that nothing in the script has.
+    fn finish(mut self) -> Result<Program, E> {
+        self.check_sent()?;
+        for member in &mut self.program.members {
+            member.is_key = self.keys.contains(&&*member.name);
+        }
+        let (roles, members) = (&mut self.program.roles, &self.program.members);
+        for role in roles.iter_mut() {
+            let of = members.iter().map(|member| variable(role, &member.name));
+            role.variable_of = of.collect();
+        }
+        for (index, member) in members.iter().enumerate() {
+            let is_variable = roles.iter().any(|role| role.variable_of[index].is_some());
+            if is_variable || member.part.is_some() || member.is_key {
+                continue;
+            }
+            let place = self.member_places[index];
+            return Err(E::explained(|| self.unknown_member(&member.name, place)));
+        }
+        Ok(self.program)
+    }
+}
+
+fn variable(role: &Role, name: &str) -> Option<u16> {
+    let place = role.variables.iter().position(|variable| variable.name == name);
+    place.map(|place| place as u16)
+}
+
+fn taken<E: Complaint>(name: Name) -> E {
+    E::at(
+        name.range,
+        format_args!("there is a \"{}\" already: choose another name", name.text),
+        format_args!("已经有“{}”了，请换一个名字", name.text),
+    )
+}

@@ -1,0 +1,100 @@
+//! What clients ask for: `ask P1 "blue", P2 "green" at 5` or `ask C1 write 3, C2 read at 40`.
+
+use crate::error::Complaint;
+use crate::program::{REQUEST_WORD, Request, Role, WRITTEN_MAX};
+use crate::resolver::Resolver;
+use crate::tree::{Ask, Name};
+use crate::value::Node;
+
+/// The length of the longest word of a request.
+const WORD_LENGTH_MAX: usize = 12;
+const REQUEST_MS_MAX: u64 = 1_000_000;
+
+impl<E: Complaint> Resolver<'_, E> {
+    pub(super) fn ask(&mut self, ask: &Ask) -> Result<(), E> {
+        let node = self.asked_node(ask.node)?;
+        let word = match ask.access {
+            Some(access) => self.access(node, access, ask.word)?,
+            None => self.word(node, ask)?,
+        };
+        let at_ms = match ask.at_ms {
+            Some(time) => {
+                time.text.parse().ok().filter(|ms| *ms <= REQUEST_MS_MAX).ok_or_else(|| {
+                    E::at(
+                        time.range,
+                        format_args!("this is later than {REQUEST_MS_MAX} ms"),
+                        format_args!("晚于 {REQUEST_MS_MAX} 毫秒"),
+                    )
+                })?
+            }
+            None => 0,
+        };
+        self.program.requests.push(Request { at_ms, node, word });
+        Ok(())
+    }
+
+    /// The node by its own name, or by that of its kind if it is the only one.
+    fn asked_node(&self, name: Name) -> Result<Node, E> {
+        let node = self.program.nodes.iter().copied().find(|node| node.name() == name.text);
+        let of_role = |role: &&Role| role.name == name.text && !role.is_list;
+        let role = self.program.roles.iter().find(of_role);
+        let node = node.or_else(|| role.map(|role| self.program.node(role.first)));
+        node.ok_or_else(|| E::explained(|| self.unknown_node(name)))
+    }
+
+    /// `read`, or `write` with a number.
+    fn access(&self, node: Node, access: Name, number: Option<Name>) -> Result<String, E> {
+        let role = self.program.role(node.id);
+        let (has_it, is_read) = match access.text {
+            "read" => (role.can_read(), true),
+            _ => (role.can_write(), false),
+        };
+        if !has_it {
+            return Err(lacks(node, access, access.text));
+        }
+        if is_read && number.is_none() {
+            return Ok(access.text.to_string());
+        }
+        let written: Option<i64> = number.and_then(|number| number.text.parse().ok());
+        match written.filter(|value| !is_read && (1..=WRITTEN_MAX).contains(value)) {
+            Some(value) => Ok(format!("write{value}")),
+            None => Err(E::at(
+                number.unwrap_or(access).range,
+                format_args!("it is \"read\", or \"write\" with a number from 1 to {WRITTEN_MAX}"),
+                format_args!("写作“read”，或“write”加 1 到 {WRITTEN_MAX} 的数"),
+            )),
+        }
+    }
+
+    fn word(&self, node: Node, ask: &Ask) -> Result<String, E> {
+        if self.program.role(node.id).is_client() {
+            return Err(E::at(
+                ask.word.unwrap_or(ask.node).range,
+                format_args!("{node} reads and writes: ask {node} read, or ask {node} write 3"),
+                format_args!("{node} 负责读写：写作 ask {node} read 或 ask {node} write 3"),
+            ));
+        }
+        if !self.program.takes_requests(node.id) {
+            return Err(lacks(node, ask.node, "request"));
+        }
+        let word = ask.word.map_or(REQUEST_WORD, |word| word.text);
+        let is_word = (1..=WORD_LENGTH_MAX).contains(&word.len())
+            && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit());
+        if !is_word {
+            return Err(E::at(
+                ask.word.unwrap_or(ask.node).range,
+                "a request is 1 to 12 small letters and digits",
+                "请求由 1 到 12 个小写字母和数字组成",
+            ));
+        }
+        Ok(word.to_string())
+    }
+}
+
+fn lacks<E: Complaint>(node: Node, at: Name, reaction: &str) -> E {
+    E::at(
+        at.range,
+        format_args!("{node} has no \"on {reaction}\""),
+        format_args!("{node} 没有“on {reaction}”"),
+    )
+}

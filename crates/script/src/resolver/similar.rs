@@ -1,0 +1,190 @@
+//! Errors for names that nobody knows, with the name that was probably meant.
+
+use crate::error::{Complaint, ScriptError, TextRange};
+use crate::parser::{foreign_name, foreign_part};
+use crate::parts::Part;
+use crate::program::Role;
+use crate::resolver::{Place, Resolver};
+use crate::spelling::{similar, unknown};
+use crate::tree::Name;
+use crate::value::Node;
+
+/// Names that the language has for values.
+const VALUES: &[&str] = &["none", "true", "false", "me", "others", "nodes", "sender", "clock"];
+/// Functions that the language has.
+pub const FUNCTIONS: &[&str] = &["set", "max", "min", "majority"];
+
+impl<'a, E: Complaint> Resolver<'a, E> {
+    /// The error of a name that is no value.
+    pub(super) fn unknown_value(&self, name: &str, range: TextRange) -> ScriptError {
+        if self.place == Place::Constant && self.is_declared_below(name) {
+            return ScriptError::new(
+                range,
+                format!("{name} is declared further below: put this line behind it"),
+                format!("{name} 在后面才声明：请把这一行移到它后面"),
+            );
+        }
+        if let Some((en, zh, mend)) = foreign_name(name) {
+            let error = ScriptError::new(range, en, zh);
+            return mend.map_or(error.clone(), |mend| error.mended_by(mend));
+        }
+        if self.functions.iter().any(|known| known.name == name) || FUNCTIONS.contains(&name) {
+            return ScriptError::new(
+                range,
+                format!("\"{name}\" is a function: {name}(…)"),
+                format!("“{name}”是函数：{name}(…)"),
+            );
+        }
+        let is_in_node = |role: &Role| role.variables.iter().any(|variable| variable.name == name);
+        if let Some(role) = self.program.roles.iter().find(|role| is_in_node(role)) {
+            return self.elsewhere(name, &role.name, range);
+        }
+        let mut known: Vec<&str> = self.locals.to_vec();
+        let variables = self.own_role().into_iter().flat_map(|role| &role.variables);
+        known.extend(variables.map(|variable| variable.name.as_str()));
+        known.extend(self.constants.iter().map(|(name, _)| *name));
+        known.extend(&self.remembered);
+        known.extend(self.program.roles.iter().map(|role| role.name.as_str()));
+        known.extend(VALUES);
+        unknown(name, range, &known)
+    }
+
+    /// Whether there is such a kind of node after all: constants are computed in the order of the
+    /// text, because a number of nodes may be one.
+    fn is_declared_below(&self, name: &str) -> bool {
+        let mut declared = self.program.text.lines().filter_map(|line| line.strip_prefix("node "));
+        declared.any(|rest| rest.split([' ', '*', '{']).find(|word| !word.is_empty()) == Some(name))
+    }
+
+    /// The error that there is nothing of this name to change.
+    pub(super) fn unknown_variable(&self, name: &str, range: TextRange) -> ScriptError {
+        let error = self.unknown_value(name, range);
+        if error.mend.is_some() || foreign_name(name).is_some() {
+            return error;
+        }
+        ScriptError::new(
+            range,
+            format!("there is no variable \"{name}\": \"let {name} = …\" makes one"),
+            format!("没有变量“{name}”：用“let {name} = …”声明"),
+        )
+    }
+
+    pub(super) fn unknown_timer(&self, name: Name) -> ScriptError {
+        let timers = self.own_role().into_iter().flat_map(|role| &role.timers);
+        let known: Vec<&str> = timers.map(|timer| timer.name.as_str()).collect();
+        let text = name.text;
+        if similar(text, &known).is_some() {
+            return unknown(text, name.range, &known);
+        }
+        ScriptError::new(
+            name.range,
+            format!("this node has no timer \"{text}\": timer {text}(50) {{ … }}"),
+            format!("这个节点没有定时器“{text}”：timer {text}(50) {{ … }}"),
+        )
+    }
+
+    /// The error of a node that nobody has, with those that are like it.
+    pub(super) fn unknown_node(&self, name: Name) -> ScriptError {
+        let letters = name.text.trim_end_matches(|c: char| c.is_ascii_digit());
+        let is_like =
+            |node: &&Node| node.name().trim_end_matches(|c: char| c.is_ascii_digit()) == letters;
+        let alike: Vec<&str> = self.program.nodes.iter().filter(is_like).map(Node::name).collect();
+        match alike[..] {
+            [] => {
+                let names: Vec<&str> = self.program.nodes.iter().map(Node::name).collect();
+                unknown(name.text, name.range, &names)
+            }
+            [only] => ScriptError::new(
+                name.range,
+                format!("there is only one of them, called {only}"),
+                format!("只有一个这样的节点，名为 {only}"),
+            )
+            .mended_by(only),
+            [first, .., last] => ScriptError::new(
+                name.range,
+                format!("there are {first} to {last}"),
+                format!("这样的节点是 {first} 到 {last}"),
+            ),
+        }
+    }
+
+    /// The error of a name that is a variable of another kind of node.
+    pub(super) fn elsewhere(&self, name: &str, role: &str, range: TextRange) -> ScriptError {
+        let (en, zh) = match self.place {
+            Place::Cluster => (
+                format!(
+                    "\"{name}\" is a variable of {role}: {role}.{name}, or n.{name} for one of several"
+                ),
+                format!("“{name}”是 {role} 的变量：写作 {role}.{name}，多个节点时写作 n.{name}"),
+            ),
+            _ => (
+                format!(
+                    "\"{name}\" is a variable of {role}, and a node knows only its own: send a message"
+                ),
+                format!("“{name}”是 {role} 的变量，节点只知道自己的变量：请发送消息"),
+            ),
+        };
+        ScriptError::new(range, en, zh)
+    }
+
+    pub(super) fn unknown_function(&self, name: Name) -> ScriptError {
+        if let Some((_, _)) = Part::named(name.text) {
+            let text = name.text;
+            return ScriptError::new(
+                name.range,
+                format!("\"{text}\" stands behind a value: xs.{text}"),
+                format!("“{text}”写在值的后面：xs.{text}"),
+            );
+        }
+        let role = self.role;
+        let own = self.functions.iter().filter(|known| known.role.is_none() || known.role == role);
+        let mut known: Vec<&str> = own.map(|known| known.name).collect();
+        known.extend(FUNCTIONS);
+        let is_message = self.program.messages.iter().any(|message| message.name == name.text);
+        if is_message {
+            let text = name.text;
+            return ScriptError::new(
+                name.range,
+                format!("{text} is a message: send {text}(…) to …, or reply {text}(…)"),
+                format!("{text} 是消息：send {text}(…) to …，或 reply {text}(…)"),
+            );
+        }
+        unknown(name.text, name.range, &known)
+    }
+
+    pub(super) fn unknown_member(&self, name: &str, range: TextRange) -> ScriptError {
+        if name == "length" {
+            return ScriptError::new(range, "the number of items is \"size\"", "个数是“size”")
+                .mended_by("size");
+        }
+        if let Some((en, zh)) = foreign_part(name) {
+            return ScriptError::new(range, en, zh);
+        }
+        if Part::named(name).is_some() {
+            return ScriptError::new(
+                range,
+                format!("\"{name}\" needs parentheses: {name}(…)"),
+                format!("“{name}”需要括号：{name}(…)"),
+            );
+        }
+        let variables = self.program.roles.iter().flat_map(|role| &role.variables);
+        let mut known: Vec<&str> = variables.map(|variable| variable.name.as_str()).collect();
+        known.extend(&self.keys);
+        Part::names().for_each(|name| known.push(name));
+        unknown(name, range, &known)
+    }
+
+    pub(super) fn unknown_message(&self, name: Name) -> ScriptError {
+        let known: Vec<&str> =
+            self.program.messages.iter().map(|message| message.name.as_str()).collect();
+        if similar(name.text, &known).is_some() {
+            return unknown(name.text, name.range, &known);
+        }
+        let text = name.text;
+        ScriptError::new(
+            name.range,
+            format!("no node takes this message: \"on {text}(…) {{ … }}\" is missing"),
+            format!("没有节点接收这个消息：缺少“on {text}(…) {{ … }}”"),
+        )
+    }
+}

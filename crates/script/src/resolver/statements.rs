@@ -1,0 +1,280 @@
+//! Statements of reactions and functions.
+
+use crate::error::{Complaint, TextRange};
+use crate::parts::Part;
+use crate::program::{
+    Body, Branch, Change, Expr, ExprKind, Place as Changed, Root, Span, Statement, StatementKind,
+};
+use crate::resolver::declarations::wrong_count;
+use crate::resolver::{Place, Resolver, variable};
+use crate::tree::{self, Name};
+use crate::value::Value;
+
+impl<'a, E: Complaint> Resolver<'a, E> {
+    /// The statements of a block. Only the end of a reaction may leave a choice open.
+    pub(super) fn statements(
+        &mut self,
+        statements: &[tree::Statement<'a>],
+        may_choose: bool,
+    ) -> Result<Vec<Statement>, E> {
+        let known = self.locals.len();
+        let mut resolved = Vec::new();
+        for (index, statement) in statements.iter().enumerate() {
+            let is_last = index + 1 == statements.len();
+            self.statement(statement, may_choose && is_last, &mut resolved)?;
+        }
+        self.locals.truncate(known);
+        Ok(resolved)
+    }
+
+    fn statement(
+        &mut self,
+        statement: &tree::Statement<'a>,
+        may_choose: bool,
+        resolved: &mut Vec<Statement>,
+    ) -> Result<(), E> {
+        use tree::StatementKind as Written;
+        let range = statement.range;
+        if self.place == Place::Cluster && acts(&statement.kind) {
+            return Err(E::at(
+                range,
+                "only a node can do this: a function outside of all nodes computes a value",
+                "只有节点能这样做：节点之外的函数只计算值",
+            ));
+        }
+        let kind = match &statement.kind {
+            Written::Let(bindings) => {
+                for binding in bindings {
+                    let value = self.expr(&binding.value)?;
+                    let slot = self.declare_local(binding.name)?;
+                    resolved.push(Statement { range, kind: StatementKind::Let(slot, value) });
+                }
+                return Ok(());
+            }
+            Written::Assign { place, sign, value } => {
+                let change = match *sign {
+                    "+=" => Change::Plus,
+                    "-=" => Change::Minus,
+                    _ => Change::Set,
+                };
+                let value = self.expr(value)?;
+                StatementKind::Change { place: self.changed(place)?, change, value }
+            }
+            Written::If { condition, then, otherwise } => StatementKind::If {
+                condition: self.expr(condition)?,
+                then: self.statements(then, may_choose)?,
+                otherwise: self.statements(otherwise, may_choose)?,
+            },
+            Written::For { item, list, body } => {
+                let list = self.expr(list)?;
+                let known = self.locals.len();
+                let item = self.declare_local(*item)?;
+                let body = self.statements(body, false)?;
+                self.locals.truncate(known);
+                StatementKind::For { item, list, body }
+            }
+            Written::Return(value) => {
+                StatementKind::Return(value.as_ref().map(|value| self.expr(value)).transpose()?)
+            }
+            Written::Send { message, arguments, to } => {
+                self.send(*message, arguments, to.as_ref())?
+            }
+            Written::Answer(value) => StatementKind::Answer(self.expr(value)?),
+            Written::Note(value) => StatementKind::Note(self.expr(value)?),
+            Written::Start { timer, span } => {
+                let span = span.as_ref().map(|span| self.span(span)).transpose()?;
+                let timer = self.timer(*timer)?;
+                if let (Some(role), Some(Span { min, max })) = (self.role, &span) {
+                    let longest = max.as_ref().unwrap_or(min);
+                    self.program.roles[role].record_duration(timer.into(), longest);
+                }
+                StatementKind::Start(timer, span)
+            }
+            Written::Stop(timer) => StatementKind::Stop(self.timer(*timer)?),
+            Written::Either(branches) => self.either(range, branches, may_choose)?,
+            Written::Expression(value) => self.effect(value)?,
+        };
+        resolved.push(Statement { range, kind });
+        Ok(())
+    }
+
+    fn send(
+        &mut self,
+        message: Name<'a>,
+        arguments: &[tree::Expr<'a>],
+        to: Option<&tree::Expr<'a>>,
+    ) -> Result<StatementKind, E> {
+        let kind = self.program.messages.iter().position(|known| known.name == message.text);
+        let kind = kind.ok_or_else(|| E::explained(|| self.unknown_message(message)))?;
+        let takes = self.program.messages[kind].parameters.len();
+        if takes != arguments.len() {
+            return Err(wrong_count(message, takes, arguments.len()));
+        }
+        let sends = (self.role.unwrap_or_default() as u16, kind as u16);
+        if !self.program.sends.contains(&sends) {
+            self.program.sends.push(sends);
+        }
+        let arguments = self.exprs(arguments)?;
+        let to = to.map(|to| self.expr(to)).transpose()?;
+        if let Some(Expr { kind: ExprKind::Constant(to), .. }) = &to {
+            self.sent.push((message, kind as u16, to.clone()));
+        }
+        Ok(StatementKind::Send { message: kind as u16, arguments, to })
+    }
+
+    fn timer(&self, name: Name<'a>) -> Result<u16, E> {
+        let timers = self.own_role().map_or(&[][..], |role| &role.timers);
+        let found = timers.iter().position(|timer| timer.name == name.text);
+        let unknown = || E::explained(|| self.unknown_timer(name));
+        found.map(|index| index as u16).ok_or_else(unknown)
+    }
+
+    fn span(&mut self, span: &tree::Span<'a>) -> Result<Span<Expr>, E> {
+        let min = self.expr(&span.min)?;
+        Ok(Span { min, max: span.max.as_ref().map(|max| self.expr(max)).transpose()? })
+    }
+
+    /// A choice that the scheduler takes. Each branch knows all that the reaction knows by then.
+    fn either(
+        &mut self,
+        range: TextRange,
+        branches: &[tree::Branch<'a>],
+        may_choose: bool,
+    ) -> Result<StatementKind, E> {
+        if self.place != Place::Reaction {
+            return Err(E::at(
+                range,
+                "\"either\" stands in a reaction, not in a function",
+                "“either”写在反应里，不能写在函数里",
+            ));
+        }
+        if !may_choose {
+            return Err(E::at(
+                range,
+                "\"either … or\" is the last thing that a reaction does: put what follows into its choices",
+                "“either … or”必须是反应的最后一步：把后面的内容放进各个选项",
+            ));
+        }
+        let parameters = self.locals.len() as u16;
+        let mut places = Vec::new();
+        for branch in branches {
+            let outer = std::mem::replace(&mut self.locals_max, self.locals.len());
+            let statements = self.statements(&branch.body, true)?;
+            let locals = self.locals_max as u16;
+            self.locals_max = outer.max(self.locals_max);
+            places.push(self.program.branches.len() as u16);
+            let body = Body { parameters, locals, statements };
+            self.program.branches.push(Branch { name: branch.name.to_string(), body });
+        }
+        Ok(StatementKind::Choose(places))
+    }
+
+    /// An expression that stands alone: a call, or a change such as `list.push(1)`.
+    fn effect(&mut self, value: &tree::Expr<'a>) -> Result<StatementKind, E> {
+        if let tree::ExprKind::Method(of, name, arguments) = &value.kind {
+            let change = match Part::named(name.text) {
+                Some((Part::Push, _)) => Some(Change::Push),
+                Some((Part::Add, _)) => Some(Change::Add),
+                Some((Part::Remove, _)) => Some(Change::Remove),
+                _ => None,
+            };
+            return match (change, &arguments[..]) {
+                (Some(change), [argument]) => {
+                    let value = self.expr(argument)?;
+                    Ok(StatementKind::Change { place: self.changed(of)?, change, value })
+                }
+                (Some(_), _) => Err(wrong_count(*name, 1, arguments.len())),
+                (None, _) => {
+                    // An unknown name is the more important error.
+                    self.expr(value)?;
+                    Err(E::at(
+                        value.range,
+                        format_args!(
+                            "\"{}\" only computes a value, which is not used here",
+                            name.text
+                        ),
+                        format_args!("“{}”只计算一个值，这里没有使用它", name.text),
+                    ))
+                }
+            };
+        }
+        Ok(StatementKind::Call(self.expr(value)?))
+    }
+
+    /// What a statement changes: a variable, or a part of what it holds.
+    fn changed(&mut self, place: &tree::Expr<'a>) -> Result<Changed, E> {
+        let range = place.range;
+        match &place.kind {
+            tree::ExprKind::Name(name) => {
+                let root = self.root(name, range)?;
+                Ok(Changed { range, root, keys: Vec::new() })
+            }
+            tree::ExprKind::Index(of, key) => {
+                let mut changed = self.changed(of)?;
+                changed.keys.push(self.expr(key)?);
+                Ok(Changed { range, ..changed })
+            }
+            tree::ExprKind::Member(of, name) => {
+                let is_node = matches!(&of.kind, tree::ExprKind::Name(role)
+                    if self.program.roles.iter().any(|known| known.name == *role));
+                if is_node {
+                    return Err(E::at(
+                        range,
+                        "a node changes only its own variables: send a message",
+                        "节点只能修改自己的变量：请发送消息",
+                    ));
+                }
+                let mut changed = self.changed(of)?;
+                let kind = ExprKind::Constant(self.key(*name)?);
+                changed.keys.push(Expr { range: name.range, kind });
+                Ok(Changed { range, ..changed })
+            }
+            _ => Err(E::at(range, "only a variable can be changed", "只有变量可以修改")),
+        }
+    }
+
+    fn root(&self, name: &str, range: TextRange) -> Result<Root, E> {
+        if let Some(slot) = self.locals.iter().position(|known| *known == name) {
+            return Ok(Root::Local(slot as u16));
+        }
+        if let Some(slot) = self.own_role().and_then(|role| variable(role, name)) {
+            return Ok(Root::Variable(slot));
+        }
+        if self.is_global(name) {
+            return Err(E::at(
+                range,
+                format_args!("\"{name}\" never changes"),
+                format_args!("“{name}”不能修改"),
+            ));
+        }
+        Err(E::explained(|| self.unknown_variable(name, range)))
+    }
+
+    /// The key of a map that is written as a name.
+    pub(super) fn key(&mut self, name: Name<'a>) -> Result<Value, E> {
+        let part = Part::named(name.text).map(|(part, _)| part);
+        if matches!(part, Some(Part::Size | Part::Keys | Part::Values)) {
+            return Err(E::at(
+                name.range,
+                format_args!("every map has its own \"{}\": choose another key", name.text),
+                format_args!("每个映射自带“{}”，请换一个键", name.text),
+            ));
+        }
+        self.keys.push(name.text);
+        Ok(Value::text(name.text))
+    }
+}
+
+/// Whether a statement does something that only a node can do.
+fn acts(kind: &tree::StatementKind) -> bool {
+    use tree::StatementKind as Written;
+    !matches!(
+        kind,
+        Written::Let(_)
+            | Written::Assign { .. }
+            | Written::If { .. }
+            | Written::For { .. }
+            | Written::Return(_)
+            | Written::Expression(_)
+    )
+}

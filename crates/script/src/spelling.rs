@@ -1,0 +1,69 @@
+//! Misspelt words, and the known one that was probably meant.
+
+use crate::error::{Complaint, ScriptError, TextRange};
+
+/// The number of pairs of letters that are compared to find a similar name.
+const COMPARED_MAX: usize = 200_000;
+
+/// The error of an unknown name, with the known one that is most like it.
+pub fn unknown(name: &str, range: TextRange, known: &[&str]) -> ScriptError {
+    match similar(name, known) {
+        Some(meant) => ScriptError::new(
+            range,
+            format!("\"{name}\" is not known here; did you mean \"{meant}\"?"),
+            format!("这里没有“{name}”，是不是“{meant}”？"),
+        )
+        .mended_by(meant),
+        None => ScriptError::new(
+            range,
+            format!("\"{name}\" is not known here"),
+            format!("这里没有“{name}”"),
+        ),
+    }
+}
+
+/// The known name that differs by the case of its letters or by few of them, in a long name by two.
+pub fn similar<'b>(name: &str, known: &[&'b str]) -> Option<&'b str> {
+    let letters_max = (name.len() / 3).min(2);
+    let near = known.iter().filter(|known| known.len().abs_diff(name.len()) <= letters_max);
+    let near = near.take(COMPARED_MAX / name.len().max(1).pow(2));
+    let near = near.map(|known| (distance(name, known), *known));
+    near.filter(|(letters, _)| *letters <= letters_max).min().map(|(_, known)| known)
+}
+
+/// The number of letters to change, insert, remove or exchange with their neighbour, whatever their
+/// case.
+fn distance(a: &str, b: &str) -> usize {
+    if a.eq_ignore_ascii_case(b) {
+        return 0;
+    }
+    let [a, b] = [a, b].map(|word| word.chars().collect::<Vec<char>>());
+    let mut earlier: Vec<usize> = Vec::new();
+    let mut last: Vec<usize> = (0..=b.len()).collect();
+    for (i, letter) in a.iter().enumerate() {
+        let mut row = vec![i + 1];
+        for (j, other) in b.iter().enumerate() {
+            let changed = last[j] + usize::from(letter != other);
+            let mut least = changed.min(last[j + 1] + 1).min(row[j] + 1);
+            if i > 0 && j > 0 && *letter == b[j - 1] && a[i - 1] == *other {
+                least = least.min(earlier[j - 1] + 1);
+            }
+            row.push(least);
+        }
+        earlier = std::mem::replace(&mut last, row);
+    }
+    last[b.len()]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{distance, similar};
+
+    #[test]
+    fn the_nearest_name_is_found() {
+        assert_eq!([distance("balot", "ballot"), distance("kitten", "sitting")], [1, 3]);
+        assert_eq!([distance("sned", "send"), distance("ab", "ba")], [1, 1]);
+        assert_eq!(similar("balot", &["value", "ballot"]), Some("ballot"));
+        assert_eq!([similar("ab", &["ac"]), similar("AB", &["ab"])], [None, Some("ab")]);
+    }
+}

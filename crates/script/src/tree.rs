@@ -1,0 +1,232 @@
+//! The syntax tree of a script, as it is written. Names are not looked up yet.
+
+use crate::error::TextRange;
+
+/// A name with its place.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Name<'a> {
+    pub text: &'a str,
+    pub range: TextRange,
+}
+
+/// A declaration outside of all nodes.
+#[derive(Debug)]
+pub enum Declaration<'a> {
+    Node(NodeKind<'a>),
+    Constants(Vec<Binding<'a>>),
+    Function(Function<'a>),
+    Property(Property<'a>),
+    /// `remember name = first: next`
+    Remember {
+        name: Name<'a>,
+        first: Expr<'a>,
+        next: Expr<'a>,
+    },
+    Ask(Vec<Ask<'a>>),
+    /// `exercise "question"`. Nobody who solves it sees what follows.
+    Exercise {
+        range: TextRange,
+        question: Translated<'a>,
+    },
+    Hint {
+        range: TextRange,
+        text: Translated<'a>,
+    },
+    /// `search crash=1, timer=2`
+    Search {
+        range: TextRange,
+        budget: Vec<(Name<'a>, Name<'a>)>,
+    },
+}
+
+/// A text in English, and behind it in Chinese if there is one.
+#[derive(Clone, Copy, Debug)]
+pub struct Translated<'a> {
+    pub en: &'a str,
+    pub zh: Option<&'a str>,
+}
+
+/// `node Name * count { … }`
+#[derive(Debug)]
+pub struct NodeKind<'a> {
+    pub name: Name<'a>,
+    pub count: Option<Expr<'a>>,
+    pub members: Vec<Member<'a>>,
+}
+
+/// A declaration inside of a node.
+#[derive(Debug)]
+pub enum Member<'a> {
+    Variables(Storage, Vec<Binding<'a>>),
+    Reaction(Reaction<'a>),
+    Timer(Timer<'a>),
+    Function(Function<'a>),
+    Look { of: Look, range: TextRange, value: Expr<'a> },
+}
+
+/// Where a variable is kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Storage {
+    Memory,
+    /// On disk before anything leaves the node.
+    Disk,
+    /// On disk some time later.
+    LazyDisk,
+}
+
+/// The part of a node's picture that an expression decides.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Look {
+    Badge,
+    Caption,
+    Leads,
+}
+
+/// `name = value`
+#[derive(Debug)]
+pub struct Binding<'a> {
+    pub name: Name<'a>,
+    pub value: Expr<'a>,
+}
+
+/// `on Message(parameters) from sender { … }`, `on start { … }`,
+/// `on request(word) { … }`, `on read { … }` or `on write(value) { … }`
+#[derive(Debug)]
+pub struct Reaction<'a> {
+    pub to: Name<'a>,
+    pub parameters: Vec<Name<'a>>,
+    pub sender: Option<Name<'a>>,
+    pub body: Vec<Statement<'a>>,
+}
+
+/// `timer name(min..max) { … }`, or `every` for one that starts itself again
+#[derive(Debug)]
+pub struct Timer<'a> {
+    pub name: Name<'a>,
+    pub repeats: bool,
+    pub span: Span<'a>,
+    pub body: Vec<Statement<'a>>,
+}
+
+/// `min..max` or one duration, in milliseconds
+#[derive(Debug)]
+pub struct Span<'a> {
+    pub min: Expr<'a>,
+    pub max: Option<Expr<'a>>,
+}
+
+/// `fn name(parameters) { … }`
+#[derive(Debug)]
+pub struct Function<'a> {
+    pub name: Name<'a>,
+    pub parameters: Vec<Name<'a>>,
+    pub body: Vec<Statement<'a>>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PropertyKind {
+    /// True after every step.
+    Always,
+    /// Once it is something, it never changes.
+    Final,
+    /// True in the end.
+    Eventually,
+}
+
+/// `always "name": condition`
+#[derive(Debug)]
+pub struct Property<'a> {
+    pub kind: PropertyKind,
+    pub name: &'a str,
+    pub range: TextRange,
+    pub condition: Expr<'a>,
+}
+
+/// `ask node "word" at time`, `ask node read` or `ask node write 3`
+#[derive(Debug)]
+pub struct Ask<'a> {
+    pub node: Name<'a>,
+    /// `read` or `write`
+    pub access: Option<Name<'a>>,
+    pub word: Option<Name<'a>>,
+    pub at_ms: Option<Name<'a>>,
+}
+
+#[derive(Debug)]
+pub struct Statement<'a> {
+    pub range: TextRange,
+    pub kind: StatementKind<'a>,
+}
+
+#[derive(Debug)]
+pub enum StatementKind<'a> {
+    Let(Vec<Binding<'a>>),
+    Assign {
+        place: Expr<'a>,
+        sign: &'a str,
+        value: Expr<'a>,
+    },
+    If {
+        condition: Expr<'a>,
+        then: Vec<Statement<'a>>,
+        otherwise: Vec<Statement<'a>>,
+    },
+    For {
+        item: Name<'a>,
+        list: Expr<'a>,
+        body: Vec<Statement<'a>>,
+    },
+    Return(Option<Expr<'a>>),
+    /// Without `to` it is a reply to the sender.
+    Send {
+        message: Name<'a>,
+        arguments: Vec<Expr<'a>>,
+        to: Option<Expr<'a>>,
+    },
+    Answer(Expr<'a>),
+    Note(Expr<'a>),
+    Start {
+        timer: Name<'a>,
+        span: Option<Span<'a>>,
+    },
+    Stop(Name<'a>),
+    Either(Vec<Branch<'a>>),
+    /// An expression for its effect: a call or a change such as `list.push(1)`.
+    Expression(Expr<'a>),
+}
+
+/// `"name" { … }` behind `either` or `or`
+#[derive(Debug)]
+pub struct Branch<'a> {
+    pub name: &'a str,
+    pub body: Vec<Statement<'a>>,
+}
+
+#[derive(Debug)]
+pub struct Expr<'a> {
+    pub range: TextRange,
+    pub kind: ExprKind<'a>,
+}
+
+#[derive(Debug)]
+pub enum ExprKind<'a> {
+    Number(i64),
+    Text(&'a str),
+    Name(&'a str),
+    List(Vec<Expr<'a>>),
+    Map(Vec<(Expr<'a>, Expr<'a>)>),
+    /// `!x` or `-x`
+    Unary(&'a str, Box<Expr<'a>>),
+    Binary(&'a str, Box<Expr<'a>>, Box<Expr<'a>>),
+    /// `condition ? then : otherwise`
+    Conditional(Box<[Expr<'a>; 3]>),
+    Index(Box<Expr<'a>>, Box<Expr<'a>>),
+    /// `value.name`
+    Member(Box<Expr<'a>>, Name<'a>),
+    /// `value.name(arguments)`
+    Method(Box<Expr<'a>>, Name<'a>, Vec<Expr<'a>>),
+    /// `name(arguments)`
+    Call(Name<'a>, Vec<Expr<'a>>),
+    /// `item => value`, which only methods take
+    Lambda(Name<'a>, Box<Expr<'a>>),
+}

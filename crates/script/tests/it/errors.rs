@@ -1,0 +1,158 @@
+//! What a script can get wrong: each error has its place, says what to do, and mends the script if it
+//! offers to.
+
+use splitbrain_script as script;
+use splitbrain_script::error::ScriptError;
+
+fn error(text: &str) -> ScriptError {
+    script::read(text).err().unwrap_or_else(|| panic!("this is right: {text}"))
+}
+
+/// Scripts with one mistake each, marked by `«…»`, the beginning of what is said, and what mends it.
+const MISTAKES: &[(&str, &str, Option<&str>)] = &[
+    // Habits of other languages.
+    ("node A { on start { if me «===» me { } } }", "\"===\" is written \"==\"", Some("==")),
+    ("node A { let n = 0\n on start { n«++» } }", "\"++\" is written \"+= 1\"", None),
+    ("node A { let n = «null» }", "nothing is \"none\"", Some("none")),
+    ("node A { let xs = []\n badge xs.«length» }", "the number of items is \"size\"", Some("size")),
+    ("node A { on start { for «(»x in nodes) { } } }", "a loop is written \"for x in xs", None),
+    ("node A { on start { «while» true { } } }", "there is no endless loop", None),
+    ("node A { on start { let x = «this».n } }", "a node's variables are called", None),
+    ("node A { let n = 1.«5» }", "numbers are whole", None),
+    ("node A { let a = [«...»nodes] }", "lists are joined with \"+\"", None),
+    ("node A { on start { if me «=» me { } } }", "two values are compared with \"==\"", Some("==")),
+    ("node A { let a = «“»b” }", "texts stand in straight quotes", Some("\"")),
+    ("node A { on start { «setTimeout»(() => x, 5) } }", "what happens later is a timer", None),
+    ("node A { let a = «`»b` }", "texts stand in straight quotes, and are joined", None),
+    ("node A { badge «Math.max»(1, 2) }", "it is written max(a, b)", Some("max")),
+    ("node A { badge «Math.floor»(1) }", "numbers are whole, with", None),
+    ("node A { let xs = «new Set»() }", "there is no \"new\": this is written set()", Some("set")),
+    ("const q = majority(«B»)\nnode B * 3 { }", "B is declared further below", None),
+    // Names.
+    (
+        "node A { let ballot = 0\n badge «balot» }",
+        "\"balot\" is not known here; did you mean \"ballot\"?",
+        Some("ballot"),
+    ),
+    ("node A { on start { «x» = 1 } }", "there is no variable \"x\": \"let x", None),
+    ("node A { let n = 0\n on M(«n») { } }", "the node has a variable \"n\"", None),
+    ("node A { let n = 0, «n» = 1 }", "there is a \"n\" already", None),
+    ("node A { on start { let «start» = 1 } }", "\"start\" is a word of the language", None),
+    ("node A { let n = 0 }\nnode B { badge «n» }", "\"n\" is a variable of A", None),
+    ("node A { let n = 0 }\nalways \"x\": A.«m»", "\"m\" is not known here", None),
+    ("node A { on start { «A.n» = 1 } }", "a node changes only its own", None),
+    ("const c = 1\nnode A { on start { «c» = 2 } }", "\"c\" never changes", None),
+    ("node A { on start { start «t» } }", "this node has no timer \"t\"", None),
+    ("node A { on start { send «Ping»() to A } }", "no node takes this message", None),
+    ("node A { on Ping() { send «Pong»() to A } }", "\"Pong\" is not known", Some("Ping")),
+    ("node A { on start { «Ping»() }\n on Ping() { } }", "Ping is a message: send", None),
+    (
+        "node A { on start { «sned» Ping() to A }\n on Ping() { } }",
+        "\"sned\" is not known here; did you mean \"send\"?",
+        Some("send"),
+    ),
+    ("node A { «tmer» t(5) { } }", "\"tmer\" is not known here", Some("timer")),
+    ("node A { }\n«alway» \"x\": true", "\"alway\" is not known here", Some("always")),
+    ("node A { «var» n = 0 }", "\"var\" is written \"let\"", Some("let")),
+    ("node A { timer expiry(5) { }\n on start { start «expiri» } }", "\"expiri\"", Some("expiry")),
+    (
+        "node A { let n = 0 }\nnode B { on start { if «A.n» { } } }",
+        "\"n\" is a variable of A",
+        None,
+    ),
+    ("node A { let q = []\n on start { let x = q.«shift»() } }", "a part of a list is", None),
+    ("node A { on start { «this».n = 1 } }", "a node's variables are called", None),
+    ("node A { on request { } }\nask «A1»", "there is only one of them, called A", Some("A")),
+    ("node A * 2 { on request { } }\nask «A3»", "there are A1 to A2", None),
+    (
+        "node A { on start { send «M»() to B } }\nnode B { }\nnode C { on M() { } }",
+        "B has no \"on M\": the message would do nothing there",
+        None,
+    ),
+    // Clients of a register.
+    ("node A { on read { } }\nask A «write» 3", "A has no \"on write\"", None),
+    ("node A { on write(v) { } }\nask A write «0»", "it is \"read\", or \"write\" with", None),
+    ("node A { on read { } }\nask A «\"x\"»", "A reads and writes: ask A read", None),
+    ("node A { on read { }\n on «request» { } }", "who reads and writes has no", None),
+    // Exercises.
+    ("node A { }\n«hint» \"x\"", "a hint stands behind its exercise", None),
+    ("node A { }\nsearch «crsh»=1", "\"crsh\" is not known here", Some("crash")),
+    // Numbers of values.
+    ("node A { on M(a, b) { }\n on start { send «M»(1) to A } }", "M takes 2 values, here 1", None),
+    ("node A { on M(a) { } }\nnode B { on «M»() { } }", "M takes 1 value, here 0", None),
+    ("node A { fn f(x) { return x }\n badge «f»() }", "f takes 1 value, here 0", None),
+    ("node A { badge «max»(nodes) }", "this compares two values or more", None),
+    // Grammar.
+    (
+        "node A { on start { note 1\n «timer» t(5) { } }",
+        "a \"}\" is missing: the \"{\" in line 1 is not closed",
+        Some("}\ntimer"),
+    ),
+    ("node A { let a = 1\n«always» \"x\": true", "a \"}\" is missing", Some("}\nalways")),
+    ("node A «{»\n on start { }\n", "this \"{\" is never closed", None),
+    ("node A { on start { let x = «}» }", "expected a value, found \"}\"", None),
+    ("node A { let a = 1 «let» b = 2 }", "expected the end of the line or \";\"", None),
+    ("node A { on start { «me» } }", "this does nothing", None),
+    ("node A { let n = «\"a }»\n", "this text has no closing quote", None),
+    ("«let» n = 0\nnode A { }", "\"let\" stands inside of a node", None),
+    ("node A { on start { send M() «}» }", "expected \"to\"", None),
+    // What makes no sense.
+    ("node A * «41» { }", "there can be 1 to 40 nodes", None),
+    ("node «server» { }", "a kind of node begins with a capital", None),
+    ("node A { on «hello» { } }", "a message begins with a capital", None),
+    ("node A { }\nask «A»", "A has no \"on request\"", None),
+    ("node A { on request { } }\nask A «\"Hi\"»", "a request is 1 to 12 small letters", None),
+    (
+        "node A { on start { «either \"a\" { } or \"b\" { }»\n note 1 } }",
+        "\"either … or\" is the last thing",
+        None,
+    ),
+    ("node A { let m = {«size»: 1} }", "every map has its own \"size\"", None),
+    ("node A { on start { nodes.«size»() } }", "\"size\" has no parentheses", None),
+    ("node A { on start { «nodes.has(1)» } }", "\"has\" only computes a value", None),
+    ("node A { badge nodes.filter(«1») }", "\"filter\" takes a function", None),
+    ("fn f() { «note 1» }\nnode A { }", "only a node can do this", None),
+    ("node A { }\nalways \"x\": «me»", "\"me\" is known inside of a node only", None),
+];
+
+#[test]
+fn each_mistake_is_told_at_its_place() {
+    let mut wrong = Vec::new();
+    for (marked, expected, mend) in MISTAKES {
+        let from = marked.find('«').expect("a mark");
+        let text = marked.replacen('«', "", 1).replacen('»', "", 1);
+        let to = marked.find('»').expect("its end") - '«'.len_utf8();
+        let error = error(&text);
+        let (start, end) = (error.range.start as usize, error.range.end as usize);
+        let is_right = (start, end) == (from, to)
+            && error.en.starts_with(expected)
+            && error.mend.as_deref() == *mend;
+        if !is_right {
+            wrong.push(format!("{marked}\n  {} {:?}", error.with_line(&text), error.mend));
+        }
+        assert!(!error.zh.is_empty() && error.zh != error.en, "{marked}: {}", error.zh);
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn errors_point_at_characters_and_not_at_bytes() {
+    let text = "// 计数器\nnode A {\n\tlet 中 = 1\n}";
+    let shown = error(text).with_line(text);
+    assert!(shown.starts_with("3:6: "), "{shown}");
+    assert!(shown.ends_with("\n  \tlet 中 = 1\n  \t    ^"), "{shown}");
+}
+
+#[test]
+fn a_script_has_its_limits() {
+    let nested =
+        |depth: usize| format!("node A {{ let a = {}1{} }}", "(".repeat(depth), ")".repeat(depth));
+    assert!(script::read(&nested(30)).is_ok());
+    assert!(error(&nested(3_000)).en.contains("nested too deeply"));
+    let chain = format!("node A {{ let a = 1{} }}", " + 1".repeat(3_000));
+    assert!(error(&chain).en.contains("nested too deeply"));
+    let long = format!("// {}\nnode A {{ }}", "x".repeat(33_000));
+    assert!(error(&long).en.starts_with("a script has at most 32768 bytes"));
+    let many = "node A * 21 { }\nnode B * 20 { }";
+    assert!(error(many).en.contains("40 nodes in all"));
+}

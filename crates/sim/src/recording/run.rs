@@ -1,0 +1,255 @@
+//! A recorded run. Snapshots at regular distances make every state quick to recompute.
+
+use std::cell::RefCell;
+
+use crate::event::{Event, EventCategory};
+use crate::protocol::{Goal, Protocol};
+use crate::recording::load::Load;
+use crate::recording::spaced::Spaced;
+use crate::recording::trace::{EventRecord, Trace};
+use crate::scheduler::{Simulation, SimulationConfig};
+use crate::time::Time;
+use crate::world::World;
+use crate::world::partition::isolated_nodes;
+use crate::world_view::{RunLimit, WorldAfterEvent};
+
+const SNAPSHOTS_MAX: usize = 2_048;
+/// The observer is kept less often: it remembers more the longer the run is.
+const OBSERVERS_MAX: usize = 32;
+
+/// The last state that was asked for: the next one is usually a little later.
+#[derive(Debug)]
+struct Cursor<P: Protocol> {
+    applied: u32,
+    sim: Simulation<P>,
+    /// The world before the last event.
+    before: World<P>,
+}
+
+impl<P: Protocol> Cursor<P> {
+    fn at((applied, sim): &(u32, Simulation<P>)) -> Cursor<P> {
+        Cursor { applied: *applied, sim: sim.clone(), before: sim.world.clone() }
+    }
+}
+
+/// A run of a script, simulated up to some event.
+#[derive(Debug)]
+pub struct Run<P: Protocol> {
+    pub(super) setup: SimulationConfig<P>,
+    pub(super) latest: Simulation<P>,
+    pub(super) observer: P::Observer,
+    pub(super) trace: Trace<P>,
+    pub(super) snapshots: Spaced<Simulation<P>>,
+    /// Each stands beside a snapshot.
+    pub(super) observers: Spaced<(P::Observer, Load)>,
+    /// It stays empty for protocols in Rust.
+    pub(super) load: Load,
+    /// The limit that the last event has reached.
+    pub(super) limit: Option<RunLimit>,
+    pub(super) finished: bool,
+    cursor: RefCell<Cursor<P>>,
+}
+
+impl<P: Protocol> Run<P> {
+    pub fn new(setup: SimulationConfig<P>) -> Run<P> {
+        let latest = Simulation::new(&setup);
+        let cursor = Cursor::at(&(0, latest.clone()));
+        // A script keeps all of its snapshots, for which its load makes room.
+        let most = |count| setup.protocol.steps_taken().map_or(count, |_| usize::MAX);
+        Run {
+            snapshots: Spaced::new(latest.clone(), most(SNAPSHOTS_MAX)),
+            observers: Spaced::new(Default::default(), most(OBSERVERS_MAX)),
+            setup,
+            load: Load::default(),
+            limit: None,
+            latest,
+            observer: P::Observer::default(),
+            trace: Trace::default(),
+            finished: false,
+            cursor: RefCell::new(cursor),
+        }
+    }
+
+    pub fn setup(&self) -> &SimulationConfig<P> {
+        &self.setup
+    }
+
+    pub fn trace(&self) -> &Trace<P> {
+        &self.trace
+    }
+
+    /// The simulation after the last simulated event.
+    pub fn latest(&self) -> &Simulation<P> {
+        &self.latest
+    }
+
+    pub fn observer(&self) -> &P::Observer {
+        &self.observer
+    }
+
+    pub fn event_count(&self) -> u32 {
+        self.trace.events.len() as u32
+    }
+
+    pub fn is_finished(&self) -> bool {
+        self.finished
+    }
+
+    /// The time up to which the run is simulated.
+    pub fn simulated(&self) -> Time {
+        if self.finished { self.setup.until } else { self.latest.now() }
+    }
+
+    /// The same, but of a run that has ended at a limit only the time of its last event.
+    pub fn known_until(&self) -> Time {
+        if self.limit.is_some() { self.latest.now() } else { self.simulated() }
+    }
+
+    /// Simulates up to `events` more events.
+    pub fn advance(&mut self, events: u32) {
+        for _ in 0..events {
+            if !self.step(|_, _, _, _| {}) {
+                return;
+            }
+        }
+    }
+
+    /// Simulates the next event and returns whether there was one. `watch` receives the protocol,
+    /// the event with all its details, the simulation after it and the event's index.
+    pub fn step(&mut self, watch: impl FnOnce(&P, &Event<P>, &Simulation<P>, u32)) -> bool {
+        // Event numbers are 32 bits wide, far more than a run needs.
+        let is_full = self.trace.events.len() >= u32::MAX as usize - 1;
+        let ends = self.finished || is_full || self.limit.is_some();
+        let steps_before = self.setup.protocol.steps_taken();
+        let event = if ends { None } else { self.latest.step(&self.setup) };
+        self.finished = event.is_none();
+        if let Some(event) = event {
+            let protocol = &self.setup.protocol;
+            if let Some(before) = steps_before {
+                let steps = protocol.steps_taken().unwrap_or(before) - before;
+                self.load.add_event(protocol, &event, steps);
+            }
+            watch(protocol, &event, &self.latest, self.event_count());
+            self.record(event, steps_before.is_some());
+        }
+        !self.finished
+    }
+
+    /// The state of the liveness goal after the last simulated event.
+    pub fn goal(&self) -> Goal {
+        self.trace.goals.last().map_or(Goal::Idle, |(_, _, goal)| *goal)
+    }
+
+    /// The time from which the run counts as stalled, if it still is at its end.
+    pub fn stalled_since(&self) -> Option<Time> {
+        let (_, since, goal) = self.trace.goals.last()?;
+        let timeout_us = self.setup.protocol.stall_timeout_us();
+        let is_stalled = *goal == Goal::Possible && self.known_until().since(*since) > timeout_us;
+        is_stalled.then(|| *since + timeout_us)
+    }
+
+    pub fn finish(mut self) -> Run<P> {
+        while !self.finished {
+            self.advance(1 << 16);
+        }
+        self
+    }
+
+    fn record(&mut self, event: Event<P>, is_script: bool) {
+        let index = self.event_count();
+        self.trace.push(event);
+        let EventRecord { time, category, node, answers, .. } = self.trace.events[index as usize];
+        if matches!(category, EventCategory::Cut | EventCategory::Heal) {
+            self.trace.set_isolated(&isolated_nodes(&self.latest.world));
+        }
+        let mut findings = Vec::new();
+        let world = &self.latest.world;
+        // Before the first event, every node has taken its first step.
+        let all = 0..self.setup.protocol.nodes();
+        let changed = node.map_or(0..0, |node| node.0..node.0 + 1);
+        let changed = if index == 0 { all } else { changed };
+        let clock_us = |id| self.latest.runtime(id).clock.reading_us(time);
+        let flood = self.latest.is_flooded().then_some(RunLimit::InFlight);
+        self.limit = flood.or(self.load.is_full().then_some(RunLimit::Memory));
+        let view = WorldAfterEvent { world, changed, limit: self.limit, clock_us: &clock_us };
+        self.setup.protocol.observe(&mut self.observer, &view, &mut findings);
+        for found in findings {
+            if is_script {
+                self.load.add_finding(&self.setup.protocol, &found.finding);
+            }
+            self.trace.observations.push((index, found));
+        }
+        let goal = self.setup.protocol.goal(&self.observer, &self.latest.world);
+        let waits_anew = answers && goal == Goal::Possible;
+        if waits_anew || self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
+            self.trace.goals.push((index, time, goal));
+        }
+        let is_due =
+            if is_script { self.load.wants_snapshot() } else { self.snapshots.wants(index + 1) };
+        if is_due && self.limit.is_none() {
+            self.take_snapshot(index + 1, is_script);
+        }
+    }
+
+    fn take_snapshot(&mut self, applied: u32, is_script: bool) {
+        if is_script {
+            self.load.add_snapshot(&self.setup.protocol, &self.latest, &self.observer);
+        }
+        self.snapshots.push(applied, self.latest.clone());
+        if is_script || self.observers.wants(applied) {
+            self.observers.push(applied, (self.observer.clone(), self.load));
+        }
+    }
+
+    /// The next look begins at the start of the run.
+    pub(super) fn reset_cursor(&mut self) {
+        self.cursor = RefCell::new(Cursor::at(self.snapshots.latest(0)));
+    }
+
+    /// Calls `look` with the simulation after `applied` events and with the world before the last
+    /// of them.
+    pub fn with_state_at<T>(
+        &self,
+        applied: u32,
+        look: impl FnOnce(&Simulation<P>, &World<P>) -> T,
+    ) -> T {
+        let mut cursor = self.cursor.borrow_mut();
+        self.move_cursor(&mut cursor, applied.min(self.event_count()));
+        look(&cursor.sim, &cursor.before)
+    }
+
+    /// Recomputes the event at `index` with all its details.
+    pub fn replay(&self, index: u32) -> Option<Event<P>> {
+        if index >= self.event_count() {
+            return None;
+        }
+        let mut cursor = self.cursor.borrow_mut();
+        self.move_cursor(&mut cursor, index);
+        self.step_cursor(&mut cursor)
+    }
+
+    fn move_cursor(&self, cursor: &mut Cursor<P>, applied: u32) {
+        if cursor.applied == applied {
+            return;
+        }
+        // Starts from a snapshot before the event, because the world before the last event is
+        // needed too.
+        let nearest = self.snapshots.latest(applied.saturating_sub(1));
+        if cursor.applied > applied || cursor.applied < nearest.0 {
+            *cursor = Cursor::at(nearest);
+        }
+        while cursor.applied + 1 < applied && cursor.sim.step(&self.setup).is_some() {
+            cursor.applied += 1;
+        }
+        if cursor.applied < applied {
+            self.step_cursor(cursor);
+        }
+    }
+
+    fn step_cursor(&self, cursor: &mut Cursor<P>) -> Option<Event<P>> {
+        cursor.before = cursor.sim.world.clone();
+        let event = cursor.sim.step(&self.setup)?;
+        cursor.applied += 1;
+        Some(event)
+    }
+}

@@ -1,0 +1,400 @@
+//! The trace of a run, compact enough for millions of events. Effects and states are not stored;
+//! they are recomputed from the nearest snapshot.
+
+use std::ops::Range;
+
+use litemap::LiteMap;
+
+use crate::event::{Event, EventCategory, EventKind, LossReason, MessageId};
+use crate::protocol::{Effect, Goal, NodeId, Observation, Protocol};
+use crate::scheduler::Simulation;
+use crate::time::Time;
+
+/// An `Option<u32>` in four bytes, for indices of events, messages and faults. The largest `u32`
+/// stands for `None`; no list is that long.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OptionalIndex(u32);
+
+impl OptionalIndex {
+    pub const NONE: OptionalIndex = OptionalIndex(u32::MAX);
+
+    pub fn new(index: Option<u32>) -> OptionalIndex {
+        OptionalIndex(index.unwrap_or(u32::MAX))
+    }
+
+    pub fn get(self) -> Option<u32> {
+        (self.0 != u32::MAX).then_some(self.0)
+    }
+}
+
+/// An event without its details.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EventRecord {
+    pub time: Time,
+    pub node: Option<NodeId>,
+    pub category: EventCategory,
+    /// The node answers a client in it.
+    pub answers: bool,
+    pub message: OptionalIndex,
+    /// The index of the fault that caused it, in the scenario's list.
+    pub fault: OptionalIndex,
+    /// The event before it on the same node.
+    pub previous: OptionalIndex,
+    /// The first message sent in it or, if it sent none, the next one to be sent.
+    first_sent: MessageId,
+}
+
+/// A message from its sending to its end.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MessageRecord<P: Protocol> {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub nth: u32,
+    pub message: P::Message,
+    /// The event that sent it.
+    pub sent_by: u32,
+    /// The planned time of arrival, delays included.
+    pub due: Time,
+    pub delayed_us: u64,
+    pub is_copy: bool,
+    pub corrupt: bool,
+    pub outcome: MessageOutcome,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageOutcome {
+    InFlight,
+    Delivered { event: u32 },
+    Lost { event: u32, reason: LossReason },
+}
+
+impl MessageOutcome {
+    pub fn event(&self) -> Option<u32> {
+        match self {
+            MessageOutcome::InFlight => None,
+            MessageOutcome::Delivered { event, .. } | MessageOutcome::Lost { event, .. } => {
+                Some(*event)
+            }
+        }
+    }
+}
+
+/// A period in which a node was down, paused, isolated or writing, from one event to another; open
+/// while `to` is `None`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Interval {
+    pub node: NodeId,
+    pub kind: IntervalKind,
+    pub from: u32,
+    pub to: Option<u32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum IntervalKind {
+    Crashed,
+    Paused,
+    Isolated,
+    Writing,
+}
+
+const INTERVAL_KINDS: usize = 4;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trace<P: Protocol> {
+    pub events: Vec<EventRecord>,
+    pub messages: Vec<MessageRecord<P>>,
+    /// Findings of the observer, each with its event.
+    pub observations: Vec<(u32, Observation<P::Finding>)>,
+    /// Notes of the protocol, each with its event.
+    pub notes: Vec<(u32, P::Note)>,
+    /// Changes of the liveness goal: event, time and new state. An answer is progress, so the wait
+    /// for the goal begins anew with each.
+    pub goals: Vec<(u32, Time, Goal)>,
+    /// Periods of crashes, pauses and isolation: few.
+    pub intervals: Vec<Interval>,
+    /// Periods of forced writes: many, in order of their beginning.
+    pub writes: Vec<Interval>,
+    /// For each fault that has been injected: its event, or `None` if the fault had no target.
+    pub fault_events: LiteMap<u32, Option<u32>>,
+    /// By index of the node.
+    nodes: Vec<NodeProgress>,
+}
+
+/// Where the trace of one node stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct NodeProgress {
+    latest_event: OptionalIndex,
+    /// The open period of each kind, as a position in `intervals` or, for writing, in `writes`.
+    open: [OptionalIndex; INTERVAL_KINDS],
+}
+
+impl<P: Protocol> Default for Trace<P> {
+    fn default() -> Trace<P> {
+        Trace {
+            events: Vec::new(),
+            messages: Vec::new(),
+            observations: Vec::new(),
+            notes: Vec::new(),
+            goals: Vec::new(),
+            intervals: Vec::new(),
+            writes: Vec::new(),
+            fault_events: LiteMap::new(),
+            nodes: Vec::new(),
+        }
+    }
+}
+
+impl<P: Protocol> Trace<P> {
+    /// The number of events at or before `time`.
+    pub fn events_until(&self, time: Time) -> u32 {
+        self.events.partition_point(|event| event.time <= time) as u32
+    }
+
+    /// The time of an event.
+    pub fn time(&self, event: u32) -> Time {
+        self.events[event as usize].time
+    }
+
+    /// The times of the beginning and end of a period.
+    pub fn times(&self, interval: &Interval) -> (Time, Option<Time>) {
+        (self.time(interval.from), interval.to.map(|event| self.time(event)))
+    }
+
+    /// The number of messages sent in the first `events` events.
+    pub fn sent_until(&self, events: u32) -> u32 {
+        let next = self.events.get(events as usize);
+        next.map_or(self.messages.len() as u32, |event| event.first_sent)
+    }
+
+    /// The messages sent in an event.
+    pub fn sent(&self, event: u32) -> Range<MessageId> {
+        self.sent_until(event)..self.sent_until(event + 1)
+    }
+
+    pub fn push(&mut self, event: Event<P>) {
+        let index = self.events.len() as u32;
+        let node = event.kind.node();
+        let category = event.kind.category();
+        let previous = node.map_or(OptionalIndex::NONE, |node| {
+            let latest = &mut self.node(node).latest_event;
+            std::mem::replace(latest, OptionalIndex::new(Some(index)))
+        });
+        if let Some(fault) = event.fault {
+            let found = (category != EventCategory::Missed).then_some(index);
+            self.fault_events.entry(fault).or_insert(found);
+        }
+        self.events.push(EventRecord {
+            time: event.time,
+            node,
+            category,
+            answers: event.effects.iter().any(|effect| matches!(effect, Effect::Reply(_))),
+            message: OptionalIndex::new(event.kind.message()),
+            fault: OptionalIndex::new(event.fault),
+            previous,
+            first_sent: self.messages.len() as MessageId,
+        });
+        self.update_message(&event.kind, index);
+        self.track_intervals(&event, index);
+        for sent in event.sent {
+            self.messages.push(MessageRecord {
+                from: sent.from,
+                to: sent.to,
+                nth: sent.nth,
+                message: sent.message,
+                sent_by: index,
+                due: sent.due,
+                delayed_us: sent.slowed_us,
+                is_copy: sent.is_copy,
+                corrupt: false,
+                outcome: MessageOutcome::InFlight,
+            });
+        }
+        for effect in event.effects {
+            if let Effect::Note(note) = effect {
+                self.notes.push((index, note));
+            }
+        }
+    }
+
+    fn node(&mut self, id: NodeId) -> &mut NodeProgress {
+        if self.nodes.len() <= id.index() {
+            let open = [OptionalIndex::NONE; INTERVAL_KINDS];
+            let new = NodeProgress { latest_event: OptionalIndex::NONE, open };
+            self.nodes.resize(id.index() + 1, new);
+        }
+        &mut self.nodes[id.index()]
+    }
+
+    /// Drops all events but the first `count`. `sim` is the simulation after these.
+    pub fn truncate(&mut self, count: u32, sim: &Simulation<P>) {
+        for event in self.events[count as usize..].iter().rev() {
+            if let Some(node) = event.node {
+                self.nodes[node.index()].latest_event = event.previous;
+            }
+        }
+        self.messages.truncate(self.sent_until(count) as usize);
+        self.events.truncate(count as usize);
+        for (id, flight) in sim.flights() {
+            let record = &mut self.messages[id as usize];
+            record.due = flight.due;
+            record.delayed_us = flight.delayed_us.unwrap_or_default();
+            record.corrupt = flight.corrupt;
+            record.outcome = MessageOutcome::InFlight;
+        }
+        self.observations.truncate(self.observations.partition_point(|(at, _)| *at < count));
+        self.notes.truncate(self.notes.partition_point(|(at, _)| *at < count));
+        self.goals.truncate(self.goals.partition_point(|(at, ..)| *at < count));
+        self.fault_events.retain(|fault, _| *fault < sim.faults_injected());
+        for node in &mut self.nodes {
+            node.open = [OptionalIndex::NONE; INTERVAL_KINDS];
+        }
+        for list in [&mut self.intervals, &mut self.writes] {
+            list.truncate(list.partition_point(|interval| interval.from < count));
+            for (interval, position) in list.iter_mut().zip(0..) {
+                interval.to = interval.to.filter(|end| *end < count);
+                if interval.to.is_none() {
+                    let node = &mut self.nodes[interval.node.index()];
+                    node.open[interval.kind as usize] = OptionalIndex::new(Some(position));
+                }
+            }
+        }
+    }
+
+    fn update_message(&mut self, kind: &EventKind<P>, event: u32) {
+        let Some(record) = kind.message().and_then(|id| self.messages.get_mut(id as usize)) else {
+            return;
+        };
+        match kind {
+            EventKind::Delivered { .. } => record.outcome = MessageOutcome::Delivered { event },
+            EventKind::Lost { reason, .. } => {
+                record.outcome = MessageOutcome::Lost { event, reason: *reason };
+            }
+            EventKind::Delayed { by_us, due, .. } => {
+                record.delayed_us += by_us;
+                record.due = *due;
+            }
+            EventKind::Corrupted { .. } => record.corrupt = true,
+            _ => {}
+        }
+    }
+
+    fn track_intervals(&mut self, event: &Event<P>, at: u32) {
+        match &event.kind {
+            EventKind::Crashed { node, .. } => {
+                self.close(*node, IntervalKind::Writing, at);
+                self.close(*node, IntervalKind::Paused, at);
+                self.open(*node, IntervalKind::Crashed, at);
+            }
+            EventKind::Restarted { node, .. } => self.close(*node, IntervalKind::Crashed, at),
+            EventKind::Paused { node } => self.open(*node, IntervalKind::Paused, at),
+            EventKind::Resumed { node } => self.close(*node, IntervalKind::Paused, at),
+            EventKind::Synced { node, .. } => self.close(*node, IntervalKind::Writing, at),
+            _ => {}
+        }
+        let forced = matches!(event.effects.last(), Some(Effect::Persist(_)));
+        if let Some(node) = event.kind.node().filter(|_| forced) {
+            self.open(node, IntervalKind::Writing, at);
+        }
+    }
+
+    /// Records which nodes are isolated from the latest event on.
+    pub fn set_isolated(&mut self, nodes: &[NodeId]) {
+        let at = self.events.len() as u32 - 1;
+        let was: Vec<NodeId> = self.isolated_nodes();
+        for node in &was {
+            if !nodes.contains(node) {
+                self.close(*node, IntervalKind::Isolated, at);
+            }
+        }
+        for node in nodes {
+            if !was.contains(node) {
+                self.open(*node, IntervalKind::Isolated, at);
+            }
+        }
+    }
+
+    fn isolated_nodes(&self) -> Vec<NodeId> {
+        let is_isolated =
+            |node: &NodeProgress| node.open[IntervalKind::Isolated as usize] != OptionalIndex::NONE;
+        let nodes = (0..).map(NodeId).zip(&self.nodes);
+        nodes.filter(|(_, node)| is_isolated(node)).map(|(id, _)| id).collect()
+    }
+
+    fn open(&mut self, node: NodeId, kind: IntervalKind, from: u32) {
+        let list = match kind {
+            IntervalKind::Writing => &mut self.writes,
+            _ => &mut self.intervals,
+        };
+        let position = OptionalIndex::new(Some(list.len() as u32));
+        list.push(Interval { node, kind, from, to: None });
+        self.node(node).open[kind as usize] = position;
+    }
+
+    fn close(&mut self, node: NodeId, kind: IntervalKind, at: u32) {
+        let open = &mut self.node(node).open[kind as usize];
+        let Some(position) = std::mem::replace(open, OptionalIndex::NONE).get() else { return };
+        let list = match kind {
+            IntervalKind::Writing => &mut self.writes,
+            _ => &mut self.intervals,
+        };
+        list[position as usize].to = Some(at);
+    }
+
+    /// The direct causes of an event: the event before it on its node, and the sending of its
+    /// message.
+    pub fn causes(&self, index: u32) -> impl Iterator<Item = u32> + use<P> {
+        let event = &self.events[index as usize];
+        let sent_by = event.message.get().map(|id| self.messages[id as usize].sent_by);
+        // Faults on messages, and losses, are steps of no node: their only cause is the sending.
+        event.previous.get().into_iter().chain(sent_by)
+    }
+
+    /// All events that happened before this one (Lamport 1978), sorted.
+    pub fn past(&self, index: u32) -> Vec<u32> {
+        let mut marked = vec![false; index as usize + 1];
+        marked[index as usize] = true;
+        for at in (0..=index).rev() {
+            if marked[at as usize] {
+                for cause in self.causes(at) {
+                    marked[cause as usize] = true;
+                }
+            }
+        }
+        (0..index).filter(|at| marked[*at as usize]).collect()
+    }
+
+    /// The length of the longest causal chain from one event to another; `None` if the first is no
+    /// cause of the second. `counts` decides which steps add to the length; it receives the event
+    /// that the step leads to and the message, if the step is one.
+    pub fn longest_chain(
+        &self,
+        from: u32,
+        to: u32,
+        counts: &dyn Fn(u32, Option<&MessageRecord<P>>) -> bool,
+    ) -> Option<u32> {
+        let mut length: Vec<Option<u32>> = vec![Some(0)];
+        for at in from + 1..=to {
+            let event = &self.events[at as usize];
+            let message = event.message.get().map(|id| &self.messages[id as usize]);
+            let before = |cause: u32| length[cause.checked_sub(from)? as usize];
+            let own =
+                event.previous.get().and_then(before).map(|l| l + u32::from(counts(at, None)));
+            let sent = message.and_then(|message| {
+                Some(before(message.sent_by)? + u32::from(counts(at, Some(message))))
+            });
+            length.push(own.max(sent));
+        }
+        length.pop()?
+    }
+
+    /// All events that this one happened before, sorted.
+    pub fn future(&self, index: u32) -> Vec<u32> {
+        let count = self.events.len();
+        let mut marked = vec![false; count];
+        marked[index as usize] = true;
+        for at in index + 1..count as u32 {
+            marked[at as usize] = self.causes(at).any(|cause| marked[cause as usize]);
+        }
+        (index + 1..count as u32).filter(|at| marked[*at as usize]).collect()
+    }
+}

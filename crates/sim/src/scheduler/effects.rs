@@ -1,0 +1,242 @@
+//! Scheduling of effects: when a message arrives, a timer fires, a write is done.
+
+use crate::event::{MessageId, Sent};
+use crate::protocol::{Effect, NodeId, Protocol};
+use crate::scheduler::flight::Flight;
+use crate::scheduler::node_runtime::ScheduledTimer;
+use crate::scheduler::queue::{IMMEDIATE, IN_ORDER, QueueEntry};
+use crate::scheduler::random::{self, Stream, draw};
+use crate::scheduler::{Simulation, SimulationConfig};
+use crate::sort::sort_by_number;
+use crate::time::{Span, Time};
+use crate::world::action::{Action, Envelope};
+use crate::world::network::{Link, LinkConfig};
+
+impl<P: Protocol> Simulation<P> {
+    /// Schedules the effects of a node's step and returns the messages sent.
+    pub(super) fn schedule(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        effects: &[Effect<P>],
+    ) -> Vec<Sent<P>> {
+        let count = effects.iter().filter(|effect| matches!(effect, Effect::Send { .. })).count();
+        let mut sent = Vec::with_capacity(count);
+        for effect in effects {
+            match effect {
+                Effect::Send { to, message } => {
+                    let envelope = Envelope { from: node, to: *to, message: message.clone() };
+                    self.send(setup, envelope, &mut sent);
+                }
+                Effect::SetTimer { timer, span } => self.set_timer(setup, node, timer, *span),
+                Effect::CancelTimer { timer } => self.cancel_timer(node, timer),
+                Effect::Persist(_) => self.begin_forced_write(setup, node),
+                Effect::Write(_) => {
+                    if self.runtimes[node.index()].sync.is_none() {
+                        let at = self.now + setup.disk.lazy_us;
+                        let key = self.enqueue(at, IN_ORDER, QueueEntry::Sync { node });
+                        self.runtimes[node.index()].sync = Some(key);
+                    }
+                }
+                Effect::Choose(choices) => self.choose(setup, node, choices),
+                Effect::Reply(_) | Effect::Note(_) => {}
+            }
+        }
+        sent
+    }
+
+    pub(super) fn send(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        envelope: Envelope<P>,
+        sent: &mut Vec<Sent<P>>,
+    ) {
+        let link = (envelope.from, envelope.to);
+        let counter = self.sends.entry(link).or_insert(0);
+        *counter += 1;
+        let nth = *counter;
+        let config = self.link_config(setup, link);
+        let bits = |stream| draw(setup.seed, stream, link_key(link), nth as u64);
+        // Most links lose and duplicate nothing: that needs no random numbers.
+        let happens = |stream, ppm| ppm > 0 && random::chance(bits(stream), ppm);
+        let travel_us = random::latency(bits(Stream::Latency), config.latency);
+        let lost = happens(Stream::Loss, config.loss_ppm);
+        let copy = happens(Stream::Duplication, config.duplication_ppm).then(|| envelope.clone());
+        sent.push(self.put_in_flight(&config, envelope, nth, travel_us, false, lost));
+        if let Some(copy) = copy {
+            let travel_us = random::latency(bits(Stream::CopyLatency), config.latency);
+            self.apply(setup, Action::Duplicate(copy.clone()));
+            sent.push(self.put_in_flight(&config, copy, nth, travel_us, true, false));
+        }
+    }
+
+    /// The link's configuration, without random faults once "heal everything" has happened.
+    pub(super) fn link_config(&self, setup: &SimulationConfig<P>, link: Link) -> LinkConfig {
+        let mut config = setup.network.link(link.0, link.1);
+        if self.random_faults_off {
+            config.loss_ppm = 0;
+            config.duplication_ppm = 0;
+        }
+        config
+    }
+
+    pub(super) fn put_in_flight(
+        &mut self,
+        config: &LinkConfig,
+        envelope: Envelope<P>,
+        nth: u32,
+        travel_us: u64,
+        is_copy: bool,
+        lost: bool,
+    ) -> Sent<P> {
+        let link = (envelope.from, envelope.to);
+        let slowed_us = self.slow_links.get(&link).copied().unwrap_or(0);
+        let mut due = self.now + travel_us + slowed_us;
+        if config.fifo {
+            let latest = self.latest_due.entry(link).or_insert(due);
+            due = due.max(*latest);
+            *latest = due;
+        }
+        let id = self.next_message;
+        self.next_message += 1;
+        let key = if lost {
+            // A lost message disappears after three fifths of its way.
+            let at = self.now + due.since(self.now) / 5 * 3;
+            self.enqueue(at, IN_ORDER, QueueEntry::LoseInTransit(id))
+        } else {
+            self.enqueue(due, IN_ORDER, QueueEntry::Arrive(id))
+        };
+        let sent = Sent {
+            id,
+            from: link.0,
+            to: link.1,
+            nth,
+            message: envelope.message.clone(),
+            is_copy,
+            due,
+            slowed_us,
+        };
+        let flight = Flight {
+            envelope,
+            nth,
+            sent_at: self.now,
+            due,
+            leg_from: self.now,
+            leg_permille: 0,
+            is_copy,
+            corrupt: false,
+            delayed_us: (slowed_us > 0).then_some(slowed_us),
+            arrived: false,
+            key,
+        };
+        self.flights.push(id, flight);
+        sent
+    }
+
+    /// Duplicates a message in flight.
+    pub(super) fn duplicate(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        id: MessageId,
+    ) -> Option<Sent<P>> {
+        let flight = self.flights.get(id)?;
+        let (envelope, nth) = (flight.envelope.clone(), flight.nth);
+        let link = (envelope.from, envelope.to);
+        let config = self.link_config(setup, link);
+        // Injected copies use other random numbers than copies made by the network.
+        self.copies += 1;
+        let nth_draw = (self.copies << 32) | nth as u64;
+        let bits = draw(setup.seed, Stream::CopyLatency, link_key(link), nth_draw);
+        self.apply_with_clock(setup, Action::Duplicate(envelope.clone()));
+        let travel_us = random::latency(bits, config.latency);
+        Some(self.put_in_flight(&config, envelope, nth, travel_us, true, false))
+    }
+
+    /// Delays a message in flight and returns its new time of arrival.
+    pub(super) fn delay(&mut self, id: MessageId, by_us: u64) -> Option<Time> {
+        let now = self.now;
+        let flight = self.flights.get_mut(id)?;
+        flight.leg_permille = flight.permille(now);
+        flight.leg_from = now;
+        flight.due = flight.due + by_us;
+        flight.delayed_us = Some(flight.delayed_us.unwrap_or_default() + by_us);
+        let (due, old_key) = (flight.due, flight.key);
+        let what = self.queue.remove(&old_key)?;
+        let key = self.enqueue(old_key.time() + by_us, IN_ORDER, what);
+        self.flights.get_mut(id)?.key = key;
+        Some(due)
+    }
+
+    pub(super) fn set_timer(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        timer: &P::Timer,
+        span: Span,
+    ) {
+        self.cancel_timer(node, timer);
+        let runtime = &mut self.runtimes[node.index()];
+        runtime.timers_set += 1;
+        let bits = draw(setup.seed, Stream::Timer, node.0 as u64, runtime.timers_set);
+        let due_us = runtime.clock.monotonic_us(self.now).saturating_add(random::span(bits, span));
+        let due = runtime.clock.time_at_reading(due_us);
+        let key = self.enqueue(due, IN_ORDER, QueueEntry::Timer { node, timer: timer.clone() });
+        let running = ScheduledTimer { set_at: self.now, due, due_us, key };
+        self.runtimes[node.index()].timers.insert(timer.clone(), running);
+    }
+
+    pub(super) fn cancel_timer(&mut self, node: NodeId, timer: &P::Timer) {
+        if let Some(running) = self.runtimes[node.index()].timers.remove(timer) {
+            self.queue.remove(&running.key);
+        }
+    }
+
+    /// Reschedules a node's timers after its clock has changed its rate.
+    pub(super) fn reschedule_timers(&mut self, node: NodeId) {
+        let now = self.now;
+        let timers = std::mem::take(&mut self.runtimes[node.index()].timers);
+        // In the order in which they are due, so that equal times keep their order.
+        let mut timers: Vec<(P::Timer, ScheduledTimer)> = timers.into_iter().collect();
+        sort_by_number(&mut timers, |(_, running)| running.key.number());
+        for (timer, mut running) in timers {
+            if let Some(ring) = self.queue.remove(&running.key) {
+                running.due =
+                    self.runtimes[node.index()].clock.time_at_reading(running.due_us).max(now);
+                running.key = self.enqueue(running.due, IN_ORDER, ring);
+            }
+            self.runtimes[node.index()].timers.insert(timer, running);
+        }
+    }
+
+    pub(super) fn begin_forced_write(&mut self, setup: &SimulationConfig<P>, node: NodeId) {
+        let runtime = &mut self.runtimes[node.index()];
+        runtime.writes += 1;
+        let bits = draw(setup.seed, Stream::Disk, node.0 as u64, runtime.writes);
+        if let Some(lazy) = runtime.sync.take() {
+            self.queue.remove(&lazy);
+        }
+        let at = self.now + random::latency(bits, setup.disk.force);
+        let key = self.enqueue(at, IN_ORDER, QueueEntry::Sync { node });
+        self.runtimes[node.index()].sync = Some(key);
+    }
+
+    pub(super) fn choose(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        choices: &[P::Choice],
+    ) {
+        let runtime = &mut self.runtimes[node.index()];
+        runtime.choices += 1;
+        let bits = draw(setup.seed, Stream::Choice, node.0 as u64, runtime.choices);
+        let last = choices.len().saturating_sub(1) as u64;
+        if let Some(choice) = choices.get(random::uniform(bits, 0, last) as usize) {
+            let choice = choice.clone();
+            self.enqueue(self.now, IMMEDIATE, QueueEntry::Choose { node, choice });
+        }
+    }
+}
+
+fn link_key(link: Link) -> u64 {
+    ((link.0.0 as u64) << 16) | link.1.0 as u64
+}

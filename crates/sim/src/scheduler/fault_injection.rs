@@ -1,0 +1,214 @@
+//! How each fault of the script acts on a timed run.
+
+use crate::event::{Event, EventKind, LossReason, MessageId};
+use crate::fault::{Fault, MessageName};
+use crate::protocol::{NodeId, Protocol};
+use crate::scheduler::{Simulation, SimulationConfig};
+use crate::world::action::Action;
+use crate::world::network::Link;
+
+impl<P: Protocol> Simulation<P> {
+    /// Injects the scenario's fault at `index`.
+    pub(super) fn inject(&mut self, setup: &SimulationConfig<P>, index: usize) -> Event<P> {
+        let by = index as u32;
+        let event = match &setup.faults[index].fault {
+            Fault::Crash { node } => self.crash(setup, *node, false),
+            Fault::TearWrite { node } => self.crash(setup, *node, true),
+            Fault::Restart { node } => self.restart(setup, *node, false),
+            Fault::RestartDiskLost { node } => self.restart(setup, *node, true),
+            Fault::Pause { node } => self.pause(setup, *node),
+            Fault::Resume { node } => self.resume(setup, *node),
+            Fault::Partition { side } => {
+                let links = self.links_across(side);
+                self.cut(setup, links)
+            }
+            Fault::Cut { a, b } => self.cut(setup, vec![(*a, *b), (*b, *a)]),
+            Fault::CutOneWay { from, to } => self.cut(setup, vec![(*from, *to)]),
+            Fault::Heal { a, b } => self.heal(setup, vec![(*a, *b), (*b, *a)]),
+            Fault::HealCuts => {
+                let links = self.world.cuts().collect();
+                self.heal(setup, links)
+            }
+            Fault::Drop { message } => {
+                let id = self.find_in_flight(*message);
+                id.and_then(|id| self.lose(setup, id, LossReason::Dropped, Some(by)))
+            }
+            Fault::Delay { message, by_us } => self.delay_message(*message, *by_us),
+            Fault::Duplicate { message } => self.duplicate_message(setup, *message),
+            Fault::Corrupt { message } => self.corrupt_message(*message),
+            Fault::JumpClock { node, by_us } => Some(self.jump_clock(*node, *by_us)),
+            Fault::DriftClock { node, rate_permille } => {
+                Some(self.drift_clock(*node, *rate_permille))
+            }
+            Fault::SlowNode { node, step_us } => Some(self.slow_node(*node, *step_us)),
+            Fault::SlowLink { from, to, extra_us } => Some(self.slow_link(*from, *to, *extra_us)),
+            Fault::HealEverything => Some(self.heal_everything(setup, by)),
+        };
+        let mut event =
+            event.unwrap_or_else(|| self.event_without_effects(EventKind::Missed, None));
+        event.fault = Some(by);
+        event
+    }
+
+    fn delay_message(&mut self, name: MessageName, by_us: u64) -> Option<Event<P>> {
+        let id = self.find_in_flight(name)?;
+        if self.flights.get(id)?.arrived {
+            return None;
+        }
+        let due = self.delay(id, by_us)?;
+        Some(self.event_without_effects(EventKind::Delayed { id, by_us, due }, None))
+    }
+
+    fn duplicate_message(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        name: MessageName,
+    ) -> Option<Event<P>> {
+        let id = self.find_in_flight(name)?;
+        let sent = self.duplicate(setup, id)?;
+        let mut event = self.event_without_effects(EventKind::Duplicated { id }, None);
+        event.sent.push(sent);
+        Some(event)
+    }
+
+    fn corrupt_message(&mut self, name: MessageName) -> Option<Event<P>> {
+        let id = self.find_in_flight(name)?;
+        self.flights.get_mut(id)?.corrupt = true;
+        Some(self.event_without_effects(EventKind::Corrupted { id }, None))
+    }
+
+    fn jump_clock(&mut self, node: NodeId, by_us: i64) -> Event<P> {
+        self.runtimes[node.index()].clock.jump(by_us);
+        self.event_without_effects(EventKind::ClockJumped { node, by_us }, None)
+    }
+
+    fn drift_clock(&mut self, node: NodeId, rate_permille: u32) -> Event<P> {
+        self.runtimes[node.index()].clock.drift(self.now, rate_permille);
+        self.reschedule_timers(node);
+        self.event_without_effects(EventKind::ClockDrifted { node, rate_permille }, None)
+    }
+
+    fn slow_node(&mut self, node: NodeId, step_us: u64) -> Event<P> {
+        self.runtimes[node.index()].step_us = step_us;
+        self.event_without_effects(EventKind::NodeSlowed { node, step_us }, None)
+    }
+
+    fn slow_link(&mut self, from: NodeId, to: NodeId, extra_us: u64) -> Event<P> {
+        if extra_us == 0 {
+            self.slow_links.remove(&(from, to));
+        } else {
+            self.slow_links.insert((from, to), extra_us);
+        }
+        self.event_without_effects(EventKind::LinkSlowed { from, to, extra_us }, None)
+    }
+
+    /// The first copy of the named message that is still in flight.
+    pub fn find_in_flight(&self, name: MessageName) -> Option<MessageId> {
+        let is_it = |from, to, nth| MessageName { from, to, nth } == name;
+        self.flights()
+            .find(|(_, flight)| is_it(flight.envelope.from, flight.envelope.to, flight.nth))
+            .map(|(id, _)| id)
+    }
+
+    fn crash(&mut self, setup: &SimulationConfig<P>, node: NodeId, tear: bool) -> Option<Event<P>> {
+        let now = self.world.node(node);
+        if !now.is_up() {
+            return None;
+        }
+        let torn = tear && now.unsynced.is_some();
+        self.apply_with_clock(setup, Action::Crash { node, torn });
+        self.clear_runtime(node);
+        Some(self.event_without_effects(EventKind::Crashed { node, torn }, None))
+    }
+
+    fn restart(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        disk_lost: bool,
+    ) -> Option<Event<P>> {
+        if self.world.node(node).is_up() {
+            return None;
+        }
+        let torn = self.world.node(node).torn && !disk_lost;
+        let effects = self.apply_with_clock(setup, Action::Restart { node, disk_lost });
+        Some(self.schedule_and_record(
+            setup,
+            node,
+            EventKind::Restarted { node, disk_lost, torn },
+            effects,
+        ))
+    }
+
+    fn pause(&mut self, setup: &SimulationConfig<P>, node: NodeId) -> Option<Event<P>> {
+        let now = self.world.node(node);
+        if !now.is_up() || now.paused {
+            return None;
+        }
+        self.apply_with_clock(setup, Action::Pause { node });
+        Some(self.event_without_effects(EventKind::Paused { node }, None))
+    }
+
+    fn resume(&mut self, setup: &SimulationConfig<P>, node: NodeId) -> Option<Event<P>> {
+        if !self.world.node(node).paused {
+            return None;
+        }
+        self.apply_with_clock(setup, Action::Resume { node });
+        self.schedule_wake(node);
+        Some(self.event_without_effects(EventKind::Resumed { node }, None))
+    }
+
+    fn links_across(&self, side: &[NodeId]) -> Vec<Link> {
+        let nodes: Vec<NodeId> = self.world.nodes().map(|(id, _)| id).collect();
+        let pairs = nodes.iter().flat_map(|a| nodes.iter().map(move |b| (*a, *b)));
+        pairs.filter(|(a, b)| side.contains(a) != side.contains(b)).collect()
+    }
+
+    fn cut(&mut self, setup: &SimulationConfig<P>, mut links: Vec<Link>) -> Option<Event<P>> {
+        links.retain(|(from, to)| !self.world.is_cut(*from, *to));
+        for link in &links {
+            self.apply_with_clock(setup, Action::Cut(*link));
+        }
+        (!links.is_empty()).then(|| self.event_without_effects(EventKind::Cut { links }, None))
+    }
+
+    fn heal(&mut self, setup: &SimulationConfig<P>, mut links: Vec<Link>) -> Option<Event<P>> {
+        links.retain(|(from, to)| self.world.is_cut(*from, *to));
+        for link in &links {
+            self.apply_with_clock(setup, Action::Heal(*link));
+        }
+        (!links.is_empty()).then(|| self.event_without_effects(EventKind::Healed { links }, None))
+    }
+
+    fn heal_everything(&mut self, setup: &SimulationConfig<P>, by: u32) -> Event<P> {
+        let links: Vec<Link> = self.world.cuts().collect();
+        for link in &links {
+            self.apply_with_clock(setup, Action::Heal(*link));
+        }
+        self.slow_links.clear();
+        self.random_faults_off = true;
+        for index in 0..self.runtimes.len() {
+            let node = NodeId(index as u16);
+            let runtime = &mut self.runtimes[index];
+            runtime.clock.drift(self.now, super::clock::RATE_EXACT);
+            runtime.step_us = 0;
+            self.reschedule_timers(node);
+            if !self.world.node(node).is_up() || self.world.node(node).paused {
+                self.schedule_recovery(node, by);
+            }
+        }
+        self.event_without_effects(EventKind::HealedEverything { links }, None)
+    }
+
+    /// Restarts or resumes one node as a part of "heal everything".
+    pub(super) fn recover(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        fault: u32,
+    ) -> Option<Event<P>> {
+        let mut event = self.restart(setup, node, false).or_else(|| self.resume(setup, node))?;
+        event.fault = Some(fault);
+        Some(event)
+    }
+}

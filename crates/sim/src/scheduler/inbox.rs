@@ -1,0 +1,191 @@
+//! Delivery of messages, timers and requests. An idle node handles them at once. A node that is
+//! paused, slow or writing keeps them in its inbox; a node that is down refuses them.
+
+use crate::event::{Event, EventKind, LossReason, MessageId};
+use crate::protocol::{NodeId, Protocol};
+use crate::scheduler::node_runtime::InboxEntry;
+use crate::scheduler::queue::{IMMEDIATE, QueueEntry, QueueKey, WAKE_UP};
+use crate::scheduler::{Simulation, SimulationConfig};
+use crate::world::action::{Action, Envelope};
+
+impl<P: Protocol> Simulation<P> {
+    pub(super) fn is_idle(&self, node: NodeId) -> bool {
+        self.world.node(node).can_step() && self.runtimes[node.index()].busy_until <= self.now
+    }
+
+    /// Whether the node can handle a new event now, without overtaking its inbox.
+    pub(super) fn can_take_next(&self, node: NodeId) -> bool {
+        self.is_idle(node) && self.runtimes[node.index()].inbox.is_empty()
+    }
+
+    /// Schedules the handling of the inbox for the time at which the node is idle.
+    pub(super) fn schedule_wake(&mut self, node: NodeId) {
+        let runtime = &self.runtimes[node.index()];
+        let waits = !runtime.inbox.is_empty() && runtime.wake.is_none();
+        if waits && self.world.node(node).can_step() {
+            let at = runtime.busy_until.max(self.now);
+            let key = self.enqueue(at, WAKE_UP, QueueEntry::Wake { node });
+            self.runtimes[node.index()].wake = Some(key);
+        }
+    }
+
+    pub(super) fn wake(&mut self, setup: &SimulationConfig<P>, node: NodeId) -> Option<Event<P>> {
+        self.runtimes[node.index()].wake = None;
+        while self.is_idle(node) {
+            let event = match self.runtimes[node.index()].inbox.pop_front()? {
+                InboxEntry::Message(id) => self.deliver(setup, id),
+                InboxEntry::Request { index } => Some(self.handle_request(setup, index)),
+                InboxEntry::Timer { timer, key } => self.fire(setup, node, timer, key),
+            };
+            if event.is_some() {
+                // A lost message is no step of the node, so the next entry gets its turn as well.
+                self.schedule_wake(node);
+                return event;
+            }
+        }
+        self.schedule_wake(node);
+        None
+    }
+
+    pub(super) fn arrive(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        id: MessageId,
+    ) -> Option<Event<P>> {
+        let envelope = &self.flights.get(id)?.envelope;
+        let (from, to) = (envelope.from, envelope.to);
+        let is_lost = self.world.is_cut(from, to) || !self.world.node(to).is_up();
+        if is_lost || self.can_take_next(to) {
+            return self.deliver(setup, id);
+        }
+        self.flights.get_mut(id)?.arrived = true;
+        self.runtimes[to.index()].inbox.push_back(InboxEntry::Message(id));
+        self.schedule_wake(to);
+        None
+    }
+
+    /// Delivers a message, or loses it. Cut links, crashes and corruption count at this moment, at
+    /// which the receiver would handle it.
+    pub(super) fn deliver(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        id: MessageId,
+    ) -> Option<Event<P>> {
+        let flight = self.flights.get(id)?;
+        let Envelope { from, to, .. } = flight.envelope;
+        if self.world.is_cut(from, to) {
+            return self.lose(setup, id, LossReason::Cut, None);
+        }
+        if !self.world.node(to).is_up() {
+            return self.lose(setup, id, LossReason::ReceiverDown, None);
+        }
+        if flight.corrupt {
+            return self.lose(setup, id, LossReason::Corrupt, None);
+        }
+        let flight = self.flights.remove(id)?;
+        let effects = self.apply_with_clock(setup, Action::Deliver(flight.envelope));
+        Some(self.schedule_and_record(setup, to, EventKind::Delivered { id, to }, effects))
+    }
+
+    pub(super) fn lose(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        id: MessageId,
+        reason: LossReason,
+        fault: Option<u32>,
+    ) -> Option<Event<P>> {
+        let flight = self.flights.remove(id)?;
+        self.queue.remove(&flight.key);
+        self.apply_with_clock(setup, Action::Drop(flight.envelope));
+        Some(self.event_without_effects(EventKind::Lost { id, reason }, fault))
+    }
+
+    /// Fires a timer that is due, or puts it into the inbox.
+    pub(super) fn timer_due(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        timer: P::Timer,
+        key: QueueKey,
+    ) -> Option<Event<P>> {
+        if self.can_take_next(node) {
+            return self.fire(setup, node, timer, key);
+        }
+        self.runtimes[node.index()].inbox.push_back(InboxEntry::Timer { timer, key });
+        self.schedule_wake(node);
+        None
+    }
+
+    pub(super) fn fire(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        timer: P::Timer,
+        key: QueueKey,
+    ) -> Option<Event<P>> {
+        // The timer was cancelled or set anew while it waited in the inbox.
+        let runtime = &mut self.runtimes[node.index()];
+        if runtime.timers.get(&timer).is_none_or(|running| running.key != key) {
+            return None;
+        }
+        runtime.timers.remove(&timer);
+        let effects = self.apply_with_clock(setup, Action::Fire { node, timer: timer.clone() });
+        Some(self.schedule_and_record(setup, node, EventKind::Fired { node, timer }, effects))
+    }
+
+    /// Makes a client's request, or puts it into the inbox.
+    pub(super) fn request_due(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        index: usize,
+    ) -> Option<Event<P>> {
+        let (_, node, request) = setup.requests.get(index)?;
+        let node = *node;
+        if !self.world.node(node).is_up() {
+            let request = request.clone();
+            self.apply_with_clock(setup, Action::Refuse { node, request: request.clone() });
+            return Some(self.event_without_effects(EventKind::Refused { node, request }, None));
+        }
+        if self.can_take_next(node) {
+            return Some(self.handle_request(setup, index));
+        }
+        self.runtimes[node.index()].inbox.push_back(InboxEntry::Request { index });
+        self.schedule_wake(node);
+        None
+    }
+
+    pub(super) fn handle_request(&mut self, setup: &SimulationConfig<P>, index: usize) -> Event<P> {
+        let (_, node, request) = setup.requests[index].clone();
+        let effects =
+            self.apply_with_clock(setup, Action::Request { node, request: request.clone() });
+        self.schedule_and_record(setup, node, EventKind::Asked { node, request }, effects)
+    }
+
+    /// Removes everything that was scheduled for a node that crashes, and refuses its inbox.
+    pub(super) fn clear_runtime(&mut self, node: NodeId) {
+        let runtime = &mut self.runtimes[node.index()];
+        let timers = std::mem::take(&mut runtime.timers);
+        let inbox = std::mem::take(&mut runtime.inbox);
+        runtime.busy_until = self.now;
+        let keys = runtime.sync.take().into_iter().chain(runtime.wake.take());
+        for key in keys.chain(timers.values().map(|running| running.key)) {
+            self.queue.remove(&key);
+        }
+        // A pending choice is lost with the state that needs it.
+        self.queue.retain(|due| !matches!(due, QueueEntry::Choose { node: at, .. } if *at == node));
+        for waiting in inbox {
+            match waiting {
+                InboxEntry::Message(id) => {
+                    let key = self.enqueue(self.now, IMMEDIATE, QueueEntry::Arrive(id));
+                    if let Some(flight) = self.flights.get_mut(id) {
+                        flight.key = key;
+                    }
+                }
+                InboxEntry::Request { index } => {
+                    self.enqueue(self.now, IMMEDIATE, QueueEntry::Request { index });
+                }
+                InboxEntry::Timer { .. } => {}
+            }
+        }
+    }
+}

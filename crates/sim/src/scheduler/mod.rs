@@ -1,0 +1,334 @@
+//! The timed scheduler: gives every action of the transition relation a time and takes the
+//! earliest. Each timed run is a path of the untimed relation.
+
+pub mod clock;
+pub mod effects;
+pub mod fault_injection;
+pub mod flight;
+pub mod inbox;
+pub mod node_runtime;
+pub mod queue;
+pub mod random;
+
+use std::collections::VecDeque;
+use std::hash::Hasher;
+
+use litemap::LiteMap;
+
+use crate::event::{Event, EventKind, LossReason, MessageId};
+use crate::fault::TimedFault;
+use crate::fingerprint::Fingerprint;
+use crate::protocol::{Effect, NodeId, Protocol};
+use crate::scheduler::flight::{Flight, Flights};
+use crate::scheduler::node_runtime::NodeRuntime;
+use crate::scheduler::queue::{IMMEDIATE, Queue, QueueEntry, QueueKey, WAKE_UP};
+use crate::time::Time;
+use crate::world::World;
+use crate::world::action::Action;
+use crate::world::network::{DiskConfig, Link, Network};
+
+/// The messages that may be in flight at once. Large clusters may have more.
+const IN_FLIGHT_MAX: usize = 10_000;
+const IN_FLIGHT_PER_NODE: usize = 100;
+
+/// Everything that a run depends on.
+#[derive(Clone, Debug)]
+pub struct SimulationConfig<P: Protocol> {
+    pub protocol: P,
+    pub seed: u64,
+    /// The end of the run: later events do not happen.
+    pub until: Time,
+    pub network: Network,
+    pub disk: DiskConfig,
+    pub requests: Vec<(Time, NodeId, P::Request)>,
+    /// Sorted by time, like the requests.
+    pub faults: Vec<TimedFault>,
+}
+
+/// The first `events` events of a run as actions of the untimed relation.
+pub fn actions_of<P: Protocol>(setup: &SimulationConfig<P>, events: u32) -> Vec<Action<P>> {
+    let mut sim = Simulation::new(setup);
+    sim.record_actions();
+    for _ in 0..events {
+        if sim.step(setup).is_none() {
+            break;
+        }
+    }
+    sim.take_actions()
+}
+
+/// A run in progress. A clone of it is a snapshot.
+#[derive(Clone, Debug)]
+pub struct Simulation<P: Protocol> {
+    pub(crate) world: World<P>,
+    now: Time,
+    flights: Flights<P>,
+    runtimes: Vec<NodeRuntime<P>>,
+    slow_links: LiteMap<Link, u64>,
+    /// "Heal everything" has ended random loss and duplication.
+    random_faults_off: bool,
+    starting: VecDeque<(NodeId, Vec<Effect<P>>)>,
+    queue: Queue<P>,
+    next_seq: u64,
+    next_message: MessageId,
+    next_request: usize,
+    next_fault: usize,
+    /// The number of messages sent so far over each link.
+    sends: LiteMap<Link, u32>,
+    copies: u64,
+    latest_due: LiteMap<Link, Time>,
+    hash: Fingerprint,
+    /// The actions applied so far, if they are recorded.
+    actions: Option<Vec<Action<P>>>,
+}
+
+impl<P: Protocol> Simulation<P> {
+    pub fn new(setup: &SimulationConfig<P>) -> Simulation<P> {
+        let (world, started) = World::started(&setup.protocol);
+        Simulation {
+            world,
+            now: Time::ZERO,
+            flights: Flights::default(),
+            runtimes: vec![NodeRuntime::default(); started.len()],
+            slow_links: LiteMap::new(),
+            random_faults_off: false,
+            starting: (0..).map(NodeId).zip(started).collect(),
+            queue: Queue::new(),
+            next_seq: 0,
+            next_message: 0,
+            next_request: 0,
+            next_fault: 0,
+            sends: LiteMap::new(),
+            copies: 0,
+            latest_due: LiteMap::new(),
+            hash: Fingerprint::default(),
+            actions: None,
+        }
+    }
+
+    /// Starts recording the applied actions for [`Simulation::take_actions`].
+    pub fn record_actions(&mut self) {
+        self.actions = Some(Vec::new());
+    }
+
+    pub fn take_actions(&mut self) -> Vec<Action<P>> {
+        self.actions.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+
+    pub fn world(&self) -> &World<P> {
+        &self.world
+    }
+
+    pub fn now(&self) -> Time {
+        self.now
+    }
+
+    pub fn flights(&self) -> impl Iterator<Item = (MessageId, &Flight<P>)> {
+        self.flights.iter()
+    }
+
+    pub fn flight_count(&self) -> usize {
+        self.flights.len()
+    }
+
+    /// The number of links over which something was sent.
+    pub fn link_count(&self) -> usize {
+        self.sends.len()
+    }
+
+    /// Whether more messages are in flight than a run may have. It then ends, because a protocol
+    /// that answers each message with several would fill the memory.
+    pub fn is_flooded(&self) -> bool {
+        self.flights.len() > IN_FLIGHT_MAX.max(IN_FLIGHT_PER_NODE * self.runtimes.len())
+    }
+
+    pub fn runtime(&self, node: NodeId) -> &NodeRuntime<P> {
+        &self.runtimes[node.index()]
+    }
+
+    /// Whether the node has not started yet.
+    pub fn is_starting(&self, node: NodeId) -> bool {
+        self.starting.iter().any(|(starting, _)| *starting == node)
+    }
+
+    /// The number of faults injected so far.
+    pub fn faults_injected(&self) -> u32 {
+        self.next_fault as u32
+    }
+
+    pub fn is_slow_link(&self, link: Link) -> bool {
+        self.slow_links.contains_key(&link)
+    }
+
+    /// The hash of all events so far.
+    pub fn hash(&self) -> u64 {
+        self.hash.finish()
+    }
+
+    /// The time of the next event; `None` if nothing happens before the end of the run.
+    pub fn next_time(&self, setup: &SimulationConfig<P>) -> Option<Time> {
+        if !self.starting.is_empty() {
+            return Some(Time::ZERO);
+        }
+        let fault = setup.faults.get(self.next_fault).map(|fault| fault.at);
+        let request = setup.requests.get(self.next_request).map(|(at, ..)| *at);
+        let due = self.queue.first_key().map(QueueKey::time);
+        let next = earlier(earlier(fault, request), due)?;
+        (next <= setup.until).then_some(next.max(self.now))
+    }
+
+    /// Simulates the next event; `None` at the end of the run.
+    pub fn step(&mut self, setup: &SimulationConfig<P>) -> Option<Event<P>> {
+        loop {
+            let now = self.next_time(setup)?;
+            self.now = now;
+            if let Some(event) = self.next_event(setup, now) {
+                self.hash.add(&event);
+                return Some(event);
+            }
+        }
+    }
+
+    fn next_event(&mut self, setup: &SimulationConfig<P>, now: Time) -> Option<Event<P>> {
+        if let Some((node, effects)) = self.starting.pop_front() {
+            return Some(self.schedule_and_record(
+                setup,
+                node,
+                EventKind::Started { node },
+                effects,
+            ));
+        }
+        // Immediate consequences of a fault come before the next fault of the same time.
+        let first = self.queue.first_key();
+        let at_once = first.is_some_and(|key| key < QueueKey::new(now, WAKE_UP, 0));
+        let (fault, request) = (self.next_fault, self.next_request);
+        if !at_once && setup.faults.get(fault).is_some_and(|fault| fault.at <= now) {
+            self.next_fault += 1;
+            return Some(self.inject(setup, fault));
+        }
+        if !at_once && setup.requests.get(request).is_some_and(|(at, ..)| *at <= now) {
+            self.next_request += 1;
+            return self.request_due(setup, request);
+        }
+        let (key, due) = self.queue.pop_first()?;
+        self.run_entry(setup, key, due)
+    }
+
+    fn run_entry(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        key: QueueKey,
+        due: QueueEntry<P>,
+    ) -> Option<Event<P>> {
+        match due {
+            QueueEntry::Arrive(id) => self.arrive(setup, id),
+            QueueEntry::LoseInTransit(id) => self.lose(setup, id, LossReason::Chance, None),
+            QueueEntry::Timer { node, timer } => self.timer_due(setup, node, timer, key),
+            QueueEntry::Sync { node } => {
+                self.runtimes[node.index()].sync = None;
+                let forced = self.world.node(node).writing;
+                let effects = self.apply_with_clock(setup, Action::Sync { node });
+                Some(self.schedule_and_record(
+                    setup,
+                    node,
+                    EventKind::Synced { node, forced },
+                    effects,
+                ))
+            }
+            QueueEntry::Choose { node, choice } => {
+                let action = Action::Choose { node, choice: choice.clone() };
+                let effects = self.apply_with_clock(setup, action);
+                Some(self.schedule_and_record(
+                    setup,
+                    node,
+                    EventKind::Chose { node, choice },
+                    effects,
+                ))
+            }
+            QueueEntry::Wake { node } => self.wake(setup, node),
+            QueueEntry::Request { index } => self.request_due(setup, index),
+            QueueEntry::Recover { node, fault } => self.recover(setup, node, fault),
+        }
+    }
+
+    /// Applies an action, after setting the node's clock if the protocol reads clocks.
+    fn apply_with_clock(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        action: Action<P>,
+    ) -> Vec<Effect<P>> {
+        if setup.protocol.reads_clock()
+            && let Some(node) = reacting_node(&action)
+        {
+            let clock_us = self.runtimes[node.index()].clock.reading_us(self.now);
+            self.apply(setup, Action::Tick { node, clock_us });
+        }
+        self.apply(setup, action)
+    }
+
+    /// Applies an action and records it if that was asked for.
+    fn apply(&mut self, setup: &SimulationConfig<P>, action: Action<P>) -> Vec<Effect<P>> {
+        let effects = self.world.apply_beside_messages(&setup.protocol, &action);
+        if let Some(actions) = &mut self.actions {
+            actions.push(action);
+        }
+        effects
+    }
+
+    /// Schedules the effects of a step and makes its event.
+    fn schedule_and_record(
+        &mut self,
+        setup: &SimulationConfig<P>,
+        node: NodeId,
+        kind: EventKind<P>,
+        effects: Vec<Effect<P>>,
+    ) -> Event<P> {
+        let sent = self.schedule(setup, node, &effects);
+        let runtime = &mut self.runtimes[node.index()];
+        if takes_processing_time(&kind) && runtime.step_us > 0 {
+            runtime.busy_until = self.now + runtime.step_us;
+        }
+        self.schedule_wake(node);
+        Event { time: self.now, kind, fault: None, effects, sent }
+    }
+
+    fn enqueue(&mut self, at: Time, priority: u8, due: QueueEntry<P>) -> QueueKey {
+        let key = QueueKey::new(at, priority, self.next_seq);
+        self.next_seq += 1;
+        self.queue.insert(key, due);
+        key
+    }
+
+    fn event_without_effects(&self, kind: EventKind<P>, fault: Option<u32>) -> Event<P> {
+        Event { time: self.now, kind, fault, effects: Vec::new(), sent: Vec::new() }
+    }
+
+    fn schedule_recovery(&mut self, node: NodeId, fault: u32) {
+        self.enqueue(self.now, IMMEDIATE, QueueEntry::Recover { node, fault });
+    }
+}
+
+/// The earlier of two times that may be missing.
+fn earlier(a: Option<Time>, b: Option<Time>) -> Option<Time> {
+    match (a, b) {
+        (Some(a), Some(b)) => Some(a.min(b)),
+        (time, None) | (None, time) => time,
+    }
+}
+
+/// The node that reacts to the action, if there is one.
+fn reacting_node<P: Protocol>(action: &Action<P>) -> Option<NodeId> {
+    match action {
+        Action::Deliver(envelope) => Some(envelope.to),
+        Action::Fire { node, .. }
+        | Action::Choose { node, .. }
+        | Action::Request { node, .. }
+        | Action::Restart { node, .. } => Some(*node),
+        _ => None,
+    }
+}
+
+/// Whether a slow node needs processing time for this event.
+fn takes_processing_time<P: Protocol>(kind: &EventKind<P>) -> bool {
+    matches!(kind, EventKind::Delivered { .. } | EventKind::Asked { .. } | EventKind::Fired { .. })
+}

@@ -1,0 +1,61 @@
+//! The timed state of a node: its clock, timers and inbox.
+
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
+
+use crate::event::MessageId;
+use crate::protocol::Protocol;
+use crate::scheduler::clock::Clock;
+use crate::scheduler::queue::QueueKey;
+use crate::time::Time;
+
+/// An entry of a node's inbox, kept while the node can't take a step.
+#[derive(Clone, Debug)]
+pub(super) enum InboxEntry<P: Protocol> {
+    Message(MessageId),
+    Timer { timer: P::Timer, key: QueueKey },
+    Request { index: usize },
+}
+
+/// A running timer with the time at which it is due.
+#[derive(Clone, Copy, Debug)]
+pub struct ScheduledTimer {
+    pub set_at: Time,
+    pub due: Time,
+    pub(super) due_us: u64,
+    pub(super) key: QueueKey,
+}
+
+/// The state of a node that the scheduler keeps beside the world.
+#[derive(Clone, Debug)]
+pub struct NodeRuntime<P: Protocol> {
+    pub clock: Clock,
+    /// The processing time of each step of a slow node.
+    pub step_us: u64,
+    pub timers: LiteMap<P::Timer, ScheduledTimer>,
+    pub(super) busy_until: Time,
+    pub(super) inbox: VecDeque<InboxEntry<P>>,
+    pub(super) sync: Option<QueueKey>,
+    pub(super) wake: Option<QueueKey>,
+    pub(super) timers_set: u64,
+    pub(super) writes: u64,
+    pub(super) choices: u64,
+}
+
+impl<P: Protocol> Default for NodeRuntime<P> {
+    fn default() -> NodeRuntime<P> {
+        NodeRuntime {
+            clock: Clock::default(),
+            step_us: 0,
+            timers: LiteMap::new(),
+            busy_until: Time::ZERO,
+            inbox: VecDeque::new(),
+            sync: None,
+            wake: None,
+            timers_set: 0,
+            writes: 0,
+            choices: 0,
+        }
+    }
+}

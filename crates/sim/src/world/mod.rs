@@ -1,0 +1,387 @@
+//! The state of a cluster and its one transition relation. [`World::enabled`] lists the possible
+//! next actions, [`World::apply`] takes one of them. Neither knows about time: the scheduler takes
+//! the earliest action, the explorer takes all of them.
+
+pub mod action;
+pub mod enabled;
+mod in_flight;
+pub mod network;
+pub mod partition;
+mod parts;
+
+use std::sync::Arc;
+
+use litemap::LiteMap;
+
+use crate::protocol::{Effect, Effects, NodeId, Protocol};
+use crate::time::Span;
+use crate::world::action::{Action, Envelope, FaultBudget, consume};
+use crate::world::in_flight::InFlight;
+use crate::world::network::Link;
+
+/// Requests that were made, sorted. Copies of a world share such blocks, because the recording of a
+/// long run keeps many copies.
+type AskedBlock<P> = LiteMap<(NodeId, <P as Protocol>::Request), ()>;
+
+const REQUESTS_PER_BLOCK: usize = 64;
+
+/// A timer that is running.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct ArmedTimer<P: Protocol> {
+    pub timer: P::Timer,
+    pub span: Span,
+}
+
+/// One node: its memory, its disk, its timers and whatever it is waiting for.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Node<P: Protocol> {
+    /// The memory; `None` while the node is down, because a crash loses it.
+    pub state: Option<P::State>,
+    pub paused: bool,
+    /// The record on disk, which a restart reads.
+    pub synced: P::Durable,
+    /// A lazy write that is not yet on disk, or the forced write in progress.
+    pub unsynced: Option<P::Durable>,
+    /// A forced write is in progress: the node takes no step, and later effects are deferred.
+    pub writing: bool,
+    /// The last crash left a damaged record behind.
+    pub torn: bool,
+    /// The clock's reading, kept only for protocols that read clocks.
+    pub clock_us: u64,
+    /// In the order in which they were set.
+    pub(super) timers: Vec<ArmedTimer<P>>,
+    /// Effects that wait for the forced write to finish.
+    deferred: Vec<Effect<P>>,
+    /// Options of which the scheduler or the explorer has to choose one.
+    pub(super) choices: Vec<P::Choice>,
+}
+
+impl<P: Protocol> Node<P> {
+    pub fn is_up(&self) -> bool {
+        self.state.is_some()
+    }
+
+    /// Whether the node can handle the next event: it is up and waits for nothing else.
+    pub fn can_step(&self) -> bool {
+        self.is_up() && !self.paused && !self.writing && self.choices.is_empty()
+    }
+
+    pub fn timers(&self) -> &[ArmedTimer<P>] {
+        &self.timers
+    }
+
+    pub fn choices(&self) -> &[P::Choice] {
+        &self.choices
+    }
+
+    /// Whether the timer at `index` may fire next. The rule is that of DSLabs: an earlier timer
+    /// goes first if its longest span is no longer than the shortest span of this one.
+    pub(super) fn may_fire(&self, index: usize) -> bool {
+        let min_us = self.timers[index].span.min_us;
+        self.timers[..index].iter().all(|earlier| earlier.span.max_us > min_us)
+    }
+}
+
+/// The state of the whole cluster: nodes, messages in flight, cut links and requests. Copies share
+/// every node until it changes, so that they cost little.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct World<P: Protocol> {
+    pub(super) nodes: Vec<Arc<Node<P>>>,
+    /// Empty in a timed run: its scheduler has them, with their times.
+    pub(super) in_flight: InFlight<P>,
+    pub(super) cuts: LiteMap<Link, ()>,
+    /// Requests that are still to come. Empty in a timed run: its script has them.
+    pub(super) upcoming: LiteMap<(NodeId, P::Request), u32>,
+    pub(super) asked: Vec<Arc<AskedBlock<P>>>,
+    pub(super) budget: FaultBudget,
+}
+
+impl<P: Protocol> World<P> {
+    /// Creates a world and starts every node, in order. The second part holds the effects of each
+    /// start.
+    pub fn new(
+        protocol: &P,
+        requests: impl IntoIterator<Item = (NodeId, P::Request)>,
+        budget: FaultBudget,
+    ) -> (World<P>, Vec<Vec<Effect<P>>>) {
+        let (mut world, started) = World::started(protocol);
+        world.budget = budget;
+        for request in requests {
+            *world.upcoming.entry(request).or_insert(0) += 1;
+        }
+        for (id, effects) in (0..).map(NodeId).zip(&started) {
+            world.put_in_flight(id, effects);
+        }
+        (world, started)
+    }
+
+    /// The same without messages in flight and requests to come, as a timed run has it.
+    pub(super) fn started(protocol: &P) -> (World<P>, Vec<Vec<Effect<P>>>) {
+        let down = Node {
+            state: None,
+            paused: false,
+            synced: P::Durable::default(),
+            unsynced: None,
+            writing: false,
+            torn: false,
+            clock_us: 0,
+            timers: Vec::new(),
+            deferred: Vec::new(),
+            choices: Vec::new(),
+        };
+        let mut world = World {
+            nodes: (0..protocol.nodes()).map(|_| Arc::new(down.clone())).collect(),
+            in_flight: LiteMap::new(),
+            cuts: LiteMap::new(),
+            upcoming: LiteMap::new(),
+            asked: Vec::new(),
+            budget: FaultBudget::UNLIMITED,
+        };
+        let started = (0..protocol.nodes()).map(|id| world.start(protocol, NodeId(id))).collect();
+        (world, started)
+    }
+
+    /// Replaces the budget of faults.
+    pub fn set_fault_budget(&mut self, budget: FaultBudget) {
+        self.budget = budget;
+    }
+
+    pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node<P>)> {
+        self.nodes.iter().enumerate().map(|(index, node)| (NodeId(index as u16), &**node))
+    }
+
+    pub fn node(&self, id: NodeId) -> &Node<P> {
+        &self.nodes[id.index()]
+    }
+
+    /// The node as copies of this world share it: equal pointers mean an unchanged node.
+    pub fn node_arc(&self, id: NodeId) -> &Arc<Node<P>> {
+        &self.nodes[id.index()]
+    }
+
+    /// The bytes that this world does not share with the one it was copied from: its lists and the
+    /// node that took the last step, without anything on the heap behind them.
+    pub fn unshared_bytes(&self) -> usize {
+        self.nodes.len() * size_of::<Arc<Node<P>>>()
+            + size_of::<Node<P>>()
+            + self.in_flight.len() * size_of::<(Envelope<P>, u32)>()
+            + self.upcoming.len() * size_of::<(NodeId, P::Request)>()
+            + self.cuts.len() * size_of::<Link>()
+    }
+
+    pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
+        self.cuts.contains_key(&(from, to))
+    }
+
+    pub fn cuts(&self) -> impl Iterator<Item = Link> + '_ {
+        self.cuts.keys().copied()
+    }
+
+    /// Every request made so far, including those that found their node down.
+    pub fn asked(&self) -> impl Iterator<Item = (NodeId, &P::Request)> {
+        self.asked.iter().flat_map(|block| block.keys()).map(|(node, request)| (*node, request))
+    }
+
+    /// Takes an enabled action and returns its effects in order. Effects behind a forced write are
+    /// deferred: the `Sync` action that ends the write returns them.
+    ///
+    /// ```
+    /// use splitbrain_protocols::paxos::Paxos;
+    /// use splitbrain_sim::params::Params;
+    /// use splitbrain_sim::protocol::{Configured, Effect, NodeId};
+    /// use splitbrain_sim::request_text::RequestText;
+    /// use splitbrain_sim::world::{World, action::FaultBudget};
+    ///
+    /// let paxos = Paxos::from_params(&Params::default())?;
+    /// let blue = RequestText::new("blue").expect("a short word");
+    /// let (mut world, _) = World::new(&paxos, [(NodeId(0), blue)], FaultBudget::NO_FAULTS);
+    ///
+    /// // All that can happen at first is that the client asks. The proposer records its ballot.
+    /// let asks = world.enabled().remove(0);
+    /// let effects = world.apply(&paxos, &asks);
+    /// assert!(matches!(effects[0], Effect::Persist(_)));
+    /// # Ok::<(), splitbrain_sim::params::ParamError>(())
+    /// ```
+    pub fn apply(&mut self, protocol: &P, action: &Action<P>) -> Vec<Effect<P>> {
+        self.update_in_flight(action);
+        let effects = self.apply_beside_messages(protocol, action);
+        if let Some(node) = action.sender() {
+            self.put_in_flight(node, &effects);
+        }
+        effects
+    }
+
+    /// [`World::apply`] for timed runs, whose worlds have no messages in flight.
+    pub(super) fn apply_beside_messages(
+        &mut self,
+        protocol: &P,
+        action: &Action<P>,
+    ) -> Vec<Effect<P>> {
+        match action {
+            Action::Deliver(Envelope { from, to, message }) => self.react(*to, |node, fx| {
+                protocol.on_message(*to, node, *from, message, fx);
+            }),
+            Action::Drop(envelope) => {
+                let needless = !self.is_cut(envelope.from, envelope.to);
+                if needless && self.node(envelope.to).is_up() {
+                    consume(&mut self.budget.drops);
+                }
+                Vec::new()
+            }
+            Action::Duplicate(_) => {
+                consume(&mut self.budget.duplicates);
+                Vec::new()
+            }
+            Action::Fire { node, timer } => {
+                self.node_mut(*node).timers.retain(|armed| armed.timer != *timer);
+                self.react(*node, |state, fx| protocol.on_timer(*node, state, timer, fx))
+            }
+            Action::Sync { node } => self.sync(*node),
+            Action::Choose { node, choice } => {
+                self.node_mut(*node).choices.clear();
+                self.react(*node, |state, fx| {
+                    protocol.on_choice(*node, state, choice, fx);
+                })
+            }
+            Action::Request { node, request } => {
+                self.record_request(*node, request);
+                self.react(*node, |state, fx| {
+                    protocol.on_request(*node, state, request, fx);
+                })
+            }
+            Action::Refuse { node, request } => {
+                self.record_request(*node, request);
+                Vec::new()
+            }
+            _ => self.apply_fault(protocol, action),
+        }
+    }
+
+    fn apply_fault(&mut self, protocol: &P, action: &Action<P>) -> Vec<Effect<P>> {
+        match action {
+            Action::Crash { node, torn } => self.crash(*node, *torn),
+            Action::Restart { node, disk_lost } => {
+                if *disk_lost {
+                    self.node_mut(*node).synced = P::Durable::default();
+                    consume(&mut self.budget.lost_disks);
+                } else {
+                    consume(&mut self.budget.restarts);
+                }
+                return self.start(protocol, *node);
+            }
+            Action::Pause { node } => {
+                self.node_mut(*node).paused = true;
+                consume(&mut self.budget.pauses);
+            }
+            Action::Resume { node } => self.node_mut(*node).paused = false,
+            Action::Cut(link) => {
+                self.cuts.insert(*link, ());
+                consume(&mut self.budget.cuts);
+            }
+            Action::Heal(link) => {
+                self.cuts.remove(link);
+            }
+            Action::Tick { node, clock_us } => self.node_mut(*node).clock_us = *clock_us,
+            _ => {}
+        }
+        Vec::new()
+    }
+
+    fn node_mut(&mut self, id: NodeId) -> &mut Node<P> {
+        Arc::make_mut(&mut self.nodes[id.index()])
+    }
+
+    fn record_request(&mut self, node: NodeId, request: &P::Request) {
+        let key = (node, request.clone());
+        if let Some(count) = self.upcoming.remove(&key).filter(|count| *count > 1) {
+            self.upcoming.insert(key.clone(), count - 1);
+        }
+        if self.asked.last().is_none_or(|block| block.len() == REQUESTS_PER_BLOCK) {
+            self.asked.push(Arc::default());
+        }
+        if let Some(block) = self.asked.last_mut() {
+            Arc::make_mut(block).insert(key, ());
+        }
+    }
+
+    fn crash(&mut self, id: NodeId, torn: bool) {
+        consume(if torn { &mut self.budget.torn_writes } else { &mut self.budget.crashes });
+        let node = self.node_mut(id);
+        node.torn = torn && node.unsynced.is_some();
+        node.state = None;
+        node.paused = false;
+        node.unsynced = None;
+        node.writing = false;
+        node.timers.clear();
+        node.deferred.clear();
+        node.choices.clear();
+    }
+
+    fn start(&mut self, protocol: &P, id: NodeId) -> Vec<Effect<P>> {
+        let node = Arc::make_mut(&mut self.nodes[id.index()]);
+        node.torn = false;
+        let mut fx = Effects::new(node.clock_us);
+        node.state = Some(protocol.on_start(id, &node.synced, &mut fx));
+        node.apply_effects(fx.take())
+    }
+
+    fn sync(&mut self, id: NodeId) -> Vec<Effect<P>> {
+        let node = Arc::make_mut(&mut self.nodes[id.index()]);
+        if let Some(record) = node.unsynced.take() {
+            node.synced = record;
+        }
+        node.writing = false;
+        let deferred = std::mem::take(&mut node.deferred);
+        node.apply_effects(deferred)
+    }
+
+    fn react(
+        &mut self,
+        id: NodeId,
+        reaction: impl FnOnce(&mut P::State, &mut Effects<P>),
+    ) -> Vec<Effect<P>> {
+        let node = Arc::make_mut(&mut self.nodes[id.index()]);
+        let mut fx = Effects::new(node.clock_us);
+        if let Some(state) = node.state.as_mut() {
+            reaction(state, &mut fx);
+        }
+        node.apply_effects(fx.take())
+    }
+}
+
+impl<P: Protocol> Node<P> {
+    /// Applies effects up to and including the first forced write and defers the rest.
+    fn apply_effects(&mut self, mut effects: Vec<Effect<P>>) -> Vec<Effect<P>> {
+        let barrier = effects.iter().position(|effect| matches!(effect, Effect::Persist(_)));
+        if let Some(position) = barrier {
+            self.deferred = effects.split_off(position + 1);
+        }
+        // Cancelling a timer that isn't running is no effect.
+        effects.retain(|effect| {
+            let runs = |timer: &P::Timer| self.timers.iter().any(|armed| armed.timer == *timer);
+            let idle = matches!(effect, Effect::CancelTimer { timer } if !runs(timer));
+            if !idle {
+                self.apply_effect(effect);
+            }
+            !idle
+        });
+        effects
+    }
+
+    fn apply_effect(&mut self, effect: &Effect<P>) {
+        match effect {
+            Effect::SetTimer { timer, span } => {
+                self.timers.retain(|armed| armed.timer != *timer);
+                self.timers.push(ArmedTimer { timer: timer.clone(), span: *span });
+            }
+            Effect::CancelTimer { timer } => self.timers.retain(|armed| armed.timer != *timer),
+            Effect::Persist(record) => {
+                self.unsynced = Some(record.clone());
+                self.writing = true;
+            }
+            Effect::Write(record) => self.unsynced = Some(record.clone()),
+            Effect::Choose(choices) => self.choices = choices.clone(),
+            Effect::Send { .. } | Effect::Reply(_) | Effect::Note(_) => {}
+        }
+    }
+}

@@ -1,0 +1,86 @@
+//! Configuration of links and disks: latency, loss, duplication and order.
+
+use litemap::LiteMap;
+
+use crate::protocol::NodeId;
+
+/// A direction between two nodes: from, to.
+pub type Link = (NodeId, NodeId);
+
+/// A distribution of durations, in µs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Latency {
+    Fixed {
+        us: u64,
+    },
+    /// Every µs from `min_us` to `max_us`, both included, is equally likely.
+    Uniform {
+        min_us: u64,
+        max_us: u64,
+    },
+    /// `min_us` plus an exponentially distributed time with the given mean.
+    Exponential {
+        min_us: u64,
+        mean_us: u64,
+    },
+}
+
+/// The behaviour of one link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct LinkConfig {
+    pub latency: Latency,
+    /// Messages lost, per million.
+    pub loss_ppm: u32,
+    /// Messages that arrive twice, per million.
+    pub duplication_ppm: u32,
+    /// Messages arrive in the order in which they were sent.
+    pub fifo: bool,
+}
+
+impl LinkConfig {
+    /// Every message takes so long, and arrives once.
+    pub const fn fixed(us: u64) -> LinkConfig {
+        let latency = Latency::Fixed { us };
+        LinkConfig { latency, loss_ppm: 0, duplication_ppm: 0, fifo: false }
+    }
+}
+
+/// The behaviour of all links: a default, and exceptions for single links.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Network {
+    pub default: LinkConfig,
+    pub links: LiteMap<Link, LinkConfig>,
+}
+
+impl Network {
+    pub fn link(&self, from: NodeId, to: NodeId) -> LinkConfig {
+        self.links.get(&(from, to)).copied().unwrap_or(self.default)
+    }
+}
+
+impl Default for Network {
+    fn default() -> Network {
+        let default = LinkConfig {
+            latency: Latency::Uniform { min_us: 8_000, max_us: 14_000 },
+            loss_ppm: 0,
+            duplication_ppm: 0,
+            fifo: false,
+        };
+        Network { default, links: LiteMap::new() }
+    }
+}
+
+/// The speed of every node's disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct DiskConfig {
+    /// The duration of a forced write, during which the node waits.
+    pub force: Latency,
+    /// The delay until a lazy write reaches the disk; a crash before that loses it.
+    pub lazy_us: u64,
+}
+
+impl Default for DiskConfig {
+    fn default() -> DiskConfig {
+        DiskConfig { force: Latency::Fixed { us: 1_000 }, lazy_us: 30_000 }
+    }
+}

@@ -1,0 +1,146 @@
+//! The view of a world that observers get, independent of its representation.
+
+use std::ops::Range;
+
+use crate::protocol::{NodeId, Protocol};
+use crate::world::World;
+use crate::world::network::Link;
+
+/// A node as an observer sees it.
+pub struct ObservedNode<'a, P: Protocol> {
+    /// `None` while the node is down.
+    pub state: Option<&'a P::State>,
+    pub synced: &'a P::Durable,
+    pub writing: bool,
+    pub paused: bool,
+}
+
+/// A limit that ends a run before its time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum RunLimit {
+    /// Too many messages are in flight.
+    InFlight,
+    /// The recording of a script's run holds as much as it may.
+    Memory,
+}
+
+/// A read-only view of a world. The page's world stores values without their types; through this
+/// trait, an observer gets them with their types.
+pub trait WorldView<P: Protocol> {
+    fn node_count(&self) -> u16;
+    fn node(&self, id: NodeId) -> ObservedNode<'_, P>;
+    /// The reading of the node's clock at this moment, even if the node is paused. `None` where no
+    /// time passes, as in the explorer.
+    fn clock_us(&self, _id: NodeId) -> Option<u64> {
+        None
+    }
+    fn is_cut(&self, link: Link) -> bool;
+    /// Whether any cut link fulfils `which`.
+    fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool;
+    /// The nodes that may have changed since the last call of [`Protocol::observe`], so that an
+    /// observer need not look at all of them.
+    fn changed(&self) -> Range<u16> {
+        0..self.node_count()
+    }
+    /// The limit at which the run ends here, if it has reached one.
+    fn limit(&self) -> Option<RunLimit> {
+        None
+    }
+    /// Whether any client has made a request.
+    fn has_asked(&self) -> bool;
+    /// Calls `look` for every request made so far, including those that found their node down.
+    fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request));
+}
+
+/// Whether the node is up and takes steps.
+pub fn is_running<P: Protocol>(world: &dyn WorldView<P>, node: NodeId) -> bool {
+    let at = world.node(node);
+    at.state.is_some() && !at.paused
+}
+
+/// Whether both nodes are running, and can exchange messages.
+pub fn can_talk<P: Protocol>(world: &dyn WorldView<P>, a: NodeId, b: NodeId) -> bool {
+    let cut = world.is_cut((a, b)) || world.is_cut((b, a));
+    is_running(world, a) && is_running(world, b) && !cut
+}
+
+impl<P: Protocol> WorldView<P> for World<P> {
+    fn node_count(&self) -> u16 {
+        self.nodes.len() as u16
+    }
+
+    fn node(&self, id: NodeId) -> ObservedNode<'_, P> {
+        let node = World::node(self, id);
+        ObservedNode {
+            state: node.state.as_ref(),
+            synced: &node.synced,
+            writing: node.writing,
+            paused: node.paused,
+        }
+    }
+
+    fn is_cut(&self, (from, to): Link) -> bool {
+        World::is_cut(self, from, to)
+    }
+
+    fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool {
+        self.cuts().any(which)
+    }
+
+    fn has_asked(&self) -> bool {
+        !self.asked.is_empty()
+    }
+
+    fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {
+        for (node, request) in self.asked() {
+            look(node, request);
+        }
+    }
+}
+
+/// A world after an event, which can have changed the nodes in `changed` only.
+pub(super) struct WorldAfterEvent<'a, P: Protocol> {
+    pub(super) world: &'a World<P>,
+    pub(super) changed: Range<u16>,
+    pub(super) limit: Option<RunLimit>,
+    /// Reads the clock of a node.
+    pub(super) clock_us: &'a dyn Fn(NodeId) -> u64,
+}
+
+impl<P: Protocol> WorldView<P> for WorldAfterEvent<'_, P> {
+    fn node_count(&self) -> u16 {
+        self.world.node_count()
+    }
+
+    fn node(&self, id: NodeId) -> ObservedNode<'_, P> {
+        WorldView::node(self.world, id)
+    }
+
+    fn clock_us(&self, id: NodeId) -> Option<u64> {
+        Some((self.clock_us)(id))
+    }
+
+    fn is_cut(&self, link: Link) -> bool {
+        WorldView::is_cut(self.world, link)
+    }
+
+    fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool {
+        self.world.any_cut(which)
+    }
+
+    fn changed(&self) -> Range<u16> {
+        self.changed.clone()
+    }
+
+    fn limit(&self) -> Option<RunLimit> {
+        self.limit
+    }
+
+    fn has_asked(&self) -> bool {
+        self.world.has_asked()
+    }
+
+    fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {
+        self.world.for_each_asked(look);
+    }
+}

@@ -1,0 +1,26 @@
+//! What the tests of several crates share: seeded generators, toy protocols and test data.
+
+pub mod beacon;
+pub mod chance;
+#[cfg(feature = "catalog")]
+pub mod docs;
+#[cfg(feature = "catalog")]
+pub mod generate;
+pub mod histories;
+pub mod protocol_files;
+#[cfg(feature = "catalog")]
+pub mod runs;
+#[cfg(feature = "catalog")]
+pub mod scenarios;
+pub mod shiviz;
+pub mod slow;
+pub mod svg;
+pub mod walk;
+
+use std::path::{Path, PathBuf};
+
+/// Returns a path below the root of the repository. Cargo runs each crate's tests in its own folder.
+pub fn repo_path(path: impl AsRef<Path>) -> PathBuf {
+    let crate_folder = Path::new(env!("CARGO_MANIFEST_DIR"));
+    crate_folder.ancestors().nth(2).expect("the crate is in crates/").join(path)
+}

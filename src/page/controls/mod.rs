@@ -1,9 +1,0 @@
-//! Components that know nothing of runs.
-
-pub mod asked_for;
-pub mod dialog;
-pub mod icon;
-pub mod memo;
-pub mod reveal;
-pub mod sentence;
-pub mod switch;

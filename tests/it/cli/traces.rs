@@ -1,0 +1,64 @@
+//! The commands that take a trace of a real system.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use splitbrain::scenario::imported_trace;
+
+use crate::cli::commands::{printed, refused};
+
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/foreign").join(name)
+}
+
+fn sample(name: &str) -> String {
+    fs::read_to_string(path(name)).expect("a sample")
+}
+
+#[test]
+fn the_command_line_takes_traces_where_they_mean_something() {
+    let log = path("threads.log").display().to_string();
+    let itf = path("lease.itf.json").display().to_string();
+    let history = path("../exports/busy.edn").display().to_string();
+    let told = printed(&["run", &log], "");
+    assert!(told.starts_with("     1  web-1  POST /order\n     2  db-1   BEGIN  <- 1\n"), "{told}");
+    let payload = printed(&["link", "encode", &log], "");
+    assert_eq!(printed(&["run", payload.trim()], ""), told);
+    assert_eq!(printed(&["run", "-"], &sample("threads.log")), told);
+    assert_eq!(printed(&["link", "decode", payload.trim()], ""), sample("threads.log"));
+    let mermaid = printed(&["export", "mermaid", &log], "");
+    // Mermaid would take a name such as db-x1 for an arrow, and one with a port for a text.
+    assert!(mermaid.contains("    participant p1 as db-1\n"), "{mermaid}");
+    assert!(mermaid.contains("    p0->>p1: BEGIN\n"), "{mermaid}");
+    let told = printed(&["run", &itf], "");
+    assert!(told.contains("     3  bob    acquire\n"), "{told}");
+    for (arguments, said) in [
+        (&["export", "itf", &log][..], "an imported trace can't be exported as itf"),
+        (&["explore", &log, "--budget", "crash=1"], "this is a trace, and a scenario is wanted"),
+        (&["run", &log, "--until", "5"], "an imported trace has no clock, and --until wants one"),
+        (&["run", &log, "--check"], "an imported trace has no properties to check"),
+        (
+            &["run", &history],
+            &format!("this is what clients saw, and no trace; try splitbrain judge {history}"),
+        ),
+        (&["render", &log, "--view", "ring"], "this trace has no ring to render"),
+    ] {
+        assert_eq!(refused(arguments, ""), said, "{arguments:?}");
+    }
+}
+
+/// The drawing, as text: reviewed as a difference.
+#[test]
+fn drawn_traces_look_like_this() {
+    for (name, golden) in [("threads.log", "threads.svg"), ("lease.itf.json", "lease.svg")] {
+        let (from, golden) = (path(name).display().to_string(), path(golden));
+        let svg = printed(&["render", &from, "--view", "spacetime"], "");
+        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
+            fs::write(&golden, &svg).expect("a file");
+        }
+        assert_eq!(fs::read_to_string(&golden).expect("the golden file"), svg);
+        let again = svg.split("<metadata id=\"splitbrain\">").nth(1).expect("metadata");
+        let payload = again.split('<').next().expect("a payload");
+        assert_eq!(*imported_trace::decode(payload).expect("a trace").source.text, *sample(name));
+    }
+}
