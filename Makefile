@@ -1,7 +1,7 @@
 # The two commands: `make serve` and `make test`. All of them install what is missing, and a step
 # that is already done takes no time. The scripts in tools/ say what each does.
 
-.PHONY: serve dev build offline package docs test test-docs test-itf fuzz schedules bench clean help
+.PHONY: serve dev build offline package install docs test test-docs test-itf fuzz schedules bench clean help
 
 serve: ## build the page and open it in a browser, rebuilt when a source changes
 	@tools/serve.sh
@@ -18,6 +18,9 @@ offline: ## the whole page in one file that opens by a double click
 
 package: ## what a release has, in packages/: page, npm package, single file, program of this machine
 	@tools/package.sh
+
+install: ## the program `splitbrain`, with the page inside it
+	@tools/install-program.sh
 
 docs: ## the documentation alone, in dist/docs/ beside the page
 	@tools/site.sh
