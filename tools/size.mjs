@@ -1,8 +1,7 @@
 #!/usr/bin/env node
-// Prints the sizes of what a visitor downloads, WebAssembly and JavaScript together, gzipped: what it
-// takes to see and play the run that the page opens on, as a figure in somebody's page does; and
-// with what stands around it in the page. --check holds both to their limits. Chunks that are
-// fetched when they are first needed (crates/base/src/chunk.rs) count to the whole, which is only told.
+// Prints the gzipped sizes of what a visitor downloads: HTML, styles, JavaScript and WebAssembly. With
+// --check it fails if a figure or the page needs more than its alarm before the first picture; a commit
+// may raise an alarm if it says why. Chunks (crates/base/src/chunk.rs) are fetched on demand.
 //
 //     tools/size.mjs [--check]
 import { readdirSync, readFileSync } from "node:fs";
@@ -17,6 +16,9 @@ const INTERPRETER_MAX = 60_000;
 const OPENS_ON = "paxos";
 /** The chunks with what stands around the picture, and with the front door. */
 const AROUND = ["around", "start", "shared"];
+/** What a figure of that protocol adds after its first picture, and when its reader shows intent. */
+const VIEWING = ["shared", "common", "viewing"];
+const EDITING = ["behind", "editing"];
 /** Starts the program in a worker, for the explorer; puts the page into another one. */
 const ON_DEMAND = ["worker.js", "embed.js"];
 const directory = "dist";
@@ -27,7 +29,7 @@ const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
 const html = readFileSync(join(directory, "index.html"), "utf8");
 const linked = [...html.matchAll(/href="?\.\/([^" ]+)"? data-chunk="?(\w+)/g)];
 const chunks = new Map(linked.map(([, file, chunk]) => [file, chunk]));
-const counted = { run: 0, page: 0, whole: 0, interpreter: 0 };
+const counted = { run: 0, viewing: 0, editing: 0, page: 0, whole: 0, interpreter: 0 };
 const files = readdirSync(directory, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
   .map((entry) => join(entry.parentPath ?? entry.path, entry.name))
@@ -38,18 +40,22 @@ for (const file of files) {
   const gzipped = gzipSync(bytes, { level: 9 }).length;
   const chunk = chunks.get(file.slice(directory.length + 1));
   const later = ON_DEMAND.includes(basename(file)) || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
-  if ([".wasm", ".js"].includes(extname(file))) {
+  if ([".wasm", ".js", ".css", ".html"].includes(extname(file))) {
     counted.whole += gzipped;
     if (chunk === "interpreter") counted.interpreter = gzipped;
+    if (VIEWING.includes(chunk)) counted.viewing += gzipped;
+    if (EDITING.includes(chunk)) counted.editing += gzipped;
     if (!later) counted.page += gzipped;
     if (!later && !AROUND.includes(chunk)) counted.run += gzipped;
   }
   const when = later ? "  when needed" : "";
   console.log(`${kb(bytes.length)} raw ${kb(gzipped)} gzip  ${file}${when}`);
 }
-console.log("WebAssembly and JavaScript together, gzipped:");
-console.log(`${kb(counted.run)} to see a run and play it, at most ${kb(RUN_MAX).trim()}`);
-console.log(`${kb(counted.page)} with the page around it, at most ${kb(PAGE_MAX).trim()}`);
+console.log("Gzipped, together:");
+console.log(`${kb(counted.run)} for a figure before its first picture, alarm at ${kb(RUN_MAX).trim()}`);
+console.log(`${kb(counted.run + counted.viewing)} for a figure that is only watched`);
+console.log(`${kb(counted.run + counted.viewing + counted.editing)} for a figure once its reader shows intent`);
+console.log(`${kb(counted.page)} for the page before its first picture, alarm at ${kb(PAGE_MAX).trim()}`);
 console.log(`${kb(counted.interpreter)} for the interpreter of scripts, at most ${kb(INTERPRETER_MAX).trim()}`);
 console.log(`${kb(counted.whole)} with all that is fetched when needed`);
 if (process.argv.includes("--check")) {

@@ -16,13 +16,16 @@ const isHistory = protocol === "history";
 const isFrontDoor = location.hash.length < 2 && !options.has("embed") && !options.has("s");
 const chunks = [
   isHistory ? "lanes" : protocol || "paxos",
-  more && "acts",
+  (more || isFigure) && "viewing",
+  more && !isFigure && "editing",
   !isFigure && !isHistory && "around",
   isFrontDoor && "start",
 ];
 // What chunks share they wait for (tools/chunks.js).
 if (chunks.some((name) => name && name !== "paxos")) chunks.push("shared");
-if (chunks.some((name) => name && !["paxos", "around", "start", "shared"].includes(name))) chunks.push("behind");
+const needsMore = (...names) => chunks.some((name) => name && !["paxos", "around", "start", "shared", ...names].includes(name));
+if (needsMore()) chunks.push("common");
+if (needsMore("viewing", "common")) chunks.push("behind");
 if (protocol === "own") chunks.push("interpreter");
 for (const name of chunks) {
   const chunk = document.querySelector(`link[data-chunk="${name}"]`);
@@ -49,6 +52,8 @@ const METHODS = [
 ];
 /** Methods that need no run. All others are done once the first run is simulated or has failed to open. */
 const AT_ONCE = ["setTheme", "setLang"];
+/** Methods whose code a figure fetches on demand. */
+const EDITING = ["load", "inject", "undo", "redo"];
 
 if (window.parent !== window && new URLSearchParams(location.search).has("embed")) meet();
 
@@ -66,8 +71,11 @@ function meet() {
         if (event === "ready" || event === "error") resolve();
       });
     });
+    let canEdit;
     port.onmessage = async ({ data }) => {
-      if (!AT_ONCE.includes(data?.method)) await isReady;
+      // Calls keep their order, so later ones wait for that code too. `getScenario` fetches it.
+      if (EDITING.includes(data?.method)) canEdit ??= isReady.then(window.splitbrain.getScenario).catch(() => {});
+      if (!AT_ONCE.includes(data?.method)) await (canEdit ?? isReady);
       port.postMessage({ id: data?.id, ...(await answer(data)) });
     };
   });

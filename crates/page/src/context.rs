@@ -76,6 +76,7 @@ pub type DrawPage = fn(&UiContext, &Model) -> Html;
 /// The views of each chunk; `None` until its file has loaded.
 #[derive(Clone, Copy, Default)]
 pub struct LoadedViews {
+    pub viewing: Option<&'static ViewingViews>,
     pub editing: Option<&'static EditingViews>,
     pub full_page: Option<&'static FullPageViews>,
     pub ring: Option<&'static RingViews>,
@@ -91,7 +92,14 @@ pub struct LoadedViews {
     pub imported_history: Option<&'static DrawPage>,
 }
 
-/// Views of the chunk `acts`: dialogs, menus, and panels that the first picture does without.
+/// Views of the chunk `viewing`: the parts of the note's band that need the narration.
+pub struct ViewingViews {
+    pub violation: DrawSide,
+    pub above_note: DrawSide,
+    pub after_end: DrawSide,
+}
+
+/// Views of the chunk `editing`: dialogs, menus, and panels that the first picture does without.
 pub struct EditingViews {
     pub dialog: fn(&UiContext, &Model, &DerivedState, Option<&Link>) -> Html,
     /// The flag says whether there is a run to go back to.
@@ -103,12 +111,8 @@ pub struct EditingViews {
     /// Forms for writing a story, and for the note at the playhead.
     pub writing: DrawSide,
     pub note_form: DrawSide,
-    /// What the present note of a story is about, and the band that a broken promise has.
+    /// What the present note of a story is about.
     pub about_note: DrawSide,
-    pub violation: DrawSide,
-    /// In the band: what comes before a note, and what comes after the end of the run.
-    pub above_note: DrawSide,
-    pub after_end: DrawSide,
     /// Panels of the workbench: a story does without them.
     pub inspector: DrawSide,
     pub rules: DrawSide,
@@ -218,7 +222,12 @@ impl RenderContext<'_> {
         self.link.and_then(|link| link.as_deref().ok()).unwrap_or_default()
     }
 
-    /// A view of the chunk `acts`; nothing until that has loaded.
+    /// A view of the chunk `viewing`; nothing until that has loaded.
+    pub fn viewing(&self, view: fn(&ViewingViews) -> DrawSide) -> Html {
+        self.loaded.viewing.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// A view of the chunk `editing`; nothing until that has loaded.
     pub fn editing(&self, view: fn(&EditingViews) -> DrawSide) -> Html {
         self.loaded.editing.map_or_else(Html::default, |views| view(views)(self))
     }

@@ -17,7 +17,7 @@ use crate::app::ring;
 use crate::app::sides;
 use crate::context::{
     DrawPage, DrawSide, EditingViews, EditorViews, FullPageViews, GalleryViews, ImportedTraceViews,
-    LaneViews, LoadedViews, RingViews,
+    LaneViews, LoadedViews, RingViews, ViewingViews,
 };
 use crate::derived::lanes::LaneState;
 use crate::derived::logs::LogState;
@@ -45,9 +45,20 @@ use crate::update::editing;
 use crate::update::import_export;
 
 chunk! {
-    /// Editing, import and export: all that is not needed to show the first run. It is fetched
-    /// right after that.
-    pub static EDITING: EditingFunctions = "acts" of EditingFunctions {
+    /// What a reader needs after the first picture: links, narration, and events for the host page.
+    pub static VIEWING: ViewingFunctions = "viewing" of ViewingFunctions {
+        views: ViewingViews {
+            above_note: story::around_note::above,
+            after_end: story::around_note::ended,
+            violation: story::violation_band::violation,
+        },
+        update_story: story::update::update,
+        open_link: import_export::open_scenario_link,
+        link: import_export::current_link,
+        host_events: host_events::since,
+    };
+    /// Editing, import and export. A figure fetches it only when its reader shows intent.
+    pub static EDITING: EditingFunctions = "editing" of EditingFunctions {
         views: EditingViews {
             dialog: app::modal::dialog,
             problem: problem::problem_card,
@@ -58,9 +69,6 @@ chunk! {
             writing: story::writing::panel,
             note_form: story::writing::note_form,
             about_note: story::about::about,
-            above_note: story::around_note::above,
-            after_end: story::around_note::ended,
-            violation: story::violation_band::violation,
             inspector: panels::inspector,
             rules: panels::rules,
             notes: panels::story,
@@ -69,12 +77,9 @@ chunk! {
             strip: pictures::strip,
         },
         update: editing::update,
-        update_story: story::update::update,
-        link: import_export::current_link,
         chunk_needed_by: import_export::chunk_needed_by,
         links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
         run: import_export::run,
-        host_events: host_events::since,
         scenario_file: host_events::scenario_file,
         fault: host_events::fault,
     };
@@ -157,23 +162,32 @@ chunk! {
     };
 }
 
+/// The file of the chunk [`VIEWING`], in which other functions come along.
+pub static VIEWING_FILE: &File = VIEWING.file;
+
 /// The file of the chunk [`EDITING`], in which other functions come along.
 pub static EDITING_FILE: &File = EDITING.file;
 
-pub struct EditingFunctions {
-    pub views: EditingViews,
-    pub update: fn(&mut Model, Msg) -> Vec<Cmd>,
+pub struct ViewingFunctions {
+    pub views: ViewingViews,
     /// Applies messages that mean something else in a story; others come back.
     pub update_story: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
     /// The payload of the link to the present scenario.
     pub link: fn(&Model) -> Result<String, LocalizedText>,
+    /// Opens a link to a scenario; other messages come back.
+    pub open_link: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
+    /// The events that scripts hear of since the last snapshot.
+    pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
+}
+
+pub struct EditingFunctions {
+    pub views: EditingViews,
+    pub update: fn(&mut Model, Msg) -> Vec<Cmd>,
     /// The chunk to load before a link can be opened; `None` if it is loaded.
     pub chunk_needed_by: fn(&str) -> Option<&'static File>,
     pub links: ScenarioLinks,
     /// Plays all of a link's run without showing it.
     pub run: fn(&str) -> Result<Replay, String>,
-    /// The events that scripts hear of since the last snapshot.
-    pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
     pub scenario_file: fn(&Model) -> Result<String, String>,
     pub fault: fn(&Model, &str) -> Result<Msg, String>,
 }
@@ -204,7 +218,9 @@ pub struct LogFunctions {
 /// The views of all chunks that have loaded by now.
 pub fn loaded_views() -> LoadedViews {
     LoadedViews {
-        editing: EDITING.get().map(|chunk| &chunk.views),
+        viewing: VIEWING.get().map(|chunk| &chunk.views),
+        // Its panels show the link and the narration.
+        editing: VIEWING.get().and(EDITING.get()).map(|chunk| &chunk.views),
         full_page: FULL_PAGE.get().map(|chunk| &chunk.views),
         ring: RING.get().map(|chunk| &chunk.views),
         lanes: LANES.get().map(|chunk| &chunk.views),
@@ -218,8 +234,8 @@ pub fn loaded_views() -> LoadedViews {
 }
 
 /// Chunks that this page needs and that are not loaded. Empty after a failed download, so that it
-/// is not retried at once.
-pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
+/// is not retried at once. `has_intent` says that the reader has pointed at the page or focused it.
+pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
     if model.failed_download.is_some() {
         return Vec::new();
     }
@@ -246,9 +262,12 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     if !LANES.file.is_here() && needs_lanes {
         missing.push(LANES.file);
     }
-    // The first run is shown before the means to edit it are fetched.
-    if (model.run().is_some() || model.problem.is_some()) && !EDITING.file.is_here() {
-        missing.push(EDITING.file);
+    // The first run is shown before these are fetched.
+    if model.run().is_some() || model.problem.is_some() {
+        let is_figure = model.layer() != Layer::Full;
+        let edits = !is_figure || has_intent || model.problem.is_some();
+        let wanted = [Some(VIEWING.file), edits.then_some(EDITING.file)].into_iter().flatten();
+        missing.extend(wanted.filter(|file| !file.is_here()));
     }
     missing
 }

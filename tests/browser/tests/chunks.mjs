@@ -23,10 +23,36 @@ export default [
     name: "chunks: what is done to a run is fetched behind it, other protocols when they are shown",
     async run(tab) {
       await open(tab);
-      assert.deepEqual(fetched(tab).sort(), ["acts", "around", "behind", "page", "paxos", "shared"]);
+      assert.deepEqual(fetched(tab).sort(), ["around", "behind", "common", "editing", "page", "paxos", "shared", "viewing"]);
       await open(tab, "ring.join");
       assert.ok(fetched(tab).includes("ring"));
       assert.ok(!fetched(tab).includes("commit"));
+    },
+  },
+  {
+    name: "chunks: a figure fetches the means to edit when its reader shows intent, and not before",
+    async run(tab) {
+      await open(tab, "paxos.duel?seed=42", "?embed=1&ui=player");
+      await tab.evaluate(() => window.splitbrain.play());
+      await reach(tab, "playing", (now) => now.time > 0);
+      assert.ok(!fetched(tab).some((name) => ["editing", "behind"].includes(name)), fetched(tab).join(" "));
+      assert.equal(tab.requests.filter((url) => url.endsWith(".css")).length, 1);
+      await tab.press("Tab");
+      await reach(tab, "the download", (now) => now.drawn && fetched(tab).includes("editing"));
+    },
+  },
+  {
+    name: "chunks: calls to a figure keep their order while the means to edit are fetched",
+    async run(tab) {
+      await tab.goto("/elements.html");
+      const now = await tab.evaluate(() => {
+        const figure = document.getElementById("one");
+        figure.load("paxos.crash");
+        figure.seek(44_000);
+        return figure.getState();
+      });
+      assert.match(now.link, /^paxos\.crash/);
+      assert.equal(now.time, 44_000);
     },
   },
   {
@@ -61,7 +87,7 @@ export default [
     name: "chunks: one that does not come is said, does no harm, and can be asked for again",
     everywhere: true,
     async run(tab, { server }) {
-      server.refused.push("acts-");
+      server.refused.push("editing-");
       await tab.goto(`${BASE}#paxos.crash`);
       await tab.find(AGAIN);
       await tab.find(PICTURE);

@@ -14,7 +14,7 @@ use web_sys::Window;
 use crate::browser::frames::Frames;
 use crate::browser::platform::Browser;
 use crate::browser::script_listeners::ScriptListeners;
-use crate::lazy::{self, EDITING, EditingFunctions};
+use crate::lazy::{self, EDITING, EditingFunctions, VIEWING};
 use crate::model::{Run, Selection};
 use crate::msg::Msg;
 use crate::options::Theme;
@@ -106,19 +106,24 @@ pub fn json_text(value: &JsValue) -> String {
     js_sys::JSON::stringify(value).ok().and_then(|text| text.as_string()).unwrap_or_default()
 }
 
-/// A promise of a result that needs the chunk `editing`.
+/// A promise of a result that needs the chunks `viewing` and `editing`.
 fn with_editing(work: impl Fn(&EditingFunctions) -> Result<JsValue, String> + 'static) -> Promise {
     let work = Rc::new(work);
     Promise::new(&mut |resolve, reject| {
         let work = work.clone();
-        EDITING.file.fetch(move |_| {
+        let settle = move |_| {
             let missing = || Err("a part of the page could not be fetched".to_string());
             // The functions of a promise do not fail.
-            let _ = match EDITING.get().map_or_else(missing, |editing| work(editing)) {
+            let _ = match VIEWING
+                .get()
+                .and(EDITING.get())
+                .map_or_else(missing, |editing| work(editing))
+            {
                 Ok(value) => resolve.call1(&JsValue::UNDEFINED, &value),
                 Err(why) => reject.call1(&JsValue::UNDEFINED, &js_sys::Error::new(&why)),
             };
-        });
+        };
+        VIEWING.file.fetch(move |_| EDITING.file.fetch(settle));
     })
 }
 
@@ -194,7 +199,7 @@ fn state(store: &Store) -> JsValue {
         ("banner", text_or_null(banner)),
         ("lang", Json::text(if is_english { "en" } else { "zh" })),
         ("playing", Json::Bool(model.playing)),
-        ("drawn", Json::Bool(store.is_drawn())),
+        ("drawn", Json::Bool(store.is_drawn() && !store.is_fetching())),
         ("branches", number(model.branches.len())),
         ("undo", number(model.undo.len())),
         ("link", text_or_null(payload(store))),

@@ -13,9 +13,9 @@ use web_sys::{
 };
 
 use crate::browser::files;
-use crate::browser::lazy_commands::LAZY_COMMANDS;
 use crate::browser::location;
 use crate::browser::platform::Browser;
+use crate::browser::viewing_commands::VIEWING_COMMANDS;
 use crate::keyboard::{self, Focus, Press};
 use crate::msg::{Msg, StoryMsg};
 use crate::store::{Store, StoreHandle};
@@ -36,6 +36,7 @@ pub fn start(
     browser: &Rc<Browser>,
 ) {
     let store = &store.0;
+    intent(document, store);
     keys(document, store);
     selection(window, document, store);
     visits(window, store, browser);
@@ -46,7 +47,7 @@ pub fn start(
     visibility(document, root, browser);
     let store = store.clone();
     on(window, "beforeprint", move |_: Event| {
-        if let Some(commands) = LAZY_COMMANDS.get() {
+        if let Some(commands) = VIEWING_COMMANDS.get() {
             (commands.print)(&store);
         }
     });
@@ -60,6 +61,14 @@ fn on<E: JsCast + 'static>(target: &EventTarget, kind: &str, act: impl Fn(E) + '
     });
     let _ = target.add_event_listener_with_callback(kind, closure.as_ref().unchecked_ref());
     closure.forget();
+}
+
+/// Tells the store when a reader turns to the page. Scrolling past a figure moves no pointer.
+fn intent(document: &Document, store: &Rc<Store>) {
+    for kind in ["pointermove", "pointerdown", "focusin", "keydown"] {
+        let store = store.clone();
+        on(document, kind, move |_: Event| store.expect_edits());
+    }
 }
 
 /// Listens to keys. A document hears them only while it has the focus, an embedded one not before a

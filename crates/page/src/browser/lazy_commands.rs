@@ -1,11 +1,11 @@
 //! Browser commands that follow a user's action (copy, save, open, full screen). Part of the chunk
-//! `acts`.
+//! `editing`.
 
 use std::rc::Rc;
 
 use splitbrain_base::chunk;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Document, Element, HtmlElement, HtmlLinkElement, SvgElement, Url};
+use web_sys::{Document, Element, HtmlElement, SvgElement};
 use yew::NodeRef;
 
 use crate::browser::clipboard;
@@ -19,31 +19,21 @@ use crate::editor::EditorMsg;
 use crate::lazy::EDITING_FILE;
 use crate::msg::{Cmd, Msg, Point};
 use crate::page_cmd::PageCmd;
-use crate::paper::paper;
 use crate::platform::ReturnFocus;
 use crate::store::Store;
 
 /// The distance in pixels between a floating element and the edge of the window.
 const MARGIN_PX: f64 = 8.0;
 
-/// The id of the element with what is printed.
-const PAPER: &str = "paper";
-
 chunk! {
     pub static LAZY_COMMANDS: LazyCommands =
-        "acts" beside(EDITING_FILE, "1") of LazyCommands { run, later, float, docs, print };
+        "editing" beside(EDITING_FILE, "1") of LazyCommands { run, float };
 }
 
 pub struct LazyCommands {
     pub run: fn(&Rc<Store>, &Rc<Explorer>, Cmd),
-    /// As [`crate::platform::Platform::later`].
-    pub later: fn(i32, Box<dyn FnOnce()>),
     /// As [`crate::platform::Platform::float`].
     pub float: fn(&NodeRef, Option<Point>) -> ReturnFocus,
-    /// As [`crate::platform::Platform::docs`].
-    pub docs: fn() -> Option<String>,
-    /// Puts what is to be printed beside the page.
-    pub print: fn(&Store),
 }
 
 fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
@@ -60,11 +50,6 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
             png_export::save(&document, name, &svg, payload);
         }
         Cmd::ToggleFullscreen => toggle_fullscreen(),
-        Cmd::ScrollToTop => {
-            if let Some(window) = web_sys::window() {
-                window.scroll_to_with_x_and_y(0.0, 0.0);
-            }
-        }
         Cmd::Type(typing) => text_field::type_soon(&document, typing),
         Cmd::Page(PageCmd::FindLine(at)) => {
             let line = text_field::line(&document, at);
@@ -73,41 +58,20 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         }
         // Nodes tell the page that they lose the focus.
         Cmd::Page(PageCmd::LeaveDrawing) => later(0, move || leave_drawing(&document)),
-        Cmd::Page(PageCmd::ShowMode { is_story }) => show_mode(is_story),
         Cmd::Wait(ms, then) => wait(store, ms, *then),
         Cmd::Explore { request, next } => explorer.start(request, next),
         Cmd::JudgeLevels { request } => history_judge::judge(store, request),
         Cmd::ExplorerPause(paused) => explorer.set_paused(paused),
         Cmd::ExplorerStop => explorer.stop(),
         Cmd::ShowPayload { .. }
+        | Cmd::ScrollToTop
+        | Cmd::Page(PageCmd::ShowMode { .. })
         | Cmd::ShowLink
         | Cmd::ApplyTheme
         | Cmd::Remember { .. }
         | Cmd::Simulate
         | Cmd::DrawSeed
         | Cmd::Fetch { .. } => {}
-    }
-}
-
-/// The styles show either this or the page.
-fn print(store: &Store) {
-    let Some(document) = document() else { return };
-    let old = document.get_element_by_id(PAPER);
-    let content = paper(&store.model());
-    let made = || {
-        let made = document.create_element("div").ok()?;
-        made.set_id(PAPER);
-        document.body()?.append_child(&made).ok()?;
-        Some(made)
-    };
-    match (old, content) {
-        (Some(old), None) => old.remove(),
-        (old, Some(content)) => {
-            if let Some(paper) = old.or_else(made) {
-                paper.set_inner_html(&content);
-            }
-        }
-        (None, None) => {}
     }
 }
 
@@ -124,24 +88,6 @@ fn leave_drawing(document: &Document) {
     }
 }
 
-/// The workbench is what an address opens that says nothing.
-fn show_mode(is_story: bool) {
-    let Some(window) = web_sys::window() else { return };
-    let Some(url) = window.location().href().ok().and_then(|href| Url::new(&href).ok()) else {
-        return;
-    };
-    let params = url.search_params();
-    let is_shown = params.get("ui").is_some_and(|ui| ui == "story");
-    match (is_story, is_shown) {
-        (true, false) => params.set("ui", "story"),
-        (false, true) => params.delete("ui"),
-        _ => return,
-    }
-    if let Ok(history) = window.history() {
-        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
-    }
-}
-
 fn toggle_fullscreen() {
     let Some(document) = document() else { return };
     if document.fullscreen_element().is_some() {
@@ -150,12 +96,6 @@ fn toggle_fullscreen() {
         // Refused where the host page forbids it.
         let _ = root.request_fullscreen();
     }
-}
-
-/// The address of the documentation, which is built along with the page.
-fn docs() -> Option<String> {
-    let link = document()?.query_selector("link[rel=help]").ok().flatten()?;
-    Some(link.dyn_into::<HtmlLinkElement>().ok()?.href())
 }
 
 fn float(element: &NodeRef, at: Option<Point>) -> ReturnFocus {

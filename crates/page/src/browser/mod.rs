@@ -16,6 +16,7 @@ mod storage;
 mod surface;
 mod text_field;
 mod time_slices;
+mod viewing_commands;
 mod worker;
 
 use std::rc::Rc;

@@ -17,6 +17,7 @@ use crate::browser::frames::Frames;
 use crate::browser::lazy_commands::LAZY_COMMANDS;
 use crate::browser::location;
 use crate::browser::storage;
+use crate::browser::viewing_commands::VIEWING_COMMANDS;
 use crate::model::{Model, Place};
 use crate::msg::{Cmd, Point};
 use crate::platform::{Platform, ReturnFocus};
@@ -64,7 +65,7 @@ impl Platform for Browser {
     }
 
     fn later(&self, ms: i32, work: Box<dyn FnOnce()>) {
-        if let Some(commands) = LAZY_COMMANDS.get() {
+        if let Some(commands) = VIEWING_COMMANDS.get() {
             (commands.later)(ms, work);
         }
     }
@@ -76,11 +77,12 @@ impl Platform for Browser {
             Cmd::Remember { key, value } => storage::remember(key, &value),
             Cmd::ShowLink | Cmd::Simulate | Cmd::DrawSeed | Cmd::Fetch { .. } => {}
             cmd => {
-                let (Some(store), Some(commands)) = (self.store.upgrade(), LAZY_COMMANDS.get())
-                else {
-                    return;
-                };
-                (commands.run)(&store, &self.explorer, cmd);
+                let left = VIEWING_COMMANDS.get().and_then(|commands| (commands.run)(cmd));
+                if let (Some(cmd), Some(store), Some(commands)) =
+                    (left, self.store.upgrade(), LAZY_COMMANDS.get())
+                {
+                    (commands.run)(&store, &self.explorer, cmd);
+                }
             }
         }
     }
@@ -160,7 +162,7 @@ impl Platform for Browser {
     }
 
     fn docs(&self) -> Option<String> {
-        LAZY_COMMANDS.get().and_then(|commands| (commands.docs)())
+        VIEWING_COMMANDS.get().and_then(|commands| (commands.docs)())
     }
 }
 

@@ -9,7 +9,7 @@ use yew::Callback;
 
 use crate::browser::api::{json_text, plain};
 use crate::host_events::HostSnapshot;
-use crate::lazy::EDITING;
+use crate::lazy::VIEWING;
 use crate::msg::Msg;
 use crate::store::Store;
 
@@ -45,10 +45,10 @@ impl ScriptListeners {
     }
 
     fn report_changes(&self) {
-        let Some(editing) = EDITING.get() else { return };
+        let Some(viewing) = VIEWING.get() else { return };
         // A listener may change the page, which reports events again.
         let Ok(mut snapshot) = self.snapshot.try_borrow_mut() else { return };
-        let events = (editing.host_events)(&mut snapshot, &self.store.model());
+        let events = (viewing.host_events)(&mut snapshot, &self.store.model());
         drop(snapshot);
         for (name, detail) in events {
             let detail = plain(&detail);

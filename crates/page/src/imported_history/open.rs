@@ -39,10 +39,14 @@ pub fn judge_levels(request: String, done: impl FnOnce(Option<String>) + 'static
     LEVELS.file.fetch(move |_| done(LEVELS.get().and_then(|judge| judge(&request))));
 }
 
+pub fn is_address(payload: &str) -> bool {
+    payload.trim_start_matches('#') == ADDRESS
+}
+
 /// Opens the page if the message asks for it or brings a history; `None` if not.
 pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
     let file = match msg {
-        Msg::LinkArrived { payload } if payload.trim_start_matches('#') == ADDRESS => None,
+        Msg::LinkArrived { payload } if is_address(payload) => None,
         Msg::FileRead { name, bytes } if is_for_judge(model, bytes) => {
             Some((name.as_str(), bytes.as_slice()))
         }

@@ -13,7 +13,7 @@ use splitbrain_draw::surface::SurfaceHandle;
 use yew::{Callback, Html};
 
 use crate::context::Link;
-use crate::lazy::{self, EDITING};
+use crate::lazy::{self, EDITING, VIEWING};
 use crate::model::{Model, SharedPlayer};
 use crate::msg::{Cmd, Msg};
 use crate::platform::PlatformHandle;
@@ -35,6 +35,8 @@ pub struct Store {
     watch: RefCell<Callback<()>>,
     /// Whether derived data is still incomplete.
     unfinished: Cell<bool>,
+    /// Whether the reader has pointed at the page or focused it.
+    has_intent: Cell<bool>,
     /// Chunks that are being loaded.
     coming: RefCell<Vec<&'static File>>,
     link: RefCell<Option<(LinkKey, Link)>>,
@@ -63,6 +65,7 @@ impl StoreHandle {
             refresh: RefCell::new(Callback::noop()),
             watch: RefCell::new(Callback::noop()),
             unfinished: Cell::new(false),
+            has_intent: Cell::new(false),
             coming: RefCell::default(),
             link: RefCell::default(),
             tasks: Tasks::default(),
@@ -101,13 +104,13 @@ impl Store {
     /// The link to the present scenario, encoded once for each change; `None` until the chunk that
     /// encodes it has loaded.
     pub fn link(&self) -> Option<Link> {
-        let editing = EDITING.get()?;
+        let viewing = VIEWING.get()?;
         let model = self.model.borrow();
         let key = (model.generation, model.finished());
         let mut link = self.link.borrow_mut();
         let (_, payload) = match link.take() {
             Some(known) if known.0 == key => link.insert(known),
-            _ => link.insert((key, (editing.link)(&model).map(Into::into))),
+            _ => link.insert((key, (viewing.link)(&model).map(Into::into))),
         };
         Some(payload.clone())
     }
@@ -147,19 +150,16 @@ impl Store {
     /// Messages that the first download does not handle wait for the chunk that does.
     fn update(&self, msg: Msg) -> Vec<Cmd> {
         let model = &mut *self.model.borrow_mut();
-        let left = match EDITING.get() {
-            Some(editing) => (editing.update_story)(model, msg),
-            None => Err(msg),
+        let Some(viewing) = VIEWING.get() else {
+            return update(model, msg).unwrap_or_else(|msg| fetch(VIEWING.file, msg));
         };
-        let msg = match left {
-            Ok(cmds) => return cmds,
-            Err(msg) => msg,
-        };
-        match (update(model, msg), EDITING.get()) {
-            (Ok(cmds), _) => cmds,
-            (Err(msg), Some(editing)) => (editing.update)(model, msg),
-            (Err(msg), None) => fetch(EDITING.file, msg),
-        }
+        (viewing.update_story)(model, msg)
+            .or_else(|msg| update(model, msg))
+            .or_else(|msg| (viewing.open_link)(model, msg))
+            .unwrap_or_else(|msg| match EDITING.get() {
+                Some(editing) => (editing.update)(model, msg),
+                None => fetch(EDITING.file, msg),
+            })
     }
 
     fn run(&self, cmd: Cmd) {
@@ -185,18 +185,34 @@ impl Store {
 
     /// Asks for the chunks and the frames that the model needs, and draws the page.
     fn show(&self) {
-        let missing = lazy::missing_chunks(&self.model.borrow());
+        self.fetch_missing();
+        self.ask_frames();
+        let refresh = self.refresh.borrow().clone();
+        refresh.emit(());
+        let watch = self.watch.borrow().clone();
+        watch.emit(());
+    }
+
+    fn fetch_missing(&self) {
+        let missing = lazy::missing_chunks(&self.model.borrow(), self.has_intent.get());
         for file in missing {
             if !self.coming.borrow().contains(&file) {
                 self.coming.borrow_mut().push(file);
                 self.fetch(file, None);
             }
         }
-        self.ask_frames();
-        let refresh = self.refresh.borrow().clone();
-        refresh.emit(());
-        let watch = self.watch.borrow().clone();
-        watch.emit(());
+    }
+
+    /// Fetches the means to edit, so that they are there before the reader's first click.
+    pub fn expect_edits(&self) {
+        if !self.has_intent.replace(true) {
+            self.fetch_missing();
+        }
+    }
+
+    /// Whether a chunk that the page needs is on its way.
+    pub fn is_fetching(&self) -> bool {
+        !self.coming.borrow().is_empty()
     }
 
     /// Runs `work` within this frame's time budget. `work` returns whether it has finished; if not,

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use splitbrain_base::chunk;
 use yew::Html;
 
-use crate::lazy::EDITING_FILE;
+use crate::lazy::VIEWING_FILE;
 use crate::msg::{Cmd, Msg};
 use crate::store::Store;
 use crate::store::draw_queue::{self, DrawQueue};
@@ -22,7 +22,7 @@ const TASK_MS: f64 = 3.0;
 const FREED_AFTER_MS: i32 = 100;
 
 chunk! {
-    pub static TASKS: TaskFunctions = "acts" beside(EDITING_FILE, "2") of TaskFunctions {
+    pub static TASKS: TaskFunctions = "viewing" beside(VIEWING_FILE, "2") of TaskFunctions {
         dispatch,
         follow_chunk,
         script_frame,

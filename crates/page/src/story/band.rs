@@ -19,7 +19,7 @@ pub fn band(context: &RenderContext) -> Html {
         return context.editing(|views| views.note_form);
     }
     if model.story.is_at_violation() {
-        return context.editing(|views| views.violation);
+        return context.viewing(|views| views.violation);
     }
     let summary = model.story.summary(&run.scenario.story.summary).get(ui.lang);
     let note = model.story.note_now();
@@ -34,7 +34,7 @@ pub fn band(context: &RenderContext) -> Html {
             class={classes!("told-note", by_run.then_some("own"))} aria-label={ui.t(strings::STORY)}
         >
             <p>
-                { context.editing(|views| views.above_note) }
+                { context.viewing(|views| views.above_note) }
                 { marked(context, text) }
                 if is_over && model.story.schedule.repeats {
                     { " " }{ ui.t(words::REPEATS) }
@@ -42,7 +42,7 @@ pub fn band(context: &RenderContext) -> Html {
             </p>
             { way(context) }
             if is_over {
-                { context.editing(|views| views.after_end) }
+                { context.viewing(|views| views.after_end) }
             }
             { reading_time(context) }
         </section>

@@ -12,7 +12,7 @@ use crate::progress;
 use crate::story::narrator;
 use crate::story_state::{Mode, Reading, ReadingPace, Restart, ViolationStage};
 use crate::strings::story as words;
-use crate::update::{playhead, writing};
+use crate::update::playhead;
 
 /// The longest time between two frames that play makes up for.
 const FRAME_MS_MAX: f64 = 100.0;
@@ -22,7 +22,7 @@ const SETTLING_MS: f64 = 800.0;
 /// Applies messages that mean something else in a story; others come back.
 pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     match msg {
-        Msg::Story(msg) => return Ok(story_message(model, msg)),
+        Msg::Story(msg) => return story_message(model, msg),
         _ if !model.story.is_story() || model.run().is_none() => return Err(msg),
         Msg::FrameArrived { now_ms } if model.playing && model.story.pace != ReadingPace::Even => {
             return Ok(next_frame(model, now_ms));
@@ -59,13 +59,13 @@ pub fn remember(model: &mut Model) -> Vec<Cmd> {
     id.map(|id| progress::mark_seen(model, id)).unwrap_or_default()
 }
 
-fn story_message(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
+fn story_message(model: &mut Model, msg: StoryMsg) -> Result<Vec<Cmd>, Msg> {
     match msg {
         StoryMsg::ModePicked { mode } => {
             model.story.mode = mode;
             model.story.reading = None;
             model.playing = false;
-            return narrator::remember_mode(model);
+            return Ok(narrator::remember_mode(model));
         }
         StoryMsg::PacePicked { index } => {
             model.story.pace = ReadingPace::ALL.get(index).copied().unwrap_or_default();
@@ -78,7 +78,8 @@ fn story_message(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::WentOn if explained_step(model).is_some() => turn_reason(model, 1),
         StoryMsg::WentOn => go_on(model),
         StoryMsg::NotePicked { index } => show_note(model, index),
-        StoryMsg::PresentationSwitched => return writing::after_draft(model, switch_presentation),
+        // It first saves the note that is being written, which is an edit.
+        StoryMsg::PresentationSwitched => return Err(Msg::Story(msg)),
         StoryMsg::StartedAgain => {
             rewind(model);
             play(model);
@@ -86,13 +87,13 @@ fn story_message(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
         StoryMsg::ReasonShown { step } => {
             show_reason(model, step);
             // Each step has its picture.
-            return vec![Cmd::ScrollToTop];
+            return Ok(vec![Cmd::ScrollToTop]);
         }
     }
-    Vec::new()
+    Ok(Vec::new())
 }
 
-fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
+pub fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
     model.story.is_presented = !model.story.is_presented;
     model.story.mode = Mode::Story;
     model.dialog = None;

@@ -1,10 +1,11 @@
-//! The messages that the chunk `acts` handles: selecting, editing, exploring, import and export.
+//! The messages that the chunk `editing` handles: selecting, editing, exploring, import and export.
 
 use crate::imported_history;
 use crate::imported_trace;
 use crate::model::{Dialog, Model, Place};
-use crate::msg::{Cmd, Msg};
+use crate::msg::{Cmd, Msg, StoryMsg};
 use crate::page_cmd::PageCmd;
+use crate::story::update::switch_presentation;
 use crate::update::edit;
 use crate::update::explore;
 use crate::update::import_export;
@@ -21,6 +22,12 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         | Msg::FileRead { .. }
         | Msg::FilesRead { .. } => import_export::open(model, msg),
         Msg::SearchAsked => search(model),
+        Msg::CopyAsked { text, what } => vec![Cmd::Copy { text, what }],
+        Msg::FileAsked => vec![Cmd::PickFile],
+        Msg::FullscreenAsked => vec![Cmd::ToggleFullscreen],
+        Msg::Story(StoryMsg::PresentationSwitched) => {
+            writing::after_draft(model, switch_presentation)
+        }
         Msg::SaveAsked => import_export::save(model),
         Msg::PictureAsked { of, png } => import_export::picture(model, of, png),
         Msg::ExportAsked { format } => import_export::export(model, format),

@@ -63,6 +63,16 @@ pub fn open(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     opened.unwrap_or_else(|NeedsChunk(file)| fetch(file, msg))
 }
 
+/// Opens a link to a scenario. Other messages come back for [`open`], whose readers of traces and
+/// histories a figure of a run does without.
+pub fn open_scenario_link(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
+    let Msg::LinkArrived { payload } = &msg else { return Err(msg) };
+    if is_linked(payload) || imported_history::open::is_address(payload) {
+        return Err(msg);
+    }
+    Ok(open_payload(model, payload).unwrap_or_else(|NeedsChunk(file)| fetch(file, msg)))
+}
+
 /// Text that was pasted is a file or holds a link, perhaps among other words.
 fn with_link_found(msg: Msg) -> Msg {
     let pasted = match &msg {

@@ -66,9 +66,6 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
         | Msg::SchemeChanged { .. }
         | Msg::MotionChanged { .. } => return Ok(settings::update(model, msg)),
         Msg::TextCopied { what } => model.copied = Some(what),
-        Msg::CopyAsked { text, what } => return Ok(vec![Cmd::Copy { text, what }]),
-        Msg::FileAsked => return Ok(vec![Cmd::PickFile]),
-        Msg::FullscreenAsked => return Ok(vec![Cmd::ToggleFullscreen]),
         Msg::SeedAsked => return Ok(vec![Cmd::DrawSeed]),
         other => return Err(other),
     }
