@@ -5,6 +5,9 @@
 
 use std::sync::atomic::{AtomicBool, Ordering};
 
+/// Whether this program is split into chunks.
+pub const IS_SPLIT: bool = cfg!(feature = "split");
+
 /// A file with one or more chunks.
 pub struct File {
     /// The name, which is different for each file.

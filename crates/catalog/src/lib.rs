@@ -8,7 +8,7 @@ use splitbrain_base::chunk::{Chunk, File};
 use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::dyn_protocol::value::{DebugText, print_whole_values};
+use splitbrain_presentation::dyn_protocol::value::DebugText;
 use splitbrain_presentation::playback::{self, Playback};
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::protocol_view::ProtocolView;
@@ -125,11 +125,10 @@ fn debug_text(value: &dyn Any) -> Option<String> {
     search.1
 }
 
-/// From now on, exports have the values of protocols with their types. The error is the chunk to
-/// load before that.
+/// Checks that exports have the values of protocols with their types. The error is the chunk to
+/// load before they do; a program without chunks never gets it.
 pub fn know_types() -> Result<(), &'static File> {
-    print_whole_values(*DEBUG_TEXT.get().ok_or(DEBUG_TEXT.file)?);
-    Ok(())
+    if DEBUG_TEXT.file.is_here() { Ok(()) } else { Err(DEBUG_TEXT.file) }
 }
 
 /// The protocol of a scenario that names none.
@@ -281,6 +280,7 @@ pub fn play(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
     let part = parts().find(|part| part.info.id == scenario.protocol).ok_or_else(unknown)?;
     // All protocols share one player, natively and in the page, so it is compiled once.
     let protocol = (part.make)(&scenario.params).map_err(ScenarioError::Param)?;
+    let protocol = protocol.with_debug_text(|value| DEBUG_TEXT.get()?(value));
     let player = Playback::new(registry::setup_of(protocol, scenario)?);
     Ok(Box::new(player.with_requests(scenario.requests.clone())))
 }

@@ -25,6 +25,7 @@ pub mod run_text;
 pub mod search_job;
 mod session_history;
 pub mod side_row;
+pub mod views;
 pub mod violation_search;
 pub mod window;
 

@@ -8,19 +8,21 @@ use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::costs::{Attribution, Block, Lock, Written};
-use crate::history::{Completion, Edn, Operation, Outcome};
+use crate::history::{Completion, Operation};
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::lanes::{Clients, Holding};
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::manner::Manner;
 use crate::player::{Caption, ClusterInfo, LocalizedText, NodeBadge, Outline, ParamText, RanPart};
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::views::{ClientView, CostView, LogView, RingView};
 
 /// A protocol that the page can show. Most methods have defaults.
 pub trait ProtocolView: Protocol {
     /// The fixed part of every run: nodes, kinds of messages, texts of parameters and properties.
     fn cluster(&self) -> ClusterInfo;
     /// The kind of a message, as an index into [`ClusterInfo::message_kinds`].
+    /// [`message_kinds!`](crate::message_kinds) declares the table together with its indices.
     fn message_kind(&self, message: &Self::Message) -> u8;
     /// What stands beside a message in flight. The default is the message's own text.
     fn message_label(&self, message: &Self::Message) -> String {
@@ -35,7 +37,15 @@ pub trait ProtocolView: Protocol {
     ) -> NodeAppearance {
         NodeAppearance { ring: Outline::Plain, badge: None, caption: None }
     }
-    /// What a node has on disk as `Debug` writes it, for exports with types.
+    /// A node's memory as `Debug` writes it, for exports with types.
+    fn debug_state(&self, state: &Self::State) -> String {
+        format!("{state:?}")
+    }
+    /// A message in the same form.
+    fn debug_message(&self, message: &Self::Message) -> String {
+        format!("{message:?}")
+    }
+    /// A node's record on disk in the same form.
     fn debug_disk(&self, disk: &Self::Durable) -> String {
         format!("{disk:?}")
     }
@@ -58,54 +68,6 @@ pub trait ProtocolView: Protocol {
         LocalizedText { en: en.to_string(), zh: zh.to_string() }
     }
 
-    /// The unit of work that a message, answer or note belongs to, for instance a transaction.
-    fn work(&self, _of: Attribution<Self>) -> Option<String> {
-        None
-    }
-    /// The change that a write makes to a disk; `None` if it doesn't count as a cost.
-    fn written(&self, _before: &Self::Durable, _after: &Self::Durable) -> Option<Written> {
-        Some(Written::default())
-    }
-    /// Whether messages between two processes stay on one machine and don't count as costs.
-    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
-        a == b
-    }
-    /// The locks on a node's keys, with `state` as in [`ProtocolView::look`].
-    fn locks(&self, _me: NodeId, _state: Option<&Self::State>, _disk: &Self::Durable) -> Vec<Lock> {
-        Vec::new()
-    }
-    /// The blocked nodes. Only called while the liveness goal is out of reach.
-    fn blocked(&self, _world: &dyn WorldView<Self>) -> Vec<Block> {
-        Vec::new()
-    }
-
-    /// Who the clients are. What they asked for and were told is found in `session`, in
-    /// `request_steps`, or in `operation` and `completion`, as [`Clients`] says.
-    fn clients(&self) -> Clients {
-        Clients::Others
-    }
-
-    /// How it keeps copies, if clients read and write them.
-    fn manner(&self) -> Option<Manner> {
-        None
-    }
-
-    /// What a node did in an event for clients outside of the cluster.
-    fn request_steps(&self, _of: &Reaction<Self>) -> Vec<RequestStep> {
-        Vec::new()
-    }
-
-    /// The operations of a client that is a node of its own; `None` for other nodes.
-    fn session<'a>(&self, _state: &'a Self::State) -> Option<&'a Session> {
-        None
-    }
-
-    /// How the session stood after each question and answer of the latest event, the last one as it
-    /// stands. While the node writes to its disk, an answer has not left it yet.
-    fn sessions<'a>(&self, state: &'a Self::State, _is_writing: bool) -> Vec<&'a Session> {
-        self.session(state).into_iter().collect()
-    }
-
     /// What a node holds or believes, drawn as a bar on its lane for as long as it stays the same.
     /// `state` is `None` while the node is down.
     fn holding(
@@ -122,73 +84,168 @@ pub trait ProtocolView: Protocol {
         None
     }
 
-    /// The operation that a request asks for. The answers of a node come in the order of requests.
-    fn operation(&self, request: &Self::Request) -> Operation {
-        Operation { f: "request", value: Edn::text(request) }
-    }
-    fn completion(&self, response: &Self::Response) -> Completion {
-        Completion { outcome: Outcome::Ok, value: Some(Edn::text(response)) }
-    }
-
-    /// The servers' logs; `None` for protocols that replicate none. What is committed is in the
-    /// last finding that [`ProtocolView::tells_commitment`].
-    fn logs(
-        &self,
-        _world: &dyn WorldView<Self>,
-        _committed: Option<&Self::Finding>,
-    ) -> Option<Logs> {
-        None
-    }
-    /// Whether the finding has the entries that are committed.
-    fn tells_commitment(&self, _finding: &Self::Finding) -> bool {
-        false
-    }
-    /// Who wanted the entry at an index, if the finding says that it is committed.
-    fn committed_origin(&self, _finding: &Self::Finding, _index: u32) -> Option<Origin> {
-        None
-    }
-    /// The term of a message, or its part in a client's operation.
-    fn log_message(&self, _message: &Self::Message) -> LogMessage {
-        LogMessage::Other
-    }
-
     /// The parts of a script that run while `react` lets a node react, in order.
     fn ran(&self, _react: &mut dyn FnMut()) -> Vec<RanPart> {
         Vec::new()
     }
 
-    /// The keys that a message moves: arcs of the ring, from (excluded) to (included), each with
-    /// its number of keys.
-    fn carried(&self, _message: &Self::Message) -> Vec<((u32, u32), u32)> {
-        Vec::new()
+    /// Costs by unit of work, locks and blocked nodes. A protocol that implements this trait or one
+    /// of the next three returns `self`.
+    fn cost_view(&self) -> &dyn CostView<Self> {
+        &()
     }
-    /// The hash ring as `viewer` sees it, without messages in flight; `None` for protocols without
-    /// one. If `viewer` is `None`, the protocol chooses a running member.
-    fn ring(&self, _world: &dyn WorldView<Self>, _viewer: Option<NodeId>) -> Option<RingPicture> {
-        None
+    /// The operations of clients.
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        &()
     }
-    /// A number that changes whenever [`ProtocolView::ring`] would return something else; `None`
-    /// without a ring. Comparing it after each event is cheaper than computing the ring.
-    fn ring_stamp(&self, _world: &dyn WorldView<Self>, _viewer: Option<NodeId>) -> Option<u64> {
-        None
+    /// The replicated log.
+    fn log_view(&self) -> &dyn LogView<Self> {
+        &()
     }
-    /// The path of a key from its name to its replicas.
+    /// The hash ring.
+    fn ring_view(&self) -> &dyn RingView<Self> {
+        &()
+    }
+
+    // The methods of these four traits used to be here. Each forwards to its trait, for callers,
+    // and playback goes through them, for protocols that override them.
+
+    #[deprecated(note = "use `CostView::work`")]
+    fn work(&self, of: Attribution<Self>) -> Option<String> {
+        self.cost_view().work(of)
+    }
+    #[deprecated(note = "use `CostView::written`")]
+    fn written(&self, before: &Self::Durable, after: &Self::Durable) -> Option<Written> {
+        self.cost_view().written(before, after)
+    }
+    #[deprecated(note = "use `CostView::co_located`")]
+    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
+        self.cost_view().co_located(a, b)
+    }
+    #[deprecated(note = "use `CostView::locks`")]
+    fn locks(&self, me: NodeId, state: Option<&Self::State>, disk: &Self::Durable) -> Vec<Lock> {
+        self.cost_view().locks(me, state, disk)
+    }
+    #[deprecated(note = "use `CostView::blocked`")]
+    fn blocked(&self, world: &dyn WorldView<Self>) -> Vec<Block> {
+        self.cost_view().blocked(world)
+    }
+
+    #[deprecated(note = "use `ClientView::clients`")]
+    fn clients(&self) -> Clients {
+        self.client_view().clients()
+    }
+    #[deprecated(note = "use `ClientView::replication_scheme`")]
+    fn manner(&self) -> Option<Manner> {
+        self.client_view().replication_scheme()
+    }
+    #[deprecated(note = "use `ClientView::request_steps`")]
+    fn request_steps(&self, of: &Reaction<Self>) -> Vec<RequestStep> {
+        self.client_view().request_steps(of)
+    }
+    #[deprecated(note = "use `ClientView::session`")]
+    fn session<'a>(&self, state: &'a Self::State) -> Option<&'a Session> {
+        self.client_view().session(state)
+    }
+    #[deprecated(note = "use `ClientView::sessions`")]
+    #[expect(deprecated)]
+    fn sessions<'a>(&self, state: &'a Self::State, is_writing: bool) -> Vec<&'a Session> {
+        let view = self.client_view();
+        match (self.session(state), view.session(state)) {
+            // The protocol overrides the deprecated `session`.
+            (Some(session), None) => vec![session],
+            _ => view.sessions(state, is_writing),
+        }
+    }
+    #[deprecated(note = "use `ClientView::operation`")]
+    fn operation(&self, request: &Self::Request) -> Operation {
+        self.client_view().operation(request)
+    }
+    #[deprecated(note = "use `ClientView::completion`")]
+    fn completion(&self, response: &Self::Response) -> Completion {
+        self.client_view().completion(response)
+    }
+
+    #[deprecated(note = "use `LogView::logs`")]
+    fn logs(&self, world: &dyn WorldView<Self>, committed: Option<&Self::Finding>) -> Option<Logs> {
+        self.log_view().logs(world, committed)
+    }
+    #[deprecated(note = "use `LogView::tells_commitment`")]
+    fn tells_commitment(&self, finding: &Self::Finding) -> bool {
+        self.log_view().tells_commitment(finding)
+    }
+    #[deprecated(note = "use `LogView::committed_origin`")]
+    fn committed_origin(&self, finding: &Self::Finding, index: u32) -> Option<Origin> {
+        self.log_view().committed_origin(finding, index)
+    }
+    #[deprecated(note = "use `LogView::log_message`")]
+    fn log_message(&self, message: &Self::Message) -> LogMessage {
+        self.log_view().log_message(message)
+    }
+
+    #[deprecated(note = "use `RingView::ring`")]
+    fn ring(&self, world: &dyn WorldView<Self>, viewer: Option<NodeId>) -> Option<RingPicture> {
+        self.ring_view().ring(world, viewer)
+    }
+    #[deprecated(note = "use `RingView::ring_stamp`")]
+    fn ring_stamp(&self, world: &dyn WorldView<Self>, viewer: Option<NodeId>) -> Option<u64> {
+        self.ring_view().ring_stamp(world, viewer)
+    }
+    #[deprecated(note = "use `RingView::ring_key`")]
     fn ring_key(
         &self,
-        _world: &dyn WorldView<Self>,
-        _viewer: Option<NodeId>,
-        _name: &str,
+        world: &dyn WorldView<Self>,
+        viewer: Option<NodeId>,
+        name: &str,
     ) -> Option<KeyPath> {
-        None
+        self.ring_view().ring_key(world, viewer, name)
     }
-    /// A comparison of all placement algorithms under the latest change of membership.
+    #[deprecated(note = "use `RingView::comparison`")]
     fn comparison(
         &self,
-        _world: &dyn WorldView<Self>,
-        _viewer: Option<NodeId>,
+        world: &dyn WorldView<Self>,
+        viewer: Option<NodeId>,
     ) -> Option<Box<dyn Comparing>> {
-        None
+        self.ring_view().comparison(world, viewer)
     }
+    #[deprecated(note = "use `RingView::carried`")]
+    fn carried(&self, message: &Self::Message) -> Vec<((u32, u32), u32)> {
+        self.ring_view().carried(message)
+    }
+}
+
+/// Declares a protocol's kinds of messages as an enum, and their table as its constant `ALL`.
+/// `kind as u8` is the index in that table, so the two cannot disagree.
+///
+/// ```
+/// use splitbrain_presentation::message_kinds;
+/// use splitbrain_presentation::player::{Glyph, Hue, MessageKind};
+///
+/// message_kinds! {
+///     enum Kind {
+///         Ping = MessageKind::new("Ping", Hue::Blue, Glyph::Disc),
+///         Pong = MessageKind::new("Pong", Hue::Green, Glyph::Diamond),
+///     }
+/// }
+///
+/// assert_eq!(Kind::ALL[Kind::Pong as usize].name, "Pong");
+/// ```
+#[macro_export]
+macro_rules! message_kinds {
+    ($(#[$meta:meta])* $vis:vis enum $name:ident { $($variant:ident = $kind:expr),+ $(,)? }) => {
+        $(#[$meta])*
+        #[derive(Clone, Copy)]
+        #[repr(u8)]
+        $vis enum $name {
+            $($variant),+
+        }
+
+        impl $name {
+            /// The kinds in the order of the variants.
+            $vis const ALL: [$crate::player::MessageKind; [$(stringify!($variant)),+].len()] =
+                [$($kind),+];
+        }
+    };
 }
 
 /// The texts of a parameter: title, meaning, and the values to offer.

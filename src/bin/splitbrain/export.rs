@@ -2,7 +2,6 @@
 
 use std::io::Write;
 
-use splitbrain::catalog;
 use splitbrain::presentation::export::{self, Format};
 use splitbrain::presentation::player::Player;
 use splitbrain::sim::time::Time;
@@ -49,8 +48,6 @@ pub fn write(
     }
     let (from, to) = (order.from.unwrap_or(Time::ZERO), order.to.unwrap_or(Time(u64::MAX)));
     check_part(from, to)?;
-    // Everything is here in a native program.
-    let _ = catalog::know_types();
     let text = format.write(player, export::part(player, from, to));
     out.write_all(text.as_bytes())?;
     warn(format.warning(&text).map(|warning| warning.en), out)

@@ -13,41 +13,81 @@
 //! It is kept although the first download, which has Paxos alone, would be smaller without it: a
 //! protocol that is written while the page runs can have no static types.
 
+mod optional_views;
 mod typed_world;
 pub mod value;
 mod view;
 
 use std::any::Any;
+use std::cmp::Ordering;
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use splitbrain_judge::session::Session;
 use splitbrain_sim::protocol::{Effects, Goal, NodeId, Observation, Protocol, StateRows};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::costs::{Attribution, Block, Lock, Written};
-use crate::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
-use crate::dyn_protocol::view::DynProtocolView;
-use crate::history::{Completion, Operation};
-use crate::lanes::requests::{Reaction, RequestStep};
-use crate::lanes::{Clients, Holding};
-use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
+use crate::dyn_protocol::value::{DebugText, DynDisplay, DynValue, OrDefault, Value};
+use crate::dyn_protocol::view::{DynProtocolView, Erased};
+use crate::lanes::Holding;
 use crate::player::{ClusterInfo, LocalizedText, RanPart};
 use crate::protocol_view::{NodeAppearance, ProtocolView};
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::views::{ClientView, CostView, LogView, RingView};
 
 /// A protocol behind a pointer. All values in its world are values of that protocol.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct DynProtocol(Value<dyn DynProtocolView>);
+#[derive(Clone, Debug)]
+pub struct DynProtocol {
+    protocol: Value<dyn DynProtocolView>,
+    /// Not part of the protocol's identity: comparisons and hashes leave it out.
+    debug_text: Option<DebugText>,
+}
 
 impl DynProtocol {
     pub fn new(protocol: impl ProtocolView) -> DynProtocol {
-        DynProtocol(Value(Rc::new(protocol)))
+        DynProtocol { protocol: Value(Rc::new(Erased(protocol))), debug_text: None }
+    }
+
+    /// Sets the function that writes states, records and messages for exports with types. Only a
+    /// program that is split into chunks needs one: see [`DynValue::as_debug`].
+    pub fn with_debug_text(self, debug_text: DebugText) -> DynProtocol {
+        DynProtocol { debug_text: Some(debug_text), ..self }
     }
 
     fn view(&self) -> &dyn DynProtocolView {
-        &*self.0.0
+        &*self.protocol.0
+    }
+
+    fn debug<D: DynValue + ?Sized>(&self, value: &Value<D>) -> String {
+        match self.debug_text {
+            Some(text) => text(value.0.as_any()).unwrap_or_else(|| value.0.type_name().into()),
+            None => format!("{value:?}"),
+        }
+    }
+}
+
+impl PartialEq for DynProtocol {
+    fn eq(&self, other: &Self) -> bool {
+        self.protocol == other.protocol
+    }
+}
+
+impl Eq for DynProtocol {}
+
+impl PartialOrd for DynProtocol {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl Ord for DynProtocol {
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.protocol.cmp(&other.protocol)
+    }
+}
+
+impl Hash for DynProtocol {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.protocol.hash(hasher);
     }
 }
 
@@ -193,8 +233,16 @@ impl ProtocolView for DynProtocol {
         self.view().look(me, state, disk)
     }
 
+    fn debug_state(&self, state: &Value<dyn DynValue>) -> String {
+        self.debug(state)
+    }
+
+    fn debug_message(&self, message: &Value<dyn DynDisplay>) -> String {
+        self.debug(message)
+    }
+
     fn debug_disk(&self, disk: &OrDefault) -> String {
-        format!("{:?}", self.view().whole_disk(disk))
+        self.debug(&self.view().whole_disk(disk))
     }
 
     fn note(&self, note: &Value<dyn DynDisplay>) -> LocalizedText {
@@ -207,47 +255,6 @@ impl ProtocolView for DynProtocol {
 
     fn goal_text(&self, world: &dyn WorldView<DynProtocol>, goal: Goal) -> LocalizedText {
         self.view().goal_text(world, goal)
-    }
-
-    fn work(&self, of: Attribution<DynProtocol>) -> Option<String> {
-        self.view().work(of)
-    }
-
-    fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written> {
-        self.view().written(before, after)
-    }
-
-    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
-        self.view().co_located(a, b)
-    }
-
-    fn locks(
-        &self,
-        me: NodeId,
-        state: Option<&Value<dyn DynValue>>,
-        disk: &OrDefault,
-    ) -> Vec<Lock> {
-        self.view().locks(me, state, disk)
-    }
-
-    fn blocked(&self, world: &dyn WorldView<DynProtocol>) -> Vec<Block> {
-        self.view().blocked(world)
-    }
-
-    fn clients(&self) -> Clients {
-        self.view().clients()
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        self.view().manner()
-    }
-
-    fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {
-        self.view().request_steps(of)
-    }
-
-    fn sessions<'a>(&self, state: &'a Value<dyn DynValue>, is_writing: bool) -> Vec<&'a Session> {
-        self.view().sessions(state, is_writing)
     }
 
     fn holding(
@@ -263,72 +270,23 @@ impl ProtocolView for DynProtocol {
         self.view().holding_stamp(state)
     }
 
-    fn operation(&self, request: &Value<dyn DynDisplay>) -> Operation {
-        self.view().operation(request)
-    }
-
-    fn completion(&self, response: &Value<dyn DynDisplay>) -> Completion {
-        self.view().completion(response)
-    }
-
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
         self.view().ran(react)
     }
 
-    fn carried(&self, message: &Value<dyn DynDisplay>) -> Vec<((u32, u32), u32)> {
-        self.view().carried(message)
+    fn cost_view(&self) -> &dyn CostView<DynProtocol> {
+        self.view()
     }
 
-    fn ring(
-        &self,
-        world: &dyn WorldView<DynProtocol>,
-        viewer: Option<NodeId>,
-    ) -> Option<RingPicture> {
-        self.view().ring(world, viewer)
+    fn client_view(&self) -> &dyn ClientView<DynProtocol> {
+        self.view()
     }
 
-    fn ring_stamp(
-        &self,
-        world: &dyn WorldView<DynProtocol>,
-        viewer: Option<NodeId>,
-    ) -> Option<u64> {
-        self.view().ring_stamp(world, viewer)
+    fn log_view(&self) -> &dyn LogView<DynProtocol> {
+        self.view()
     }
 
-    fn ring_key(
-        &self,
-        world: &dyn WorldView<DynProtocol>,
-        viewer: Option<NodeId>,
-        name: &str,
-    ) -> Option<KeyPath> {
-        self.view().ring_key(world, viewer, name)
-    }
-
-    fn logs(
-        &self,
-        world: &dyn WorldView<DynProtocol>,
-        committed: Option<&Value<dyn DynDisplay>>,
-    ) -> Option<Logs> {
-        self.view().logs(world, committed)
-    }
-
-    fn committed_origin(&self, finding: &Value<dyn DynDisplay>, index: u32) -> Option<Origin> {
-        self.view().committed_origin(finding, index)
-    }
-
-    fn log_message(&self, message: &Value<dyn DynDisplay>) -> LogMessage {
-        self.view().log_message(message)
-    }
-
-    fn tells_commitment(&self, finding: &Value<dyn DynDisplay>) -> bool {
-        self.view().tells_commitment(finding)
-    }
-
-    fn comparison(
-        &self,
-        world: &dyn WorldView<DynProtocol>,
-        viewer: Option<NodeId>,
-    ) -> Option<Box<dyn Comparing>> {
-        self.view().comparison(world, viewer)
+    fn ring_view(&self) -> &dyn RingView<DynProtocol> {
+        self.view()
     }
 }

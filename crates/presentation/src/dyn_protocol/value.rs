@@ -5,20 +5,16 @@ use std::cmp::Ordering;
 use std::fmt::{self, Debug, Display};
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
-use std::sync::OnceLock;
 
+use splitbrain_base::chunk;
 use splitbrain_sim::protocol::StateValue;
 
 /// Writes a value as the `Debug` of its type does, if it knows the type.
 pub type DebugText = fn(&dyn Any) -> Option<String>;
 
-/// The `Debug` of all types would add to the first download, so it comes later.
-static DEBUG_TEXT: OnceLock<DebugText> = OnceLock::new();
-
-/// From now on, `Debug` writes the whole of a value and no longer only the name of its type.
-pub fn print_whole_values(text: DebugText) {
-    let _ = DEBUG_TEXT.set(text);
-}
+/// Does nothing: `Debug` writes the whole of a value without it.
+#[deprecated(note = "no longer needed; a split program uses `DynProtocol::with_debug_text`")]
+pub fn print_whole_values(_text: DebugText) {}
 
 /// The operations of [`StateValue`] as a trait object.
 pub trait DynValue: 'static {
@@ -30,6 +26,11 @@ pub trait DynValue: 'static {
     fn feed(&self, hasher: &mut dyn Hasher);
     /// Copies the value into a new pointer.
     fn copy(&self) -> Rc<dyn DynValue>;
+    /// The value's own `Debug`. `None` in a program that is split into chunks, where it would add
+    /// the formatting code of every type to the first download.
+    fn as_debug(&self) -> Option<&dyn Debug> {
+        None
+    }
 }
 
 impl<T: StateValue> DynValue for T {
@@ -62,6 +63,10 @@ impl<T: StateValue> DynValue for T {
 
     fn copy(&self) -> Rc<dyn DynValue> {
         Rc::new(self.clone())
+    }
+
+    fn as_debug(&self) -> Option<&dyn Debug> {
+        if chunk::IS_SPLIT { None } else { Some(self) }
     }
 }
 
@@ -110,8 +115,10 @@ impl<D: DynValue + ?Sized> Clone for Value<D> {
 
 impl<D: DynValue + ?Sized> Debug for Value<D> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let whole = DEBUG_TEXT.get().and_then(|text| text(self.0.as_any()));
-        f.write_str(whole.as_deref().unwrap_or_else(|| self.0.type_name()))
+        match self.0.as_debug() {
+            Some(value) => value.fmt(f),
+            None => f.write_str(self.0.type_name()),
+        }
     }
 }
 

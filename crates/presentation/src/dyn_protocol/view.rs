@@ -1,28 +1,32 @@
 //! The trait object behind [`DynProtocol`]. It restores the types of the arguments, calls the
 //! protocol, and removes the types from the result.
 
-use splitbrain_judge::session::Session;
 use splitbrain_sim::protocol::{Effect, Effects, Goal, NodeId, Observation, StateRows, StateValue};
 use splitbrain_sim::request_text::RequestText;
 
-use crate::costs::{Attribution, Block, Lock, Written};
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
-use crate::history::{Completion, Operation};
-use crate::lanes::requests::{Reaction, RequestStep};
-use crate::lanes::{Clients, Holding};
-use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
+use crate::lanes::Holding;
 use crate::player::{ClusterInfo, LocalizedText, RanPart};
 use crate::protocol_view::{NodeAppearance, ProtocolView};
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::views::{ClientView, CostView, LogView, RingView};
 
-type Any = Value<dyn DynValue>;
-type Displayable = Value<dyn DynDisplay>;
+pub(super) type Any = Value<dyn DynValue>;
+pub(super) type Displayable = Value<dyn DynDisplay>;
+
+/// A protocol that takes and returns the values of [`DynProtocol`].
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Erased<P>(pub(super) P);
 
 /// [`ProtocolView`] as a trait object, implemented once for all protocols.
-pub trait DynProtocolView: DynValue {
+pub trait DynProtocolView:
+    DynValue
+    + CostView<DynProtocol>
+    + ClientView<DynProtocol>
+    + LogView<DynProtocol>
+    + RingView<DynProtocol>
+{
     fn reads_clock(&self) -> bool;
     fn stall_timeout_us(&self) -> u64;
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Displayable, String>;
@@ -77,60 +81,40 @@ pub trait DynProtocolView: DynValue {
     fn note(&self, note: &Displayable) -> LocalizedText;
     fn finding(&self, finding: &Displayable) -> LocalizedText;
     fn goal_text(&self, world: World, goal: Goal) -> LocalizedText;
-    fn work(&self, of: Attribution<DynProtocol>) -> Option<String>;
-    fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written>;
-    fn co_located(&self, a: NodeId, b: NodeId) -> bool;
-    fn locks(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Vec<Lock>;
-    fn blocked(&self, world: World) -> Vec<Block>;
-    fn clients(&self) -> Clients;
-    fn manner(&self) -> Option<Manner>;
-    fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep>;
-    fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session>;
     fn holding(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Option<Holding>;
     fn holding_stamp(&self, state: &Any) -> Option<u64>;
-    fn operation(&self, request: &Displayable) -> Operation;
-    fn completion(&self, response: &Displayable) -> Completion;
     fn steps_taken(&self) -> Option<u64>;
     fn values_in(&self, part: &dyn std::any::Any) -> u32;
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart>;
-    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)>;
-    fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture>;
-    fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64>;
-    fn ring_key(&self, world: World, viewer: Option<NodeId>, name: &str) -> Option<KeyPath>;
-    fn comparison(&self, world: World, viewer: Option<NodeId>) -> Option<Box<dyn Comparing>>;
-    fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs>;
-    fn tells_commitment(&self, finding: &Displayable) -> bool;
-    fn committed_origin(&self, finding: &Displayable, index: u32) -> Option<Origin>;
-    fn log_message(&self, message: &Displayable) -> LogMessage;
 }
 
-impl<P: ProtocolView> DynProtocolView for P {
+impl<P: ProtocolView> DynProtocolView for Erased<P> {
     fn reads_clock(&self) -> bool {
-        P::reads_clock(self)
+        self.0.reads_clock()
     }
 
     fn stall_timeout_us(&self) -> u64 {
-        P::stall_timeout_us(self)
+        self.0.stall_timeout_us()
     }
 
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Displayable, String> {
-        P::parse_request(self, node, word).map(Value::displayable)
+        self.0.parse_request(node, word).map(Value::displayable)
     }
 
     fn nodes(&self) -> u16 {
-        P::nodes(self)
+        self.0.nodes()
     }
 
     fn name(&self, node: NodeId) -> String {
-        P::name(self, node)
+        self.0.name(node)
     }
 
     fn interchangeable(&self) -> Vec<Vec<NodeId>> {
-        P::interchangeable(self)
+        self.0.interchangeable()
     }
 
     fn on_start(&self, me: NodeId, disk: &OrDefault, fx: &mut Effects<DynProtocol>) -> Any {
-        with(disk, |disk| Value::new(react(fx, |fx| P::on_start(self, me, disk, fx))))
+        with(disk, |disk| Value::new(react(fx, |fx| self.0.on_start(me, disk, fx))))
     }
 
     fn on_message(
@@ -141,7 +125,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         message: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
-        react(fx, |fx| P::on_message(self, me, state.edit(), from, message.get(), fx));
+        react(fx, |fx| self.0.on_message(me, state.edit(), from, message.get(), fx));
     }
 
     fn on_timer(
@@ -151,7 +135,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         timer: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
-        react(fx, |fx| P::on_timer(self, me, state.edit(), timer.get(), fx));
+        react(fx, |fx| self.0.on_timer(me, state.edit(), timer.get(), fx));
     }
 
     fn on_request(
@@ -161,7 +145,7 @@ impl<P: ProtocolView> DynProtocolView for P {
         request: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
-        react(fx, |fx| P::on_request(self, me, state.edit(), request.get(), fx));
+        react(fx, |fx| self.0.on_request(me, state.edit(), request.get(), fx));
     }
 
     fn on_choice(
@@ -171,15 +155,15 @@ impl<P: ProtocolView> DynProtocolView for P {
         choice: &Displayable,
         fx: &mut Effects<DynProtocol>,
     ) {
-        react(fx, |fx| P::on_choice(self, me, state.edit(), choice.get(), fx));
+        react(fx, |fx| self.0.on_choice(me, state.edit(), choice.get(), fx));
     }
 
     fn memory(&self, me: NodeId, state: &Any) -> StateRows {
-        P::memory(self, me, state.get())
+        self.0.memory(me, state.get())
     }
 
     fn disk(&self, me: NodeId, disk: &OrDefault) -> StateRows {
-        with(disk, |disk| P::disk(self, me, disk))
+        with(disk, |disk| self.0.disk(me, disk))
     }
 
     fn observe(
@@ -189,30 +173,30 @@ impl<P: ProtocolView> DynProtocolView for P {
         found: &mut Vec<Observation<Displayable>>,
     ) {
         let mut typed = Vec::new();
-        P::observe(self, seen.edit(), &TypedWorld::new(world), &mut typed);
+        self.0.observe(seen.edit(), &TypedWorld::new(world), &mut typed);
         for Observation { finding, bears_on, violates } in typed {
             found.push(Observation { finding: Value::displayable(finding), bears_on, violates });
         }
     }
 
     fn goal(&self, seen: &OrDefault, world: World) -> Goal {
-        with(seen, |seen| P::goal(self, seen, &TypedWorld::new(world)))
+        with(seen, |seen| self.0.goal(seen, &TypedWorld::new(world)))
     }
 
     fn cluster(&self) -> ClusterInfo {
-        P::cluster(self)
+        self.0.cluster()
     }
 
     fn message_kind(&self, message: &Displayable) -> u8 {
-        P::message_kind(self, message.get())
+        self.0.message_kind(message.get())
     }
 
     fn message_label(&self, message: &Displayable) -> String {
-        P::message_label(self, message.get())
+        self.0.message_label(message.get())
     }
 
     fn look(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> NodeAppearance {
-        with(disk, |disk| P::look(self, me, state.map(Value::get), disk))
+        with(disk, |disk| self.0.look(me, state.map(Value::get), disk))
     }
 
     fn whole_disk(&self, disk: &OrDefault) -> Any {
@@ -220,134 +204,40 @@ impl<P: ProtocolView> DynProtocolView for P {
     }
 
     fn note(&self, note: &Displayable) -> LocalizedText {
-        P::note(self, note.get())
+        self.0.note(note.get())
     }
 
     fn finding(&self, finding: &Displayable) -> LocalizedText {
-        P::finding(self, finding.get())
+        self.0.finding(finding.get())
     }
 
     fn goal_text(&self, world: World, goal: Goal) -> LocalizedText {
-        P::goal_text(self, &TypedWorld::new(world), goal)
-    }
-
-    fn work(&self, of: Attribution<DynProtocol>) -> Option<String> {
-        let of = match of {
-            Attribution::Message(message) => Attribution::Message(message.get()),
-            Attribution::Response(response) => Attribution::Response(response.get()),
-            Attribution::Note(note) => Attribution::Note(note.get()),
-        };
-        P::work(self, of)
-    }
-
-    fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written> {
-        with(before, |before| with(after, |after| P::written(self, before, after)))
-    }
-
-    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
-        P::co_located(self, a, b)
-    }
-
-    fn locks(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Vec<Lock> {
-        with(disk, |disk| P::locks(self, me, state.map(Value::get), disk))
-    }
-
-    fn blocked(&self, world: World) -> Vec<Block> {
-        P::blocked(self, &TypedWorld::new(world))
-    }
-
-    fn clients(&self) -> Clients {
-        P::clients(self)
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        P::manner(self)
-    }
-
-    fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {
-        P::request_steps(
-            self,
-            &Reaction {
-                node: of.node,
-                request: of.request.map(Value::get),
-                notes: of.notes.iter().map(|note| note.get()).collect(),
-                answers: of.answers.iter().map(|answer| answer.get()).collect(),
-                state: of.state.map(Value::get),
-            },
-        )
-    }
-
-    fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session> {
-        P::sessions(self, state.get(), is_writing)
+        self.0.goal_text(&TypedWorld::new(world), goal)
     }
 
     fn holding_stamp(&self, state: &Any) -> Option<u64> {
-        ProtocolView::holding_stamp(self, state.get())
+        self.0.holding_stamp(state.get())
     }
 
     fn holding(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Option<Holding> {
-        with(disk, |disk| P::holding(self, me, state.map(Value::get), disk))
-    }
-
-    fn operation(&self, request: &Displayable) -> Operation {
-        P::operation(self, request.get())
-    }
-
-    fn completion(&self, response: &Displayable) -> Completion {
-        P::completion(self, response.get())
+        with(disk, |disk| self.0.holding(me, state.map(Value::get), disk))
     }
 
     fn steps_taken(&self) -> Option<u64> {
-        P::steps_taken(self)
+        self.0.steps_taken()
     }
 
     fn values_in(&self, part: &dyn std::any::Any) -> u32 {
-        P::values_in(self, part)
+        self.0.values_in(part)
     }
 
     fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
-        P::ran(self, react)
-    }
-
-    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)> {
-        P::carried(self, message.get())
-    }
-
-    fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture> {
-        P::ring(self, &TypedWorld::new(world), viewer)
-    }
-
-    fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64> {
-        P::ring_stamp(self, &TypedWorld::new(world), viewer)
-    }
-
-    fn ring_key(&self, world: World, viewer: Option<NodeId>, name: &str) -> Option<KeyPath> {
-        P::ring_key(self, &TypedWorld::new(world), viewer, name)
-    }
-
-    fn comparison(&self, world: World, viewer: Option<NodeId>) -> Option<Box<dyn Comparing>> {
-        P::comparison(self, &TypedWorld::new(world), viewer)
-    }
-
-    fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs> {
-        P::logs(self, &TypedWorld::new(world), committed.map(|finding| finding.get()))
-    }
-
-    fn tells_commitment(&self, finding: &Displayable) -> bool {
-        P::tells_commitment(self, finding.get())
-    }
-
-    fn committed_origin(&self, finding: &Displayable, index: u32) -> Option<Origin> {
-        P::committed_origin(self, finding.get(), index)
-    }
-
-    fn log_message(&self, message: &Displayable) -> LogMessage {
-        P::log_message(self, message.get())
+        self.0.ran(react)
     }
 }
 
 /// The value, or the default of its type.
-fn with<T: StateValue + Default, R>(slot: &OrDefault, look: impl FnOnce(&T) -> R) -> R {
+pub(super) fn with<T: StateValue + Default, R>(slot: &OrDefault, look: impl FnOnce(&T) -> R) -> R {
     match slot.get() {
         Some(value) => look(value),
         None => look(&T::default()),

@@ -1,5 +1,9 @@
-//! Values of protocols for the Informal Trace Format. The types of a protocol are not serialised;
-//! they are read from the text that `Debug` writes of them, `Accept(Ballot { round: 2, … })`.
+//! Values of protocols for the Informal Trace Format, parsed from the text that `Debug` writes of
+//! them: `Accept(Ballot { round: 2, … })`.
+//!
+//! `Debug` is the only structure that `Protocol` requires of its types, and a `Formatter` yields
+//! nothing but text. Requiring `Serialize` instead would break every protocol outside this
+//! repository, and making it optional would add a second path beside this parser.
 //!
 //! They are written as specifications in TLA+ have them: a value with fields becomes a record with
 //! its `type`, as in `[type |-> "Ballot", round |-> 2]`, a name alone a text, and a `NodeId` the

@@ -1,5 +1,7 @@
 //! [`Player`] for every protocol: turns a recorded run into plain data for the page.
 
+#![expect(deprecated, reason = "these methods reach a protocol's views and its old overrides")]
+
 mod cost_tracker;
 mod diagram;
 mod history;
@@ -333,13 +335,17 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn debug_state(&self, node: NodeId, at: Moment) -> [String; 2] {
         self.run.with_state_at(at.applied, |sim, _| {
             let node = sim.world().node(node);
-            [format!("{:?}", node.state), self.protocol().debug_disk(&node.synced)]
+            let memory = match &node.state {
+                Some(state) => format!("Some({})", self.protocol().debug_state(state)),
+                None => String::from("None"),
+            };
+            [memory, self.protocol().debug_disk(&node.synced)]
         })
     }
 
     fn debug_message(&self, id: u32) -> String {
         let message = self.run.trace().messages.get(id as usize);
-        message.map(|record| format!("{:?}", record.message)).unwrap_or_default()
+        message.map(|record| self.protocol().debug_message(&record.message)).unwrap_or_default()
     }
 
     fn ran(&self, event: u32) -> Vec<RanPart> {

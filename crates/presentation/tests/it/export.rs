@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog as catalog;
 use splitbrain_presentation::export::arrows::{Line, in_order};
 use splitbrain_presentation::export::{self, ExportedEvent, Format};
 use splitbrain_presentation::player::{EventCategory, MessageView, Moment, Player, Status};
@@ -26,7 +25,6 @@ fn players() -> Vec<Box<dyn Player>> {
 
 #[test]
 fn exports_of_a_busy_run_read_like_this() {
-    catalog::know_types().expect("native programs have all chunks");
     let folder = repo_path("tests/golden/exports");
     for format in Format::ALL {
         let path = folder.join(format!("busy.{}", format.extension()));

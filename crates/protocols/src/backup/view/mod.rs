@@ -11,6 +11,7 @@ use splitbrain_presentation::player::{
     PropertyText, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -127,22 +128,7 @@ impl ProtocolView for PrimaryBackup {
         }
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        match state {
-            State::Client(client) => Some(&client.workload.session),
-            _ => None,
-        }
-    }
-
     /// A primary is in charge as far as it knows; a backup holds its copies.
-    fn manner(&self) -> Option<Manner> {
-        Some(words::manner(self.acknowledge))
-    }
-
     fn holding(&self, _: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
         match (state, disk) {
             (Some(State::Server(server)), _) => match &server.primary {
@@ -176,6 +162,27 @@ impl ProtocolView for PrimaryBackup {
 
     fn goal_text(&self, _: &dyn WorldView<PrimaryBackup>, goal: Goal) -> LocalizedText {
         clients::goal_text(goal)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for PrimaryBackup {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        Some(words::manner(self.acknowledge))
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.workload.session),
+            _ => None,
+        }
     }
 }
 

@@ -10,6 +10,7 @@ use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -90,23 +91,6 @@ impl ProtocolView for Dynamo {
         NodeAppearance { ring: Outline::Plain, badge: None, caption }
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        match state {
-            State::Client(client) => Some(&client.session),
-            State::Server(_) => None,
-        }
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        let order =
-            StaticText::new("the servers that answer, no leader", "有答复的服务器，没有领导者");
-        Some(Manner { name: words::PROTOCOL, order })
-    }
-
     /// A single version has a colour. Carts are negative, to differ from the values of registers.
     fn holding(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
         let copies = match state {
@@ -134,6 +118,29 @@ impl ProtocolView for Dynamo {
 
     fn goal_text(&self, _: &dyn WorldView<Dynamo>, goal: Goal) -> LocalizedText {
         clients::goal_text(goal)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for Dynamo {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        let order =
+            StaticText::new("the servers that answer, no leader", "有答复的服务器，没有领导者");
+        Some(Manner { name: words::PROTOCOL, order })
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.session),
+            State::Server(_) => None,
+        }
     }
 }
 

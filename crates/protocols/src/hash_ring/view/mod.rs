@@ -18,6 +18,7 @@ use splitbrain_presentation::player::{
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
 use splitbrain_presentation::ring_data::dress;
 use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture};
+use splitbrain_presentation::views::{ClientView, RingView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -216,6 +217,16 @@ impl ProtocolView for HashRing {
         LocalizedText { en: en.to_string(), zh: zh.to_string() }
     }
 
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+
+    fn ring_view(&self) -> &dyn RingView<Self> {
+        self
+    }
+}
+
+impl ClientView for HashRing {
     fn clients(&self) -> Clients {
         Clients::Readers
     }
@@ -223,15 +234,9 @@ impl ProtocolView for HashRing {
     fn request_steps(&self, of: &Reaction<HashRing>) -> Vec<RequestStep> {
         clients::request_steps(self, of)
     }
+}
 
-    fn carried(&self, message: &Message) -> Vec<((u32, u32), u32)> {
-        let Message::Transfer { arcs, .. } = message else { return Vec::new() };
-        let arcs = arcs.arcs().iter().copied();
-        // Pictures have arcs without their first place.
-        arcs.map(|(low, high)| ((low.wrapping_sub(1), high), self.keys_between(low, high)))
-            .collect()
-    }
-
+impl RingView for HashRing {
     fn ring(&self, world: &dyn WorldView<HashRing>, viewer: Option<NodeId>) -> Option<RingPicture> {
         picture::ring(self, world, viewer)
     }
@@ -255,6 +260,14 @@ impl ProtocolView for HashRing {
         viewer: Option<NodeId>,
     ) -> Option<Box<dyn Comparing>> {
         comparison::comparing(self, world, viewer)
+    }
+
+    fn carried(&self, message: &Message) -> Vec<((u32, u32), u32)> {
+        let Message::Transfer { arcs, .. } = message else { return Vec::new() };
+        let arcs = arcs.arcs().iter().copied();
+        // Pictures have arcs without their first place.
+        arcs.map(|(low, high)| ((low.wrapping_sub(1), high), self.keys_between(low, high)))
+            .collect()
     }
 }
 

@@ -9,6 +9,7 @@ use splitbrain_presentation::player::{
     Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
@@ -125,18 +126,6 @@ impl ProtocolView for DistributedLock {
         }
     }
 
-    fn operation(&self, value: &RequestText) -> Operation {
-        Operation { f: "write", value: Edn::text(value) }
-    }
-
-    fn completion(&self, answer: &Answer) -> Completion {
-        let outcome = match answer {
-            Answer::Written(_) => Outcome::Ok,
-            Answer::Refused(_) => Outcome::Fail,
-        };
-        Completion { outcome, value: None }
-    }
-
     fn note(&self, note: &Note) -> LocalizedText {
         LocalizedText { en: words::note_en(*note), zh: words::note_zh(*note) }
     }
@@ -169,6 +158,24 @@ impl ProtocolView for DistributedLock {
             ),
         };
         LocalizedText::new(en, zh)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for DistributedLock {
+    fn operation(&self, value: &RequestText) -> Operation {
+        Operation { f: "write", value: Edn::text(value) }
+    }
+
+    fn completion(&self, answer: &Answer) -> Completion {
+        let outcome = match answer {
+            Answer::Written(_) => Outcome::Ok,
+            Answer::Refused(_) => Outcome::Fail,
+        };
+        Completion { outcome, value: None }
     }
 }
 

@@ -11,6 +11,7 @@ use splitbrain_presentation::player::{
     ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::views::{ClientView, LogView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::world_view::WorldView;
@@ -82,24 +83,6 @@ impl ProtocolView for MultiPaxos {
         })
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        shared::session(state)
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        Some(Manner {
-            name: StaticText::same("Multi-Paxos"),
-            order: StaticText::new(
-                "a leader with a ballot, and a majority",
-                "持有编号的领导者和多数派",
-            ),
-        })
-    }
-
     fn holding_stamp(&self, state: &State) -> Option<u64> {
         let server = state.server()?;
         Some(fingerprint::of(&(server.promised, matches!(server.role, Role::Leader(_)))))
@@ -115,6 +98,51 @@ impl ProtocolView for MultiPaxos {
         Some(shared::holding(ballot.round, leads.then(text)))
     }
 
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<MultiPaxos>, goal: Goal) -> LocalizedText {
+        shared::goal_text(goal)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+
+    fn log_view(&self) -> &dyn LogView<Self> {
+        self
+    }
+}
+
+impl ClientView for MultiPaxos {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Multi-Paxos"),
+            order: StaticText::new(
+                "a leader with a ballot, and a majority",
+                "持有编号的领导者和多数派",
+            ),
+        })
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+}
+
+impl LogView for MultiPaxos {
     fn logs(&self, world: &dyn WorldView<MultiPaxos>, committed: Option<&Finding>) -> Option<Logs> {
         let chosen = match committed {
             Some(Finding::Chosen(values)) => values.clone(),
@@ -146,21 +174,6 @@ impl ProtocolView for MultiPaxos {
             | Message::Alive { ballot, .. } => LogMessage::OfTerm(ballot.round),
             Message::Fetch { .. } | Message::Learned { .. } => LogMessage::Other,
         }
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
-        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
-    }
-
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        match finding {
-            Finding::Answer(broken) => clients::finding(*broken),
-            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
-        }
-    }
-
-    fn goal_text(&self, _: &dyn WorldView<MultiPaxos>, goal: Goal) -> LocalizedText {
-        shared::goal_text(goal)
     }
 }
 

@@ -15,6 +15,7 @@ use splitbrain_presentation::protocol_view::{
     NODES_ONLY_STOP, NodeAppearance, ProtocolView, along,
 };
 use splitbrain_presentation::request_form::RequestForm;
+use splitbrain_presentation::views::ClientView;
 use splitbrain_script::display::listed;
 use splitbrain_script::interpreter;
 use splitbrain_script::program::{Formula, REQUEST_WORD, Role};
@@ -133,15 +134,6 @@ impl ProtocolView for OwnProtocol {
         LocalizedText { en: note.to_string(), zh }
     }
 
-    fn clients(&self) -> Clients {
-        let is_judged = self.program.script.roles.iter().any(Role::is_client);
-        if is_judged { Clients::Nodes } else { Clients::Others }
-    }
-
-    fn sessions<'a>(&self, state: &'a State, is_writing: bool) -> Vec<&'a Session> {
-        state.client.as_ref().map(|client| client.sessions(is_writing)).unwrap_or_default()
-    }
-
     fn finding(&self, finding: &Finding) -> LocalizedText {
         if let Finding::Answer { client, broken } = finding {
             return clients::finding_of(client.name(), *broken);
@@ -176,6 +168,21 @@ impl ProtocolView for OwnProtocol {
             value: part.value.map(label),
         });
         parts.collect()
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for OwnProtocol {
+    fn clients(&self) -> Clients {
+        let is_judged = self.program.script.roles.iter().any(Role::is_client);
+        if is_judged { Clients::Nodes } else { Clients::Others }
+    }
+
+    fn sessions<'a>(&self, state: &'a State, is_writing: bool) -> Vec<&'a Session> {
+        state.client.as_ref().map(|client| client.sessions(is_writing)).unwrap_or_default()
     }
 }
 

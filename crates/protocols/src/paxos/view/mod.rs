@@ -11,6 +11,7 @@ use splitbrain_presentation::player::{
     Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
@@ -98,11 +99,6 @@ impl ProtocolView for Paxos {
             },
             None => NodeAppearance { ring: Outline::Plain, badge: None, caption: None },
         }
-    }
-
-    /// What was chosen is the answer, whoever proposed it.
-    fn operation(&self, request: &RequestText) -> Operation {
-        Operation { f: "propose", value: Edn::text(request) }
     }
 
     fn note(&self, note: &Note) -> LocalizedText {
@@ -216,6 +212,17 @@ impl ProtocolView for Paxos {
             },
         };
         LocalizedText { en, zh }
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for Paxos {
+    /// What was chosen is the answer, whoever proposed it.
+    fn operation(&self, request: &RequestText) -> Operation {
+        Operation { f: "propose", value: Edn::text(request) }
     }
 }
 

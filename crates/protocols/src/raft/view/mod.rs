@@ -15,6 +15,7 @@ use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, LocalizedText, MessageKind, NodeBadge, Outline,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::views::{ClientView, LogView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::world_view::WorldView;
@@ -115,21 +116,6 @@ impl ProtocolView for Raft {
         })
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        shared::session(state)
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        Some(Manner {
-            name: StaticText::same("Raft"),
-            order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
-        })
-    }
-
     fn holding_stamp(&self, state: &State) -> Option<u64> {
         let server = state.server()?;
         Some(fingerprint::of(&(server.term, matches!(server.role, Role::Leader(_)))))
@@ -142,6 +128,58 @@ impl ProtocolView for Raft {
         Some(shared::holding(term, leads.then(text)))
     }
 
+    fn note(&self, note: &Note) -> LocalizedText {
+        let en = match note {
+            Note::Lacks(Position { index, term }) => {
+                format!("notices that it has no entry {index} of term {term}")
+            }
+            // It may have voted in that term, and be asked once more whether it would.
+            Note::RefusesVote(Refusal::TermHasBegun(term)) => {
+                format!("says no: term {term} has begun already")
+            }
+            _ => note.to_string(),
+        };
+        LocalizedText { en, zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: words::finding_en(finding), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<Raft>, goal: Goal) -> LocalizedText {
+        shared::goal_text(goal)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+
+    fn log_view(&self) -> &dyn LogView<Self> {
+        self
+    }
+}
+
+impl ClientView for Raft {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Raft"),
+            order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
+        })
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+}
+
+impl LogView for Raft {
     fn logs(&self, world: &dyn WorldView<Raft>, committed: Option<&Finding>) -> Option<Logs> {
         let committed = match committed {
             Some(Finding::Committed(entries)) => entries.clone(),
@@ -169,31 +207,6 @@ impl ProtocolView for Raft {
             | Message::InstallSnapshot { term, .. }
             | Message::TimeoutNow { term } => LogMessage::OfTerm(*term),
         }
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
-        let en = match note {
-            Note::Lacks(Position { index, term }) => {
-                format!("notices that it has no entry {index} of term {term}")
-            }
-            // It may have voted in that term, and be asked once more whether it would.
-            Note::RefusesVote(Refusal::TermHasBegun(term)) => {
-                format!("says no: term {term} has begun already")
-            }
-            _ => note.to_string(),
-        };
-        LocalizedText { en, zh: words::note_zh(*note) }
-    }
-
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        match finding {
-            Finding::Answer(broken) => clients::finding(*broken),
-            _ => LocalizedText { en: words::finding_en(finding), zh: words::finding_zh(finding) },
-        }
-    }
-
-    fn goal_text(&self, _: &dyn WorldView<Raft>, goal: Goal) -> LocalizedText {
-        shared::goal_text(goal)
     }
 }
 

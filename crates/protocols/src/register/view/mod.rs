@@ -11,6 +11,7 @@ use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -76,24 +77,6 @@ impl ProtocolView for QuorumRegister {
         NodeAppearance { ring: Outline::Plain, badge: None, caption }
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        match state {
-            State::Client(client) => Some(&client.workload.session),
-            State::Replica(_) => None,
-        }
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        Some(Manner {
-            name: StaticText::new("Quorums", "法定人数"),
-            order: StaticText::new("enough replicas, no leader", "足够多的副本，没有领导者"),
-        })
-    }
-
     fn holding(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Holding> {
         let copies = match state {
             Some(State::Replica(replica)) => &replica.copies,
@@ -132,6 +115,30 @@ impl ProtocolView for QuorumRegister {
             ),
         };
         LocalizedText::new(en, zh)
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl ClientView for QuorumRegister {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::new("Quorums", "法定人数"),
+            order: StaticText::new("enough replicas, no leader", "足够多的副本，没有领导者"),
+        })
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        match state {
+            State::Client(client) => Some(&client.workload.session),
+            State::Replica(_) => None,
+        }
     }
 }
 

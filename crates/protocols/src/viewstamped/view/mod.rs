@@ -11,6 +11,7 @@ use splitbrain_presentation::player::{
     ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::views::{ClientView, LogView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::world_view::WorldView;
@@ -92,21 +93,6 @@ impl ProtocolView for Viewstamped {
         })
     }
 
-    fn clients(&self) -> Clients {
-        Clients::Nodes
-    }
-
-    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
-        shared::session(state)
-    }
-
-    fn manner(&self) -> Option<Manner> {
-        Some(Manner {
-            name: StaticText::same("Viewstamped Replication"),
-            order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
-        })
-    }
-
     fn holding_stamp(&self, state: &State) -> Option<u64> {
         let replica = state.server()?;
         Some(fingerprint::of(&(replica.view, replica.is_primary(self))))
@@ -122,6 +108,54 @@ impl ProtocolView for Viewstamped {
         Some(shared::holding(view, replica.is_primary(self).then(text)))
     }
 
+    fn note(&self, note: &Note) -> LocalizedText {
+        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        match finding {
+            Finding::Answer(broken) => clients::finding(*broken),
+            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
+        }
+    }
+
+    fn goal_text(&self, _: &dyn WorldView<Viewstamped>, goal: Goal) -> LocalizedText {
+        match goal {
+            Goal::Impossible => LocalizedText::new(
+                "a client waits, and reaches no replica that reaches a majority with its memory",
+                "有客户端在等待，联系不到与保有记忆的多数派相连的副本",
+            ),
+            _ => shared::goal_text(goal),
+        }
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+
+    fn log_view(&self) -> &dyn LogView<Self> {
+        self
+    }
+}
+
+impl ClientView for Viewstamped {
+    fn clients(&self) -> Clients {
+        Clients::Nodes
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        Some(Manner {
+            name: StaticText::same("Viewstamped Replication"),
+            order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
+        })
+    }
+
+    fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
+        shared::session(state)
+    }
+}
+
+impl LogView for Viewstamped {
     /// A replica that is down has no log. The operations of the others are from the last view in
     /// which they worked normally, as each view takes over all of them. They are as good as on
     /// disk: nothing has to be stored before they count.
@@ -162,27 +196,6 @@ impl ProtocolView for Viewstamped {
             | Message::NewState { view, .. }
             | Message::RecoveryResponse { view, .. } => LogMessage::OfTerm(*view),
             Message::Recovery { .. } => LogMessage::Other,
-        }
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
-        LocalizedText { en: note.to_string(), zh: words::note_zh(*note) }
-    }
-
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        match finding {
-            Finding::Answer(broken) => clients::finding(*broken),
-            _ => LocalizedText { en: finding.to_string(), zh: words::finding_zh(finding) },
-        }
-    }
-
-    fn goal_text(&self, _: &dyn WorldView<Viewstamped>, goal: Goal) -> LocalizedText {
-        match goal {
-            Goal::Impossible => LocalizedText::new(
-                "a client waits, and reaches no replica that reaches a majority with its memory",
-                "有客户端在等待，联系不到与保有记忆的多数派相连的副本",
-            ),
-            _ => shared::goal_text(goal),
         }
     }
 }

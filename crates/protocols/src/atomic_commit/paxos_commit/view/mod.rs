@@ -10,6 +10,7 @@ use splitbrain_presentation::player::{
     Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::views::{ClientView, CostView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -102,6 +103,28 @@ impl ProtocolView for PaxosCommit {
         }
     }
 
+    fn note(&self, note: &Note) -> LocalizedText {
+        shared::note(note)
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<PaxosCommit>, goal: Goal) -> LocalizedText {
+        bank::goal_text(self.roles, goal, || blocked(self, world))
+    }
+
+    fn cost_view(&self) -> &dyn CostView<Self> {
+        self
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl CostView for PaxosCommit {
     fn work(&self, of: Attribution<PaxosCommit>) -> Option<String> {
         match of {
             Attribution::Message(message) => Some(message.id().to_string()),
@@ -128,25 +151,15 @@ impl ProtocolView for PaxosCommit {
             zh: String::from("法定人数的接受者"),
         })
     }
+}
 
+impl ClientView for PaxosCommit {
     fn clients(&self) -> Clients {
         Clients::Transactors
     }
 
     fn request_steps(&self, of: &Reaction<PaxosCommit>) -> Vec<RequestStep> {
         clients::request_steps(self, of)
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
-        shared::note(note)
-    }
-
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
-    }
-
-    fn goal_text(&self, world: &dyn WorldView<PaxosCommit>, goal: Goal) -> LocalizedText {
-        bank::goal_text(self.roles, goal, || blocked(self, world))
     }
 }
 

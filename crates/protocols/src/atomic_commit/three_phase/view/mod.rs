@@ -9,6 +9,7 @@ use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
+use splitbrain_presentation::views::{ClientView, CostView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -100,6 +101,28 @@ impl ProtocolView for ThreePhase {
         }
     }
 
+    fn note(&self, note: &Note) -> LocalizedText {
+        shared::note(note)
+    }
+
+    fn finding(&self, finding: &Finding) -> LocalizedText {
+        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
+    }
+
+    fn goal_text(&self, world: &dyn WorldView<ThreePhase>, goal: Goal) -> LocalizedText {
+        bank::goal_text(self.roles, goal, || blocked(self, world))
+    }
+
+    fn cost_view(&self) -> &dyn CostView<Self> {
+        self
+    }
+
+    fn client_view(&self) -> &dyn ClientView<Self> {
+        self
+    }
+}
+
+impl CostView for ThreePhase {
     fn work(&self, of: Attribution<ThreePhase>) -> Option<String> {
         match of {
             Attribution::Message(message) => Some(message.id().to_string()),
@@ -123,25 +146,15 @@ impl ProtocolView for ThreePhase {
             zh: String::from("知道结局的节点"),
         })
     }
+}
 
+impl ClientView for ThreePhase {
     fn clients(&self) -> Clients {
         Clients::Transactors
     }
 
     fn request_steps(&self, of: &Reaction<ThreePhase>) -> Vec<RequestStep> {
         clients::request_steps(self, of)
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
-        shared::note(note)
-    }
-
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        LocalizedText { en: finding.to_string(), zh: shared::finding_zh(finding) }
-    }
-
-    fn goal_text(&self, world: &dyn WorldView<ThreePhase>, goal: Goal) -> LocalizedText {
-        bank::goal_text(self.roles, goal, || blocked(self, world))
     }
 }
 

@@ -1,0 +1,124 @@
+//! The optional views of a [`DynProtocol`]. They restore the types of the arguments and call the
+//! protocol behind it.
+
+#![expect(deprecated, reason = "these methods reach a protocol's views and its old overrides")]
+
+use splitbrain_judge::session::Session;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::costs::{Attribution, Block, Lock, Written};
+use crate::dyn_protocol::DynProtocol;
+use crate::dyn_protocol::typed_world::{TypedWorld, World};
+use crate::dyn_protocol::value::{OrDefault, Value};
+use crate::dyn_protocol::view::{Any, Displayable, Erased, with};
+use crate::history::{Completion, Operation};
+use crate::lanes::Clients;
+use crate::lanes::requests::{Reaction, RequestStep};
+use crate::logs::{LogMessage, Logs, Origin};
+use crate::manner::Manner;
+use crate::protocol_view::ProtocolView;
+use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::views::{ClientView, CostView, LogView, RingView};
+
+impl<P: ProtocolView> CostView<DynProtocol> for Erased<P> {
+    fn work(&self, of: Attribution<DynProtocol>) -> Option<String> {
+        let of = match of {
+            Attribution::Message(message) => Attribution::Message(message.get()),
+            Attribution::Response(response) => Attribution::Response(response.get()),
+            Attribution::Note(note) => Attribution::Note(note.get()),
+        };
+        self.0.work(of)
+    }
+
+    fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written> {
+        with(before, |before| with(after, |after| self.0.written(before, after)))
+    }
+
+    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
+        self.0.co_located(a, b)
+    }
+
+    fn locks(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Vec<Lock> {
+        with(disk, |disk| self.0.locks(me, state.map(Value::get), disk))
+    }
+
+    fn blocked(&self, world: World) -> Vec<Block> {
+        self.0.blocked(&TypedWorld::new(world))
+    }
+}
+
+impl<P: ProtocolView> ClientView<DynProtocol> for Erased<P> {
+    fn clients(&self) -> Clients {
+        self.0.clients()
+    }
+
+    fn replication_scheme(&self) -> Option<Manner> {
+        self.0.manner()
+    }
+
+    fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {
+        self.0.request_steps(&Reaction {
+            node: of.node,
+            request: of.request.map(Value::get),
+            notes: of.notes.iter().map(|note| note.get()).collect(),
+            answers: of.answers.iter().map(|answer| answer.get()).collect(),
+            state: of.state.map(Value::get),
+        })
+    }
+
+    fn session<'a>(&self, state: &'a Any) -> Option<&'a Session> {
+        self.0.session(state.get())
+    }
+
+    fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session> {
+        self.0.sessions(state.get(), is_writing)
+    }
+
+    fn operation(&self, request: &Displayable) -> Operation {
+        self.0.operation(request.get())
+    }
+
+    fn completion(&self, response: &Displayable) -> Completion {
+        self.0.completion(response.get())
+    }
+}
+
+impl<P: ProtocolView> LogView<DynProtocol> for Erased<P> {
+    fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs> {
+        self.0.logs(&TypedWorld::new(world), committed.map(|finding| finding.get()))
+    }
+
+    fn tells_commitment(&self, finding: &Displayable) -> bool {
+        self.0.tells_commitment(finding.get())
+    }
+
+    fn committed_origin(&self, finding: &Displayable, index: u32) -> Option<Origin> {
+        self.0.committed_origin(finding.get(), index)
+    }
+
+    fn log_message(&self, message: &Displayable) -> LogMessage {
+        self.0.log_message(message.get())
+    }
+}
+
+impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
+    fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture> {
+        self.0.ring(&TypedWorld::new(world), viewer)
+    }
+
+    fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64> {
+        self.0.ring_stamp(&TypedWorld::new(world), viewer)
+    }
+
+    fn ring_key(&self, world: World, viewer: Option<NodeId>, name: &str) -> Option<KeyPath> {
+        self.0.ring_key(&TypedWorld::new(world), viewer, name)
+    }
+
+    fn comparison(&self, world: World, viewer: Option<NodeId>) -> Option<Box<dyn Comparing>> {
+        self.0.comparison(&TypedWorld::new(world), viewer)
+    }
+
+    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)> {
+        self.0.carried(message.get())
+    }
+}

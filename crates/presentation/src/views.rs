@@ -1,0 +1,152 @@
+//! The optional parts of a protocol's view: costs, clients, replicated logs and the hash ring.
+//!
+//! A protocol implements the traits that apply to it, and returns `self` from the matching method
+//! of `ProtocolView`. Without that method the implementation is never called.
+//!
+//! ```text
+//! impl ProtocolView for Register {
+//!     fn client_view(&self) -> &dyn ClientView<Self> {
+//!         self
+//!     }
+//!     …
+//! }
+//!
+//! impl ClientView for Register { … }
+//! ```
+//!
+//! Every method has a default, and `()` implements each trait with these defaults.
+
+// These traits share method names with the deprecated half of `ProtocolView`. In its module they
+// would make calls ambiguous in programs that import `protocol_view::*`.
+
+use splitbrain_judge::session::Session;
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+use crate::costs::{Attribution, Block, Lock, Written};
+use crate::history::{Completion, Edn, Operation, Outcome};
+use crate::lanes::Clients;
+use crate::lanes::requests::{Reaction, RequestStep};
+use crate::logs::{LogMessage, Logs, Origin};
+use crate::manner::Manner;
+use crate::ring_data::{Comparing, KeyPath, RingPicture};
+
+/// Attributes messages, writes and locks to units of work, such as transactions.
+pub trait CostView<P: Protocol = Self> {
+    /// The unit of work that a message, response or note belongs to.
+    fn work(&self, _of: Attribution<P>) -> Option<String> {
+        None
+    }
+    /// The change that a write makes to a disk; `None` if it doesn't count as a cost.
+    fn written(&self, _before: &P::Durable, _after: &P::Durable) -> Option<Written> {
+        Some(Written::default())
+    }
+    /// Whether messages between two processes stay on one machine and don't count as costs.
+    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
+        a == b
+    }
+    /// The locks on a node's keys; `state` is `None` while the node is down.
+    fn locks(&self, _me: NodeId, _state: Option<&P::State>, _disk: &P::Durable) -> Vec<Lock> {
+        Vec::new()
+    }
+    /// The blocked nodes. Only called while the liveness goal is out of reach.
+    fn blocked(&self, _world: &dyn WorldView<P>) -> Vec<Block> {
+        Vec::new()
+    }
+}
+
+/// Describes the operations of clients, for lanes, consistency verdicts and exported histories.
+pub trait ClientView<P: Protocol = Self> {
+    /// Who the clients are. This decides where their operations come from: `session` for
+    /// [`Clients::Nodes`], `operation` and `completion` for [`Clients::Others`], and otherwise
+    /// `request_steps`.
+    fn clients(&self) -> Clients {
+        Clients::Others
+    }
+    /// How the protocol replicates data, if clients read and write it.
+    fn replication_scheme(&self) -> Option<Manner> {
+        None
+    }
+    /// What a node did in an event for clients outside of the cluster.
+    fn request_steps(&self, _of: &Reaction<P>) -> Vec<RequestStep> {
+        Vec::new()
+    }
+    /// The operations of a client that is a node of its own; `None` for other nodes.
+    fn session<'a>(&self, _state: &'a P::State) -> Option<&'a Session> {
+        None
+    }
+    /// The session after each invocation and response of the latest event, ending with the current
+    /// one. While the node writes to its disk, a response has not left it yet.
+    fn sessions<'a>(&self, state: &'a P::State, _is_writing: bool) -> Vec<&'a Session> {
+        self.session(state).into_iter().collect()
+    }
+    /// The operation that a request invokes. A node responds in the order of its requests.
+    fn operation(&self, request: &P::Request) -> Operation {
+        Operation { f: "request", value: Edn::text(request) }
+    }
+    /// How a response completes its operation.
+    fn completion(&self, response: &P::Response) -> Completion {
+        Completion { outcome: Outcome::Ok, value: Some(Edn::text(response)) }
+    }
+}
+
+/// Describes a replicated log, for the picture of the servers' logs.
+pub trait LogView<P: Protocol = Self> {
+    /// The servers' logs. `committed` is the last finding that [`LogView::tells_commitment`].
+    fn logs(&self, _world: &dyn WorldView<P>, _committed: Option<&P::Finding>) -> Option<Logs> {
+        None
+    }
+    /// Whether the finding holds the committed entries.
+    fn tells_commitment(&self, _finding: &P::Finding) -> bool {
+        false
+    }
+    /// Who requested the entry at an index, if the finding says that it is committed.
+    fn committed_origin(&self, _finding: &P::Finding, _index: u32) -> Option<Origin> {
+        None
+    }
+    /// The term of a message, or its part in a client's operation.
+    fn log_message(&self, _message: &P::Message) -> LogMessage {
+        LogMessage::Other
+    }
+}
+
+/// Describes a hash ring as the node `viewer` sees it. If `viewer` is `None`, the protocol chooses
+/// a running member.
+pub trait RingView<P: Protocol = Self> {
+    /// The ring, without messages in flight.
+    fn ring(&self, _world: &dyn WorldView<P>, _viewer: Option<NodeId>) -> Option<RingPicture> {
+        None
+    }
+    /// A number that changes whenever [`RingView::ring`] would return something else. Comparing it
+    /// after each event is cheaper than computing the ring. Without it no ring is shown.
+    fn ring_stamp(&self, _world: &dyn WorldView<P>, _viewer: Option<NodeId>) -> Option<u64> {
+        None
+    }
+    /// The path of a key from its name to its replicas.
+    fn ring_key(
+        &self,
+        _world: &dyn WorldView<P>,
+        _viewer: Option<NodeId>,
+        _name: &str,
+    ) -> Option<KeyPath> {
+        None
+    }
+    /// A comparison of all placement algorithms under the latest change of membership.
+    fn comparison(
+        &self,
+        _world: &dyn WorldView<P>,
+        _viewer: Option<NodeId>,
+    ) -> Option<Box<dyn Comparing>> {
+        None
+    }
+    /// The keys that a message moves: arcs of the ring, from (excluded) to (included), each with
+    /// its number of keys.
+    fn carried(&self, _message: &P::Message) -> Vec<((u32, u32), u32)> {
+        Vec::new()
+    }
+}
+
+impl<P: Protocol> CostView<P> for () {}
+impl<P: Protocol> ClientView<P> for () {}
+impl<P: Protocol> LogView<P> for () {}
+impl<P: Protocol> RingView<P> for () {}
