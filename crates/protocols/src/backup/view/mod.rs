@@ -6,6 +6,7 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     PropertyText, Unit,
@@ -20,41 +21,48 @@ use crate::backup::{Finding, Message, Monitor, Note, PrimaryBackup, Record, Stat
 use crate::register_clients::log::latest;
 use crate::register_clients::view as clients;
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 14] = [
-    MessageKind::new("Write", Hue::Ink, Glyph::Square)
-        .saying("A client wants to write a value", "客户端要写入一个值"),
-    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
-        .saying("A client wants to read a value", "客户端要读取一个值"),
-    MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
-        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
-    MessageKind::new("Copy", Hue::Pink, Glyph::Square)
-        .saying("The primary’s log, for a backup", "主节点发给备份的日志"),
-    MessageKind::new("Copied", Hue::Green, Glyph::Diamond)
-        .saying("The backup has that log on disk", "备份已把这份日志写入磁盘"),
-    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
-        .saying("The primary asks for a new lease", "主节点请求续租")
-        .background(),
-    MessageKind::new("Lease", Hue::Green, Glyph::Ring)
-        .saying("The primary may go on for a while", "主节点可以继续工作一段时间")
-        .background(),
-    MessageKind::new("Stop", Hue::Red, Glyph::Square)
-        .saying("A new term begins: stop, and say how far you are", "新任期开始：停下，报告进度"),
-    MessageKind::new("Report", Hue::Orange, Glyph::Ring)
-        .saying("The server has stopped, and has so many writes", "服务器已停下，并报告写入的数量"),
-    MessageKind::new("Lead", Hue::Blue, Glyph::Diamond)
-        .saying("You are the primary now", "现在由你担任主节点"),
-    MessageKind::new("Follow", Hue::Blue, Glyph::Ring)
-        .saying("Tells a client who is primary", "告诉客户端谁是主节点"),
-    MessageKind::new("Lookup", Hue::Orange, Glyph::Disc)
-        .saying("A client asks who is primary", "客户端询问谁是主节点"),
-    MessageKind::new("Ping", Hue::Ink, Glyph::Disc)
-        .saying("Is this backup there again?", "这个备份恢复了吗？")
-        .background(),
-    MessageKind::new("Pong", Hue::Ink, Glyph::Ring)
-        .saying("It is, and needs the log", "恢复了，需要日志")
-        .background(),
-];
+message_kinds! {
+    enum Kind {
+        Write = MessageKind::new("Write", Hue::Ink, Glyph::Square)
+            .saying("A client wants to write a value", "客户端要写入一个值"),
+        Read = MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+            .saying("A client wants to read a value", "客户端要读取一个值"),
+        Answer = MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
+            .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+        Copy = MessageKind::new("Copy", Hue::Pink, Glyph::Square)
+            .saying("The primary’s log, for a backup", "主节点发给备份的日志"),
+        Copied = MessageKind::new("Copied", Hue::Green, Glyph::Diamond)
+            .saying("The backup has that log on disk", "备份已把这份日志写入磁盘"),
+        Alive = MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+            .saying("The primary asks for a new lease", "主节点请求续租")
+            .background(),
+        Lease = MessageKind::new("Lease", Hue::Green, Glyph::Ring)
+            .saying("The primary may go on for a while", "主节点可以继续工作一段时间")
+            .background(),
+        Stop = MessageKind::new("Stop", Hue::Red, Glyph::Square)
+            .saying(
+                "A new term begins: stop, and say how far you are",
+                "新任期开始：停下，报告进度",
+            ),
+        Report = MessageKind::new("Report", Hue::Orange, Glyph::Ring)
+            .saying(
+                "The server has stopped, and has so many writes",
+                "服务器已停下，并报告写入的数量",
+            ),
+        Lead = MessageKind::new("Lead", Hue::Blue, Glyph::Diamond)
+            .saying("You are the primary now", "现在由你担任主节点"),
+        Follow = MessageKind::new("Follow", Hue::Blue, Glyph::Ring)
+            .saying("Tells a client who is primary", "告诉客户端谁是主节点"),
+        Lookup = MessageKind::new("Lookup", Hue::Orange, Glyph::Disc)
+            .saying("A client asks who is primary", "客户端询问谁是主节点"),
+        Ping = MessageKind::new("Ping", Hue::Ink, Glyph::Disc)
+            .saying("Is this backup there again?", "这个备份恢复了吗？")
+            .background(),
+        Pong = MessageKind::new("Pong", Hue::Ink, Glyph::Ring)
+            .saying("It is, and needs the log", "恢复了，需要日志")
+            .background(),
+    }
+}
 
 impl ProtocolView for PrimaryBackup {
     fn cluster(&self) -> ClusterInfo {
@@ -72,7 +80,7 @@ impl ProtocolView for PrimaryBackup {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links,
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(PrimaryBackup::PARAMS, words::param),
             properties,
             protocol: words::PROTOCOL,
@@ -85,21 +93,23 @@ impl ProtocolView for PrimaryBackup {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
-            Message::Answer { .. } => 2,
-            Message::Copy { .. } => 3,
-            Message::Copied { .. } => 4,
-            Message::Alive { .. } => 5,
-            Message::Lease { .. } => 6,
-            Message::Stop { .. } => 7,
-            Message::Report { .. } => 8,
-            Message::Lead { .. } => 9,
-            Message::Follow { .. } => 10,
-            Message::Lookup => 11,
-            Message::Ping => 12,
-            Message::Pong => 13,
-        }
+        let kind = match message {
+            Message::Ask { access, .. } if matches!(access.action, Action::Read(_)) => Kind::Read,
+            Message::Ask { .. } => Kind::Write,
+            Message::Answer { .. } => Kind::Answer,
+            Message::Copy { .. } => Kind::Copy,
+            Message::Copied { .. } => Kind::Copied,
+            Message::Alive { .. } => Kind::Alive,
+            Message::Lease { .. } => Kind::Lease,
+            Message::Stop { .. } => Kind::Stop,
+            Message::Report { .. } => Kind::Report,
+            Message::Lead { .. } => Kind::Lead,
+            Message::Follow { .. } => Kind::Follow,
+            Message::Lookup => Kind::Lookup,
+            Message::Ping => Kind::Ping,
+            Message::Pong => Kind::Pong,
+        };
+        kind as u8
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -6,6 +6,7 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     PropertyText, Unit,
@@ -20,37 +21,38 @@ use crate::chain::{ChainReplication, Finding, Master, Message, Note, Record, Ser
 use crate::register_clients::log::latest;
 use crate::register_clients::view as clients;
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 13] = [
-    MessageKind::new("Write", Hue::Ink, Glyph::Square)
-        .saying("A client wants to write a value", "客户端要写入一个值"),
-    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
-        .saying("A client wants to read a value", "客户端要读取一个值"),
-    MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
-        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
-    MessageKind::new("Pass", Hue::Pink, Glyph::Square)
-        .saying("Updates for the next server", "发给下一个服务器的更新"),
-    MessageKind::new("Ack", Hue::Green, Glyph::Diamond)
-        .saying("The tail has so many updates", "链尾已有这么多更新"),
-    MessageKind::new("Check", Hue::Orange, Glyph::Disc)
-        .saying("Is my newest value committed?", "我最新的值提交了吗？"),
-    MessageKind::new("Committed", Hue::Orange, Glyph::Ring)
-        .saying("So many updates are", "已提交这么多更新"),
-    MessageKind::new("Chain", Hue::Blue, Glyph::Diamond)
-        .saying("The servers in their new order", "服务器的新顺序"),
-    MessageKind::new("Has", Hue::Blue, Glyph::Ring)
-        .saying("The server has so many updates", "服务器已有这么多更新"),
-    MessageKind::new("Join", Hue::Blue, Glyph::Disc)
-        .saying("A server wants to be in the chain again", "服务器想重新加入链"),
-    MessageKind::new("Lookup", Hue::Orange, Glyph::Square)
-        .saying("Who is in the chain?", "链上有哪些服务器？"),
-    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
-        .saying("A server asks for a new lease", "服务器请求续租")
-        .background(),
-    MessageKind::new("Lease", Hue::Green, Glyph::Ring)
-        .saying("The server may answer for a while", "服务器可以继续答复一段时间")
-        .background(),
-];
+message_kinds! {
+    enum Kind {
+        Write = MessageKind::new("Write", Hue::Ink, Glyph::Square)
+            .saying("A client wants to write a value", "客户端要写入一个值"),
+        Read = MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+            .saying("A client wants to read a value", "客户端要读取一个值"),
+        Answer = MessageKind::new("Answer", Hue::Sky, Glyph::Ring)
+            .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+        Pass = MessageKind::new("Pass", Hue::Pink, Glyph::Square)
+            .saying("Updates for the next server", "发给下一个服务器的更新"),
+        Ack = MessageKind::new("Ack", Hue::Green, Glyph::Diamond)
+            .saying("The tail has so many updates", "链尾已有这么多更新"),
+        Check = MessageKind::new("Check", Hue::Orange, Glyph::Disc)
+            .saying("Is my newest value committed?", "我最新的值提交了吗？"),
+        Committed = MessageKind::new("Committed", Hue::Orange, Glyph::Ring)
+            .saying("So many updates are", "已提交这么多更新"),
+        Chain = MessageKind::new("Chain", Hue::Blue, Glyph::Diamond)
+            .saying("The servers in their new order", "服务器的新顺序"),
+        Has = MessageKind::new("Has", Hue::Blue, Glyph::Ring)
+            .saying("The server has so many updates", "服务器已有这么多更新"),
+        Join = MessageKind::new("Join", Hue::Blue, Glyph::Disc)
+            .saying("A server wants to be in the chain again", "服务器想重新加入链"),
+        Lookup = MessageKind::new("Lookup", Hue::Orange, Glyph::Square)
+            .saying("Who is in the chain?", "链上有哪些服务器？"),
+        Alive = MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+            .saying("A server asks for a new lease", "服务器请求续租")
+            .background(),
+        Lease = MessageKind::new("Lease", Hue::Green, Glyph::Ring)
+            .saying("The server may answer for a while", "服务器可以继续答复一段时间")
+            .background(),
+    }
+}
 
 impl ProtocolView for ChainReplication {
     fn cluster(&self) -> ClusterInfo {
@@ -68,7 +70,7 @@ impl ProtocolView for ChainReplication {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links,
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(ChainReplication::PARAMS, words::param),
             properties,
             protocol: words::PROTOCOL,
@@ -81,20 +83,22 @@ impl ProtocolView for ChainReplication {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
-            Message::Answer { .. } => 2,
-            Message::Pass { .. } => 3,
-            Message::Ack { .. } => 4,
-            Message::Check(_) => 5,
-            Message::Committed { .. } => 6,
-            Message::Chain { .. } => 7,
-            Message::Has { .. } => 8,
-            Message::Join { .. } => 9,
-            Message::Lookup => 10,
-            Message::Alive { .. } => 11,
-            Message::Lease { .. } => 12,
-        }
+        let kind = match message {
+            Message::Ask { access, .. } if matches!(access.action, Action::Read(_)) => Kind::Read,
+            Message::Ask { .. } => Kind::Write,
+            Message::Answer { .. } => Kind::Answer,
+            Message::Pass { .. } => Kind::Pass,
+            Message::Ack { .. } => Kind::Ack,
+            Message::Check(_) => Kind::Check,
+            Message::Committed { .. } => Kind::Committed,
+            Message::Chain { .. } => Kind::Chain,
+            Message::Has { .. } => Kind::Has,
+            Message::Join { .. } => Kind::Join,
+            Message::Lookup => Kind::Lookup,
+            Message::Alive { .. } => Kind::Alive,
+            Message::Lease { .. } => Kind::Lease,
+        };
+        kind as u8
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -6,6 +6,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
@@ -18,30 +19,32 @@ use crate::dynamo::view::text as words;
 use crate::dynamo::{Data, Dynamo, Forgotten, Message, Note, Record, ServerId, Siblings, State};
 use crate::register_clients::view as clients;
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 11] = [
-    MessageKind::new("Get", Hue::Ink, Glyph::Disc)
-        .saying("A client asks for the newest versions", "客户端索要最新的版本"),
-    MessageKind::new("Found", Hue::Ink, Glyph::Ring)
-        .saying("The newest versions that enough servers know", "足够多的服务器所知的最新版本"),
-    MessageKind::new("Put", Hue::Ink, Glyph::Square)
-        .saying("A client replaces the versions that it got", "客户端替换它读到的版本"),
-    MessageKind::new("Done", Hue::Ink, Glyph::Diamond)
-        .saying("Enough servers have stored it", "足够多的服务器已保存"),
-    MessageKind::new("Query", Hue::Sky, Glyph::Disc)
-        .saying("Which versions do you have?", "你有哪些版本？"),
-    MessageKind::new("Versions", Hue::Sky, Glyph::Ring).saying("I have these", "我有这些"),
-    MessageKind::new("Store", Hue::Pink, Glyph::Square)
-        .saying("Please store these versions", "请保存这些版本"),
-    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
-        .saying("They are on my disk, or newer ones", "它们或更新的版本已写入我的磁盘"),
-    MessageKind::new("Repair", Hue::Blue, Glyph::Square)
-        .saying("Your copy is old: take these versions", "你的副本旧了，请收下这些版本"),
-    MessageKind::new("Handoff", Hue::Orange, Glyph::Square)
-        .saying("I have kept this for you", "这是我替你保管的"),
-    MessageKind::new("Taken", Hue::Orange, Glyph::Diamond)
-        .saying("I have it now, you may drop it", "我已收到，你可以删掉了"),
-];
+message_kinds! {
+    enum Kind {
+        Get = MessageKind::new("Get", Hue::Ink, Glyph::Disc)
+            .saying("A client asks for the newest versions", "客户端索要最新的版本"),
+        Found = MessageKind::new("Found", Hue::Ink, Glyph::Ring)
+            .saying("The newest versions that enough servers know", "足够多的服务器所知的最新版本"),
+        Put = MessageKind::new("Put", Hue::Ink, Glyph::Square)
+            .saying("A client replaces the versions that it got", "客户端替换它读到的版本"),
+        Done = MessageKind::new("Done", Hue::Ink, Glyph::Diamond)
+            .saying("Enough servers have stored it", "足够多的服务器已保存"),
+        Query = MessageKind::new("Query", Hue::Sky, Glyph::Disc)
+            .saying("Which versions do you have?", "你有哪些版本？"),
+        Versions = MessageKind::new("Versions", Hue::Sky, Glyph::Ring)
+            .saying("I have these", "我有这些"),
+        Store = MessageKind::new("Store", Hue::Pink, Glyph::Square)
+            .saying("Please store these versions", "请保存这些版本"),
+        Stored = MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+            .saying("They are on my disk, or newer ones", "它们或更新的版本已写入我的磁盘"),
+        Repair = MessageKind::new("Repair", Hue::Blue, Glyph::Square)
+            .saying("Your copy is old: take these versions", "你的副本旧了，请收下这些版本"),
+        Handoff = MessageKind::new("Handoff", Hue::Orange, Glyph::Square)
+            .saying("I have kept this for you", "这是我替你保管的"),
+        Taken = MessageKind::new("Taken", Hue::Orange, Glyph::Diamond)
+            .saying("I have it now, you may drop it", "我已收到，你可以删掉了"),
+    }
+}
 
 impl ProtocolView for Dynamo {
     fn cluster(&self) -> ClusterInfo {
@@ -53,7 +56,7 @@ impl ProtocolView for Dynamo {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links,
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(Dynamo::PARAMS, words::param),
             properties: words::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -66,19 +69,20 @@ impl ProtocolView for Dynamo {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Get(..) => 0,
-            Message::Found(..) => 1,
-            Message::Put(..) => 2,
-            Message::Done(..) => 3,
-            Message::Query(..) => 4,
-            Message::Versions(..) => 5,
-            Message::Store(..) => 6,
-            Message::Stored(..) => 7,
-            Message::Repair(..) => 8,
-            Message::Handoff(..) => 9,
-            Message::Taken(..) => 10,
-        }
+        let kind = match message {
+            Message::Get(..) => Kind::Get,
+            Message::Found(..) => Kind::Found,
+            Message::Put(..) => Kind::Put,
+            Message::Done(..) => Kind::Done,
+            Message::Query(..) => Kind::Query,
+            Message::Versions(..) => Kind::Versions,
+            Message::Store(..) => Kind::Store,
+            Message::Stored(..) => Kind::Stored,
+            Message::Repair(..) => Kind::Repair,
+            Message::Handoff(..) => Kind::Handoff,
+            Message::Taken(..) => Kind::Taken,
+        };
+        kind as u8
     }
 
     fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -11,6 +11,7 @@ pub mod text;
 
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     Unit,
@@ -25,36 +26,39 @@ use splitbrain_sim::world_view::WorldView;
 use crate::hash_ring::view::text as words;
 use crate::hash_ring::{Finding, HashRing, Message, Note, Record, State, name, views_agree};
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 12] = [
-    MessageKind::new("Gossip", Hue::Ink, Glyph::Ring).background().saying(
-        "Asks whether a node is up, and tells what is known of the others",
-        "探测节点是否在线，并告知所知的其他节点",
-    ),
-    MessageKind::new("Ack", Hue::Ink, Glyph::Disc)
-        .background()
-        .saying("Is up, and tells what it knows of the others", "在线，并告知所知的其他节点"),
-    MessageKind::new("Get", Hue::Sky, Glyph::Ring)
-        .saying("Asks the owner for a key", "向归属节点读取键"),
-    MessageKind::new("Found", Hue::Sky, Glyph::Disc)
-        .saying("The key's latest version", "键的最新版本"),
-    MessageKind::new("Put", Hue::Green, Glyph::Square)
-        .saying("Asks the owner to store a key", "请求归属节点写入键"),
-    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
-        .saying("All replicas have the key", "所有副本都有这个键"),
-    MessageKind::new("Replicate", Hue::Blue, Glyph::Square)
-        .saying("A copy for a replica", "给副本的一份拷贝"),
-    MessageKind::new("Replicated", Hue::Blue, Glyph::Diamond)
-        .saying("The replica has it on disk", "副本已落盘"),
-    MessageKind::new("Fetch", Hue::Orange, Glyph::Triangle)
-        .saying("Asks for keys that now belong to the sender", "索取现在归发送者的键"),
-    MessageKind::new("Transfer", Hue::Pink, Glyph::Square)
-        .saying("Keys on their way to their new owner", "正移往新归属节点的键"),
-    MessageKind::new("Check", Hue::Ink, Glyph::Triangle)
-        .saying("Asks whether the new owner has its keys", "询问新归属节点是否已有它的键"),
-    MessageKind::new("Holds", Hue::Ink, Glyph::Diamond)
-        .saying("Has its keys; others may let go of them", "已有它的键，其他节点可以放手"),
-];
+message_kinds! {
+    enum Kind {
+        Gossip = MessageKind::new("Gossip", Hue::Ink, Glyph::Ring)
+            .background()
+            .saying(
+                "Asks whether a node is up, and tells what is known of the others",
+                "探测节点是否在线，并告知所知的其他节点",
+            ),
+        Ack = MessageKind::new("Ack", Hue::Ink, Glyph::Disc)
+            .background()
+            .saying("Is up, and tells what it knows of the others", "在线，并告知所知的其他节点"),
+        Get = MessageKind::new("Get", Hue::Sky, Glyph::Ring)
+            .saying("Asks the owner for a key", "向归属节点读取键"),
+        Found = MessageKind::new("Found", Hue::Sky, Glyph::Disc)
+            .saying("The key's latest version", "键的最新版本"),
+        Put = MessageKind::new("Put", Hue::Green, Glyph::Square)
+            .saying("Asks the owner to store a key", "请求归属节点写入键"),
+        Stored = MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+            .saying("All replicas have the key", "所有副本都有这个键"),
+        Replicate = MessageKind::new("Replicate", Hue::Blue, Glyph::Square)
+            .saying("A copy for a replica", "给副本的一份拷贝"),
+        Replicated = MessageKind::new("Replicated", Hue::Blue, Glyph::Diamond)
+            .saying("The replica has it on disk", "副本已落盘"),
+        Fetch = MessageKind::new("Fetch", Hue::Orange, Glyph::Triangle)
+            .saying("Asks for keys that now belong to the sender", "索取现在归发送者的键"),
+        Transfer = MessageKind::new("Transfer", Hue::Pink, Glyph::Square)
+            .saying("Keys on their way to their new owner", "正移往新归属节点的键"),
+        Check = MessageKind::new("Check", Hue::Ink, Glyph::Triangle)
+            .saying("Asks whether the new owner has its keys", "询问新归属节点是否已有它的键"),
+        Holds = MessageKind::new("Holds", Hue::Ink, Glyph::Diamond)
+            .saying("Has its keys; others may let go of them", "已有它的键，其他节点可以放手"),
+    }
+}
 
 /// The lines between all pairs are drawn up to so many nodes.
 const ALL_PAIRS_MAX: u16 = 12;
@@ -72,7 +76,7 @@ impl ProtocolView for HashRing {
         ClusterInfo {
             nodes: ids.clone().map(node).collect(),
             links: pairs(self.nodes()),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(HashRing::PARAMS, words::param),
             properties: words::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -85,20 +89,21 @@ impl ProtocolView for HashRing {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Gossip(..) => 0,
-            Message::Ack(..) => 1,
-            Message::Get { .. } => 2,
-            Message::Found { .. } => 3,
-            Message::Put { .. } => 4,
-            Message::Stored { .. } => 5,
-            Message::Replicate { .. } => 6,
-            Message::Replicated { .. } => 7,
-            Message::Fetch { .. } => 8,
-            Message::Transfer { .. } => 9,
-            Message::Check { .. } => 10,
-            Message::Holds { .. } => 11,
-        }
+        let kind = match message {
+            Message::Gossip(..) => Kind::Gossip,
+            Message::Ack(..) => Kind::Ack,
+            Message::Get { .. } => Kind::Get,
+            Message::Found { .. } => Kind::Found,
+            Message::Put { .. } => Kind::Put,
+            Message::Stored { .. } => Kind::Stored,
+            Message::Replicate { .. } => Kind::Replicate,
+            Message::Replicated { .. } => Kind::Replicated,
+            Message::Fetch { .. } => Kind::Fetch,
+            Message::Transfer { .. } => Kind::Transfer,
+            Message::Check { .. } => Kind::Check,
+            Message::Holds { .. } => Kind::Holds,
+        };
+        kind as u8
     }
 
     fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -4,6 +4,7 @@ pub mod text;
 
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
 use splitbrain_presentation::lanes::Holding;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     Unit,
@@ -20,36 +21,37 @@ use crate::lock::{
     Stored, Token,
 };
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 9] = [
-    MessageKind::new("Acquire", Hue::Blue, Glyph::Disc)
-        .called("请求锁")
-        .saying("Asks for the lock", "请求锁"),
-    MessageKind::new("Granted", Hue::Green, Glyph::Diamond)
-        .called("已授予")
-        .saying("The client has the lock, with this token", "客户端得到了锁，附带这个令牌"),
-    MessageKind::new("Wait", Hue::Ink, Glyph::Ring)
-        .called("请等待")
-        .saying("Somebody else has the lock", "锁在别人手里"),
-    MessageKind::new("Free", Hue::Sky, Glyph::Ring)
-        .called("锁已空出")
-        .saying("What the client waited for has ended", "客户端等待的锁已经结束"),
-    MessageKind::new("Renew", Hue::Sky, Glyph::Disc)
-        .called("续期")
-        .saying("The holder asks for more time", "持有者请求延长时间"),
-    MessageKind::new("Release", Hue::Ink, Glyph::Disc)
-        .called("释放")
-        .saying("The client needs the lock no longer", "客户端不再需要锁"),
-    MessageKind::new("Write", Hue::Pink, Glyph::Square)
-        .called("写入")
-        .saying("Writes to the storage, with the token of the lock", "写入存储，附带锁的令牌"),
-    MessageKind::new("Stored", Hue::Green, Glyph::Ring)
-        .called("已保存")
-        .saying("The storage has taken the write", "存储接受了写入"),
-    MessageKind::new("Refused", Hue::Orange, Glyph::Triangle)
-        .called("已拒绝")
-        .saying("The storage has seen a higher token", "存储见过更高的令牌"),
-];
+message_kinds! {
+    enum Kind {
+        Acquire = MessageKind::new("Acquire", Hue::Blue, Glyph::Disc)
+            .called("请求锁")
+            .saying("Asks for the lock", "请求锁"),
+        Granted = MessageKind::new("Granted", Hue::Green, Glyph::Diamond)
+            .called("已授予")
+            .saying("The client has the lock, with this token", "客户端得到了锁，附带这个令牌"),
+        Wait = MessageKind::new("Wait", Hue::Ink, Glyph::Ring)
+            .called("请等待")
+            .saying("Somebody else has the lock", "锁在别人手里"),
+        Free = MessageKind::new("Free", Hue::Sky, Glyph::Ring)
+            .called("锁已空出")
+            .saying("What the client waited for has ended", "客户端等待的锁已经结束"),
+        Renew = MessageKind::new("Renew", Hue::Sky, Glyph::Disc)
+            .called("续期")
+            .saying("The holder asks for more time", "持有者请求延长时间"),
+        Release = MessageKind::new("Release", Hue::Ink, Glyph::Disc)
+            .called("释放")
+            .saying("The client needs the lock no longer", "客户端不再需要锁"),
+        Write = MessageKind::new("Write", Hue::Pink, Glyph::Square)
+            .called("写入")
+            .saying("Writes to the storage, with the token of the lock", "写入存储，附带锁的令牌"),
+        Stored = MessageKind::new("Stored", Hue::Green, Glyph::Ring)
+            .called("已保存")
+            .saying("The storage has taken the write", "存储接受了写入"),
+        Refused = MessageKind::new("Refused", Hue::Orange, Glyph::Triangle)
+            .called("已拒绝")
+            .saying("The storage has seen a higher token", "存储见过更高的令牌"),
+    }
+}
 
 impl ProtocolView for DistributedLock {
     fn cluster(&self) -> ClusterInfo {
@@ -61,7 +63,7 @@ impl ProtocolView for DistributedLock {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links: links.collect(),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(DistributedLock::PARAMS, words::param),
             properties: words::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -74,17 +76,18 @@ impl ProtocolView for DistributedLock {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Acquire { .. } => 0,
-            Message::Granted { .. } => 1,
-            Message::Wait { .. } => 2,
-            Message::Free => 3,
-            Message::Renew { .. } => 4,
-            Message::Release { .. } => 5,
-            Message::Write { .. } => 6,
-            Message::Stored { .. } => 7,
-            Message::Refused { .. } => 8,
-        }
+        let kind = match message {
+            Message::Acquire { .. } => Kind::Acquire,
+            Message::Granted { .. } => Kind::Granted,
+            Message::Wait { .. } => Kind::Wait,
+            Message::Free => Kind::Free,
+            Message::Renew { .. } => Kind::Renew,
+            Message::Release { .. } => Kind::Release,
+            Message::Write { .. } => Kind::Write,
+            Message::Stored { .. } => Kind::Stored,
+            Message::Refused { .. } => Kind::Refused,
+        };
+        kind as u8
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -7,6 +7,7 @@ use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
@@ -27,46 +28,50 @@ use crate::replicated_log::view::logs::{self, Row};
 
 const BALLOT: &StaticText = &StaticText::new("ballot", "编号");
 
-/// The kinds of messages between servers. Before them come those that clients send and get.
-const KINDS: [MessageKind; 8] = [
-    MessageKind::of_term("Prepare", BALLOT, Glyph::Square)
-        .saying("I want to lead with this ballot", "我想用这个编号领导"),
-    MessageKind::of_term("Promise", BALLOT, Glyph::Square).saying(
-        "I take part in no lower ballot, and these are my votes",
-        "我不再参与编号更低的提案，这是我投过的票",
-    ),
-    MessageKind::of_term("Accept", BALLOT, Glyph::Square)
-        .saying("Please accept this value in this slot", "请在这个槽位接受这个值"),
-    MessageKind::of_term("Accepted", BALLOT, Glyph::Diamond)
-        .saying("I have accepted it", "我已接受"),
-    MessageKind::of_term("Reject", BALLOT, Glyph::Diamond)
-        .saying("I have promised a higher ballot", "我已承诺更高的编号"),
-    MessageKind::of_term("Alive", BALLOT, Glyph::Ring)
-        .saying("The leader is there, and so much is chosen", "领导者还在，并已选定到此处")
-        .background(),
-    MessageKind::new("Fetch", Hue::Ink, Glyph::Ring)
-        .saying("What is chosen behind this slot?", "这个槽位之后选定了什么？"),
-    MessageKind::new("Learned", Hue::Ink, Glyph::Square)
-        .saying("These values are chosen", "这些值已选定"),
-];
+message_kinds! {
+    /// The kinds of messages between servers.
+    enum Kind {
+        Prepare = MessageKind::of_term("Prepare", BALLOT, Glyph::Square)
+            .saying("I want to lead with this ballot", "我想用这个编号领导"),
+        Promise = MessageKind::of_term("Promise", BALLOT, Glyph::Square)
+            .saying(
+                "I take part in no lower ballot, and these are my votes",
+                "我不再参与编号更低的提案，这是我投过的票",
+            ),
+        Accept = MessageKind::of_term("Accept", BALLOT, Glyph::Square)
+            .saying("Please accept this value in this slot", "请在这个槽位接受这个值"),
+        Accepted = MessageKind::of_term("Accepted", BALLOT, Glyph::Diamond)
+            .saying("I have accepted it", "我已接受"),
+        Reject = MessageKind::of_term("Reject", BALLOT, Glyph::Diamond)
+            .saying("I have promised a higher ballot", "我已承诺更高的编号"),
+        Alive = MessageKind::of_term("Alive", BALLOT, Glyph::Ring)
+            .saying("The leader is there, and so much is chosen", "领导者还在，并已选定到此处")
+            .background(),
+        Fetch = MessageKind::new("Fetch", Hue::Ink, Glyph::Ring)
+            .saying("What is chosen behind this slot?", "这个槽位之后选定了什么？"),
+        Learned = MessageKind::new("Learned", Hue::Ink, Glyph::Square)
+            .saying("These values are chosen", "这些值已选定"),
+    }
+}
 
 impl ProtocolView for MultiPaxos {
     fn cluster(&self) -> ClusterInfo {
-        shared::cluster(self, shared::KINDS.into_iter().chain(KINDS).collect(), &words::WORDS)
+        shared::cluster(self, shared::all_kinds(&Kind::ALL), &words::WORDS)
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Client(message) => shared::kind(message),
-            Message::Prepare { .. } => 4,
-            Message::Promise { .. } => 5,
-            Message::Accept { .. } => 6,
-            Message::Accepted { .. } => 7,
-            Message::Reject { .. } => 8,
-            Message::Alive { .. } => 9,
-            Message::Fetch { .. } => 10,
-            Message::Learned { .. } => 11,
-        }
+        let kind = match message {
+            Message::Client(message) => return shared::kind(message),
+            Message::Prepare { .. } => Kind::Prepare,
+            Message::Promise { .. } => Kind::Promise,
+            Message::Accept { .. } => Kind::Accept,
+            Message::Accepted { .. } => Kind::Accepted,
+            Message::Reject { .. } => Kind::Reject,
+            Message::Alive { .. } => Kind::Alive,
+            Message::Fetch { .. } => Kind::Fetch,
+            Message::Learned { .. } => Kind::Learned,
+        };
+        shared::server_kind(kind as u8)
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {

@@ -6,6 +6,7 @@ pub mod requests;
 pub mod text;
 
 use splitbrain_presentation::history::{Edn, Operation};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     Unit,
@@ -22,38 +23,40 @@ use crate::paxos::{
     best_reach,
 };
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 8] = [
-    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
-        .saying("Asks acceptors to promise this round", "请求接受者承诺这一轮"),
-    MessageKind::new("Promise", Hue::Sky, Glyph::Ring).saying(
-        "Refuses earlier rounds from now on, and tells what was accepted",
-        "从此拒绝更早的轮次，并告知已接受的值",
-    ),
-    MessageKind::new("Accept", Hue::Pink, Glyph::Square)
-        .saying("Asks acceptors to accept this value", "请求接受者接受这个值"),
-    MessageKind::new("Accepted", Hue::Green, Glyph::Diamond)
-        .saying("Has accepted the value", "已接受这个值"),
-    MessageKind::new("Reject", Hue::Orange, Glyph::Triangle)
-        .saying("Has promised a later round", "已承诺更晚的轮次"),
-    MessageKind::new("Learned", Hue::Ink, Glyph::Disc)
-        .saying("Tells which value is chosen", "告知选定的值"),
-    MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
-        .background()
-        .saying("Shows that the leading proposer is up", "表明主提议者在线"),
-    MessageKind::new("Forward", Hue::Ink, Glyph::Square)
-        .saying("Hands a request on to the leading proposer", "把请求转给主提议者"),
-];
+message_kinds! {
+    enum Kind {
+        Prepare = MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+            .saying("Asks acceptors to promise this round", "请求接受者承诺这一轮"),
+        Promise = MessageKind::new("Promise", Hue::Sky, Glyph::Ring)
+            .saying(
+                "Refuses earlier rounds from now on, and tells what was accepted",
+                "从此拒绝更早的轮次，并告知已接受的值",
+            ),
+        Accept = MessageKind::new("Accept", Hue::Pink, Glyph::Square)
+            .saying("Asks acceptors to accept this value", "请求接受者接受这个值"),
+        Accepted = MessageKind::new("Accepted", Hue::Green, Glyph::Diamond)
+            .saying("Has accepted the value", "已接受这个值"),
+        Reject = MessageKind::new("Reject", Hue::Orange, Glyph::Triangle)
+            .saying("Has promised a later round", "已承诺更晚的轮次"),
+        Learned = MessageKind::new("Learned", Hue::Ink, Glyph::Disc)
+            .saying("Tells which value is chosen", "告知选定的值"),
+        Alive = MessageKind::new("Alive", Hue::Ink, Glyph::Ring)
+            .background()
+            .saying("Shows that the leading proposer is up", "表明主提议者在线"),
+        Forward = MessageKind::new("Forward", Hue::Ink, Glyph::Square)
+            .saying("Hands a request on to the leading proposer", "把请求转给主提议者"),
+    }
+}
 
 impl ProtocolView for Paxos {
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
-        // Messages of the distinguished-proposer option only where it is on.
-        let kinds = if self.distinguished { KINDS.len() } else { KINDS.len() - 2 };
+        // The kinds from `Alive` on exist only with a distinguished proposer.
+        let kinds = if self.distinguished { Kind::ALL.len() } else { Kind::Alive as usize };
         ClusterInfo {
             nodes: ids.map(|id| self.cast_node(id)).collect(),
             links: self.talking_pairs(),
-            message_kinds: KINDS[..kinds].to_vec(),
+            message_kinds: Kind::ALL[..kinds].to_vec(),
             params: param_texts(Paxos::PARAMS, words::param),
             properties: words::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -66,16 +69,17 @@ impl ProtocolView for Paxos {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Prepare(_) => 0,
-            Message::Promise(..) => 1,
-            Message::Accept(_) => 2,
-            Message::Accepted(_) => 3,
-            Message::Reject { .. } => 4,
-            Message::Learned(_) => 5,
-            Message::Alive => 6,
-            Message::Forward(_) => 7,
-        }
+        let kind = match message {
+            Message::Prepare(_) => Kind::Prepare,
+            Message::Promise(..) => Kind::Promise,
+            Message::Accept(_) => Kind::Accept,
+            Message::Accepted(_) => Kind::Accepted,
+            Message::Reject { .. } => Kind::Reject,
+            Message::Learned(_) => Kind::Learned,
+            Message::Alive => Kind::Alive,
+            Message::Forward(_) => Kind::Forward,
+        };
+        kind as u8
     }
 
     fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

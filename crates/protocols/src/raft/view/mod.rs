@@ -11,6 +11,7 @@ use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, LocalizedText, MessageKind, NodeBadge, Outline,
 };
@@ -30,71 +31,68 @@ use crate::replicated_log::view as shared;
 
 const TERM: &StaticText = &StaticText::new("term", "任期");
 
-/// The kinds of messages between servers. Before them come those that clients send and get.
-const KINDS: [MessageKind; 10] = [
-    MessageKind::of_term("PreVote", TERM, Glyph::Ring)
-        .saying("Would you vote for me?", "你会投票给我吗？"),
-    MessageKind::of_term("Would vote", TERM, Glyph::Ring)
-        .saying("Yes or no. Nothing is promised", "会或不会，不作任何承诺"),
-    MessageKind::of_term("RequestVote", TERM, Glyph::Square)
-        .saying("A candidate wants to lead a new term", "候选人希望领导新的任期"),
-    MessageKind::of_term("Vote", TERM, Glyph::Square)
-        .saying("Yes or no. A server says yes once a term", "同意或拒绝；每个任期只同意一次"),
-    MessageKind::of_term("AppendEntries", TERM, Glyph::Square)
-        .saying("New entries for a follower’s log", "给跟随者日志的新条目"),
-    MessageKind::of_term("Heartbeat", TERM, Glyph::Ring)
-        .saying(
-            "AppendEntries without entries: the leader is there",
-            "不带条目的 AppendEntries：领导者还在",
-        )
-        .background(),
-    MessageKind::of_term("Appended", TERM, Glyph::Diamond)
-        .saying(
-            "The follower’s log agrees with the leader’s so far",
-            "跟随者的日志到此处与领导者一致",
-        )
-        .background(),
-    MessageKind::of_term("Refused", TERM, Glyph::Diamond)
-        .saying("The term is over, or the entry before is missing", "任期已结束，或缺少前一个条目"),
-    MessageKind::of_term("InstallSnapshot", TERM, Glyph::Diamond).saying(
-        "The leader’s state, for a follower that lacks entries long compacted",
-        "领导者的状态；跟随者缺少的条目早已被压缩",
-    ),
-    MessageKind::of_term("TimeoutNow", TERM, Glyph::Diamond)
-        .saying("The leader wants you to lead", "领导者希望由你来领导"),
-];
+message_kinds! {
+    /// The kinds of messages between servers.
+    enum Kind {
+        PreVote = MessageKind::of_term("PreVote", TERM, Glyph::Ring)
+            .saying("Would you vote for me?", "你会投票给我吗？"),
+        WouldVote = MessageKind::of_term("Would vote", TERM, Glyph::Ring)
+            .saying("Yes or no. Nothing is promised", "会或不会，不作任何承诺"),
+        RequestVote = MessageKind::of_term("RequestVote", TERM, Glyph::Square)
+            .saying("A candidate wants to lead a new term", "候选人希望领导新的任期"),
+        Vote = MessageKind::of_term("Vote", TERM, Glyph::Square)
+            .saying("Yes or no. A server says yes once a term", "同意或拒绝；每个任期只同意一次"),
+        AppendEntries = MessageKind::of_term("AppendEntries", TERM, Glyph::Square)
+            .saying("New entries for a follower’s log", "给跟随者日志的新条目"),
+        Heartbeat = MessageKind::of_term("Heartbeat", TERM, Glyph::Ring)
+            .saying(
+                "AppendEntries without entries: the leader is there",
+                "不带条目的 AppendEntries：领导者还在",
+            )
+            .background(),
+        Appended = MessageKind::of_term("Appended", TERM, Glyph::Diamond)
+            .saying(
+                "The follower’s log agrees with the leader’s so far",
+                "跟随者的日志到此处与领导者一致",
+            )
+            .background(),
+        Refused = MessageKind::of_term("Refused", TERM, Glyph::Diamond)
+            .saying(
+                "The term is over, or the entry before is missing",
+                "任期已结束，或缺少前一个条目",
+            ),
+        InstallSnapshot = MessageKind::of_term("InstallSnapshot", TERM, Glyph::Diamond)
+            .saying(
+                "The leader’s state, for a follower that lacks entries long compacted",
+                "领导者的状态；跟随者缺少的条目早已被压缩",
+            ),
+        TimeoutNow = MessageKind::of_term("TimeoutNow", TERM, Glyph::Diamond)
+            .saying("The leader wants you to lead", "领导者希望由你来领导"),
+    }
+}
 
 impl ProtocolView for Raft {
     fn cluster(&self) -> ClusterInfo {
-        let kinds = shared::KINDS.into_iter().chain(KINDS).collect();
+        let kinds = shared::all_kinds(&Kind::ALL);
         let cluster = shared::cluster(self, kinds, &words::WORDS);
         ClusterInfo { requests: requests::forms(self), ..cluster }
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Client(message) => shared::kind(message),
-            Message::RequestVote { campaign: Campaign::PreVote, .. } => 4,
-            Message::RequestVote { .. } => 6,
-            Message::Vote { is_pre_vote, .. } => {
-                if *is_pre_vote {
-                    5
-                } else {
-                    7
-                }
-            }
-            Message::AppendEntries(append) => {
-                if append.entries.is_empty() {
-                    9
-                } else {
-                    8
-                }
-            }
-            Message::Appended { result: AppendResult::Matches(_), .. } => 10,
-            Message::Appended { result: AppendResult::Refused { .. }, .. } => 11,
-            Message::InstallSnapshot { .. } => 12,
-            Message::TimeoutNow { .. } => 13,
-        }
+        let kind = match message {
+            Message::Client(message) => return shared::kind(message),
+            Message::RequestVote { campaign: Campaign::PreVote, .. } => Kind::PreVote,
+            Message::RequestVote { .. } => Kind::RequestVote,
+            Message::Vote { is_pre_vote: true, .. } => Kind::WouldVote,
+            Message::Vote { .. } => Kind::Vote,
+            Message::AppendEntries(append) if append.entries.is_empty() => Kind::Heartbeat,
+            Message::AppendEntries(_) => Kind::AppendEntries,
+            Message::Appended { result: AppendResult::Matches(_), .. } => Kind::Appended,
+            Message::Appended { result: AppendResult::Refused { .. }, .. } => Kind::Refused,
+            Message::InstallSnapshot { .. } => Kind::InstallSnapshot,
+            Message::TimeoutNow { .. } => Kind::TimeoutNow,
+        };
+        shared::server_kind(kind as u8)
     }
 
     fn look(&self, me: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {

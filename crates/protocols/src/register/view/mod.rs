@@ -7,6 +7,7 @@ use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
@@ -22,21 +23,25 @@ use crate::register::{
 use crate::register_clients::view::{self as clients, value_zh};
 use crate::register_clients::{key_name, value_text};
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 4] = [
-    MessageKind::new("Query", Hue::Ink, Glyph::Disc)
-        .called("询问")
-        .saying("Asks a replica for its copy", "向副本询问它的值"),
-    MessageKind::new("Value", Hue::Sky, Glyph::Ring)
-        .called("现有")
-        .saying("The replica’s copy, with its tag", "副本的值及其标签"),
-    MessageKind::new("Store", Hue::Pink, Glyph::Square)
-        .called("请保存")
-        .saying("Asks a replica to store this value", "请副本保存这个值"),
-    MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
-        .called("已保存")
-        .saying("The replica has it, or something newer, on disk", "副本已把它或更新的值写入磁盘"),
-];
+message_kinds! {
+    enum Kind {
+        Query = MessageKind::new("Query", Hue::Ink, Glyph::Disc)
+            .called("询问")
+            .saying("Asks a replica for its copy", "向副本询问它的值"),
+        Value = MessageKind::new("Value", Hue::Sky, Glyph::Ring)
+            .called("现有")
+            .saying("The replica’s copy, with its tag", "副本的值及其标签"),
+        Store = MessageKind::new("Store", Hue::Pink, Glyph::Square)
+            .called("请保存")
+            .saying("Asks a replica to store this value", "请副本保存这个值"),
+        Stored = MessageKind::new("Stored", Hue::Green, Glyph::Diamond)
+            .called("已保存")
+            .saying(
+                "The replica has it, or something newer, on disk",
+                "副本已把它或更新的值写入磁盘",
+            ),
+    }
+}
 
 impl ProtocolView for QuorumRegister {
     fn cluster(&self) -> ClusterInfo {
@@ -47,7 +52,7 @@ impl ProtocolView for QuorumRegister {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links: links.collect(),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(QuorumRegister::PARAMS, words::param),
             properties: clients::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -60,12 +65,13 @@ impl ProtocolView for QuorumRegister {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message.content {
-            Content::Query => 0,
-            Content::Value(_) => 1,
-            Content::Store(_) => 2,
-            Content::Stored => 3,
-        }
+        let kind = match message.content {
+            Content::Query => Kind::Query,
+            Content::Value(_) => Kind::Value,
+            Content::Store(_) => Kind::Store,
+            Content::Stored => Kind::Stored,
+        };
+        kind as u8
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {

@@ -10,6 +10,7 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::logs::{LogMessage, Origin, term_class};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     PropertyText, Unit,
@@ -39,26 +40,45 @@ pub struct Words {
     pub state_labels: &'static [StaticText],
 }
 
+message_kinds! {
+    pub(crate) enum ClientKind {
+        Write = MessageKind::new("Write", Hue::Ink, Glyph::Square)
+            .saying("A client wants to write a value", "客户端要写入一个值"),
+        Read = MessageKind::new("Read", Hue::Ink, Glyph::Disc)
+            .saying("A client wants to read a value", "客户端要读取一个值"),
+        Answer = MessageKind::new("Answer", Hue::Ink, Glyph::Ring)
+            .saying("What was found, or what is written now", "读到的值，或已写入的值"),
+        NotLeader = MessageKind::new("NotLeader", Hue::Ink, Glyph::Ring)
+            .saying(
+                "Ask another server, the leader if it is known",
+                "请询问别的服务器；若知道领导者就告知",
+            ),
+    }
+}
+
 /// The kinds of [`ClientMessage`], in the order of [`kind`].
-pub const KINDS: [MessageKind; 4] = [
-    MessageKind::new("Write", Hue::Ink, Glyph::Square)
-        .saying("A client wants to write a value", "客户端要写入一个值"),
-    MessageKind::new("Read", Hue::Ink, Glyph::Disc)
-        .saying("A client wants to read a value", "客户端要读取一个值"),
-    MessageKind::new("Answer", Hue::Ink, Glyph::Ring)
-        .saying("What was found, or what is written now", "读到的值，或已写入的值"),
-    MessageKind::new("NotLeader", Hue::Ink, Glyph::Ring).saying(
-        "Ask another server, the leader if it is known",
-        "请询问别的服务器；若知道领导者就告知",
-    ),
-];
+pub const KINDS: [MessageKind; 4] = ClientKind::ALL;
 
 pub fn kind(message: &ClientMessage) -> u8 {
-    match message {
-        ClientMessage::Ask { access, .. } => u8::from(matches!(access.action, Action::Read(_))),
-        ClientMessage::Answer { .. } => 2,
-        ClientMessage::NotLeader { .. } => 3,
-    }
+    let kind = match message {
+        ClientMessage::Ask { access, .. } if matches!(access.action, Action::Read(_)) => {
+            ClientKind::Read
+        }
+        ClientMessage::Ask { .. } => ClientKind::Write,
+        ClientMessage::Answer { .. } => ClientKind::Answer,
+        ClientMessage::NotLeader { .. } => ClientKind::NotLeader,
+    };
+    kind as u8
+}
+
+/// A protocol's whole table: the kinds of clients' messages, then those between servers.
+pub(crate) fn all_kinds(between_servers: &[MessageKind]) -> Vec<MessageKind> {
+    [&KINDS, between_servers].concat()
+}
+
+/// The index in [`all_kinds`] of the kind that has `index` among those between servers.
+pub(crate) fn server_kind(index: u8) -> u8 {
+    KINDS.len() as u8 + index
 }
 
 pub fn log_message(protocol: &impl ReplicatedLog, message: &ClientMessage) -> LogMessage {

@@ -7,6 +7,7 @@ use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::manner::Manner;
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
@@ -27,57 +28,67 @@ use crate::viewstamped::{
 
 const VIEW: &StaticText = &StaticText::new("view", "视图");
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 14] = [
-    shared::KINDS[0],
-    shared::KINDS[1],
-    shared::KINDS[2],
-    MessageKind::new("NotPrimary", Hue::Ink, Glyph::Ring).saying(
-        "Ask another replica, the primary if it is known",
-        "请询问别的副本；若知道主节点就告知",
-    ),
-    MessageKind::of_term("Prepare", VIEW, Glyph::Square)
-        .saying("An operation for the backups, with its op-number", "给备份的操作及其编号"),
-    MessageKind::of_term("PrepareOk", VIEW, Glyph::Diamond)
-        .saying("The backup has this operation and all before", "备份已有这个操作及之前的所有操作"),
-    MessageKind::of_term("Commit", VIEW, Glyph::Ring)
-        .saying("The primary is there, and has committed so far", "主节点还在，并已提交到此处")
-        .background(),
-    MessageKind::of_term("StartViewChange", VIEW, Glyph::Ring)
-        .saying("Let us have another primary", "换一个主节点吧"),
-    MessageKind::of_term("DoViewChange", VIEW, Glyph::Square)
-        .saying("A replica’s log, for the new primary to choose", "副本的日志，供新的主节点挑选"),
-    MessageKind::of_term("StartView", VIEW, Glyph::Square)
-        .saying("The new view begins, with this log", "新视图开始，日志以此为准"),
-    MessageKind::of_term("GetState", VIEW, Glyph::Ring)
-        .saying("I lack what comes after this", "我缺少此后的操作"),
-    MessageKind::of_term("NewState", VIEW, Glyph::Square)
-        .saying("The operations that were missing", "所缺少的操作"),
-    MessageKind::new("Recovery", Hue::Ink, Glyph::Ring)
-        .saying("I have lost my memory", "我失去了记忆"),
-    MessageKind::of_term("RecoveryResponse", VIEW, Glyph::Square)
-        .saying("The view, and from the primary also the log", "当前视图；主节点还附上日志"),
-];
+message_kinds! {
+    /// The kinds of messages between replicas.
+    enum Kind {
+        Prepare = MessageKind::of_term("Prepare", VIEW, Glyph::Square)
+            .saying("An operation for the backups, with its op-number", "给备份的操作及其编号"),
+        PrepareOk = MessageKind::of_term("PrepareOk", VIEW, Glyph::Diamond)
+            .saying(
+                "The backup has this operation and all before",
+                "备份已有这个操作及之前的所有操作",
+            ),
+        Commit = MessageKind::of_term("Commit", VIEW, Glyph::Ring)
+            .saying("The primary is there, and has committed so far", "主节点还在，并已提交到此处")
+            .background(),
+        StartViewChange = MessageKind::of_term("StartViewChange", VIEW, Glyph::Ring)
+            .saying("Let us have another primary", "换一个主节点吧"),
+        DoViewChange = MessageKind::of_term("DoViewChange", VIEW, Glyph::Square)
+            .saying(
+                "A replica’s log, for the new primary to choose",
+                "副本的日志，供新的主节点挑选",
+            ),
+        StartView = MessageKind::of_term("StartView", VIEW, Glyph::Square)
+            .saying("The new view begins, with this log", "新视图开始，日志以此为准"),
+        GetState = MessageKind::of_term("GetState", VIEW, Glyph::Ring)
+            .saying("I lack what comes after this", "我缺少此后的操作"),
+        NewState = MessageKind::of_term("NewState", VIEW, Glyph::Square)
+            .saying("The operations that were missing", "所缺少的操作"),
+        Recovery = MessageKind::new("Recovery", Hue::Ink, Glyph::Ring)
+            .saying("I have lost my memory", "我失去了记忆"),
+        RecoveryResponse = MessageKind::of_term("RecoveryResponse", VIEW, Glyph::Square)
+            .saying("The view, and from the primary also the log", "当前视图；主节点还附上日志"),
+    }
+}
+
+/// `NotLeader` in the terms of this protocol.
+const NOT_PRIMARY: MessageKind = MessageKind::new("NotPrimary", Hue::Ink, Glyph::Ring).saying(
+    "Ask another replica, the primary if it is known",
+    "请询问别的副本；若知道主节点就告知",
+);
 
 impl ProtocolView for Viewstamped {
     fn cluster(&self) -> ClusterInfo {
-        shared::cluster(self, KINDS.to_vec(), &words::WORDS)
+        let mut kinds = shared::all_kinds(&Kind::ALL);
+        kinds[shared::ClientKind::NotLeader as usize] = NOT_PRIMARY;
+        shared::cluster(self, kinds, &words::WORDS)
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Client(message) => shared::kind(message),
-            Message::Prepare { .. } => 4,
-            Message::PrepareOk { .. } => 5,
-            Message::Commit { .. } => 6,
-            Message::StartViewChange { .. } => 7,
-            Message::DoViewChange { .. } => 8,
-            Message::StartView { .. } => 9,
-            Message::GetState { .. } => 10,
-            Message::NewState { .. } => 11,
-            Message::Recovery { .. } => 12,
-            Message::RecoveryResponse { .. } => 13,
-        }
+        let kind = match message {
+            Message::Client(message) => return shared::kind(message),
+            Message::Prepare { .. } => Kind::Prepare,
+            Message::PrepareOk { .. } => Kind::PrepareOk,
+            Message::Commit { .. } => Kind::Commit,
+            Message::StartViewChange { .. } => Kind::StartViewChange,
+            Message::DoViewChange { .. } => Kind::DoViewChange,
+            Message::StartView { .. } => Kind::StartView,
+            Message::GetState { .. } => Kind::GetState,
+            Message::NewState { .. } => Kind::NewState,
+            Message::Recovery { .. } => Kind::Recovery,
+            Message::RecoveryResponse { .. } => Kind::RecoveryResponse,
+        };
+        shared::server_kind(kind as u8)
     }
 
     fn look(&self, _: NodeId, state: Option<&State>, _: &Record) -> NodeAppearance {

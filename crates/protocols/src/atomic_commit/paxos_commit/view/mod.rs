@@ -5,6 +5,7 @@ pub mod text;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
     Unit,
@@ -17,7 +18,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::atomic_commit::paxos_commit::acceptor::{Acceptor, FIRST, Leadership};
 use crate::atomic_commit::paxos_commit::view::text as words;
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, Proposal, State, blocked};
-use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::log::{self, Log};
 use crate::atomic_commit::shared::transaction::Id;
 use crate::atomic_commit::shared::view as bank;
 use crate::atomic_commit::shared::view::client_history as clients;
@@ -25,33 +26,35 @@ use crate::atomic_commit::shared::view::requests;
 use crate::atomic_commit::shared::view::text as shared;
 use crate::atomic_commit::shared::{Ballot, CommitProtocol, Finding, Note, Outcome, Vote};
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 11] = [
-    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
-        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
-    MessageKind::new("Prepared", Hue::Green, Glyph::Ring)
-        .saying("Can commit, said to the acceptors", "可以提交，告知接受者"),
-    MessageKind::new("Aborted", Hue::Orange, Glyph::Triangle)
-        .saying("Can't commit, said to the acceptors", "不能提交，告知接受者"),
-    MessageKind::new("Accepted", Hue::Sky, Glyph::Ring)
-        .saying("Has accepted the votes", "已接受投票"),
-    MessageKind::new("Commit", Hue::Green, Glyph::Square)
-        .saying("The decision: carry the transaction out", "决定：执行事务"),
-    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
-        .saying("The decision: drop the transaction", "决定：放弃事务"),
-    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
-        .saying("Asks what was decided", "询问作出的决定"),
-    MessageKind::new("NewBallot", Hue::Blue, Glyph::Diamond)
-        .saying("Asks acceptors to promise this ballot", "请求接受者承诺这个编号"),
-    MessageKind::new("Promise", Hue::Sky, Glyph::Diamond).saying(
-        "Refuses earlier ballots, and tells what was accepted",
-        "拒绝更早的编号，并告知已接受的投票",
-    ),
-    MessageKind::new("Accept", Hue::Pink, Glyph::Disc)
-        .saying("Asks acceptors to accept these votes", "请求接受者接受这些投票"),
-    MessageKind::new("Reject", Hue::Orange, Glyph::Diamond)
-        .saying("Has promised a later ballot", "已承诺更晚的编号"),
-];
+message_kinds! {
+    enum Kind {
+        Prepare = MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+            .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+        Prepared = MessageKind::new("Prepared", Hue::Green, Glyph::Ring)
+            .saying("Can commit, said to the acceptors", "可以提交，告知接受者"),
+        Aborted = MessageKind::new("Aborted", Hue::Orange, Glyph::Triangle)
+            .saying("Can't commit, said to the acceptors", "不能提交，告知接受者"),
+        Accepted = MessageKind::new("Accepted", Hue::Sky, Glyph::Ring)
+            .saying("Has accepted the votes", "已接受投票"),
+        Commit = MessageKind::new("Commit", Hue::Green, Glyph::Square)
+            .saying("The decision: carry the transaction out", "决定：执行事务"),
+        Abort = MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+            .saying("The decision: drop the transaction", "决定：放弃事务"),
+        Inquire = MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+            .saying("Asks what was decided", "询问作出的决定"),
+        NewBallot = MessageKind::new("NewBallot", Hue::Blue, Glyph::Diamond)
+            .saying("Asks acceptors to promise this ballot", "请求接受者承诺这个编号"),
+        Promise = MessageKind::new("Promise", Hue::Sky, Glyph::Diamond)
+            .saying(
+                "Refuses earlier ballots, and tells what was accepted",
+                "拒绝更早的编号，并告知已接受的投票",
+            ),
+        Accept = MessageKind::new("Accept", Hue::Pink, Glyph::Disc)
+            .saying("Asks acceptors to accept these votes", "请求接受者接受这些投票"),
+        Reject = MessageKind::new("Reject", Hue::Orange, Glyph::Diamond)
+            .saying("Has promised a later ballot", "已承诺更晚的编号"),
+    }
+}
 
 impl ProtocolView for PaxosCommit {
     fn cluster(&self) -> ClusterInfo {
@@ -59,7 +62,7 @@ impl ProtocolView for PaxosCommit {
         ClusterInfo {
             nodes: ids.map(|id| cast_node(self, id)).collect(),
             links: links(self),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(PaxosCommit::PARAMS, words::param),
             properties: shared::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -72,19 +75,20 @@ impl ProtocolView for PaxosCommit {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Prepare(_) => 0,
-            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => 1,
-            Message::Vote(_, Vote::No) => 2,
-            Message::Accepted(..) => 3,
-            Message::Decision(_, Outcome::Commit) => 4,
-            Message::Decision(_, Outcome::Abort) => 5,
-            Message::Inquire(_) => 6,
-            Message::NewBallot(..) => 7,
-            Message::Promise(..) => 8,
-            Message::Accept(..) => 9,
-            Message::Reject(..) => 10,
-        }
+        let kind = match message {
+            Message::Prepare(_) => Kind::Prepare,
+            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => Kind::Prepared,
+            Message::Vote(_, Vote::No) => Kind::Aborted,
+            Message::Accepted(..) => Kind::Accepted,
+            Message::Decision(_, Outcome::Commit) => Kind::Commit,
+            Message::Decision(_, Outcome::Abort) => Kind::Abort,
+            Message::Inquire(_) => Kind::Inquire,
+            Message::NewBallot(..) => Kind::NewBallot,
+            Message::Promise(..) => Kind::Promise,
+            Message::Accept(..) => Kind::Accept,
+            Message::Reject(..) => Kind::Reject,
+        };
+        kind as u8
     }
 
     fn message_label(&self, message: &Message) -> String {
@@ -222,7 +226,7 @@ fn acceptor_look(acceptor: &Acceptor) -> NodeAppearance {
 
 fn look_down(disk: &Log) -> NodeAppearance {
     let accepted = disk.records.iter().rev().find_map(|record| match record.kind {
-        Kind::Accepted(proposal) => Some((record.transaction.id, proposal)),
+        log::Kind::Accepted(proposal) => Some((record.transaction.id, proposal)),
         _ => None,
     });
     NodeAppearance {

@@ -5,6 +5,7 @@ pub mod text;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
@@ -24,29 +25,32 @@ use crate::atomic_commit::three_phase::participant::{Participant, TerminationSta
 use crate::atomic_commit::three_phase::view::text as words;
 use crate::atomic_commit::three_phase::{Message, State, ThreePhase, blocked};
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 12] = [
-    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
-        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
-    MessageKind::new("Yes", Hue::Green, Glyph::Ring)
-        .saying("Can commit, and waits", "可以提交，等待"),
-    MessageKind::new("No", Hue::Orange, Glyph::Triangle)
-        .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
-    MessageKind::new("Precommit", Hue::Sky, Glyph::Disc)
-        .saying("All have said yes: get ready to commit", "全部赞成：准备提交"),
-    MessageKind::new("Retreat", Hue::Orange, Glyph::Disc).saying("Get ready to abort", "准备中止"),
-    MessageKind::new("Ack", Hue::Ink, Glyph::Ring).saying("Is ready", "已就绪"),
-    MessageKind::new("Commit", Hue::Green, Glyph::Square)
-        .saying("The decision: carry the transaction out", "决定：执行事务"),
-    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
-        .saying("The decision: drop the transaction", "决定：放弃事务"),
-    MessageKind::new("Poll", Hue::Pink, Glyph::Disc).saying("Asks who is up", "询问谁在线"),
-    MessageKind::new("Here", Hue::Pink, Glyph::Ring).saying("Is up", "在线"),
-    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
-        .saying("Asks what was decided", "询问作出的决定"),
-    MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
-        .saying("Was down itself, and doesn't know the decision", "自己也曾崩溃，不知道决定"),
-];
+message_kinds! {
+    enum Kind {
+        Prepare = MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+            .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+        Yes = MessageKind::new("Yes", Hue::Green, Glyph::Ring)
+            .saying("Can commit, and waits", "可以提交，等待"),
+        No = MessageKind::new("No", Hue::Orange, Glyph::Triangle)
+            .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
+        Precommit = MessageKind::new("Precommit", Hue::Sky, Glyph::Disc)
+            .saying("All have said yes: get ready to commit", "全部赞成：准备提交"),
+        Retreat = MessageKind::new("Retreat", Hue::Orange, Glyph::Disc)
+            .saying("Get ready to abort", "准备中止"),
+        Ack = MessageKind::new("Ack", Hue::Ink, Glyph::Ring).saying("Is ready", "已就绪"),
+        Commit = MessageKind::new("Commit", Hue::Green, Glyph::Square)
+            .saying("The decision: carry the transaction out", "决定：执行事务"),
+        Abort = MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+            .saying("The decision: drop the transaction", "决定：放弃事务"),
+        Poll = MessageKind::new("Poll", Hue::Pink, Glyph::Disc)
+            .saying("Asks who is up", "询问谁在线"),
+        Here = MessageKind::new("Here", Hue::Pink, Glyph::Ring).saying("Is up", "在线"),
+        Inquire = MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+            .saying("Asks what was decided", "询问作出的决定"),
+        Unsure = MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
+            .saying("Was down itself, and doesn't know the decision", "自己也曾崩溃，不知道决定"),
+    }
+}
 
 impl ProtocolView for ThreePhase {
     fn cluster(&self) -> ClusterInfo {
@@ -54,7 +58,7 @@ impl ProtocolView for ThreePhase {
         ClusterInfo {
             nodes: ids.map(|id| bank::cast_node(self.roles, id)).collect(),
             links: bank::all_pairs(self.roles),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(ThreePhase::PARAMS, words::param),
             properties: shared::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -67,20 +71,21 @@ impl ProtocolView for ThreePhase {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Prepare(_) => 0,
-            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => 1,
-            Message::Vote(_, Vote::No) => 2,
-            Message::Precommit(_) => 3,
-            Message::Retreat(_) => 4,
-            Message::Ack(_) => 5,
-            Message::Decision(_, Outcome::Commit) => 6,
-            Message::Decision(_, Outcome::Abort) => 7,
-            Message::Poll(_) => 8,
-            Message::Here(_) => 9,
-            Message::Inquire(_) => 10,
-            Message::Unsure(_) => 11,
-        }
+        let kind = match message {
+            Message::Prepare(_) => Kind::Prepare,
+            Message::Vote(_, Vote::Yes | Vote::ReadOnly) => Kind::Yes,
+            Message::Vote(_, Vote::No) => Kind::No,
+            Message::Precommit(_) => Kind::Precommit,
+            Message::Retreat(_) => Kind::Retreat,
+            Message::Ack(_) => Kind::Ack,
+            Message::Decision(_, Outcome::Commit) => Kind::Commit,
+            Message::Decision(_, Outcome::Abort) => Kind::Abort,
+            Message::Poll(_) => Kind::Poll,
+            Message::Here(_) => Kind::Here,
+            Message::Inquire(_) => Kind::Inquire,
+            Message::Unsure(_) => Kind::Unsure,
+        };
+        kind as u8
     }
 
     fn message_label(&self, message: &Message) -> String {

@@ -5,6 +5,7 @@ pub mod text;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
+use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
@@ -24,26 +25,28 @@ use crate::atomic_commit::two_phase::coordinator::{Coordinator, Stage};
 use crate::atomic_commit::two_phase::view::text as words;
 use crate::atomic_commit::two_phase::{Message, State, TwoPhase, blocked};
 
-/// In the order of [`ProtocolView::message_kind`].
-const KINDS: [MessageKind; 9] = [
-    MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
-        .saying("Asks whether the participant can commit", "询问参与者能否提交"),
-    MessageKind::new("Yes", Hue::Green, Glyph::Ring)
-        .saying("Can commit, and waits for the decision", "可以提交，等待决定"),
-    MessageKind::new("No", Hue::Orange, Glyph::Triangle)
-        .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
-    MessageKind::new("ReadOnly", Hue::Sky, Glyph::Ring)
-        .saying("Only reads, so it need not hear the decision", "只读，不需要得知决定"),
-    MessageKind::new("Commit", Hue::Green, Glyph::Square)
-        .saying("The decision: carry the transaction out", "决定：执行事务"),
-    MessageKind::new("Abort", Hue::Orange, Glyph::Square)
-        .saying("The decision: drop the transaction", "决定：放弃事务"),
-    MessageKind::new("Ack", Hue::Ink, Glyph::Ring).saying("Has heard the decision", "已得知决定"),
-    MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
-        .saying("Asks what was decided", "询问作出的决定"),
-    MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
-        .saying("Doesn't know the decision either", "也不知道决定"),
-];
+message_kinds! {
+    enum Kind {
+        Prepare = MessageKind::new("Prepare", Hue::Blue, Glyph::Disc)
+            .saying("Asks whether the participant can commit", "询问参与者能否提交"),
+        Yes = MessageKind::new("Yes", Hue::Green, Glyph::Ring)
+            .saying("Can commit, and waits for the decision", "可以提交，等待决定"),
+        No = MessageKind::new("No", Hue::Orange, Glyph::Triangle)
+            .saying("Can't commit, so the transaction aborts", "不能提交，因此事务中止"),
+        ReadOnly = MessageKind::new("ReadOnly", Hue::Sky, Glyph::Ring)
+            .saying("Only reads, so it need not hear the decision", "只读，不需要得知决定"),
+        Commit = MessageKind::new("Commit", Hue::Green, Glyph::Square)
+            .saying("The decision: carry the transaction out", "决定：执行事务"),
+        Abort = MessageKind::new("Abort", Hue::Orange, Glyph::Square)
+            .saying("The decision: drop the transaction", "决定：放弃事务"),
+        Ack = MessageKind::new("Ack", Hue::Ink, Glyph::Ring)
+            .saying("Has heard the decision", "已得知决定"),
+        Inquire = MessageKind::new("Inquire", Hue::Pink, Glyph::Diamond)
+            .saying("Asks what was decided", "询问作出的决定"),
+        Unsure = MessageKind::new("Unsure", Hue::Ink, Glyph::Triangle)
+            .saying("Doesn't know the decision either", "也不知道决定"),
+    }
+}
 
 impl ProtocolView for TwoPhase {
     fn cluster(&self) -> ClusterInfo {
@@ -51,7 +54,7 @@ impl ProtocolView for TwoPhase {
         ClusterInfo {
             nodes: ids.map(|id| bank::cast_node(self.roles, id)).collect(),
             links: self.talking_pairs(),
-            message_kinds: KINDS.to_vec(),
+            message_kinds: Kind::ALL.to_vec(),
             params: param_texts(TwoPhase::PARAMS, words::param),
             properties: shared::PROPERTIES.to_vec(),
             protocol: words::PROTOCOL,
@@ -64,17 +67,18 @@ impl ProtocolView for TwoPhase {
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
-        match message {
-            Message::Prepare(_) => 0,
-            Message::Vote(_, Vote::Yes) => 1,
-            Message::Vote(_, Vote::No) => 2,
-            Message::Vote(_, Vote::ReadOnly) => 3,
-            Message::Decision(_, Outcome::Commit) => 4,
-            Message::Decision(_, Outcome::Abort) => 5,
-            Message::Ack(_) => 6,
-            Message::Inquire(_) => 7,
-            Message::Unsure(_) => 8,
-        }
+        let kind = match message {
+            Message::Prepare(_) => Kind::Prepare,
+            Message::Vote(_, Vote::Yes) => Kind::Yes,
+            Message::Vote(_, Vote::No) => Kind::No,
+            Message::Vote(_, Vote::ReadOnly) => Kind::ReadOnly,
+            Message::Decision(_, Outcome::Commit) => Kind::Commit,
+            Message::Decision(_, Outcome::Abort) => Kind::Abort,
+            Message::Ack(_) => Kind::Ack,
+            Message::Inquire(_) => Kind::Inquire,
+            Message::Unsure(_) => Kind::Unsure,
+        };
+        kind as u8
     }
 
     fn message_label(&self, message: &Message) -> String {
