@@ -58,7 +58,8 @@ pub use crate::backup::messages::*;
 pub use crate::backup::monitor::Monitor;
 pub use crate::backup::observer::{DURABLE, Finding, ONE_PRIMARY, PREFIX, Seen};
 pub use crate::backup::server::Server;
-use crate::register_clients::{Answer, Request, requests};
+use crate::register_clients::roles::{Role, Roles};
+use crate::register_clients::{Answer, Request};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -126,6 +127,10 @@ const PARAMS: [ParamSpec; 8] = [
 
 /// Clients come first, then the servers, then the monitor.
 impl PrimaryBackup {
+    fn roles(&self) -> Roles {
+        Roles { clients: self.clients, servers: self.servers }
+    }
+
     pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.clients).map(NodeId)
     }
@@ -135,7 +140,7 @@ impl PrimaryBackup {
     }
 
     pub fn monitor(&self) -> NodeId {
-        NodeId(self.clients + self.servers)
+        self.roles().monitor()
     }
 
     pub fn node_of(&self, server: ServerId) -> NodeId {
@@ -210,34 +215,22 @@ impl Protocol for PrimaryBackup {
     }
 
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Request, String> {
-        if node.0 < self.clients {
-            requests::parse(word).map(Request)
-        } else {
-            Err(format!("{} is no client: ask one of those", self.name(node)))
-        }
+        self.roles().parse_request(node, word)
     }
 
     fn nodes(&self) -> u16 {
-        self.clients + self.servers + 1
+        self.roles().count()
     }
 
     fn name(&self, node: NodeId) -> String {
-        if node.0 < self.clients {
-            format!("C{}", node.0 + 1)
-        } else if node == self.monitor() {
-            String::from("M")
-        } else {
-            self.server_of(node).to_string()
-        }
+        self.roles().name(node)
     }
 
     fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<PrimaryBackup>) -> State {
-        if me.0 < self.clients {
-            State::Client(Client::start(self, me, disk, fx))
-        } else if me == self.monitor() {
-            State::Monitor(Monitor::start(self, disk, fx))
-        } else {
-            State::Server(Server::start(self, me, disk, fx))
+        match self.roles().of(me) {
+            Role::Client => State::Client(Client::start(self, me, disk, fx)),
+            Role::Server(_) => State::Server(Server::start(self, me, disk, fx)),
+            Role::Monitor => State::Monitor(Monitor::start(self, disk, fx)),
         }
     }
 

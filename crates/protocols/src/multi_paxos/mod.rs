@@ -97,53 +97,14 @@ impl Protocol for MultiPaxos {
     type Observer = Seen;
     type Finding = Finding;
 
+    replicated_log::delegate_to_node!();
+
     fn stall_timeout_us(&self) -> u64 {
         8 * TIMEOUT_US
     }
 
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Request, String> {
         Request::parse(self, node, word)
-    }
-
-    fn nodes(&self) -> u16 {
-        self.clients + self.servers
-    }
-
-    fn name(&self, node: NodeId) -> String {
-        self.name_of(node)
-    }
-
-    fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<MultiPaxos>) -> State {
-        Node::start(self, me, disk, fx)
-    }
-
-    fn on_message(
-        &self,
-        me: NodeId,
-        state: &mut State,
-        from: NodeId,
-        message: &Message,
-        fx: &mut Effects<MultiPaxos>,
-    ) {
-        state.react(self, me, Stimulus::Message { from, message }, fx);
-    }
-
-    fn on_timer(&self, me: NodeId, state: &mut State, timer: &Timer, fx: &mut Effects<MultiPaxos>) {
-        state.react(self, me, Stimulus::Timer(timer), fx);
-    }
-
-    fn on_request(
-        &self,
-        me: NodeId,
-        state: &mut State,
-        request: &Request,
-        fx: &mut Effects<MultiPaxos>,
-    ) {
-        state.react(self, me, Stimulus::Request(request), fx);
-    }
-
-    fn memory(&self, _: NodeId, state: &State) -> StateRows {
-        state.rows()
     }
 
     fn disk(&self, _: NodeId, disk: &Record) -> StateRows {

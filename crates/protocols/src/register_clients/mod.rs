@@ -3,6 +3,7 @@
 
 pub mod log;
 pub mod requests;
+pub(crate) mod roles;
 pub mod view;
 pub mod workload;
 

@@ -19,6 +19,7 @@ pub use crate::replicated_log::client::Client;
 pub use crate::replicated_log::log::{Log, LogEntry, log_text};
 pub use crate::replicated_log::machine::{Command, Machine};
 pub use crate::replicated_log::messages::{ClientMessage, ClientNote, ServerId};
+pub(crate) use crate::replicated_log::node::delegate_to_node;
 pub use crate::replicated_log::node::{LogServer, Node, Request, Stimulus};
 pub use crate::replicated_log::observer::*;
 

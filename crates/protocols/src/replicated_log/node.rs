@@ -116,6 +116,57 @@ impl<S> Node<S> {
     }
 }
 
+/// The methods of [`Protocol`] that are the same for every [`ReplicatedLog`]: they count and name
+/// the nodes, and pass each event to [`Node`]. A protocol's rules are in its [`LogServer`].
+///
+/// A macro, because the orphan rule forbids a blanket implementation of `Protocol` in this crate.
+/// It uses the names of the calling module, such as `State` and `Message`.
+macro_rules! delegate_to_node {
+    () => {
+        fn nodes(&self) -> u16 {
+            self.clients() + self.servers()
+        }
+
+        fn name(&self, node: NodeId) -> String {
+            self.name_of(node)
+        }
+
+        fn on_start(&self, me: NodeId, disk: &Record, fx: &mut Effects<Self>) -> State {
+            Node::start(self, me, disk, fx)
+        }
+
+        fn on_message(
+            &self,
+            me: NodeId,
+            state: &mut State,
+            from: NodeId,
+            message: &Message,
+            fx: &mut Effects<Self>,
+        ) {
+            state.react(self, me, Stimulus::Message { from, message }, fx);
+        }
+
+        fn on_timer(&self, me: NodeId, state: &mut State, timer: &Timer, fx: &mut Effects<Self>) {
+            state.react(self, me, Stimulus::Timer(timer), fx);
+        }
+
+        fn on_request(
+            &self,
+            me: NodeId,
+            state: &mut State,
+            request: &Request,
+            fx: &mut Effects<Self>,
+        ) {
+            state.react(self, me, Stimulus::Request(request), fx);
+        }
+
+        fn memory(&self, _: NodeId, state: &State) -> StateRows {
+            state.rows()
+        }
+    };
+}
+pub(crate) use delegate_to_node;
+
 impl Request {
     pub fn access(&self) -> Option<Access> {
         match self {

@@ -60,7 +60,8 @@ use crate::atomic_commit::shared::bank::{Bank, BankPolicy, Locking};
 use crate::atomic_commit::shared::log::Log;
 use crate::atomic_commit::shared::transaction::{ACCOUNTS_MAX, Id, Members, PARTICIPANTS_MAX};
 use crate::atomic_commit::shared::{
-    AcceptorIndex, Answer, CommitProtocol, Finding, Note, Observer, Outcome, Roles, Values, Who,
+    self, AcceptorIndex, Answer, CommitProtocol, Finding, Note, Observer, Outcome, Roles, Values,
+    Who,
 };
 use crate::paxos_acceptor::Adopt;
 
@@ -167,6 +168,7 @@ impl CommitProtocol for PaxosCommit {
         self.roles.coordinator_ids().chain(own)
     }
 
+    /// There is no `A1`, because a transaction's coordinator is its first acceptor.
     fn who(&self, node: NodeId) -> Who {
         if !self.is_own_acceptor(node) {
             return self.roles.who(node);
@@ -233,31 +235,12 @@ impl Configured for PaxosCommit {
 impl Protocol for PaxosCommit {
     type Message = Message;
     type Timer = Timer;
-    type Choice = Never;
-    type Request = RequestText;
-    type Response = Answer;
-    type Note = Note;
-    type Durable = Log;
     type State = State;
-    type Observer = Observer;
-    type Finding = Finding;
 
-    /// Above the longest wait between two inquiries or ballots and what may follow it.
-    fn stall_timeout_us(&self) -> u64 {
-        2_000_000
-    }
-
-    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<RequestText, String> {
-        self.roles.parse_request(node, word)
-    }
+    shared::commit_protocol_items!();
 
     fn nodes(&self) -> u16 {
         self.roles.count() + 2 * self.tolerates
-    }
-
-    /// The nodes' names. `A1` is missing, for a transaction's coordinator is its first acceptor.
-    fn name(&self, node: NodeId) -> String {
-        self.who(node).to_string()
     }
 
     fn on_start(&self, me: NodeId, disk: &Log, fx: &mut Effects<PaxosCommit>) -> State {
@@ -314,19 +297,6 @@ impl Protocol for PaxosCommit {
                 participant.bank.facts(self.terms, self.roles.index(me))
             }
         }
-    }
-
-    fn disk(&self, _: NodeId, disk: &Log) -> StateRows {
-        disk.facts()
-    }
-
-    fn observe(
-        &self,
-        seen: &mut Observer,
-        world: &dyn WorldView<PaxosCommit>,
-        found: &mut Vec<Observation<Finding>>,
-    ) {
-        seen.look(self, world, found);
     }
 
     fn goal(&self, _: &Observer, world: &dyn WorldView<PaxosCommit>) -> Goal {

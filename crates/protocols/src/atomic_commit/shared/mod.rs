@@ -49,6 +49,50 @@ pub trait CommitProtocol: Protocol<Note = Note, Durable = Log> {
     fn answer(&self, coordinator: &Self::State, id: Id) -> Option<Outcome>;
 }
 
+/// The items of [`Protocol`] that are the same for every [`CommitProtocol`]: requests, the log and
+/// the observer. Roles and their reactions stay with each protocol.
+///
+/// A macro, because the orphan rule forbids a blanket implementation of `Protocol` in this crate.
+/// It uses the names of the calling module.
+macro_rules! commit_protocol_items {
+    () => {
+        type Choice = Never;
+        type Request = RequestText;
+        type Response = Answer;
+        type Note = Note;
+        type Durable = Log;
+        type Observer = Observer;
+        type Finding = Finding;
+
+        /// Above the longest wait between two inquiries or ballots and what may follow it.
+        fn stall_timeout_us(&self) -> u64 {
+            2_000_000
+        }
+
+        fn parse_request(&self, node: NodeId, word: RequestText) -> Result<RequestText, String> {
+            self.roles().parse_request(node, word)
+        }
+
+        fn name(&self, node: NodeId) -> String {
+            self.who(node).to_string()
+        }
+
+        fn disk(&self, _: NodeId, disk: &Log) -> StateRows {
+            disk.facts()
+        }
+
+        fn observe(
+            &self,
+            seen: &mut Observer,
+            world: &dyn WorldView<Self>,
+            found: &mut Vec<Observation<Finding>>,
+        ) {
+            seen.look(self, world, found);
+        }
+    };
+}
+pub(crate) use commit_protocol_items;
+
 /// How a transaction ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {

@@ -30,6 +30,19 @@ pub enum Timer {
     Doubt(Id),
 }
 
+impl Message {
+    /// The transaction that the message is about.
+    pub fn id(&self) -> Id {
+        match self {
+            Message::Prepare(transaction)
+            | Message::Vote(transaction, _)
+            | Message::Decision(transaction, _)
+            | Message::Inquire(transaction) => transaction.id,
+            Message::Ack(id) | Message::Unsure(id) => *id,
+        }
+    }
+}
+
 impl fmt::Display for Message {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -76,7 +76,7 @@ use crate::atomic_commit::shared::bank::{Bank, BankPolicy, Locking};
 use crate::atomic_commit::shared::log::Log;
 use crate::atomic_commit::shared::transaction::{ACCOUNTS_MAX, Id, PARTICIPANTS_MAX};
 use crate::atomic_commit::shared::{
-    Answer, CommitProtocol, Finding, Note, Observer, Outcome, Roles,
+    self, Answer, CommitProtocol, Finding, Note, Observer, Outcome, Roles,
 };
 use crate::atomic_commit::two_phase::coordinator::{Coordinator, Stage};
 pub use crate::atomic_commit::two_phase::messages::*;
@@ -224,30 +224,12 @@ impl Configured for TwoPhase {
 impl Protocol for TwoPhase {
     type Message = Message;
     type Timer = Timer;
-    type Choice = Never;
-    type Request = RequestText;
-    type Response = Answer;
-    type Note = Note;
-    type Durable = Log;
     type State = State;
-    type Observer = Observer;
-    type Finding = Finding;
 
-    /// Above the longest wait between two inquiries and what may follow it.
-    fn stall_timeout_us(&self) -> u64 {
-        2_000_000
-    }
-
-    fn parse_request(&self, node: NodeId, word: RequestText) -> Result<RequestText, String> {
-        self.roles.parse_request(node, word)
-    }
+    shared::commit_protocol_items!();
 
     fn nodes(&self) -> u16 {
         self.roles.count()
-    }
-
-    fn name(&self, node: NodeId) -> String {
-        self.roles.who(node).to_string()
     }
 
     fn on_start(&self, me: NodeId, disk: &Log, fx: &mut Effects<TwoPhase>) -> State {
@@ -298,19 +280,6 @@ impl Protocol for TwoPhase {
                 participant.bank.facts(self.terms, self.roles.index(me))
             }
         }
-    }
-
-    fn disk(&self, _: NodeId, disk: &Log) -> StateRows {
-        disk.facts()
-    }
-
-    fn observe(
-        &self,
-        seen: &mut Observer,
-        world: &dyn WorldView<TwoPhase>,
-        found: &mut Vec<Observation<Finding>>,
-    ) {
-        seen.look(self, world, found);
     }
 
     fn goal(&self, _: &Observer, world: &dyn WorldView<TwoPhase>) -> Goal {

@@ -8,12 +8,11 @@ use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
-    Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
-    PropertyText, Unit,
+    Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline, Unit,
 };
-use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
 use splitbrain_presentation::views::ClientView;
-use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::chain::view::text as words;
@@ -56,23 +55,12 @@ message_kinds! {
 
 impl ProtocolView for ChainReplication {
     fn cluster(&self) -> ClusterInfo {
-        let servers: Vec<NodeId> = self.server_ids().map(|id| self.node_of(id)).collect();
-        let mut links = Vec::new();
-        for (index, server) in servers.iter().enumerate() {
-            links.extend(self.client_ids().map(|client| (client, *server)));
-            links.extend(servers[index + 1..].iter().map(|other| (*server, *other)));
-            links.push((*server, self.master()));
-        }
-        let (goal, safety) = clients::PROPERTIES.split_last().expect("properties of clients");
-        let own = words::PROPERTIES.iter();
-        let properties: Vec<PropertyText> =
-            safety.iter().chain(own).chain([goal]).copied().collect();
         ClusterInfo {
-            nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
-            links,
+            nodes: clients::nodes(self.roles(), words::SERVER, words::MASTER),
+            links: clients::links(self.roles()),
             message_kinds: Kind::ALL.to_vec(),
             params: param_texts(ChainReplication::PARAMS, words::param),
-            properties,
+            properties: clients::properties_with(&words::PROPERTIES),
             protocol: words::PROTOCOL,
             caveats: words::CAVEATS.to_vec(),
             askable: self.client_ids().collect(),
@@ -173,20 +161,6 @@ impl ClientView for ChainReplication {
             State::Client(client) => Some(&client.workload.session),
             _ => None,
         }
-    }
-}
-
-impl ChainReplication {
-    fn node(&self, id: NodeId) -> ClusterNode {
-        let (role, hue, place) = if id.0 < self.clients {
-            (clients::CLIENT, Hue::Green, (0.1, along(id.0, self.clients)))
-        } else if id == self.master() {
-            (words::MASTER, Hue::Orange, clients::OVERSEER_PLACE)
-        } else {
-            let place = clients::server_place(self.server_of(id).0, self.servers);
-            (words::SERVER, Hue::Blue, place)
-        };
-        ClusterNode { id, name: self.name(id), role, hue, place }
     }
 }
 

@@ -9,12 +9,13 @@ use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
 use splitbrain_presentation::lanes::Holding;
-use splitbrain_presentation::player::{Caption, LocalizedText, PropertyText};
+use splitbrain_presentation::player::{Caption, ClusterNode, Hue, LocalizedText, PropertyText};
 use splitbrain_presentation::protocol_view::along;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
-use splitbrain_sim::protocol::Goal;
+use splitbrain_sim::protocol::{Goal, NodeId};
 
 use crate::register_clients::log::{self, latest};
+use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{
     FRESH, LINEARIZABLE, PROGRESS, broken_answer_of, key_name, value_text,
 };
@@ -50,6 +51,12 @@ pub const PROPERTIES: [PropertyText; 3] = [
     },
     PROGRESS_TEXT,
 ];
+
+/// The safety properties of clients, then the protocol's `own`, then the liveness goal.
+pub(crate) fn properties_with(own: &[PropertyText]) -> Vec<PropertyText> {
+    let [safety @ .., goal] = PROPERTIES;
+    [&safety, own, &[goal]].concat()
+}
 
 pub const PROGRESS_TEXT: PropertyText = PropertyText {
     property: PROGRESS,
@@ -165,6 +172,29 @@ pub fn held(copies: impl Iterator<Item = (u8, Value)>) -> Option<Holding> {
 pub fn log_chip(writes: &[log::Entry]) -> Option<Caption> {
     let text = held(latest(writes).into_iter())?.text;
     Some(Caption { text, chip: true })
+}
+
+/// Clients on the left, servers in the middle, the monitor on the right.
+pub(crate) fn nodes(roles: Roles, server: StaticText, monitor: StaticText) -> Vec<ClusterNode> {
+    let node = |id: NodeId| {
+        let (role, hue, place) = match roles.of(id) {
+            Role::Client => (CLIENT, Hue::Green, (0.1, along(id.0, roles.clients))),
+            Role::Server(index) => (server, Hue::Blue, server_place(index.0, roles.servers)),
+            Role::Monitor => (monitor, Hue::Orange, OVERSEER_PLACE),
+        };
+        ClusterNode { id, name: roles.name(id), role, hue, place }
+    };
+    (0..roles.count()).map(NodeId).map(node).collect()
+}
+
+/// Each server talks to the clients, to the other servers and to the monitor.
+pub(crate) fn links(roles: Roles) -> Vec<(NodeId, NodeId)> {
+    let mut links = Vec::new();
+    for server in (roles.clients..roles.monitor().0).map(NodeId) {
+        links.extend((0..roles.clients).map(|client| (NodeId(client), server)));
+        links.extend((server.0 + 1..roles.count()).map(|other| (server, NodeId(other))));
+    }
+    links
 }
 
 /// The place of a server among others. An arc keeps the links between them apart.

@@ -122,7 +122,7 @@ pub fn cluster<P: ReplicatedLog + Configured>(
         links: links(protocol),
         message_kinds,
         params: param_texts(P::PARAMS, words.param),
-        properties: properties(words.properties),
+        properties: clients::properties_with(words.properties),
         protocol: words.protocol,
         caveats: words.caveats.to_vec(),
         askable: protocol.client_ids().collect(),
@@ -130,12 +130,6 @@ pub fn cluster<P: ReplicatedLog + Configured>(
         state_labels: words.state_labels,
         unit: Unit::Ms,
     }
-}
-
-/// What clients are promised, then the protocol's `own` properties, then the goal.
-fn properties(own: &[PropertyText]) -> Vec<PropertyText> {
-    let (goal, safety) = clients::PROPERTIES.split_last().expect("properties of clients");
-    safety.iter().chain(own).chain([goal]).copied().collect()
 }
 
 /// Clients stand in a column, servers in a circle, S1 at its top.

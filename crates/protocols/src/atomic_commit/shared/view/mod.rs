@@ -7,7 +7,7 @@ pub mod client_history;
 pub mod requests;
 pub mod text;
 
-use splitbrain_presentation::costs::{Block, Lock, Written};
+use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::player::{
     Caption, ClusterNode, Hue, LocalizedText, NodeBadge, Outline,
 };
@@ -18,7 +18,7 @@ use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Phase};
 use crate::atomic_commit::shared::log::{Kind, Log};
 use crate::atomic_commit::shared::transaction::{Id, Operation, Transaction};
 use crate::atomic_commit::shared::view::text as words;
-use crate::atomic_commit::shared::{Blocked, CommitProtocol, Outcome, Roles};
+use crate::atomic_commit::shared::{Answer, Blocked, CommitProtocol, Note, Outcome, Roles};
 
 pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
     let (role, hue) = if roles.is_coordinator(id) {
@@ -104,6 +104,19 @@ pub fn badge(id: Id, state: &str) -> NodeBadge {
     let known = words::STATE_LABELS.iter().find(|known| known.en == state);
     let zh = known.map_or(state, |known| known.zh);
     NodeBadge::new(LocalizedText::new(format!("{id} {state}"), format!("{id} {zh}")))
+}
+
+/// The transaction that a message, a response or the note of its end belongs to.
+pub(crate) fn work<P: CommitProtocol<Response = Answer>>(
+    of: Attribution<P>,
+    id_of: fn(&P::Message) -> Id,
+) -> Option<String> {
+    match of {
+        Attribution::Message(message) => Some(id_of(message).to_string()),
+        Attribution::Response(answer) => Some(answer.id.to_string()),
+        Attribution::Note(Note::Ends(id, _)) => Some(id.to_string()),
+        Attribution::Note(_) => None,
+    }
 }
 
 /// The count of starts is in no transaction's cost.

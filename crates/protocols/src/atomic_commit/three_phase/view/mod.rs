@@ -129,12 +129,7 @@ impl ProtocolView for ThreePhase {
 
 impl CostView for ThreePhase {
     fn work(&self, of: Attribution<ThreePhase>) -> Option<String> {
-        match of {
-            Attribution::Message(message) => Some(message.id().to_string()),
-            Attribution::Response(answer) => Some(answer.id.to_string()),
-            Attribution::Note(Note::Ends(id, _)) => Some(id.to_string()),
-            Attribution::Note(_) => None,
-        }
+        bank::work(of, Message::id)
     }
 
     fn written(&self, before: &Log, after: &Log) -> Option<Written> {

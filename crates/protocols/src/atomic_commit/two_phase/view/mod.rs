@@ -15,7 +15,6 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::log::Log;
-use crate::atomic_commit::shared::transaction::Id;
 use crate::atomic_commit::shared::view as bank;
 use crate::atomic_commit::shared::view::client_history as clients;
 use crate::atomic_commit::shared::view::requests;
@@ -123,7 +122,7 @@ impl ProtocolView for TwoPhase {
 
 impl CostView for TwoPhase {
     fn work(&self, of: Attribution<TwoPhase>) -> Option<String> {
-        Some(work(of)?.to_string())
+        bank::work(of, Message::id)
     }
 
     fn written(&self, before: &Log, after: &Log) -> Option<Written> {
@@ -166,21 +165,6 @@ impl TwoPhase {
             }
         }
         pairs
-    }
-}
-
-fn work(of: Attribution<TwoPhase>) -> Option<Id> {
-    match of {
-        Attribution::Message(message) => Some(match message {
-            Message::Prepare(transaction)
-            | Message::Vote(transaction, _)
-            | Message::Decision(transaction, _)
-            | Message::Inquire(transaction) => transaction.id,
-            Message::Ack(id) | Message::Unsure(id) => *id,
-        }),
-        Attribution::Response(answer) => Some(answer.id),
-        Attribution::Note(Note::Ends(id, _)) => Some(*id),
-        Attribution::Note(_) => None,
     }
 }
 
