@@ -52,6 +52,7 @@ pub fn majority(group: u16) -> u16 {
 }
 
 /// Whether every set of `a` nodes meets every set of `b` nodes of the group.
+#[deprecated(note = "compare `a + b` with the size of the group")]
 pub fn always_meet(a: u16, b: u16, group: u16) -> bool {
     a as u32 + b as u32 > group as u32
 }
@@ -72,6 +73,7 @@ mod tests {
 
     /// Every pair of subsets, by brute force.
     #[test]
+    #[expect(deprecated)]
     fn quorums_meet_exactly_when_their_sizes_exceed_the_group() {
         for group in 1..=6u16 {
             let sets = 0..1u32 << group;

@@ -48,8 +48,8 @@ pub struct JsonError {
     pub message: String,
 }
 
-/// The type of [`parse`]. Code in another chunk of the page gets the parser as an argument: if two
-/// chunks named the function, it would move into the page's first download.
+/// The type of [`parse`].
+#[deprecated(note = "call `parse` directly")]
 pub type ParseJson = fn(&str) -> Result<Json, JsonError>;
 
 pub fn parse(text: &str) -> Result<Json, JsonError> {
