@@ -14,6 +14,7 @@ pub mod runs;
 pub mod scenarios;
 pub mod shiviz;
 pub mod slow;
+pub mod snapshot;
 pub mod svg;
 pub mod walk;
 

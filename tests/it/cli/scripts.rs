@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use splitbrain::script::LANGUAGE_VERSION;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::cli::commands::{printed, refused, splitbrain};
 
@@ -152,11 +153,7 @@ fn examples_have_their_golden_runs() {
         let name = script.file_stem().expect("a name").to_string_lossy();
         assert!(VERDICTS.iter().any(|(known, ..)| *known == name), "{name} has no verdict");
         let run = printed(&["run", &script.to_string_lossy()], "");
-        let golden = format!("tests/golden/scripts/{name}.txt");
-        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-            fs::write(&golden, &run).expect("written");
-        }
-        assert_eq!(fs::read_to_string(&golden).expect(&golden), run, "UPDATE=1 writes it anew");
+        assert_snapshot(format!("tests/golden/scripts/{name}.txt"), &run);
     }
 }
 

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use splitbrain::scenario::imported_trace;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::cli::commands::{printed, refused};
 
@@ -53,10 +54,7 @@ fn drawn_traces_look_like_this() {
     for (name, golden) in [("threads.log", "threads.svg"), ("lease.itf.json", "lease.svg")] {
         let (from, golden) = (path(name).display().to_string(), path(golden));
         let svg = printed(&["render", &from, "--view", "spacetime"], "");
-        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-            fs::write(&golden, &svg).expect("a file");
-        }
-        assert_eq!(fs::read_to_string(&golden).expect("the golden file"), svg);
+        assert_snapshot(golden, &svg);
         let again = svg.split("<metadata id=\"splitbrain\">").nth(1).expect("metadata");
         let payload = again.split('<').next().expect("a payload");
         assert_eq!(*imported_trace::decode(payload).expect("a trace").source.text, *sample(name));

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use splitbrain::catalog::{self};
 use splitbrain::lang::Lang;
@@ -15,6 +15,7 @@ use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
 use splitbrain_testkit::docs::{headings, page, path, prose, sealed};
 use splitbrain_testkit::runs;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::docs::reference;
 use crate::docs::stories;
@@ -23,19 +24,8 @@ use crate::docs::verdicts;
 /// A page about payloads themselves: what it prints between backticks is not followed.
 const LINK_BEGINNINGS: [&str; 3] = ["run=\"", "](../#", "](../../#"];
 
-/// Writes a page in one step: other tests read it meanwhile.
-fn write(path: &Path, text: &str) {
-    let name = path.to_string_lossy().replace(['/', '\\'], "-");
-    let new = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    fs::write(&new, text).and_then(|()| fs::rename(&new, path)).expect("written");
-}
-
 fn root() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs")
-}
-
-fn updating() -> bool {
-    std::env::var("UPDATE").is_ok_and(|value| value == "1")
 }
 
 /// The names of the pages in English, without their endings.
@@ -100,18 +90,11 @@ fn every_link_is_sealed_with_the_hash_of_its_run() {
             let mut text = page(&name, lang);
             for (from, to) in payloads(&text).into_iter().rev() {
                 let is_attribute = text[..from].ends_with("run=\"");
-                let old = text[from..to].to_string();
-                let made = sealed(&old);
+                let made = sealed(&text[from..to]);
                 let made = if is_attribute { made.replace('&', "&amp;") } else { made };
-                if updating() {
-                    text.replace_range(from..to, &made);
-                } else {
-                    assert_eq!(old, made, "{name}: UPDATE=1 seals a link that was edited");
-                }
+                text.replace_range(from..to, &made);
             }
-            if updating() {
-                write(&path(&name, lang), &text);
-            }
+            assert_snapshot(path(&name, lang), &text);
         }
     }
 }
@@ -137,11 +120,7 @@ fn what_a_figure_breaks_and_the_stories_of_a_section_are_said_under_it() {
         for lang in [Lang::En, Lang::Zh] {
             let text = page(&name, lang);
             let written = stories::written(&verdicts::written(&text, lang), &name, lang);
-            if updating() {
-                write(&path(&name, lang), &written);
-            } else {
-                assert_eq!(text, written, "{name}: UPDATE=1 writes it anew");
-            }
+            assert_snapshot(path(&name, lang), &written);
         }
     }
 }
@@ -195,11 +174,7 @@ fn links_from_page_to_page_lead_to_a_heading() {
 #[test]
 fn the_reference_of_the_protocols_is_that_of_the_catalog() {
     for lang in [Lang::En, Lang::Zh] {
-        let written = reference::page(lang, sealed);
-        if updating() {
-            write(&path("models", lang), &written);
-        }
-        assert_eq!(page("models", lang), written, "UPDATE=1 writes it anew");
+        assert_snapshot(path("models", lang), &reference::page(lang, sealed));
     }
 }
 

@@ -4,7 +4,6 @@
 //! `UPDATE=1 cargo test drawings` writes the golden files anew; read the difference.
 
 use std::any::Any;
-use std::fs;
 use std::future::Future;
 use std::pin::pin;
 use std::rc::Rc;
@@ -28,6 +27,7 @@ use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::repo_path;
+use splitbrain_testkit::snapshot::assert_snapshot;
 use yew::prelude::*;
 
 /// Nothing can be measured here: drawings keep the size they are given.
@@ -74,14 +74,7 @@ pub fn render(drawing: Html) -> String {
 }
 
 pub fn golden(name: &str, text: &str) {
-    let path = repo_path("tests/golden/drawings").join(name);
-    if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-        fs::create_dir_all(path.parent().expect("a directory")).expect("made");
-        fs::write(&path, text).expect("written");
-    }
-    let kept = fs::read_to_string(&path).unwrap_or_default();
-    let line = kept.lines().zip(text.lines()).position(|(old, new)| old != new);
-    assert!(kept == text, "{name} differs at line {:?}; UPDATE=1 writes it anew", line);
+    assert_snapshot(repo_path("tests/golden/drawings").join(name), text);
 }
 
 const SAME: fn(&'static str) -> StaticText = |text| StaticText::new(text, text);

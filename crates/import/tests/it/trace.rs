@@ -15,6 +15,7 @@ use splitbrain_presentation::player::{EventCategory, Moment, Player, Status};
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::scenarios::generated;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 /// The usual two lines, as ShiViz has them by default.
 const TALK: &str = "client asks\nclient {\"client\":1}\nserver hears\nserver {\"client\":1, \
@@ -482,7 +483,6 @@ fn the_page_plays_a_trace_event_by_event() {
 fn old_links_open_the_traces_they_opened() {
     let path = repo_path("tests/links/traces.txt");
     let file = fs::read_to_string(&path).expect("the list");
-    let update = std::env::var("UPDATE").is_ok_and(|value| value == "1");
     let mut kept = String::new();
     let mut links = 0;
     for entry in file.split("\n\n").filter(|entry| !entry.trim().is_empty()) {
@@ -503,7 +503,7 @@ fn old_links_open_the_traces_they_opened() {
         let player = ImportedTracePlayer::new(Rc::new(trace));
         let hash = format!("trace {:016x}", player.trace_hash());
         match (lines.next(), lines.next()) {
-            (None, None) if update => {}
+            (None, None) => {}
             (old_text, old_hash) => {
                 assert_eq!(old_text, Some(told.as_str()), "{link} opens something else");
                 assert_eq!(old_hash, Some(hash.as_str()), "{link} is read otherwise");
@@ -513,7 +513,5 @@ fn old_links_open_the_traces_they_opened() {
         links += 1;
     }
     assert!(links >= 3, "the list has shrunk");
-    if update {
-        fs::write(&path, kept).expect("the list can be written");
-    }
+    assert_snapshot(path, &kept);
 }

@@ -16,6 +16,7 @@ use splitbrain_presentation::player::Player;
 use splitbrain_scenario::gallery::{Entry, Topic};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_testkit::repo_path;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::small_pictures::small_picture;
 
@@ -190,13 +191,7 @@ fn row(columns: &[&str]) -> String {
 
 fn is_kept(name: &str, rows: &[String]) {
     let path = repo_path("crates/page/src/gallery").join(name);
-    let text = rows.join("\n") + "\n";
-    if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-        fs::write(&path, &text).expect("written");
-    }
-    let kept = fs::read_to_string(&path).unwrap_or_default();
-    let line = kept.lines().zip(text.lines()).position(|(old, new)| old != new);
-    assert!(kept == text, "{name} is stale at line {line:?}; UPDATE=1 writes it anew");
+    assert_snapshot(path, &(rows.join("\n") + "\n"));
 }
 
 /// Stories lead to their chapters by addresses that VitePress has to give them.

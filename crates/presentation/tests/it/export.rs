@@ -1,7 +1,6 @@
 //! Runs in the formats of other tools, read as those tools read them.
 
 use std::collections::BTreeMap;
-use std::fs;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::export::arrows::{Line, in_order};
@@ -11,6 +10,7 @@ use splitbrain_testkit::repo_path;
 use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::scenarios::generated;
 use splitbrain_testkit::shiviz::read_by_shiviz;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 /// Loses one message, cuts, crashes and answers: a little of everything.
 const BUSY: &str = "paxos?seed=3&p=1&q=0-0-blue&f=1l0-1-1-3.6c2.9x0-3.40r2.60a&until=150";
@@ -29,12 +29,7 @@ fn exports_of_a_busy_run_read_like_this() {
     for format in Format::ALL {
         let path = folder.join(format!("busy.{}", format.extension()));
         let text = format.write(&*finished(&open(BUSY)), 0..u32::MAX);
-        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-            fs::create_dir_all(&folder).expect("a folder");
-            fs::write(&path, &text).expect("a file");
-        }
-        let golden = fs::read_to_string(&path).expect("the golden file");
-        assert_eq!(golden, text, "{}", path.display());
+        assert_snapshot(path, &text);
     }
 }
 

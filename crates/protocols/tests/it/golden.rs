@@ -10,6 +10,7 @@ use splitbrain_presentation::comparison::{self, Played};
 use splitbrain_scenario::link;
 use splitbrain_testkit::protocol_files::{self, link_in, shown, split_comment};
 use splitbrain_testkit::runs;
+use splitbrain_testkit::snapshot::check_snapshot;
 
 /// The golden runs of every protocol.
 fn files() -> Vec<PathBuf> {
@@ -33,34 +34,16 @@ fn golden_text(payload: &str) -> String {
     }
 }
 
-/// The first lines that differ, with what came before.
-fn difference(expected: &str, found: &str) -> String {
-    let (old, new): (Vec<&str>, Vec<&str>) = (expected.lines().collect(), found.lines().collect());
-    let same = old.iter().zip(&new).take_while(|(a, b)| a == b).count();
-    let show = |lines: &[&str], sign: &str| -> String {
-        let shown = lines.iter().skip(same).take(8);
-        shown.map(|line| format!("{sign} {line}\n")).collect()
-    };
-    let before: String =
-        old[same.saturating_sub(4)..same].iter().map(|line| format!("  {line}\n")).collect();
-    format!("line {}:\n{before}{}{}", same + 1, show(&old, "-"), show(&new, "+"))
-}
-
 #[test]
 fn runs_are_what_they_were() {
-    let update = std::env::var("UPDATE").is_ok_and(|value| value == "1");
     let mut wrong = Vec::new();
     for file in files() {
         let text = fs::read_to_string(&file).expect("a readable file");
-        let (comment, expected) = split_comment(&text);
-        let found = golden_text(link_in(&text));
-        if found != expected && update {
-            fs::write(&file, format!("{comment}{found}")).expect("a writable file");
-        } else if found != expected {
-            wrong.push(format!("{}, {}", shown(&file), difference(expected, &found)));
-        }
+        let (comment, _) = split_comment(&text);
+        let actual = format!("{comment}{}", golden_text(link_in(&text)));
+        wrong.extend(check_snapshot(&file, &actual).err());
     }
-    assert!(wrong.is_empty(), "golden files differ (UPDATE=1 rewrites):\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }
 
 /// Links name gallery entries for ever. These files keep the ids: a file is never removed, and one

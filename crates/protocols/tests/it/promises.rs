@@ -14,6 +14,7 @@ use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::docs::sealed;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::runs::{finished, link_of, open};
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 const RUNS: u64 = 1_000;
 const HEADING: &str = "{#which-promise-by-which-protocol}";
@@ -148,10 +149,6 @@ fn ticks_hold_in_every_run_and_crosses_have_one_that_breaks_them() {
         let after =
             old.split_once("\n\n").map(|(_, after)| format!("\n{after}")).unwrap_or_default();
         let new = format!("{before}{HEADING}{intro}\n{}{after}", table(&rows, lang));
-        if std::env::var("UPDATE").is_ok_and(|value| value == "1") {
-            fs::write(repo_path(file), new).expect("a writable file");
-        } else {
-            assert!(text == new, "{file}: the table is another one (write it with UPDATE=1)");
-        }
+        assert_snapshot(repo_path(file), &new);
     }
 }

@@ -13,6 +13,7 @@ use splitbrain_scenario::link::{self, Comparison};
 use splitbrain_scenario::scenario::ENGINE_EPOCH;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::runs;
+use splitbrain_testkit::snapshot::assert_snapshot;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Entry {
@@ -27,25 +28,21 @@ fn old_links_open_what_they_opened() {
     let file = fs::read_to_string(&path).expect("the corpus");
     let mut entries = parse(&file);
     assert!(entries.len() >= 20, "the corpus has shrunk");
-    let update = std::env::var("UPDATE").is_ok_and(|value| value == "1");
     for entry in &mut entries {
         let (text, trace) = open(&entry.link);
         let made_here = format!("{ENGINE_EPOCH} ");
         let is_made_here = |trace: &&String| trace.starts_with(&made_here);
-        if update {
-            entry.text.get_or_insert(text.clone());
-            if entry.traces.iter().find(is_made_here).is_none() {
-                entry.traces.push(trace.clone());
-            }
+        // Only what is missing is filled in, so `UPDATE=1` cannot change a recorded line.
+        entry.text.get_or_insert(text.clone());
+        if entry.traces.iter().find(is_made_here).is_none() {
+            entry.traces.push(trace.clone());
         }
         let link = &entry.link;
         assert_eq!(entry.text, Some(text), "{link} opens something else");
         let known = entry.traces.iter().find(is_made_here);
         assert_eq!(known, Some(&trace), "{link} runs otherwise under the same engine");
     }
-    if update {
-        fs::write(&path, print(&entries)).expect("the corpus can be written");
-    }
+    assert_snapshot(path, &print(&entries));
 }
 
 /// The scenario spelled out, and engine and trace hash.
