@@ -15,12 +15,12 @@ const crate = (folder, name, rest = "", files = {}) => ({
 });
 const uses = (table, ...names) => `[${table}]\n${names.map((name) => `${name}.path = "../../outside/${name}"\n`).join("")}`;
 
-/** Returns the root of the workspace. Its program prints its last argument and the page that it embeds. */
+/** Returns the root of the workspace. Its program prints its last argument, the page that it embeds, and a hash. */
 function workspace(t, changes = {}) {
   const folder = folderWith(t, {
     ...crate("in/repo", "splitbrain", `${uses("dependencies", "cli")}${uses("dev-dependencies", "tester")}[workspace]\nmembers = ["../page"]\n`, {
-      "src/main.rs": 'fn main() { print!("{}\\n{}\\n", std::env::args().last().unwrap(), include_str!(env!("SPLITBRAIN_PAGE"))) }',
-      [GOLDEN]: "# What to look for\nping.first\n\nping.first\n<p>The page\n",
+      "src/main.rs": 'fn main() { print!("{}\\n{}\\ntrace 12ab\\n", std::env::args().last().unwrap(), include_str!(env!("SPLITBRAIN_PAGE"))) }',
+      [GOLDEN]: "# What to look for\nping.first\n\nping.first\n<p>The page\n\ntrace 12ab\n",
       "NOTICE": "Our notice\n",
       "dist/index.html": "<p>The page",
       "tools/offline.mjs": "#!/bin/sh\nmkdir -p offline && cp dist/index.html offline/splitbrain.html\n",
