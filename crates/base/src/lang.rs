@@ -20,7 +20,7 @@ impl StaticText {
     }
 
     /// A text that awaits its translation and is shown in English until then.
-    /// `cargo test --test it translations` lists these.
+    /// `cargo test -p splitbrain --test it translations` lists these.
     pub const fn en(text: &'static str) -> StaticText {
         StaticText { en: text, zh: text }
     }
@@ -57,7 +57,7 @@ impl LocalizedText {
     }
 
     /// A text that awaits its translation and is shown in English until then.
-    /// `cargo test --test it translations` lists these.
+    /// `cargo test -p splitbrain --test it translations` lists these.
     pub fn en(text: impl ToString) -> LocalizedText {
         LocalizedText::same(text)
     }

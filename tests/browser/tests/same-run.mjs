@@ -23,7 +23,7 @@ async function native(...args) {
   }
 }
 
-/** Scenarios of every protocol, as `cargo test --test it links_for_browsers` has drawn them. */
+/** Scenarios of every protocol, as `cargo test -p splitbrain-catalog links_for_browsers` has drawn them. */
 async function randomLinks() {
   const links = await readFile(`${ROOT}target/tmp/random-links.txt`, "utf8");
   return links.trim().split("\n");

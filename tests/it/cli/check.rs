@@ -141,7 +141,7 @@ fn bad_arguments_have_a_status_of_their_own() {
 }
 
 /// The lock of the gallery, whose holder writes too late in some schedule (see
-/// `tests/it/script/searches.rs`).
+/// `crates/protocols/tests/it/script_searches.rs`).
 #[test]
 fn the_properties_of_a_script_are_checked_in_every_schedule_that_it_allows() {
     let lease = fs::read_to_string("crates/protocols/src/own/scripts/lease.sb").expect("a script");

@@ -1,5 +1,5 @@
 //! All stories in the order of the gallery, from files that a test generates
-//! (`tests/it/page/gallery_index.rs`).
+//! (`crates/page/tests/it/gallery_index.rs`).
 
 use splitbrain_base::lang::StaticText;
 

@@ -1,5 +1,5 @@
 //! Small pictures of runs. What they consist of was computed when the file with the stories was
-//! made (`tests/it/support/small_pictures.rs`).
+//! made (`crates/page/tests/it/small_pictures.rs`).
 
 use splitbrain_draw::svg::{cross, head, line};
 use splitbrain_layout::Point;

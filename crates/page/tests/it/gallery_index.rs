@@ -1,7 +1,7 @@
 //! What the front door and the gallery tell of all stories, in files that the page has without any
 //! protocol: `index.txt`, `details.txt` and `chapters.txt` in `crates/page/src/gallery/`.
 //!
-//! `UPDATE=1 cargo test gallery_index` writes them anew; read the difference.
+//! `UPDATE=1 cargo test -p splitbrain-page gallery_index` rewrites them; read the diff.
 
 use std::collections::BTreeSet;
 use std::fs;

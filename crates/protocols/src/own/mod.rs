@@ -1,5 +1,5 @@
-//! A protocol of one's own: a script, written in the language of `splitbrain_script`. Its text is the
-//! only parameter, so that links, files, comparisons and searches work as for every protocol.
+//! A protocol of one's own: a script, written in the language of `splitbrain_script`. Its text is
+//! the only parameter, so that links, files, comparisons and searches work as for every protocol.
 //!
 //! The properties are those of the script and one more: **the script runs**. It breaks when a
 //! reaction or a property goes wrong, for instance by a division by zero or by too many steps. The

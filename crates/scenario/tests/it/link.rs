@@ -74,7 +74,8 @@ fn links_hold_only_what_every_program_leaves_alone() {
 }
 
 /// The scenarios whose links are damaged in every way.
-/// Scripts have `tests/it/script/damaged.rs`: their links are too long to change every letter.
+/// Scripts have `crates/protocols/tests/it/script_damaged.rs`: their links are too long to change
+/// every letter.
 fn victims() -> Vec<Scenario> {
     let few = generated(8).filter(|scenario| scenario.faults.len() < 6);
     let all = few.chain(from_gallery(2).into_iter().step_by(4));
