@@ -287,7 +287,21 @@ fn imported(source: &Source, modules: &BTreeMap<String, usize>) -> Vec<usize> {
         let ends = path.match_indices("::").map(|(end, _)| end).chain([path.len()]);
         ends.filter_map(|end| modules.get(&path[..end])).last().copied()
     };
-    imports(code).into_iter().filter_map(module_of_item).collect()
+    with_paths_below(code, imports(code)).into_iter().filter_map(module_of_item).collect()
+}
+
+/// Adds the paths that begin with an imported module: `ring::update::f` after `use crate::ring`.
+fn with_paths_below(code: &str, imports: Vec<String>) -> Vec<String> {
+    let is_in_path = |c: char| c.is_alphanumeric() || c == '_' || c == ':';
+    let paths: Vec<_> =
+        code.split(|c| !is_in_path(c)).filter_map(|path| path.split_once("::")).collect();
+    let mut found = imports.clone();
+    for import in &imports {
+        let module = import.trim_end_matches("::self");
+        let below = paths.iter().filter(|(head, _)| module.rsplit("::").next() == Some(head));
+        found.extend(below.map(|(_, rest)| format!("{module}::{rest}")));
+    }
+    found
 }
 
 /// Which files are reached by following imports, at least one.
@@ -360,6 +374,11 @@ fn the_reader_of_imports_reads_groups() {
     assert_eq!(
         imports(code),
         ["sim::time::Time", "sim::fault::Fault", "sim::fault::Kind", "view::A"]
+    );
+    let code = "use crate::ring::{self, Key};\nfn f() { ring::update::f(string::g()) }";
+    assert_eq!(
+        with_paths_below(code, imports(code)),
+        ["ring::self", "ring::Key", "ring::update::f"]
     );
     assert_eq!(strip("let a = \"HashMap\"; // f32"), "let a = ; \n");
     let text = "fn a() {\n    1\n}\n\ntrait X {\n    fn b() {}\n    fn c();\n}\n";

@@ -13,10 +13,15 @@ const CONSTRUCTORS: [&str; 2] = ["StaticText::en(", "LocalizedText::en("];
 #[test]
 fn texts_without_a_translation_are_listed() {
     let mut waiting = Vec::new();
-    for path in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("crates")) {
+    let crates = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("crates"));
+    let crates = crates.expect("the crates").map(|entry| entry.expect("a crate").path());
+    for path in crates.flat_map(|folder| sources(&folder.join("src"))) {
         let text = fs::read_to_string(&path).expect("a readable source");
         let lines = text.lines().take_while(|line| *line != "#[cfg(test)]");
-        for (number, line) in lines.enumerate().filter(|(_, line)| awaits(line)) {
+        let in_english = words_in_english(&text);
+        let is_waiting =
+            |(number, line): &(usize, &str)| awaits(line) || in_english.contains(number);
+        for (number, line) in lines.enumerate().filter(is_waiting) {
             let shown = path.strip_prefix(env!("CARGO_MANIFEST_DIR")).unwrap_or(&path).display();
             waiting.push(format!("{shown}:{}: {}", number + 1, line.trim()));
         }
@@ -27,6 +32,7 @@ fn texts_without_a_translation_are_listed() {
             }
         }
     }
+    waiting.sort();
     if !waiting.is_empty() {
         // Written straight out, for the output of a test that passes is not shown.
         let list = waiting.join("\n  ");
@@ -40,8 +46,31 @@ fn texts_without_a_translation_are_listed() {
 fn awaits(line: &str) -> bool {
     let code = line.trim();
     let is_comment = code.starts_with("//");
-    let is_made = CONSTRUCTORS.iter().any(|constructor| code.contains(constructor));
+    // The definition of `words!` calls a constructor with `$en`, which is no text.
+    let is_made = CONSTRUCTORS.iter().any(|made| code.contains(made)) && !code.contains("($en)");
     !is_comment && (is_made || code == "\"\"," || code.ends_with("\", \"\"),"))
+}
+
+/// The lines, counted from 0, at which an entry of `words!` with a single text begins.
+fn words_in_english(source: &str) -> Vec<usize> {
+    let mut found = Vec::new();
+    let (mut in_macro, mut first, mut quotes) = (false, 0, 0);
+    for (number, line) in source.lines().enumerate() {
+        let is_entry = in_macro && !line.trim_start().starts_with("//");
+        in_macro = line == "words! {" || in_macro && line != "}";
+        if !is_entry {
+            continue;
+        }
+        if quotes == 0 && line.trim_start().starts_with(char::is_uppercase) {
+            first = number;
+        }
+        quotes += line.replace(r"\\", "").replace(r#"\""#, "").matches('"').count();
+        if quotes % 2 == 0 && line.ends_with(';') {
+            found.extend((quotes == 2).then_some(first));
+            quotes = 0;
+        }
+    }
+    found
 }
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
@@ -54,7 +83,6 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
             found.push(path);
         }
     }
-    found.sort();
     found
 }
 
@@ -62,4 +90,22 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
 fn a_text_without_a_translation_is_recognised() {
     assert!(awaits("    StaticText::en(\"node\"),") && awaits("        (\"A title\", \"\"),"));
     assert!(!awaits("    StaticText::new(\"node\", \"节点\"),"));
+}
+
+#[test]
+fn an_entry_of_words_without_a_translation_is_recognised() {
+    let source = r#"const OUTSIDE: &str = "no entry";
+words! {
+    ALONE: "node";
+    BOTH: "node", "节点";
+    // A "comment";
+    LONG_ALONE:
+        "A \"quoted\", \
+        Long text";
+    LONG_BOTH: "one;",
+        "一";
+}
+const AFTER: &str = "no entry";"#;
+    assert_eq!(words_in_english(source), [2, 5]);
+    assert!(!awaits("        StaticText::en($en)"));
 }

@@ -5,9 +5,9 @@ use splitbrain_sim::fault::{Fault, MessageName};
 
 use crate::imported_history::HistoryMsg;
 use crate::model::{Dialog, LowerPane, Model, Place, Selection, Tool};
-use crate::msg::{Msg, StoryMsg};
-use crate::ring_options::RingMsg;
-use crate::story_state::{ViolationStage, WritingMsg};
+use crate::msg::Msg;
+use crate::ring::RingMsg;
+use crate::story::state::{StoryMsg, ViolationStage, WritingMsg};
 
 /// A key that went down.
 #[derive(Clone, Debug, PartialEq, Eq)]

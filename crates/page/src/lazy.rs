@@ -10,39 +10,33 @@ use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::search_job::{JobRequest, Report};
 use splitbrain_scenario::comparison::SIDES_MAX;
 
-use crate::app;
-use crate::app::panels;
-use crate::app::pictures;
-use crate::app::ring;
-use crate::app::sides;
+use crate::app::{self, panels, pictures};
+use crate::comparison::{side_rows, sides};
 use crate::context::{
     DrawPage, DrawSide, EditingViews, EditorViews, FullPageViews, GalleryViews, ImportedTraceViews,
     LaneViews, LoadedViews, RingViews, ViewingViews,
 };
-use crate::derived::lanes::LaneState;
-use crate::derived::logs::LogState;
-use crate::derived::ring::RingState;
 use crate::derived::{self, DerivedState};
 use crate::editor::column;
 use crate::explorer::engine::{self, Engine, ScenarioLinks};
-use crate::figure;
-use crate::figure::LANES_FILE;
+use crate::figure::{self, LANES_FILE};
 use crate::gallery;
 use crate::host_events::{self, HostEvent, HostSnapshot};
 use crate::imported_history;
-use crate::imported_trace;
-use crate::imported_trace::Replay;
+use crate::imported_trace::{self, Replay};
 use crate::lanes;
+use crate::lanes::derived::LaneState;
 use crate::logs;
+use crate::logs::derived::LogState;
 use crate::model::{Dialog, Model, Place, Run};
 use crate::msg::{Cmd, Msg};
+use crate::notices::problem;
 use crate::options::Layer;
-use crate::panels::challenge;
-use crate::panels::problem;
-use crate::side_rows;
-use crate::story;
+use crate::ring;
+use crate::ring::derived::RingState;
+use crate::sharing::import_export;
+use crate::story::{self, challenge};
 use crate::update::editing;
-use crate::update::import_export;
 
 chunk! {
     /// What a reader needs after the first picture: links, narration, and events for the host page.
@@ -66,8 +60,8 @@ chunk! {
             challenge: challenge::challenge,
             costs: panels::costs,
             setup: panels::setup,
-            writing: story::writing::panel,
-            note_form: story::writing::note_form,
+            writing: story::writing::forms::panel,
+            note_form: story::writing::forms::note_form,
             about_note: story::about::about,
             inspector: panels::inspector,
             rules: panels::rules,
@@ -120,14 +114,14 @@ chunk! {
     /// The hash ring: its drawing and the panels that belong to it.
     pub static RING: RingFunctions = "ring" beside(catalog::RING.file, "1") of RingFunctions {
         views: RingViews {
-            drawing: ring::drawing,
-            palette: ring::palette,
-            bar: ring::bar,
-            legend: ring::legend,
-            load: ring::load,
-            comparison: ring::comparison,
+            drawing: ring::views::drawing,
+            palette: ring::views::palette,
+            bar: ring::views::bar,
+            legend: ring::views::legend,
+            load: ring::views::load,
+            comparison: ring::views::comparison,
         },
-        refresh: derived::ring::refresh,
+        refresh: ring::derived::refresh,
     };
 }
 
@@ -141,7 +135,7 @@ chunk! {
             has_rows: side_rows::are_shown,
             rows: side_rows::rows,
         },
-        refresh: derived::lanes::refresh,
+        refresh: lanes::derived::refresh,
     };
 }
 
@@ -149,7 +143,7 @@ chunk! {
     /// The servers' logs, for protocols that replicate one.
     pub static LOGS: LogFunctions = "raft" beside(catalog::RAFT.file, "3") of LogFunctions {
         view: logs::logs,
-        refresh: derived::logs::refresh,
+        refresh: logs::derived::refresh,
     };
 }
 

@@ -1,16 +1,17 @@
-//! The page in Elm's shape: a model, messages in the past tense, a pure update, views of it. The
-//! only layer that names yew.
+//! The web page, in the Elm architecture: a model, messages in the past tense, a pure update, and
+//! views. Each feature has one folder with its state, messages, update, views and strings.
 
 pub mod app;
 #[cfg(target_arch = "wasm32")]
 pub mod browser;
+pub mod comparison;
 pub mod context;
 pub mod controls;
 pub mod derived;
-pub mod dialogs;
 pub mod editor;
+pub mod edits;
 pub mod explorer;
-pub mod fault_draft;
+pub mod faults;
 pub mod figure;
 pub mod gallery;
 pub mod host_events;
@@ -22,17 +23,18 @@ pub mod lazy;
 pub mod logs;
 pub mod model;
 pub mod msg;
+pub mod notices;
 pub mod options;
 pub mod page_cmd;
 pub mod panels;
-pub mod paper;
 pub mod platform;
-pub mod progress;
-pub mod ring_options;
+pub mod playback;
+pub mod ring;
 pub mod run;
-pub mod side_rows;
+pub mod selection;
+pub mod settings;
+pub mod sharing;
 pub mod store;
 pub mod story;
-pub mod story_state;
 pub mod strings;
 pub mod update;

@@ -21,8 +21,8 @@ use crate::imported_history::SharedHistoryPage;
 use crate::imported_trace::ImportedTrace;
 use crate::msg::{Copied, Msg};
 use crate::options::{Layer, Options, Theme, View};
-use crate::ring_options::{RingAct, RingOptions};
-use crate::story_state::{Mode, StoryState};
+use crate::ring::{RingAct, RingOptions};
+use crate::story::state::{Mode, StoryState};
 
 /// Simulated microseconds in a real millisecond at speed 1×.
 pub const PACE_US_PER_MS: f64 = 10.0;

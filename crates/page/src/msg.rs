@@ -23,9 +23,8 @@ use crate::imported_trace::ImportedTraceMsg;
 use crate::model::{Dialog, LowerPane, Tab, Tool};
 use crate::options::Theme;
 use crate::page_cmd::PageCmd;
-use crate::ring_options::RingMsg;
-pub use crate::story_state::StoryMsg;
-use crate::story_state::WritingMsg;
+use crate::ring::RingMsg;
+use crate::story::state::{StoryMsg, WritingMsg};
 
 /// A position on the screen in CSS pixels.
 pub type Point = (f64, f64);

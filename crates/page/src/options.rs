@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::time::Time;
 
-use crate::story_state::Mode;
+use crate::story::state::Mode;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {

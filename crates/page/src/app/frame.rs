@@ -2,14 +2,14 @@
 
 use yew::prelude::*;
 
-use crate::app::panels;
-use crate::app::pictures;
-use crate::app::ring;
+use crate::app::{panels, pictures};
 use crate::context::{DrawingCallbacks, Link, LoadedViews, RenderContext, UiContext};
 use crate::derived::DerivedState;
 use crate::model::{Layout, Model, Place};
+use crate::notices::banner::banner as bar;
+use crate::notices::banner::{BannerProps, FailedDownloadProps, failed_download};
 use crate::options::Layer;
-use crate::panels::banner::{BannerProps, FailedDownloadProps, banner as bar, failed_download};
+use crate::ring;
 use crate::strings;
 
 /// The classes by which the style sheets lay the page out.
@@ -131,7 +131,7 @@ fn skeleton(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let stage = html! {
         <section class="stage" aria-label={ui.t(strings::PICTURE)}>
-            if contexts.len() == 1 && !ring::is_shown(context) {
+            if contexts.len() == 1 && !ring::views::is_shown(context) {
                 { pictures::cluster(context) }
             }
         </section>
@@ -179,7 +179,7 @@ fn embedded(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                     } else if several {
                         { context.loaded.full_page(|views| views.pictures, contexts) }
                         { context.editing(|views| views.menu) }
-                    } else if ring::is_shown(context) {
+                    } else if ring::views::is_shown(context) {
                         { context.ring(|views| views.drawing) }
                         { context.editing(|views| views.menu) }
                     } else {

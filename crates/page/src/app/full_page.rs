@@ -4,14 +4,15 @@
 use yew::prelude::*;
 
 use crate::app::frame::banner;
-use crate::app::panels;
-use crate::app::pictures;
-use crate::app::ring;
-use crate::app::sides;
+use crate::app::{panels, pictures};
+use crate::comparison::sides;
 use crate::context::RenderContext;
+use crate::editor;
+use crate::imported_trace;
 use crate::model::{Layout, LowerPane, Tab};
 use crate::msg::Msg;
 use crate::options::View;
+use crate::ring;
 use crate::story;
 use crate::strings;
 
@@ -164,13 +165,13 @@ pub fn stages(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let tools = shows_tools(context);
     html! {
         <div class="stages">
-            if tools && ring::is_shown(context) {
+            if tools && ring::views::is_shown(context) {
                 { context.ring(|views| views.palette) }
             } else if tools {
                 { panels::palette(ui, model) }
             }
             { sides::pictures(contexts) }
-            if ring::is_shown(context) {
+            if ring::views::is_shown(context) {
                 { context.ring(|views| views.legend) }
             } else {
                 { panels::legend(context) }
@@ -191,9 +192,9 @@ pub fn narrow_stage(context: &RenderContext, contexts: &[RenderContext]) -> Html
 pub fn stage(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let tools = shows_tools(context);
-    if ring::is_shown(context) {
+    if ring::views::is_shown(context) {
         return html! {
-            <section class="stage" aria-label={ui.t(strings::ring::RING)}>
+            <section class="stage" aria-label={ui.t(ring::strings::RING)}>
                 <div class="ring-head">
                     if tools {
                         { context.ring(|views| views.palette) }
@@ -233,10 +234,10 @@ fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
         (Tab::Faults, strings::FAULTS),
         (Tab::Rules, strings::RULES),
     ];
-    let imported = [own[0], own[1], (Tab::Faults, strings::imported_trace::SEARCH)];
+    let imported = [own[0], own[1], (Tab::Faults, imported_trace::strings::SEARCH)];
     let scripted = [
-        (Tab::Events, strings::editor::SCRIPT),
-        (Tab::Rules, strings::editor::PICTURE),
+        (Tab::Events, editor::strings::SCRIPT),
+        (Tab::Rules, editor::strings::PICTURE),
         (Tab::State, strings::STATE),
         (Tab::Faults, strings::FAULTS),
     ];

@@ -6,8 +6,6 @@ pub mod full_page;
 pub mod modal;
 pub mod panels;
 pub mod pictures;
-pub mod ring;
-pub mod sides;
 
 use std::rc::Rc;
 
@@ -20,8 +18,10 @@ use yew::prelude::*;
 use crate::context::{DrawingCallbacks, UiContext};
 use crate::derived::DerivedState;
 use crate::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
-use crate::msg::{Msg, StoryMsg};
+use crate::msg::Msg;
+use crate::ring;
 use crate::store::StoreHandle;
+use crate::story::state::StoryMsg;
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
@@ -146,8 +146,8 @@ fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
         on_message: send.reform(|(message, at)| Msg::MessageClicked { message, at }),
         on_cut: send.reform(|side| Msg::CutDrawn { side }),
         on_cut_link: send.reform(|(a, b)| Msg::LinkCut { a, b }),
-        on_key: ring::on_key(&send),
-        on_move: ring::on_move(&send),
+        on_key: ring::views::on_key(&send),
+        on_move: ring::views::on_move(&send),
         on_ground: send.reform(|()| Msg::Deselected),
         on_event: send.reform(|event| Msg::EventClicked { event }),
         on_arrow: send.reform(|(message, at)| Msg::ArrowClicked { message, at }),

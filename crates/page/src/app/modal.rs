@@ -11,21 +11,21 @@ use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;
 
 use crate::app::panels::title;
-use crate::app::ring;
+use crate::comparison::dialog::{CompareProps, compare};
 use crate::context::{Link, UiContext};
 use crate::controls::dialog::{self as frame, DialogProps};
 use crate::derived::DerivedState;
-use crate::dialogs::ask::{AskProps, ask};
-use crate::dialogs::compare::{CompareProps, compare};
-use crate::dialogs::explore::{ExploreProps, explore};
-use crate::dialogs::fault_form::{FaultFormProps, fault_form};
-use crate::dialogs::help::{HelpProps, help};
-use crate::dialogs::more::{MoreProps, more};
-use crate::dialogs::place;
-use crate::dialogs::share::{ShareProps, share};
+use crate::explorer;
+use crate::explorer::dialog::{ExploreProps, explore};
+use crate::faults::fault_form::{FaultFormProps, fault_form};
+use crate::faults::request_form::{AskProps, ask};
 use crate::model::{Dialog, Model, Run};
 use crate::msg::Msg;
-use crate::panels::banner::{FailedDownloadProps, failed_download};
+use crate::notices::banner::{FailedDownloadProps, failed_download};
+use crate::ring::{self, place};
+use crate::settings::help::{HelpProps, help};
+use crate::settings::more::{MoreProps, more};
+use crate::sharing::dialog::{ShareProps, share};
 use crate::strings;
 
 pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Option<&Link>) -> Html {
@@ -52,7 +52,7 @@ pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Optio
             framed(ui, model, strings::PUT_BESIDE_TITLE, false, body)
         }
         Dialog::Explore => {
-            framed(ui, model, strings::explorer::TITLE, true, explorer(ui, model, run, derived))
+            framed(ui, model, explorer::strings::TITLE, true, explorer(ui, model, run, derived))
         }
         Dialog::Help | Dialog::More => Html::default(),
         Dialog::Fault { index, start } => {
@@ -66,7 +66,7 @@ pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Optio
             framed(ui, model, title, false, body)
         }
         Dialog::Place { act, .. } => {
-            let body = ring::place_dialog(ui, model, derived);
+            let body = ring::views::place_dialog(ui, model, derived);
             framed(ui, model, place::title(*act), false, body)
         }
         Dialog::Ask { node } => {

@@ -6,23 +6,17 @@ use yew::prelude::*;
 use crate::app::pictures;
 use crate::context::{RenderContext, UiContext};
 use crate::controls::asked_for::asked_for;
+use crate::editor;
+use crate::edits::{branches, rules, setup, undo};
+use crate::faults;
 use crate::model::{LowerPane, Model, Run, Selection, Tab};
 use crate::msg::Msg;
 use crate::options::{Layer, View};
-use crate::panels::branches;
-use crate::panels::costs;
-use crate::panels::faults;
-use crate::panels::header;
-use crate::panels::inspector;
-use crate::panels::log;
-use crate::panels::properties;
-use crate::panels::rules;
-use crate::panels::setup;
-use crate::panels::stage;
-use crate::panels::story;
-use crate::panels::transport;
-use crate::panels::undo;
-use crate::panels::violations;
+use crate::panels::{costs, header, inspector, log, properties, violations};
+use crate::playback::transport;
+use crate::ring;
+use crate::selection::stage;
+use crate::story;
 use crate::strings;
 
 pub fn title(model: &Model, run: &Run) -> String {
@@ -36,7 +30,7 @@ pub fn title(model: &Model, run: &Run) -> String {
 pub fn header(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     // The name of a script is already the title of its run.
-    let own = context.editor().map(|_| strings::editor::OWN_PROTOCOL);
+    let own = context.editor().map(|_| editor::strings::OWN_PROTOCOL);
     memo(
         header::header,
         header::HeaderProps {
@@ -57,8 +51,8 @@ pub fn story(context: &RenderContext) -> Html {
     let experiment = model.story.facts.lesson.experiment;
     let experiment = experiment.filter(|_| ui.editable && !model.story.is_changed());
     memo(
-        story::story,
-        story::StoryProps {
+        story::panel::story,
+        story::panel::StoryProps {
             ui: ui.clone(),
             scenario: run.scenario.clone(),
             narration: model.story.narration.clone(),
@@ -137,7 +131,7 @@ pub fn setup(context: &RenderContext) -> Html {
 
 pub fn faults(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
-    let panel = faults::faults(faults::FaultsProps {
+    let panel = faults::panel::faults(faults::panel::FaultsProps {
         ui: ui.clone(),
         cluster: run.cluster.clone(),
         scenario: run.script().clone(),
@@ -231,7 +225,7 @@ pub fn legend(context: &RenderContext) -> Html {
 pub fn lower_pane_switch(context: &RenderContext) -> Html {
     let RenderContext { ui, model, derived, .. } = *context;
     let panes = [
-        (LowerPane::Comparison, strings::ring::COMPARISON),
+        (LowerPane::Comparison, ring::strings::COMPARISON),
         (LowerPane::Diagram, strings::DIAGRAM),
         (LowerPane::Log, strings::LOG),
     ];

@@ -12,13 +12,13 @@ use web_sys::{
     ResizeObserver, Window,
 };
 
-use crate::browser::files;
-use crate::browser::location;
 use crate::browser::platform::Browser;
 use crate::browser::viewing_commands::VIEWING_COMMANDS;
+use crate::browser::{files, location};
 use crate::keyboard::{self, Focus, Press};
-use crate::msg::{Msg, StoryMsg};
+use crate::msg::Msg;
 use crate::store::{Store, StoreHandle};
+use crate::story::state::StoryMsg;
 
 pub const DARK: &str = "(prefers-color-scheme: dark)";
 pub const REDUCED: &str = "(prefers-reduced-motion: reduce)";

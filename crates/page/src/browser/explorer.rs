@@ -14,11 +14,11 @@ use crate::browser::worker::{FAILED, PAUSE, READY, RESUME};
 use crate::browser::{document, later};
 use crate::explorer::ExplorerMsg;
 use crate::explorer::engine::Engine;
+use crate::explorer::strings::SCRIPT_NEEDS_WORKER;
 use crate::lazy::EXPLORE;
 use crate::model::Run;
 use crate::msg::Msg;
 use crate::store::Store;
-use crate::strings::explorer::SCRIPT_NEEDS_WORKER;
 
 /// The script that starts the program in a worker (`www/worker.js`).
 pub const SCRIPT: &str = "worker.js";

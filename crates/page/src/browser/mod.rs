@@ -31,11 +31,11 @@ use crate::app::{App, AppProps};
 use crate::browser::platform::Browser;
 use crate::browser::surface::BrowserSurface;
 use crate::editor::{self, Draft};
+use crate::gallery::progress;
 use crate::model::{Model, System};
 use crate::msg::Msg;
 use crate::options::{Options, Theme};
 use crate::platform::PlatformHandle;
-use crate::progress;
 use crate::store::StoreHandle;
 
 /// Starts the page, or in a worker the explorer.

@@ -8,7 +8,7 @@ use crate::browser::{document, later};
 use crate::lazy::VIEWING_FILE;
 use crate::msg::Cmd;
 use crate::page_cmd::PageCmd;
-use crate::paper::paper;
+use crate::sharing::paper::paper;
 use crate::store::Store;
 
 /// The id of the element with what is printed.

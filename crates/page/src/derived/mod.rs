@@ -1,10 +1,7 @@
 //! Data derived from a run at the playhead. It is kept until it changes, immutable and shared by
 //! pointer, so that views whose data is the same are not drawn again.
 
-pub mod lanes;
-pub mod logs;
 pub mod panels;
-pub mod ring;
 
 use std::rc::Rc;
 
@@ -17,10 +14,10 @@ use splitbrain_presentation::player::{
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 
-use crate::derived::lanes::LaneState;
-use crate::derived::logs::LogState;
-use crate::derived::ring::RingState;
+use crate::lanes::derived::LaneState;
+use crate::logs::derived::LogState;
 use crate::model::{Model, Run};
+use crate::ring::derived::RingState;
 
 /// The number of events that the log shows at once; it moves on by a third of that.
 pub const LOG_ROWS: u32 = 90;

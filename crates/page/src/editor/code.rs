@@ -11,11 +11,11 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::editor::lines::{BLOCK_LINES, Line, Remarks, Violation, lines};
+use crate::editor::strings as words;
 use crate::editor::typing::Typing;
 use crate::editor::{EditorMsg, FIELD};
 use crate::model::SharedPlayer;
 use crate::msg::{Msg, Point};
-use crate::strings::editor as words;
 
 /// The ids of what is said of the field.
 const KEYS: &str = "script-keys";

@@ -12,11 +12,10 @@ use crate::editor::exercise::exercise;
 use crate::editor::lines::Violation;
 use crate::editor::scripts::SCRIPTS;
 use crate::editor::search::{SearchProps, search};
+use crate::editor::strings as words;
 use crate::model::{Model, Run, Selection, Tab};
 use crate::msg::Msg;
-use crate::strings;
-use crate::strings::editor as words;
-use crate::strings::sentences;
+use crate::strings::{self, sentences};
 
 /// The page of the documentation about the language.
 const CHAPTER: &str = "own-protocols";

@@ -9,12 +9,12 @@ use crate::context::RenderContext;
 use crate::editor::EditorMsg;
 use crate::editor::exercises_begun::begun;
 use crate::editor::scripts::SCRIPTS;
+use crate::editor::strings as words;
 use crate::explorer::{Explorer, Task};
+use crate::gallery::progress::has_seen;
 use crate::model::Run;
 use crate::msg::Msg;
-use crate::progress::has_seen;
-use crate::strings::editor as words;
-use crate::strings::story::next_story;
+use crate::story::strings::next_story;
 
 /// The question above the script; nothing if the script is no exercise.
 pub fn exercise(context: &RenderContext, script: &str) -> Html {

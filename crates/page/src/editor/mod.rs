@@ -6,9 +6,12 @@ pub mod column;
 pub mod exercise;
 pub mod exercises_begun;
 pub mod lines;
+pub mod pointed_line;
 pub mod scripts;
 pub mod search;
+pub mod strings;
 pub mod typing;
+pub mod update;
 
 use std::rc::Rc;
 

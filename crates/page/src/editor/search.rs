@@ -9,11 +9,10 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::editor::EditorMsg;
-use crate::explorer::{ExplorerMsg, Task};
+use crate::editor::strings as words;
+use crate::explorer::{self, ExplorerMsg, Task};
 use crate::model::Dialog;
 use crate::msg::Msg;
-use crate::strings::editor as words;
-use crate::strings::explorer;
 
 #[derive(PartialEq)]
 pub struct SearchProps {
@@ -33,7 +32,7 @@ pub fn search(props: SearchProps) -> Html {
 
 fn draw(props: &SearchProps) -> Html {
     let SearchProps { ui, task, wrong_line, .. } = props;
-    let task = task.as_ref().filter(|task| !explorer::tries_futures(task));
+    let task = task.as_ref().filter(|task| !explorer::strings::tries_futures(task));
     let is_working = task.is_some_and(|task| !task.report.outcome.is_over());
     let bounds = Msg::DialogOpened { dialog: Dialog::Explore };
     html! {
@@ -44,7 +43,7 @@ fn draw(props: &SearchProps) -> Html {
                     <button
                         type="button" onclick={ui.on_click(Msg::Explorer(ExplorerMsg::Stopped))}
                     >
-                        { ui.t(explorer::STOP) }
+                        { ui.t(explorer::strings::STOP) }
                     </button>
                 } else {
                     <button
@@ -58,7 +57,7 @@ fn draw(props: &SearchProps) -> Html {
                     <span class="hint">{ words::when_mended(*line, ui.lang) }</span>
                 } else {
                     <button type="button" class="quiet small" onclick={ui.on_click(bounds)}>
-                        { ui.t(explorer::EFFORT) }
+                        { ui.t(explorer::strings::EFFORT) }
                     </button>
                 }
             </div>
@@ -81,16 +80,18 @@ fn result(props: &SearchProps, task: &Task) -> Html {
         _ => ("", words::not_finished(states, ui.lang)),
     };
     let more = match report.outcome {
-        Outcome::Found if report.is_timed_find() => ui.t(explorer::FOUND_WITH_CLOCKS).to_string(),
+        Outcome::Found if report.is_timed_find() => {
+            ui.t(explorer::strings::FOUND_WITH_CLOCKS).to_string()
+        }
         Outcome::Found => words::found(report.steps.len(), states, ui.lang),
         Outcome::Failed(_) => String::new(),
-        _ => explorer::bounds(task.request.budget, ui.lang),
+        _ => explorer::strings::bounds(task.request.budget, ui.lang),
     };
     let is_done = report.outcome.is_over() && !task.has_failed();
     let is_without_timers = props.has_timers && task.request.budget.timers == 0;
     let clocks = match report.timed_runs {
         0 => ui.t(words::CLOCKS_STOOD_STILL).to_string(),
-        runs => explorer::timed_runs(runs, ui.lang),
+        runs => explorer::strings::timed_runs(runs, ui.lang),
     };
     html! {
         <>
@@ -106,7 +107,7 @@ fn result(props: &SearchProps, task: &Task) -> Html {
             }
             if task.has_found() && report.payload.is_none() {
                 <p class="hint">{ ui.t(words::NO_RUN) }</p>
-                <ol class="steps mono" tabindex="0" aria-label={ui.t(explorer::STEPS)}>
+                <ol class="steps mono" tabindex="0" aria-label={ui.t(explorer::strings::STEPS)}>
                     { for report.steps.iter().map(|step| html! { <li>{ step }</li> }) }
                 </ol>
             }

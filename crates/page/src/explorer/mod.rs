@@ -1,6 +1,9 @@
 //! The state of the explorer: the search to start next, the task at work, and its results.
 
+pub mod dialog;
 pub mod engine;
+pub mod strings;
+pub mod update;
 
 use std::rc::Rc;
 

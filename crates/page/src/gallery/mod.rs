@@ -3,10 +3,12 @@
 pub mod details;
 pub mod icons;
 pub mod index;
+pub mod progress;
 mod results;
 pub mod search;
 pub mod search_box;
 pub mod small_picture;
 pub mod start;
 pub mod stories;
+pub mod strings;
 pub mod top;

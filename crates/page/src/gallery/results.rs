@@ -7,7 +7,7 @@ use crate::context::UiContext;
 use crate::gallery::index::{Kind, Story, minutes};
 use crate::gallery::search::Found;
 use crate::gallery::search_box::said;
-use crate::strings::gallery as words;
+use crate::gallery::strings as words;
 use crate::strings::sentences;
 
 /// `path` draws the path of the protocol that was asked for; all else is a list under it.

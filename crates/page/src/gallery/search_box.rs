@@ -10,9 +10,9 @@ use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
 use crate::gallery::index::minutes;
 use crate::gallery::search::{Found, find};
+use crate::gallery::strings as words;
 use crate::model::{Model, Place};
 use crate::msg::Msg;
-use crate::strings::gallery as words;
 use crate::strings::sentences;
 
 const STORIES_MAX: usize = 7;

@@ -13,12 +13,12 @@ use crate::gallery::icons::{icon, place};
 use crate::gallery::index::{
     Kind, Story, Topic, exercises, minutes, story_count, topics_of_front_door,
 };
+use crate::gallery::progress::has_seen;
+use crate::gallery::strings as words;
 use crate::gallery::top::top;
 use crate::imported_history::open::ADDRESS;
 use crate::msg::Msg;
-use crate::progress::has_seen;
 use crate::strings;
-use crate::strings::gallery as words;
 use crate::update::open::{FRONT_DOOR_RUN, GALLERY};
 
 /// A run of a protocol without requests and faults.

@@ -8,14 +8,14 @@ use crate::context::{LoadedViews, UiContext};
 use crate::editor::FIRST_SCRIPT;
 use crate::gallery::details::{Details, details};
 use crate::gallery::index::{Kind, Story, Topic, minutes, topics};
+use crate::gallery::progress::has_seen;
 use crate::gallery::results::results;
 use crate::gallery::search::find;
 use crate::gallery::small_picture::small_picture;
+use crate::gallery::strings as words;
 use crate::gallery::top::top;
 use crate::model::Model;
 use crate::msg::Msg;
-use crate::progress::has_seen;
-use crate::strings::gallery as words;
 
 /// Incidents of real systems that stories retell.
 pub const INCIDENTS: [&str; 23] = [

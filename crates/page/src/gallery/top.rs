@@ -4,10 +4,10 @@ use yew::prelude::*;
 
 use crate::context::{LoadedViews, UiContext};
 use crate::controls::icon::{Icon, picture};
+use crate::gallery::strings as words;
 use crate::model::{Layout, Model};
 use crate::msg::Msg;
 use crate::panels::header;
-use crate::strings::gallery as words;
 
 pub fn top(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
     let narrow = model.layout == Layout::Narrow;

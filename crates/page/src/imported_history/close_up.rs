@@ -18,8 +18,8 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::View;
+use crate::imported_history::strings as words;
 use crate::msg::Msg;
-use crate::strings::imported_history as words;
 
 const ID: &str = "history";
 /// Where the lanes begin, and what is left free behind them.

@@ -12,9 +12,9 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::{Judged, View};
+use crate::imported_history::strings as words;
 use crate::model::Model;
 use crate::msg::{Copied, Msg};
-use crate::strings::imported_history as words;
 
 /// So many lines are shown on each side of the picked answer.
 const LINES: u32 = 8;

@@ -8,8 +8,8 @@ use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::examples::EXAMPLES;
 use crate::imported_history::opened::Opened;
+use crate::imported_history::strings as words;
 use crate::msg::Msg;
-use crate::strings::imported_history as words;
 
 pub fn import(ui: &UiContext, failed: Option<(&Opened, &LocalizedText)>) -> Html {
     let examples = EXAMPLES.iter().enumerate().map(|(example, one)| {

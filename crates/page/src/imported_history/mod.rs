@@ -10,6 +10,7 @@ pub mod opened;
 pub mod overview;
 pub mod page;
 pub mod search;
+pub mod strings;
 pub mod verdict;
 
 use std::any::Any;

@@ -17,8 +17,8 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::View;
+use crate::imported_history::strings as words;
 use crate::msg::Msg;
-use crate::strings::imported_history as words;
 
 /// Where the bars begin, and the room for numbers behind them.
 const LEFT: f64 = 76.0;

@@ -18,11 +18,11 @@ use crate::imported_history::import::import;
 use crate::imported_history::opened::{Judged, Opened, Stage, View};
 use crate::imported_history::overview::{OverviewProps, overview};
 use crate::imported_history::search::search;
+use crate::imported_history::strings as words;
 use crate::imported_history::verdict::{heading, headline};
 use crate::model::{Layout, Model};
 use crate::msg::Msg;
 use crate::panels::header;
-use crate::strings::imported_history as words;
 
 pub fn page(ui: &UiContext, model: &Model) -> Html {
     let Some(page) = &model.imported_history else { return Html::default() };

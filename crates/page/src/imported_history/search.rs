@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::{Judged, View};
+use crate::imported_history::strings as words;
 use crate::msg::Msg;
-use crate::strings::imported_history as words;
 
 #[derive(PartialEq)]
 struct SearchProps {

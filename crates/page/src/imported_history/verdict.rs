@@ -10,9 +10,9 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::{Judged, OPERATIONS_MAX, View};
+use crate::imported_history::strings as words;
 use crate::lanes::verdicts::sentences;
 use crate::msg::Msg;
-use crate::strings::imported_history as words;
 
 pub fn headline(ui: &UiContext, view: &View) -> Html {
     let (broken, keys) = (view.breaks(), view.judged.keys.len());

@@ -6,9 +6,9 @@ use splitbrain_import::trace::read::{EVENTS_SHOWN_MAX, Event, Order, Origin, Rul
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::imported_trace::strings as words;
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg};
 use crate::msg::Msg;
-use crate::strings::imported_trace as text;
 
 /// Buttons that move the window, if not all events are shown at once.
 pub fn window(ui: &UiContext, opened: &ImportedTrace) -> Html {
@@ -30,9 +30,9 @@ pub fn window(ui: &UiContext, opened: &ImportedTrace) -> Html {
     };
     html! {
         <div class="hits">
-            <span class="count" role="status">{ ui.localized(&text::window(shown, whole)) }</span>
-            { button(text::EARLIER, earlier, first == 0) }
-            { button(text::LATER, last + 1, last == end) }
+            <span class="count" role="status">{ ui.localized(&words::window(shown, whole)) }</span>
+            { button(words::EARLIER, earlier, first == 0) }
+            { button(words::LATER, last + 1, last == end) }
         </div>
     }
 }
@@ -55,13 +55,13 @@ pub fn beside(ui: &UiContext, opened: &ImportedTrace) -> Html {
             <option value={part.clone()} selected={chosen == Some(part)}>{ part.clone() }</option>
         }
     });
-    let told = if trace.first_difference.is_some() { text::DIFFERS } else { text::SAME };
+    let told = if trace.first_difference.is_some() { words::DIFFERS } else { words::SAME };
     html! {
         <>
             <label class="field">
-                <span>{ ui.t(text::BESIDE) }</span>
+                <span>{ ui.t(words::BESIDE) }</span>
                 <select name="beside" onchange={pick}>
-                    <option value="" selected={chosen.is_none()}>{ ui.t(text::NOTHING) }</option>
+                    <option value="" selected={chosen.is_none()}>{ ui.t(words::NOTHING) }</option>
                     { for options }
                 </select>
             </label>
@@ -81,7 +81,7 @@ pub fn time(ui: &UiContext, opened: &ImportedTrace) -> Html {
     html! {
         <label class="check">
             <input type="checkbox" checked={opened.source.by_time} onchange={switch} />
-            { ui.t(text::OWN_TIME) }
+            { ui.t(words::OWN_TIME) }
         </label>
     }
 }
@@ -101,7 +101,7 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
             Some(Msg::ImportedTrace(ImportedTraceMsg::HostSwitched { host }))
         });
         let raise = Msg::ImportedTrace(ImportedTraceMsg::HostRaised { host: host.clone() });
-        let label = text::raise(host);
+        let label = words::raise(host);
         let label = ui.localized(&label).to_string();
         html! {
             <li key={host.clone()}>
@@ -122,7 +122,7 @@ pub fn hosts(ui: &UiContext, opened: &ImportedTrace) -> Html {
     });
     html! {
         <details>
-            <summary>{ ui.t(text::HOSTS) }</summary>
+            <summary>{ ui.t(words::HOSTS) }</summary>
             <ul class="hosts">{ for rows }</ul>
         </details>
     }
@@ -163,7 +163,7 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
                 </label>
             }
         };
-    let examples = text::RULE_EXAMPLES.into_iter().map(|expression| {
+    let examples = words::RULE_EXAMPLES.into_iter().map(|expression| {
         let rule = Rule { expression: expression.to_string(), ..rule.clone() };
         let msg = Msg::ImportedTrace(ImportedTraceMsg::RuleTyped { rule });
         html! {
@@ -176,22 +176,22 @@ pub fn rule(ui: &UiContext, opened: &ImportedTrace) -> Html {
     });
     html! {
         <details open={opened.source.rule.is_some()}>
-            <summary>{ ui.t(text::RULE) }</summary>
+            <summary>{ ui.t(words::RULE) }</summary>
             if let Some(why) = &opened.problem {
                 <p class="reason" role="alert">{ ui.localized(why) }</p>
             }
             <form class="search" onsubmit={entered}>
-                { field(text::EXPRESSION, "expression", &rule.expression,
+                { field(words::EXPRESSION, "expression", &rule.expression,
                     typed(|rule, text| rule.expression = text)) }
-                { field(text::DELIMITER, "delimiter", &rule.delimiter,
+                { field(words::DELIMITER, "delimiter", &rule.delimiter,
                     typed(|rule, text| rule.delimiter = text)) }
                 // A form with two fields is sent by Enter only if it has a button.
                 <input type="submit" hidden={true} />
             </form>
             if opened.is_beginning {
-                <p class="hint">{ ui.t(text::BEGINNING) }</p>
+                <p class="hint">{ ui.t(words::BEGINNING) }</p>
             }
-            <p class="hint">{ ui.t(text::RULE_HOW) }</p>
+            <p class="hint">{ ui.t(words::RULE_HOW) }</p>
             <ul class="hosts">{ for examples }</ul>
         </details>
     }

@@ -5,6 +5,7 @@ pub mod controls;
 pub mod open;
 pub mod panel;
 pub mod reading;
+pub mod strings;
 pub mod update;
 
 use std::rc::Rc;

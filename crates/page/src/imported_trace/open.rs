@@ -7,11 +7,10 @@ use splitbrain_presentation::player::LocalizedText;
 use splitbrain_scenario::image_metadata::{self, Kind};
 use splitbrain_scenario::link::error::LinkError;
 
-use crate::imported_trace::update;
-use crate::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay};
+use crate::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, update};
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
-use crate::strings::problems::sentence;
+use crate::notices::problems::sentence;
 use crate::update::fetch;
 use crate::update::open::fail;
 

@@ -8,10 +8,10 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::imported_trace::controls::{beside, hosts, rule, time, window};
+use crate::imported_trace::strings as words;
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg};
 use crate::model::Layout;
 use crate::msg::Msg;
-use crate::strings::imported_trace as text;
 
 struct PanelProps {
     ui: UiContext,
@@ -44,18 +44,18 @@ fn draw(props: &PanelProps) -> Html {
     let (ui, opened) = (&props.ui, &props.opened);
     let trace = &*opened.whole;
     let name = match opened.source.name.as_str() {
-        "" => ui.t(text::untitled(trace.origin)),
+        "" => ui.t(words::untitled(trace.origin)),
         name => name,
     };
     let left_out = trace.left_out.sentences(&trace.files).into_iter();
     html! {
         <section class="foreign" aria-labelledby="foreign-title">
-            <p class="kind">{ ui.t(text::TRACE) }</p>
+            <p class="kind">{ ui.t(words::TRACE) }</p>
             <@{if props.first { "h1" } else { "h2" }} id="foreign-title">{ name.to_string() }</@>
             if !trace.verdict.is_empty() {
                 <p class="verdict">{ format!("✗ {}", trace.verdict) }</p>
             }
-            <p>{ text::summary(trace, ui.lang) }</p>
+            <p>{ words::summary(trace, ui.lang) }</p>
             { for left_out.map(|told| html! { <p class="hint">{ ui.localized(&told) }</p> }) }
             { window(ui, opened) }
             { parts(ui, trace) }
@@ -76,9 +76,9 @@ fn parts(ui: &UiContext, trace: &Trace) -> Html {
     }
     let has_lanes = trace.parts.last().is_some_and(|part| part == EACH);
     let (label, each) = match trace.origin {
-        origin if origin.has_spans() => (text::SPANS_OF, text::ALL),
-        _ if has_lanes => (text::LANES, text::EACH),
-        _ => (text::EXECUTION, text::EACH),
+        origin if origin.has_spans() => (words::SPANS_OF, words::ALL),
+        _ if has_lanes => (words::LANES, words::EACH),
+        _ => (words::EXECUTION, words::EACH),
     };
     let pick = ui.on_value(|part| Some(Msg::ImportedTrace(ImportedTraceMsg::PartPicked { part })));
     let options = trace.parts.iter().enumerate().map(|(index, part)| {
@@ -127,7 +127,7 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
     html! {
         <form class="search" role="search" onsubmit={entered}>
             <label class="field">
-                <span>{ ui.t(text::SEARCH_FOR) }</span>
+                <span>{ ui.t(words::SEARCH_FOR) }</span>
                 <input
                     type="search" name="query" autocomplete="off" spellcheck="false"
                     maxlength={QUERY_CHARS_MAX.to_string()} value={search.query.clone()}
@@ -137,18 +137,18 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
             <div class="hits">
                 <span class="count" role="status">
                     if looks && search.problem.is_none() {
-                        { text::found(search.all.len(), opened.whole.events.len(), ui.lang) }
+                        { words::found(search.all.len(), opened.whole.events.len(), ui.lang) }
                     }
                 </span>
-                { step(text::PREVIOUS, "↑", false) }
-                { step(text::NEXT, "↓", true) }
+                { step(words::PREVIOUS, "↑", false) }
+                { step(words::NEXT, "↓", true) }
             </div>
             if let Some(why) = &search.problem {
                 <p class="reason" role="alert">{ ui.localized(why) }</p>
             }
             <label class="check">
                 <input type="checkbox" checked={search.only} onchange={switch} />
-                { ui.t(text::ONLY) }
+                { ui.t(words::ONLY) }
             </label>
         </form>
     }
@@ -159,11 +159,11 @@ fn how(ui: &UiContext, trace: &Trace) -> Html {
     let example = trace.hosts.first().map_or("a", String::as_str);
     let example = example.split_whitespace().next().unwrap_or("a");
     let rows = [
-        ("commit ack".to_string(), text::HOW_WORDS),
-        ("\"commit ack\"".to_string(), text::HOW_QUOTES),
-        (format!("host:{example}"), text::HOW_FIELD),
-        ("-timeout".to_string(), text::HOW_NOT),
-        ("/term \\d+/".to_string(), text::HOW_PATTERN),
+        ("commit ack".to_string(), words::HOW_WORDS),
+        ("\"commit ack\"".to_string(), words::HOW_QUOTES),
+        (format!("host:{example}"), words::HOW_FIELD),
+        ("-timeout".to_string(), words::HOW_NOT),
+        ("/term \\d+/".to_string(), words::HOW_PATTERN),
     ];
     let rows = rows.into_iter().map(|(example, description)| {
         html! {
@@ -176,9 +176,9 @@ fn how(ui: &UiContext, trace: &Trace) -> Html {
     let stop = if ui.lang == Lang::En { ": " } else { "：" };
     html! {
         <details>
-            <summary>{ ui.t(text::HOW) }</summary>
+            <summary>{ ui.t(words::HOW) }</summary>
             <table class="how"><tbody>{ for rows }</tbody></table>
-            <p class="hint">{ ui.t(text::FIELDS) }{ stop }{ named.join(", ") }</p>
+            <p class="hint">{ ui.t(words::FIELDS) }{ stop }{ named.join(", ") }</p>
         </details>
     }
 }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use splitbrain_import::trace::read::{Problem, Rule, Source, Trace, TraceError};
 
 use crate::imported_trace::ImportedTrace;
-use crate::strings::problems::sentence;
+use crate::notices::problems::sentence;
 
 /// While an expression is typed, so much of the text is read by it.
 const BYTES_TYPED: usize = 256 << 10;

@@ -18,9 +18,9 @@ use crate::imported_trace::reading::{Reading, preview, read};
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, Search};
 use crate::model::{LowerPane, Model, Run, Selection};
 use crate::msg::{Cmd, Msg};
-use crate::strings::problems::sentence;
+use crate::notices::problems::sentence;
+use crate::selection;
 use crate::update::open::{fail, reset_session, show_runs};
-use crate::update::select;
 
 /// Opens the trace of a link or a file. If it can't be read, the present run stays.
 pub fn open(model: &mut Model, linked: TraceLink) -> Vec<Cmd> {
@@ -54,7 +54,7 @@ fn begin(model: &mut Model, linked: TraceLink, reading: Reading) -> Vec<Cmd> {
         model.move_playhead(first);
         // Executions side by side open where they first differ.
         if let Some(event) = difference {
-            cmds.extend(select::update(model, Msg::EventClicked { event }));
+            cmds.extend(selection::update::update(model, Msg::EventClicked { event }));
         }
     }
     cmds
@@ -184,7 +184,7 @@ fn step(model: &mut Model, mut opened: ImportedTrace, forward: bool) -> Vec<Cmd>
     }
     model.imported_trace = Some(opened);
     match event {
-        Some(event) => select::update(model, Msg::EventClicked { event: event as u32 }),
+        Some(event) => selection::update::update(model, Msg::EventClicked { event: event as u32 }),
         None => Vec::new(),
     }
 }

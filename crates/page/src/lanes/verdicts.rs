@@ -7,11 +7,11 @@ use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing, pr
 use splitbrain_presentation::lanes::{ClientOperation, rounded, value_text};
 use yew::prelude::*;
 
+use crate::comparison::side_rows;
 use crate::context::RenderContext;
 use crate::lanes::statements::statements;
+use crate::lanes::strings as words;
 use crate::msg::Msg;
-use crate::side_rows;
-use crate::strings::lanes as words;
 
 pub fn verdicts(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;

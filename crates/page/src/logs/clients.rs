@@ -8,8 +8,8 @@ use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::logs::strings as words;
 use crate::msg::Msg;
-use crate::strings::logs as words;
 
 /// `applied` is the number of events before the playhead.
 pub fn clients(ui: &UiContext, player: &dyn Player, all: &[Attempts], applied: u32) -> Html {

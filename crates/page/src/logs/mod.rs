@@ -2,6 +2,8 @@
 //! what is committed; the bar under a row is what its server takes for committed.
 
 mod clients;
+pub mod derived;
+pub mod strings;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,7 +20,7 @@ use crate::context::{RenderContext, UiContext};
 use crate::model::SharedPlayer;
 use crate::msg::Msg;
 use crate::options::Layer;
-use crate::strings::{self, logs as words};
+use crate::strings::{TO_THE_RULE, VIEWS};
 
 #[derive(Clone, PartialEq)]
 struct LogsProps {
@@ -63,7 +65,7 @@ fn use_tabs(props: &TabsProps) -> Html {
     let shows_clients = use_state(|| false);
     let run = (props.generation, Rc::as_ptr(&props.player));
     let messages = use_memo(run, |_| RefCell::new(ClientMessages::default()));
-    let tabs = [(false, words::LOGS_TAB), (true, words::CLIENTS)].map(|(is_clients, name)| {
+    let tabs = [(false, strings::LOGS_TAB), (true, strings::CLIENTS)].map(|(is_clients, name)| {
         let (pressed, shown) = (*shows_clients == is_clients, shows_clients.setter());
         html! {
             <button
@@ -83,7 +85,7 @@ fn use_tabs(props: &TabsProps) -> Html {
     };
     html! {
         <div class="logs" data-scroll="x">
-            <div class="segmented" role="group" aria-label={ui.t(strings::VIEWS)}>{ for tabs }</div>
+            <div class="segmented" role="group" aria-label={ui.t(VIEWS)}>{ for tabs }</div>
             { table }
         </div>
     }
@@ -111,7 +113,7 @@ fn use_logs(props: &LogsProps) -> Html {
     let rows = logs.servers.iter().map(|server| row(props, server, (first, last), index, &on_pick));
     html! {
         <>
-            <table aria-label={ui.t(words::LOGS)}>
+            <table aria-label={ui.t(strings::LOGS)}>
                 <thead>
                     <tr>
                         <td />
@@ -119,8 +121,8 @@ fn use_logs(props: &LogsProps) -> Html {
                             <th scope="col">{ folded_text(first - 1) }</th>
                         }
                         { for heads }
-                        <th scope="col" class="knows" title={ui.t(words::COMMIT_INDEX)}>
-                            { ui.t(words::COMMIT) }
+                        <th scope="col" class="knows" title={ui.t(strings::COMMIT_INDEX)}>
+                            { ui.t(strings::COMMIT) }
                         </th>
                     </tr>
                 </thead>
@@ -131,11 +133,11 @@ fn use_logs(props: &LogsProps) -> Html {
             </table>
             { reason(props, index) }
             if logs.keeps_terms {
-                <p class="key">{ "▲ " }{ ui.t(words::VOTE) }</p>
+                <p class="key">{ "▲ " }{ ui.t(strings::VOTE) }</p>
             }
             if logs.servers.iter().any(|server| server.compacted > 0) {
                 <p class="key">
-                    <span class="entry compacted" />{ " " }{ ui.t(words::SNAPSHOT) }
+                    <span class="entry compacted" />{ " " }{ ui.t(strings::SNAPSHOT) }
                 </p>
             }
         </>
@@ -146,25 +148,25 @@ fn use_logs(props: &LogsProps) -> Html {
 fn copies(props: &LogsProps, group: usize, (first, last): (u32, u32)) -> Html {
     let LogsProps { ui, logs, .. } = props;
     let name = match (logs.groups.len(), group) {
-        (1, _) => words::COPIES,
-        (_, 0) => words::COPIES_OF_OLD,
-        _ => words::COPIES_OF_NEW,
+        (1, _) => strings::COPIES,
+        (_, 0) => strings::COPIES_OF_OLD,
+        _ => strings::COPIES_OF_NEW,
     };
     let cells = (first..=last).map(|index| {
         let share = logs.copies(index)[group];
         let class = share.is_majority().then_some("enough");
-        html! { <td key={index} {class}>{ words::copies(share, ui.lang) }</td> }
+        html! { <td key={index} {class}>{ strings::copies(share, ui.lang) }</td> }
     });
     html! {
         <tr key={group}>
-            <th scope="row" title={ui.t(words::COPIES_MEANING)}>{ ui.t(name) }</th>
+            <th scope="row" title={ui.t(strings::COPIES_MEANING)}>{ ui.t(name) }</th>
             if first > 1 {
                 <td />
             }
             { for cells }
             if group == 0 {
-                <td class="knows truth" title={ui.t(words::TRUTH_MEANING)}>
-                    { words::truly(logs.committed, ui.lang) }
+                <td class="knows truth" title={ui.t(strings::TRUTH_MEANING)}>
+                    { strings::truly(logs.committed, ui.lang) }
                 </td>
             }
         </tr>
@@ -206,13 +208,13 @@ fn row(
     });
     let is_leader = server.is_up && server.is_leader;
     let counts = logs.counts(server.node);
-    let title = (!counts).then(|| ui.t(words::NO_MEMBER));
+    let title = (!counts).then(|| ui.t(strings::NO_MEMBER));
     html! {
         <tr key={server.node.0} class={(!server.is_up).then_some("down")}>
             <th scope="row" {title} class={(!counts).then_some("apart")}>
                 { &cluster.nodes[server.node.index()].name }
                 if is_leader {
-                    <span class="leads" title={words::leads(server.term, ui.lang)}>{ "◎" }</span>
+                    <span class="leads" title={strings::leads(server.term, ui.lang)}>{ "◎" }</span>
                 }
             </th>
             if first > 1 {
@@ -229,7 +231,7 @@ fn row(
 /// Stands for the entries that are left out. Those of a snapshot are gone from the log.
 fn folded_cell(ui: &UiContext, is_compacted: bool) -> Html {
     let class = classes!("entry", "folded", is_compacted.then_some("compacted"));
-    let title = is_compacted.then(|| ui.t(words::SNAPSHOT));
+    let title = is_compacted.then(|| ui.t(strings::SNAPSHOT));
     html! { <td class="committed known"><span {class} {title}>{ "✓" }</span></td> }
 }
 
@@ -246,9 +248,9 @@ fn entry_button(
         (!entry.is_on_disk).then_some("fresh"),
         is_compacted.then_some("compacted"),
     );
-    let mut label = words::entry(index, entry.term, &entry.command, entry.is_on_disk, ui.lang);
+    let mut label = strings::entry(index, entry.term, &entry.command, entry.is_on_disk, ui.lang);
     if is_compacted {
-        label.push_str(ui.t(words::IN_SNAPSHOT));
+        label.push_str(ui.t(strings::IN_SNAPSHOT));
     }
     html! {
         <button
@@ -266,14 +268,14 @@ fn reason(props: &LogsProps, index: u32) -> Html {
     let LogsProps { ui, cluster, logs, .. } = props;
     let name = |server: &ServerLog| cluster.nodes[server.node.index()].name.clone();
     let Some(standing) = Standing::of(logs, index, name) else {
-        return html! { <p class="why-not hint">{ ui.t(words::NOTHING_WAITS) }</p> };
+        return html! { <p class="why-not hint">{ ui.t(strings::NOTHING_WAITS) }</p> };
     };
     let title = if standing.is_committed() {
-        words::is_committed(index, ui.lang)
+        strings::is_committed(index, ui.lang)
     } else if standing.is_lost() {
-        words::was_committed(index, ui.lang)
+        strings::was_committed(index, ui.lang)
     } else {
-        words::why_not(index, ui.lang)
+        strings::why_not(index, ui.lang)
     };
     let is_there = |key: &&str| cluster.params.iter().any(|param| param.spec.key == *key);
     let rule = standing.rule().filter(is_there).filter(|_| props.has_rules);
@@ -283,7 +285,7 @@ fn reason(props: &LogsProps, index: u32) -> Html {
             if let Some(key) = rule {
                 { " " }
                 <button type="button" class="link" onclick={ui.on_click(Msg::RuleShown { key })}>
-                    { ui.t(strings::TO_THE_RULE) }
+                    { ui.t(TO_THE_RULE) }
                 </button>
             }
         </p>

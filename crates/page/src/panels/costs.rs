@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::strings::costs as text;
+use crate::panels::strings as words;
 
 #[derive(PartialEq)]
 pub struct CostsProps {
@@ -24,21 +24,21 @@ pub fn costs(props: &CostsProps) -> Html {
     let kinds: Vec<String> = kinds.map(|(kind, count)| format!("{} {count}", kind.name)).collect();
     let roles = costs.by_role(cluster).into_iter().filter(|(_, writes)| writes.all() > 0);
     let roles = roles.map(|(role, writes)| {
-        row(text::writes_of(ui.t(role), ui.lang), text::forced_and_lazy(writes, ui.lang))
+        row(words::writes_of(ui.t(role), ui.lang), words::forced_and_lazy(writes, ui.lang))
     });
     let works = costs.works.iter().map(|work| transaction(ui, work));
     html! {
         <details class="costs" data-scroll="y">
             <summary>
-                <h2>{ ui.t(text::COSTS) }</h2>
-                <span class="sum">{ text::sent(costs.sent(), ui.lang) }</span>
+                <h2>{ ui.t(words::COSTS) }</h2>
+                <span class="sum">{ words::sent(costs.sent(), ui.lang) }</span>
             </summary>
             <table class="kv mono">
                 <tbody>
-                    { row(ui.t(text::MESSAGES), costs.sent().to_string()) }
+                    { row(ui.t(words::MESSAGES), costs.sent().to_string()) }
                     { for roles }
                     if costs.locked_us > 0 {
-                        { row(ui.t(text::LOCKED), ms(costs.locked_us)) }
+                        { row(ui.t(words::LOCKED), ms(costs.locked_us)) }
                     }
                 </tbody>
             </table>
@@ -52,21 +52,21 @@ pub fn costs(props: &CostsProps) -> Html {
 
 /// The costs of one transaction.
 fn transaction(ui: &UiContext, work: &WorkCosts) -> Html {
-    let delays = |path: Path| text::delays(path.message_delays, path.write_delays, ui.lang);
+    let delays = |path: Path| words::delays(path.message_delays, path.write_delays, ui.lang);
     html! {
         <table class="kv mono" key={work.name.clone()}>
             <caption>{ &work.name }</caption>
             <tbody>
-                { row(ui.t(text::MESSAGES), work.messages.to_string()) }
-                { row(ui.t(text::WRITES), text::forced_and_lazy(work.writes, ui.lang)) }
+                { row(ui.t(words::MESSAGES), work.messages.to_string()) }
+                { row(ui.t(words::WRITES), words::forced_and_lazy(work.writes, ui.lang)) }
                 if let Some(path) = work.to_answer {
-                    { row(ui.t(text::TO_ANSWER), delays(path)) }
+                    { row(ui.t(words::TO_ANSWER), delays(path)) }
                 }
                 if let Some(path) = work.to_end {
-                    { row(ui.t(text::TO_END), delays(path)) }
+                    { row(ui.t(words::TO_END), delays(path)) }
                 }
                 if work.locked_us > 0 {
-                    { row(ui.t(text::LOCKED), ms(work.locked_us)) }
+                    { row(ui.t(words::LOCKED), ms(work.locked_us)) }
                 }
             </tbody>
         </table>
@@ -76,7 +76,7 @@ fn transaction(ui: &UiContext, work: &WorkCosts) -> Html {
 /// The costs in one line, for runs that are compared.
 pub fn summary(ui: &UiContext, costs: &Costs) -> String {
     let Writes { forced, lazy } = costs.writes_of(|_| true);
-    text::in_short(costs.sent(), forced, lazy, ui.lang)
+    words::in_short(costs.sent(), forced, lazy, ui.lang)
 }
 
 fn row(label: impl Into<AttrValue>, value: String) -> Html {

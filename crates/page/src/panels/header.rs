@@ -5,11 +5,12 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
 use crate::model::{Dialog, Layout};
-use crate::msg::{Msg, StoryMsg};
+use crate::msg::Msg;
 use crate::options::Theme;
-use crate::story_state::Mode;
+use crate::panels::strings as words;
+use crate::story;
+use crate::story::state::{Mode, StoryMsg};
 use crate::strings;
-use crate::strings::story as words;
 use crate::update::open::GALLERY;
 
 #[derive(PartialEq)]
@@ -38,7 +39,7 @@ pub fn header(props: &HeaderProps) -> Html {
                 <span class="chevron" aria-hidden="true">{ "›" }</span>
                 <a
                     class="quiet pick" href={format!("#{GALLERY}")}
-                    title={ui.t(strings::GALLERY_OPEN)}
+                    title={ui.t(words::GALLERY_OPEN)}
                 >
                     <b>{ &props.title }</b>
                     { picture(Icon::Down) }
@@ -67,8 +68,8 @@ fn modes(props: &HeaderProps) -> Html {
     let ui = &props.ui;
     let modes = [
         (Mode::Story, strings::STORY),
-        (Mode::Workbench, words::WORKBENCH),
-        (Mode::Write, words::WRITE),
+        (Mode::Workbench, story::strings::WORKBENCH),
+        (Mode::Write, story::strings::WRITE),
     ];
     // On a phone there is room for one button.
     let other = if props.mode == Mode::Story { Mode::Workbench } else { Mode::Story };
@@ -87,7 +88,11 @@ fn modes(props: &HeaderProps) -> Html {
             </button>
         }
     });
-    html! { <div class="modes" role="group" aria-label={ui.t(words::MODES)}>{ for modes }</div> }
+    html! {
+        <div class="modes" role="group" aria-label={ui.t(story::strings::MODES)}>
+            { for modes }
+        </div>
+    }
 }
 
 fn tools(props: &HeaderProps) -> Html {
@@ -111,10 +116,10 @@ fn tools(props: &HeaderProps) -> Html {
 /// The name of the page, which leads to the front door.
 pub fn mark(ui: &UiContext, narrow: bool) -> Html {
     html! {
-        <a class="mark" href="#" aria-label={ui.t(strings::BRAND)}>
+        <a class="mark" href="#" aria-label={ui.t(words::BRAND)}>
             { picture(Icon::Mark) }
             if !narrow {
-                <span>{ ui.t(strings::BRAND) }</span>
+                <span>{ ui.t(words::BRAND) }</span>
             }
         </a>
     }
@@ -171,17 +176,17 @@ pub fn lang_button(props: &LangButtonProps) -> Html {
             type="button" class="quiet" lang={other}
             onclick={ui.on_click(Msg::LangPicked)}
         >
-            { ui.t(strings::OTHER_LANG) }
+            { ui.t(words::OTHER_LANG) }
         </button>
     }
 }
 
 pub fn theme_word(theme: Theme) -> splitbrain_base::lang::StaticText {
     match theme {
-        Theme::Auto => strings::THEME_AUTO,
-        Theme::Light => strings::THEME_LIGHT,
-        Theme::Dark => strings::THEME_DARK,
-        Theme::Contrast => strings::THEME_CONTRAST,
+        Theme::Auto => words::THEME_AUTO,
+        Theme::Light => words::THEME_LIGHT,
+        Theme::Dark => words::THEME_DARK,
+        Theme::Contrast => words::THEME_CONTRAST,
     }
 }
 

@@ -12,9 +12,9 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::controls::reveal::reveal;
 use crate::msg::Msg;
-use crate::strings;
+use crate::panels::strings as words;
 use crate::strings::rounds::in_words;
-use crate::strings::sentences;
+use crate::strings::{self, sentences};
 
 /// The number of nodes up to which all cards are open; with more only the selected one is.
 const OPEN_CARDS_MAX: usize = 9;
@@ -121,24 +121,24 @@ fn body(props: &CardProps) -> Html {
     html! {
         <>
             if !down {
-                { facts(props, strings::MEMORY, &view.memory, all) }
+                { facts(props, words::MEMORY, &view.memory, all) }
             } else if all {
-                <p class="hint">{ ui.t(strings::MEMORY) }{ ": " }{ ui.t(strings::GONE) }</p>
+                <p class="hint">{ ui.t(words::MEMORY) }{ ": " }{ ui.t(words::GONE) }</p>
             }
             if all || down || view.memory.is_empty() && !view.disk.is_empty() {
-                { facts(props, strings::ON_DISK, &view.disk, true) }
+                { facts(props, words::ON_DISK, &view.disk, true) }
             }
             if !view.unsynced.is_empty() {
-                { facts(props, strings::UNSYNCED, &view.unsynced, true) }
+                { facts(props, words::UNSYNCED, &view.unsynced, true) }
             }
             if all {
                 <p class="clock mono">
-                    <span>{ ui.t(strings::CLOCK) }</span>
+                    <span>{ ui.t(words::CLOCK) }</span>
                     <span>{ sentences::ms(Time(view.clock_us)) }</span>
                 </p>
             }
             if all && !view.timers.is_empty() {
-                { facts(props, strings::TIMERS, &view.timers, true) }
+                { facts(props, words::TIMERS, &view.timers, true) }
             }
         </>
     }
@@ -152,13 +152,13 @@ fn facts(props: &CardProps, caption: StaticText, facts: &[Fact], titled: bool) -
     let count = if props.selected { facts.len() } else { ROWS_MAX };
     let rows = facts.iter().take(count).map(|fact| {
         let value = in_words(fact.value(ui.lang), ui.lang);
-        let meaning = value.contains(['▪', '▫']).then(|| ui.t(strings::SQUARES));
+        let meaning = value.contains(['▪', '▫']).then(|| ui.t(words::SQUARES));
         html! {
             <tr key={fact.label.to_string()}>
                 <th scope="row">{ fact.label(ui.lang).to_string() }</th>
                 <td title={meaning}>
                     if fact.changed {
-                        <mark title={meaning.unwrap_or(ui.t(strings::CHANGED))}>{ value }</mark>
+                        <mark title={meaning.unwrap_or(ui.t(words::CHANGED))}>{ value }</mark>
                     } else {
                         { value }
                     }
@@ -173,9 +173,9 @@ fn facts(props: &CardProps, caption: StaticText, facts: &[Fact], titled: bool) -
             <tbody>
                 { for rows }
                 if facts.len() > count {
-                    <tr><td class="none" colspan="2">{ ui.t(strings::MORE_ROWS) }</td></tr>
+                    <tr><td class="none" colspan="2">{ ui.t(words::MORE_ROWS) }</td></tr>
                 } else if facts.is_empty() {
-                    <tr><td class="none">{ ui.t(strings::NOTHING) }</td></tr>
+                    <tr><td class="none">{ ui.t(words::NOTHING) }</td></tr>
                 }
             </tbody>
         </table>

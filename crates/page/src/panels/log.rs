@@ -11,9 +11,9 @@ use crate::context::UiContext;
 use crate::controls::reveal::reveal;
 use crate::derived::LogPage;
 use crate::msg::Msg;
-use crate::strings;
+use crate::panels::strings as words;
 use crate::strings::faults::node_name;
-use crate::strings::sentences;
+use crate::strings::{self, sentences};
 
 #[derive(PartialEq)]
 pub struct LogProps {
@@ -60,14 +60,14 @@ pub fn log(props: &LogProps) -> Html {
                 aria-labelledby="log-title"
             >
                 if page.first > 0 {
-                    { turn(ui, strings::LOG_EARLIER, page.first - 1) }
+                    { turn(ui, words::LOG_EARLIER, page.first - 1) }
                 }
                 <ol start={(page.first + 1).to_string()}>{ for rows }</ol>
                 if last < page.total {
-                    { turn(ui, strings::LOG_LATER, last) }
+                    { turn(ui, words::LOG_LATER, last) }
                 }
                 if page.total == 0 {
-                    <p class="hint">{ ui.t(strings::LOG_EMPTY) }</p>
+                    <p class="hint">{ ui.t(words::LOG_EMPTY) }</p>
                 }
             </div>
         </section>
@@ -125,7 +125,7 @@ fn row(props: &RowProps) -> Html {
                         <em>{ " · " }{ sentences::notes(event) }</em>
                     }
                     if props.ahead {
-                        <span class="hidden">{ ", " }{ ui.t(strings::LOG_FUTURE) }</span>
+                        <span class="hidden">{ ", " }{ ui.t(words::LOG_FUTURE) }</span>
                     }
                 </span>
             </button>

@@ -15,8 +15,8 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::model::Dialog;
 use crate::msg::Msg;
-use crate::strings;
-use crate::strings::sentences;
+use crate::panels::strings as words;
+use crate::strings::{self, sentences};
 
 #[derive(PartialEq)]
 pub struct PropertiesProps {
@@ -45,7 +45,7 @@ pub fn property_list(props: &PropertiesProps) -> Html {
         <section
             class="properties" data-scroll="y" tabindex="0" aria-labelledby="properties-title"
         >
-            <h2 id="properties-title">{ ui.t(strings::PROPERTIES) }</h2>
+            <h2 id="properties-title">{ ui.t(words::PROPERTIES) }</h2>
             if props.may_search {
                 <button
                     type="button" class="small"
@@ -98,11 +98,11 @@ fn row(props: &PropertiesProps, property: &PropertyView, says_more: bool) -> Htm
                     </span>
                     <button
                         type="button" class="link" aria-label={
-                            sentences::act_on(ui.t(strings::SHOW), ui.t(property.name), ui.lang)
+                            sentences::act_on(ui.t(words::SHOW), ui.t(property.name), ui.lang)
                         }
                         onclick={ui.on_click(Msg::ViolationShown { property: property.index })}
                     >
-                        { ui.t(strings::SHOW) }
+                        { ui.t(words::SHOW) }
                     </button>
                     if props.shown == Some(property.index) {
                         {
@@ -126,12 +126,12 @@ fn row(props: &PropertiesProps, property: &PropertyView, says_more: bool) -> Htm
 /// at any time.
 pub fn verdict_sign(verdict: Verdict, breaks: bool) -> (&'static str, &'static str, StaticText) {
     match verdict {
-        Verdict::Violated => ("✗", "bad", strings::VERDICT_VIOLATED),
-        Verdict::Holds if breaks => ("✗", "later", strings::VERDICT_LATER),
-        Verdict::Holds => ("✓", "ok", strings::VERDICT_HOLDS),
-        Verdict::Waiting { .. } => ("…", "wait", strings::VERDICT_WAITING),
-        Verdict::Stalled { .. } => ("!", "stalled", strings::VERDICT_STALLED),
-        Verdict::Impossible => ("–", "wait", strings::VERDICT_IMPOSSIBLE),
+        Verdict::Violated => ("✗", "bad", words::VERDICT_VIOLATED),
+        Verdict::Holds if breaks => ("✗", "later", words::VERDICT_LATER),
+        Verdict::Holds => ("✓", "ok", words::VERDICT_HOLDS),
+        Verdict::Waiting { .. } => ("…", "wait", words::VERDICT_WAITING),
+        Verdict::Stalled { .. } => ("!", "stalled", words::VERDICT_STALLED),
+        Verdict::Impossible => ("–", "wait", words::VERDICT_IMPOSSIBLE),
     }
 }
 
@@ -194,7 +194,7 @@ fn use_explanation(props: &ExplanationProps) -> Html {
                         type="button" class="link" disabled={!ui.editable}
                         onclick={ui.on_click(Msg::ParamChanged { key: param.spec.key, value })}
                     >
-                        { ui.t(strings::KEEP_IT) }
+                        { ui.t(words::KEEP_IT) }
                     </button>
                 </li>
             }
@@ -205,10 +205,10 @@ fn use_explanation(props: &ExplanationProps) -> Html {
             if props.violation.text != props.repeats {
                 <p>{ &props.violation.text }</p>
             }
-            <p>{ ui.t(strings::RESTS_ON) }</p>
+            <p>{ ui.t(words::RESTS_ON) }</p>
             <ul class="culprits">{ for culprits }</ul>
             if !broken.is_empty() {
-                <p>{ ui.t(strings::RULES_BROKEN) }</p>
+                <p>{ ui.t(words::RULES_BROKEN) }</p>
                 <ul>{ for broken }</ul>
             }
         </div>

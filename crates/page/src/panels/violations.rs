@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::msg::Msg;
 use crate::panels::properties::verdict_sign;
-use crate::strings;
+use crate::panels::strings as words;
 use crate::strings::sentences;
 
 /// The number of lines that still leaves room for the picture in a figure of usual height.
@@ -36,7 +36,7 @@ pub fn violations(props: &ViolationsProps) -> Html {
     violations.sort_by_key(|violation| violation.event);
     let lines = violations.into_iter().take(LINES_MAX).map(|violation| line(props, violation));
     html! {
-        <ul class="broken-bar" aria-label={ui.t(strings::PROPERTIES)}>{ for lines }</ul>
+        <ul class="broken-bar" aria-label={ui.t(words::PROPERTIES)}>{ for lines }</ul>
     }
 }
 
@@ -64,10 +64,10 @@ fn line(props: &ViolationsProps, violation: &ViolationView) -> Html {
             </span>
             <button
                 type="button" class="link"
-                aria-label={sentences::act_on(ui.t(strings::SHOW), ui.t(property.text), ui.lang)}
+                aria-label={sentences::act_on(ui.t(words::SHOW), ui.t(property.text), ui.lang)}
                 onclick={ui.on_click(Msg::SoughtToEvent { event })}
             >
-                { ui.t(strings::SHOW) }
+                { ui.t(words::SHOW) }
             </button>
         </li>
     }

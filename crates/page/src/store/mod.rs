@@ -17,8 +17,9 @@ use crate::lazy::{self, EDITING, VIEWING};
 use crate::model::{Model, SharedPlayer};
 use crate::msg::{Cmd, Msg};
 use crate::platform::PlatformHandle;
+use crate::playback;
 use crate::store::tasks::{TASKS, Tasks};
-use crate::update::{fetch, playhead, update};
+use crate::update::{fetch, update};
 
 /// The time in a frame for simulation.
 const BUDGET_MS: f64 = 8.0;
@@ -275,6 +276,6 @@ impl Store {
                 break;
             }
         }
-        playhead::follow_simulation(&mut self.model.borrow_mut());
+        playback::update::follow_simulation(&mut self.model.borrow_mut());
     }
 }

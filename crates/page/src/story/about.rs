@@ -12,18 +12,16 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::controls::switch::{SwitchProps, switch};
+use crate::edits::rules::value_words;
 use crate::model::{Layout, Tab};
-use crate::msg::{Msg, StoryMsg};
-use crate::panels::challenge;
+use crate::msg::Msg;
 use crate::panels::properties::verdict_sign;
-use crate::panels::rules::value_words;
 use crate::story::note_list::note_list;
-use crate::story::writing;
-use crate::story_state::{Mode, WritingMsg};
-use crate::strings;
+use crate::story::state::{Mode, StoryMsg, WritingMsg};
+use crate::story::strings as words;
+use crate::story::{challenge, writing};
 use crate::strings::rounds::in_words;
-use crate::strings::sentences;
-use crate::strings::story as words;
+use crate::strings::{self, sentences};
 
 /// The number of nodes whose state is shown beside a note.
 const NODES_MAX: usize = 4;
@@ -34,9 +32,9 @@ pub fn about(context: &RenderContext) -> Html {
         let is_phone = model.layout == Layout::Narrow;
         return html! {
             <>
-                { writing::notes(context) }
+                { writing::forms::notes(context) }
                 if is_phone {
-                    { writing::panel(context) }
+                    { writing::forms::panel(context) }
                 }
             </>
         };

@@ -4,13 +4,13 @@ use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 
 use crate::context::RenderContext;
+use crate::gallery;
 use crate::gallery::index::minutes;
 use crate::model::Dialog;
-use crate::msg::{Msg, StoryMsg};
-use crate::story_state::ViolationStage;
+use crate::msg::Msg;
+use crate::story::state::{StoryMsg, ViolationStage};
+use crate::story::strings as words;
 use crate::strings;
-use crate::strings::gallery;
-use crate::strings::story as words;
 
 /// The question that the note answers, what broke before it, and that an edit changed nothing.
 pub fn above(context: &RenderContext) -> Html {
@@ -87,7 +87,7 @@ pub fn ended(context: &RenderContext) -> Html {
             if let Some(next) = model.story.facts.next {
                 <a class="button" href={format!("#{}", next.id)}>
                     { words::next_story(next.title, ui.lang) }{ " " }
-                    <small>{ gallery::minutes(minutes(next.seconds), ui.lang) }</small>
+                    <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>
                 </a>
             }
             <button

@@ -9,9 +9,10 @@ use yew::prelude::*;
 use crate::context::RenderContext;
 use crate::controls::icon::{Icon, picture};
 use crate::model::Layout;
-use crate::msg::{Msg, StoryMsg};
+use crate::msg::Msg;
+use crate::story::state::StoryMsg;
+use crate::story::strings as words;
 use crate::strings;
-use crate::strings::story as words;
 
 pub fn band(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
@@ -126,9 +127,9 @@ fn way(context: &RenderContext) -> Html {
     html! {
         <div class="way">
             <span class="nav">
-                { step(Icon::Back, strings::NOTE_BACK, -1) }
+                { step(Icon::Back, words::NOTE_BACK, -1) }
                 <b>{ place }</b>
-                { step(Icon::On, strings::NOTE_NEXT, 1) }
+                { step(Icon::On, words::NOTE_NEXT, 1) }
             </span>
             if model.story.is_story() && !model.is_story_over() {
                 <button

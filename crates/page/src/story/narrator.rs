@@ -22,10 +22,10 @@ use crate::gallery::index::{Kind, Story, topics};
 use crate::model::{Model, Place, Run};
 use crate::msg::Cmd;
 use crate::page_cmd::PageCmd;
+use crate::story::state::{GalleryFacts, LitKey, StoryState, ViolationStage};
+use crate::story::strings as words;
 use crate::story::telling::{Subject, Telling};
 use crate::story::update;
-use crate::story_state::{GalleryFacts, LitKey, StoryState, ViolationStage};
-use crate::strings::story as words;
 
 /// Longer runs are not told: their notes stay where the author put them.
 const TOLD_EVENTS_MAX: u32 = 100_000;

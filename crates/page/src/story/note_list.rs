@@ -6,8 +6,8 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::context::RenderContext;
-use crate::msg::{Msg, StoryMsg};
-use crate::story_state::{StoryState, ViolationStage};
+use crate::msg::Msg;
+use crate::story::state::{StoryMsg, StoryState, ViolationStage};
 
 /// A line of the list.
 pub struct Line<'a> {

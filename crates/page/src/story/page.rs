@@ -3,17 +3,16 @@
 
 use yew::prelude::*;
 
-use crate::app::full_page;
-use crate::app::panels;
-use crate::app::pictures;
-use crate::app::sides;
+use crate::app::{full_page, panels, pictures};
+use crate::comparison::sides;
 use crate::context::RenderContext;
+use crate::editor;
 use crate::model::Tab;
-use crate::msg::{Msg, StoryMsg};
+use crate::msg::Msg;
 use crate::story::band::band;
-use crate::story_state::Mode;
+use crate::story::state::{Mode, StoryMsg};
+use crate::story::strings as words;
 use crate::strings;
-use crate::strings::story as words;
 
 pub fn wide(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
@@ -25,7 +24,7 @@ pub fn wide(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                     { context.editing(|views| views.writing) }
                 </aside>
             } else if context.editor().is_some() {
-                <aside class="left" aria-label={ui.t(strings::editor::SCRIPT)}>
+                <aside class="left" aria-label={ui.t(editor::strings::SCRIPT)}>
                     { script(context) }
                 </aside>
             }

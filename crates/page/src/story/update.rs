@@ -6,13 +6,13 @@ use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::challenge::{ChallengeStatus, judge};
 use splitbrain_sim::time::Time;
 
+use crate::gallery::progress;
 use crate::model::Model;
-use crate::msg::{Cmd, Msg, StoryMsg};
-use crate::progress;
+use crate::msg::{Cmd, Msg};
+use crate::playback;
 use crate::story::narrator;
-use crate::story_state::{Mode, Reading, ReadingPace, Restart, ViolationStage};
-use crate::strings::story as words;
-use crate::update::playhead;
+use crate::story::state::{Mode, Reading, ReadingPace, Restart, StoryMsg, ViolationStage};
+use crate::story::strings as words;
 
 /// The longest time between two frames that play makes up for.
 const FRAME_MS_MAX: f64 = 100.0;
@@ -102,7 +102,7 @@ pub fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
 
 fn go_to_end(model: &mut Model) {
     let end = model.story.schedule.end;
-    playhead::seek(model, end);
+    playback::update::seek(model, end);
     model.playing = false;
     model.story.reading = None;
     model.story.note = model.story.notes().len().checked_sub(1);
@@ -112,7 +112,7 @@ fn go_to_end(model: &mut Model) {
 /// the next note at once.
 fn go_on(model: &mut Model) {
     if model.story.mode != Mode::Story {
-        playhead::update(model, Msg::PlayToggled);
+        playback::update::update(model, Msg::PlayToggled);
     } else if model.story.settling_ms > 0.0 {
         // The press was meant for what stood here before.
     } else if model.story.reading.take().is_some() {
@@ -120,7 +120,7 @@ fn go_on(model: &mut Model) {
     } else if model.playing && model.story.is_presented {
         step_note(model, 1);
     } else if model.playing {
-        playhead::update(model, Msg::Paused);
+        playback::update::update(model, Msg::Paused);
     } else {
         play(model);
     }

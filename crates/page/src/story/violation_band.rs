@@ -8,11 +8,11 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::controls::icon::{Icon, picture};
-use crate::msg::{Msg, StoryMsg};
-use crate::panels::undo;
+use crate::edits::undo;
+use crate::msg::Msg;
 use crate::story::band::marked;
-use crate::story_state::ViolationStage;
-use crate::strings::story as words;
+use crate::story::state::{StoryMsg, ViolationStage};
+use crate::story::strings as words;
 
 /// The id of the band.
 const BAND: &str = "violation-band";

@@ -1,18 +1,19 @@
 //! The messages that the chunk `editing` handles: selecting, editing, exploring, import and export.
 
+use crate::editor;
+use crate::edits;
+use crate::explorer;
 use crate::imported_history;
 use crate::imported_trace;
 use crate::model::{Dialog, Model, Place};
-use crate::msg::{Cmd, Msg, StoryMsg};
+use crate::msg::{Cmd, Msg};
 use crate::page_cmd::PageCmd;
+use crate::selection;
+use crate::sharing::import_export;
+use crate::story::state::StoryMsg;
 use crate::story::update::switch_presentation;
-use crate::update::edit;
-use crate::update::explore;
-use crate::update::import_export;
+use crate::story::writing;
 use crate::update::open;
-use crate::update::script;
-use crate::update::select;
-use crate::update::writing;
 
 /// Applies a message that [`crate::update::update`] gave back.
 pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
@@ -26,7 +27,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         Msg::FileAsked => vec![Cmd::PickFile],
         Msg::FullscreenAsked => vec![Cmd::ToggleFullscreen],
         Msg::Story(StoryMsg::PresentationSwitched) => {
-            writing::after_draft(model, switch_presentation)
+            writing::update::after_draft(model, switch_presentation)
         }
         Msg::SaveAsked => import_export::save(model),
         Msg::PictureAsked { of, png } => import_export::picture(model, of, png),
@@ -36,12 +37,12 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         | Msg::MessageClicked { .. }
         | Msg::ArrowClicked { .. }
         | Msg::EventClicked { .. } => {
-            let mut cmds = select::update(model, msg);
+            let mut cmds = selection::update::update(model, msg);
             cmds.push(Cmd::Page(PageCmd::LeaveDrawing));
             cmds
         }
         Msg::DialogOpened { dialog: Dialog::Share } => {
-            writing::after_draft(model, |model| select::update(model, msg))
+            writing::update::after_draft(model, |model| selection::update::update(model, msg))
         }
         Msg::NodeSelected { .. }
         | Msg::Deselected
@@ -59,17 +60,17 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         | Msg::Ring(_)
         | Msg::DialogOpened { .. }
         | Msg::FaultFormOpened { .. }
-        | Msg::DialogClosed => select::update(model, msg),
+        | Msg::DialogClosed => selection::update::update(model, msg),
         Msg::ImportedTrace(msg) => imported_trace::open::update(model, msg),
         Msg::ImportedHistory(msg) => imported_history::open::update(model, msg),
         // An imported trace can be searched, and nothing else.
         _ if model.imported_trace.is_some() => Vec::new(),
-        Msg::Explorer(msg) => explore::update(model, msg),
+        Msg::Explorer(msg) => explorer::update::update(model, msg),
         Msg::Writing(_) if !model.editable() => Vec::new(),
-        Msg::Writing(msg) => writing::update(model, msg),
+        Msg::Writing(msg) => writing::update::update(model, msg),
         Msg::Editor(_) if !model.editable() => Vec::new(),
-        Msg::Editor(msg) => script::update(model, msg),
-        _ => edit::update(model, msg),
+        Msg::Editor(msg) => editor::update::update(model, msg),
+        _ => edits::update::update(model, msg),
     }
 }
 

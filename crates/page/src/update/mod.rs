@@ -1,27 +1,17 @@
 //! How messages change the model: plain functions, tested without a browser and without the page's
 //! views. What is here belongs to the first download; `editing` and what it calls come in a chunk.
 
-pub mod edit;
 pub mod editing;
-mod explore;
-mod focus;
-pub mod import_export;
 pub mod open;
-pub mod playhead;
-mod pointed_line;
-pub mod ring_change;
-mod run_length;
-mod script;
-pub mod select;
-mod settings;
 #[cfg(test)]
 mod tests;
-pub mod writing;
 
 use splitbrain_base::chunk::File;
 
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
+use crate::playback;
+use crate::settings;
 
 /// Applies a message; the commands for the browser are returned. A message that the first download
 /// does not handle comes back as an error: it is for [`editing::update`].
@@ -56,7 +46,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
         | Msg::WentHome
         | Msg::WentToEnd
         | Msg::SpeedChanged { .. }
-        | Msg::SpeedPicked { .. } => return Ok(playhead::update(model, msg)),
+        | Msg::SpeedPicked { .. } => return Ok(playback::update::update(model, msg)),
         Msg::LangPicked
         | Msg::LangSet { .. }
         | Msg::ThemePicked { .. }
@@ -64,7 +54,7 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
         | Msg::KeysSwitched
         | Msg::Resized { .. }
         | Msg::SchemeChanged { .. }
-        | Msg::MotionChanged { .. } => return Ok(settings::update(model, msg)),
+        | Msg::MotionChanged { .. } => return Ok(settings::update::update(model, msg)),
         Msg::TextCopied { what } => model.copied = Some(what),
         Msg::SeedAsked => return Ok(vec![Cmd::DrawSeed]),
         other => return Err(other),

@@ -16,11 +16,11 @@ use splitbrain_sim::time::Time;
 use crate::editor::OWN;
 use crate::model::{FailedDownload, LowerPane, Model, Place, Problem, Run, Selection, Tool};
 use crate::msg::{Cmd, Msg};
+use crate::notices::problems;
 use crate::options::Layer;
-use crate::story_state::Mode;
-use crate::strings::problems;
+use crate::playback;
+use crate::story::state::Mode;
 use crate::update::fetch;
-use crate::update::playhead;
 
 /// The scenario that a figure without a link shows.
 const FIRST: &str = "paxos.crash";
@@ -38,7 +38,7 @@ const EVENTS_TO_PLAYHEAD: u32 = 40_000;
 const EVENTS_PER_STEP: u32 = 256;
 
 /// Opens the scenario that a link names. A link that holds one instead, or names a comparison,
-/// comes back as a message for [`crate::update::import_export`].
+/// comes back as a message for [`crate::sharing::import_export`].
 pub fn link(model: &mut Model, payload: String) -> Result<Vec<Cmd>, Msg> {
     let is_full_page = model.layer() == Layer::Full && !model.options.embed;
     let (place, name) = match payload.strip_prefix('#').unwrap_or(&payload) {
@@ -168,10 +168,10 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.story.reset(opened);
     model.provenance = made;
     model.watched_until = Time::ZERO;
-    playhead::check_provenance(model);
-    playhead::go_to_start(model);
+    playback::update::check_provenance(model);
+    playback::update::go_to_start(model);
     if std::mem::take(&mut model.options.autoplay) {
-        playhead::update(model, Msg::Played);
+        playback::update::update(model, Msg::Played);
     }
     vec![Cmd::ApplyTheme, Cmd::ScrollToTop]
 }
@@ -203,7 +203,7 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     }
     model.story.is_original = model.run().is_some_and(|run| is_original(run.script()));
     model.side = model.side.min(model.runs.len().saturating_sub(1));
-    playhead::take_in_progress(model);
+    playback::update::take_in_progress(model);
 }
 
 /// Whether a scenario is that of the gallery, or one with notes of its own.

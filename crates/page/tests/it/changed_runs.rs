@@ -3,12 +3,15 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_page::model::{Dialog, Model, System};
-use splitbrain_page::msg::{Msg, StoryMsg};
+use splitbrain_page::msg::Msg;
 use splitbrain_page::options::{Options, Theme};
-use splitbrain_page::paper::paper;
+use splitbrain_page::playback;
+use splitbrain_page::sharing::import_export;
+use splitbrain_page::sharing::paper::paper;
+use splitbrain_page::story;
 use splitbrain_page::story::note_list::lines;
-use splitbrain_page::story_state::{Mode, ViolationStage, WritingMsg};
-use splitbrain_page::{story, update};
+use splitbrain_page::story::state::{Mode, StoryMsg, ViolationStage, WritingMsg};
+use splitbrain_page::update;
 use splitbrain_presentation::player::{EventCategory, Moment, Verdict};
 use splitbrain_sim::protocol::PropertyKind;
 
@@ -25,7 +28,7 @@ fn send(model: &mut Model, msg: Msg) {
         for run in &model.runs {
             while !run.player.borrow_mut().advance(10_000).finished {}
         }
-        update::playhead::take_in_progress(model);
+        playback::update::take_in_progress(model);
     }
     story::narrator::sync(model, &mut None, &|| true);
 }
@@ -140,7 +143,7 @@ fn the_note_that_is_being_typed_is_shared_and_presented() {
         send(&mut model, Msg::Writing(WritingMsg::NoteTyped { text: "Watch A2.".into() }));
         send(&mut model, msg);
         assert!(model.dialog == Some(Dialog::Share) || model.story.is_presented);
-        let link = update::import_export::current_link(&model).expect("a link");
+        let link = import_export::current_link(&model).expect("a link");
         let printed = paper(&opened(&link)).expect("a run");
         assert!(printed.contains("Watch A2.") && !printed.contains("Nothing fails"));
     }

@@ -8,9 +8,10 @@ use std::fs;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, TOPICS};
+use splitbrain_page::explorer;
 use splitbrain_page::gallery::start::HAPPENED;
 use splitbrain_page::gallery::stories::INCIDENTS;
-use splitbrain_page::strings::{explorer, sentences};
+use splitbrain_page::strings::sentences;
 use splitbrain_presentation::narration::reading;
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::gallery::{Entry, Topic};
@@ -149,7 +150,7 @@ fn summary(entry: &Entry, topic: &Topic, scenario: &Scenario, player: &dyn Playe
     let mut columns = vec![entry.id, kind, &seconds, &title.en, &title.zh];
     let hint = entry.challenge.map(|challenge| {
         [Lang::En, Lang::Zh].map(|lang| {
-            let allowed = explorer::with(challenge.bounds, lang);
+            let allowed = explorer::strings::with(challenge.bounds, lang);
             allowed.replacen("with", "With", 1)
         })
     });

@@ -7,7 +7,7 @@ use crate::imported_trace::{ImportedTrace, ImportedTraceMsg};
 use crate::model::{Model, Selection};
 use crate::msg::{Cmd, Msg};
 use crate::options::Options;
-use crate::update::import_export;
+use crate::sharing::import_export;
 use crate::update::tests::{fresh, opened, press, run, seek, update};
 
 const LOG: &str = "ask\nc {\"c\":1}\nhear\ns {\"c\":1,\"s\":1}\nwork\ns {\"c\":1,\"s\":2}\nhear \

@@ -7,7 +7,7 @@ use splitbrain_sim::time::Time;
 
 use crate::model::Model;
 use crate::msg::Msg;
-use crate::update::playhead;
+use crate::playback;
 use crate::update::tests::{opened, run, update};
 
 const EVENTS: u32 = 20_000;
@@ -18,7 +18,7 @@ fn long_run() -> Model {
     update(&mut model, Msg::UntilChanged { until: Time::from_ms(3_600_000) });
     while run(&model).events < EVENTS && !model.finished() {
         run(&model).player.borrow_mut().advance(1_000);
-        playhead::take_in_progress(&mut model);
+        playback::update::take_in_progress(&mut model);
     }
     assert!(run(&model).events >= EVENTS && !model.finished());
     model

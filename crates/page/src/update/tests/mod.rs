@@ -18,6 +18,7 @@ use crate::keyboard::{self, Focus, Press};
 use crate::model::{Dialog, Layout, Model, Place, Run, Selection, System, Tool};
 use crate::msg::{Cmd, Msg};
 use crate::options::{Options, Start, Theme};
+use crate::playback;
 use crate::update;
 
 const P1: NodeId = NodeId(0);
@@ -40,7 +41,7 @@ fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     if model.has_script() && model.generation != generation {
         // The store does so in a task of its own.
         model.runs.iter().for_each(|run| _ = run.player.borrow_mut().advance(u32::MAX));
-        update::playhead::follow_simulation(model);
+        playback::update::follow_simulation(model);
     }
     cmds
 }

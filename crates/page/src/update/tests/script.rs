@@ -14,7 +14,7 @@ use crate::explorer::{ExplorerMsg, SCRIPT_ROUNDS};
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
 use crate::options::{Options, Start};
-use crate::update::playhead;
+use crate::playback;
 
 const SCRIPT: &str = "node A * 3 { on request { send Hi() to others } on Hi() { } }\nask A1\n";
 
@@ -106,7 +106,7 @@ fn the_playhead_waits_for_a_script_that_is_not_simulated_yet() {
     let simulate = |model: &mut Model| {
         assert!(!model.finished());
         while !run(model).player.borrow_mut().advance(u32::MAX).finished {}
-        playhead::follow_simulation(model);
+        playback::update::follow_simulation(model);
     };
     let mut model = fresh(Options { start: Some(Start::Step(200)), ..Options::default() });
     update(&mut model, Msg::FileRead { name: "a.sb".into(), bytes: text.clone().into_bytes() });
@@ -127,7 +127,7 @@ fn the_event_list_of_a_costly_script_is_filled_over_several_frames() {
     let costly = "for a in nodes { for b in nodes { let c = a == b } }";
     write(&mut model, &format!("node A {{ every t(5) {{ {costly} }} }}\nnode B * 39 {{ }}"));
     while !run(&model).player.borrow_mut().advance(u32::MAX).finished {}
-    playhead::take_in_progress(&mut model);
+    playback::update::take_in_progress(&mut model);
     let (mut derived, mut frames) = (DerivedState::default(), 0);
     while frames == 0 || derived.lacks_rows() {
         derived.refresh(&model, 0);

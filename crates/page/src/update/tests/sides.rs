@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use crate::model::{Model, Selection};
 use crate::msg::Msg;
 use crate::options::Options;
-use crate::update::import_export;
+use crate::sharing::import_export;
 use crate::update::tests::{fresh, opened, press, run, seek, update};
 
 const R1: NodeId = NodeId(1);

@@ -5,10 +5,10 @@ use splitbrain_sim::time::Time;
 
 use super::{fresh, opened, run, update as update_page};
 use crate::model::{Model, Run};
-use crate::msg::{Cmd, Msg, StoryMsg};
+use crate::msg::{Cmd, Msg};
 use crate::options::Options;
 use crate::story;
-use crate::story_state::{Mode, ViolationStage};
+use crate::story::state::{Mode, StoryMsg, ViolationStage};
 
 /// Applies a message as the store does.
 fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {

@@ -1,0 +1,261 @@
+//! Writing a protocol of one's own. What is written runs as soon as it can; until then the last run
+//! stays.
+
+use std::rc::Rc;
+
+use splitbrain_catalog as catalog;
+use splitbrain_catalog::own_scripts::MISTAKES;
+use splitbrain_presentation::search_job::Budget;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::{Place, ScenarioError};
+use splitbrain_script as script;
+use splitbrain_script::error::ScriptError;
+
+use crate::editor::scripts::{SCRIPTS, Scripts};
+use crate::editor::{BEGUN, Draft, EditorMsg, KEPT, OWN, exercises_begun, pointed_line};
+use crate::edits;
+use crate::explorer;
+use crate::model::{Model, Run};
+use crate::msg::{Cmd, Msg};
+use crate::page_cmd::PageCmd;
+use crate::sharing::import_export;
+use crate::story::state::Mode;
+use crate::update::{fetch, open};
+
+/// A text runs when nothing was written for so long.
+const REST_MS: i32 = 300;
+
+/// Files with scripts are called `paxos.sb`.
+const FILE_ENDING: &str = ".sb";
+
+/// Opens a file with a script, or one that was pasted. If it has a mistake, the protocol as it
+/// comes runs meanwhile.
+pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
+    let Msg::FileRead { name, bytes } = msg else { return None };
+    let is_pasted = || name.is_empty() && str::from_utf8(bytes).is_ok_and(script::is_script);
+    if !name.ends_with(FILE_ENDING) && !is_pasted() {
+        return None;
+    }
+    let Some(scripts) = SCRIPTS.get() else { return Some(fetch(SCRIPTS.file, msg.clone())) };
+    if !MISTAKES.file.is_here() {
+        return Some(fetch(MISTAKES.file, msg.clone()));
+    }
+    let text = String::from_utf8_lossy(bytes).replace('\r', "");
+    let (read, error) = match (scripts.scenario)(&text) {
+        Ok(scenario) => (catalog::validate(scenario).ok(), None),
+        Err(error) => (None, Some(error)),
+    };
+    let scenario = read.or_else(|| catalog::built_in(OWN))?;
+    let running = (scripts.text)(&scenario).to_string();
+    model.story.mode = Mode::Workbench;
+    let mut cmds = open::open_fresh(model, scenario, None);
+    let link = import_export::current_link(model).unwrap_or_default();
+    let draft = Draft { text, running, link, error, changes: 0, hidden: 0 };
+    cmds.extend([Cmd::ShowLink, Cmd::Remember { key: KEPT, value: draft.kept() }]);
+    model.draft = Some(Rc::new(draft));
+    Some(cmds)
+}
+
+/// Whoever has the file of an exercise may see and change all of it.
+pub fn show_whole(model: &mut Model) {
+    let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return };
+    if run.script().protocol == OWN {
+        let text = (scripts.text)(run.script()).to_string();
+        let (running, link) = (text.clone(), String::new());
+        let draft = Draft { text, running, link, error: None, changes: 0, hidden: 0 };
+        model.draft = Some(Rc::new(draft));
+    }
+}
+
+pub fn update(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
+    let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return Vec::new() };
+    let running = (scripts.text)(&run.scenario).to_string();
+    // A draft of another script is left alone: that one was taken back, or another was opened.
+    let draft = model.draft.clone().filter(|draft| draft.running == running);
+    match msg {
+        EditorMsg::LineSought { at } => vec![Cmd::Page(PageCmd::FindLine(at))],
+        EditorMsg::LinePointed { line } => {
+            let is_running = draft.is_none_or(|draft| draft.text == running);
+            pointed_line::point(model, line.filter(|_| is_running))
+        }
+        EditorMsg::LinesRead => pointed_line::read(model),
+        EditorMsg::ExerciseResumed => resume(model),
+        EditorMsg::Written { text } => write(model, scripts, running, text),
+        EditorMsg::Rested { changes } => {
+            let draft = draft.filter(|draft| draft.changes == changes);
+            draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft))
+        }
+        EditorMsg::TypingAsked { typing } => vec![Cmd::Type(typing)],
+        EditorMsg::SearchAsked => {
+            // What was written last may not run yet.
+            let mut cmds = draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft));
+            let is_wrong = |draft: &Draft| draft.error.is_some() && draft.running == running;
+            if !model.draft.as_deref().is_some_and(is_wrong) {
+                cmds.extend(search(model, scripts));
+            }
+            cmds
+        }
+    }
+}
+
+/// Keeps what is written. A mistake is told only when nothing more is written; one that is told is
+/// looked for at once, so that it goes as soon as it is mended.
+fn write(model: &mut Model, scripts: &Scripts, running: String, text: String) -> Vec<Cmd> {
+    let before = model.draft.as_deref();
+    let shown = before.filter(|draft| draft.running == running);
+    let changes = before.map_or(0, |draft| draft.changes) + 1;
+    let has_error = shown.is_some_and(|draft| draft.error.is_some());
+    let old = shown.map_or(&running, |draft| &draft.text);
+    let hidden = match shown {
+        Some(draft) => draft.hidden,
+        None => running.len() - (scripts.shown)(&running).len(),
+    };
+    let end = &old[old.len() - hidden..];
+    // What is hidden begins in a line of its own.
+    let goes_on = !end.is_empty() && !text.ends_with('\n') && !end.starts_with('\n');
+    let between = if goes_on { "\n" } else { "" };
+    let (text, hidden) = (text + between + end, hidden + between.len());
+    let error = if has_error { (scripts.scenario)(&text).err() } else { None };
+    let link = shown.map(|draft| draft.link.clone()).unwrap_or_default();
+    model.draft = Some(Rc::new(Draft { text, running, link, error, changes, hidden }));
+    let then = Box::new(Msg::Editor(EditorMsg::Rested { changes }));
+    vec![Cmd::Wait(REST_MS, then)]
+}
+
+/// Runs what is written with the seed, the faults and the playhead of the present run.
+fn run_draft(model: &mut Model, scripts: &Scripts, draft: &Draft) -> Vec<Cmd> {
+    let (side, Some(run)) = (model.side, model.run()) else { return Vec::new() };
+    let mut changed = match changed(run, side, scripts, &draft.text) {
+        Ok(changed) => changed,
+        Err(error) => {
+            return keep(model, Draft { error: Some(error), ..draft.clone() });
+        }
+    };
+    if model.explorer.has_opened() {
+        // The run is no counterexample any more.
+        changed.story = Story::default();
+    }
+    // Every pause in writing would leave a branch.
+    model.watched_until = run.playhead.time;
+    let mut cmds = edits::update::edit(model, |scenario| *scenario = changed);
+    if model.problem.is_none() {
+        let running = draft.text.clone();
+        cmds.extend(keep(model, Draft { running, error: None, ..draft.clone() }));
+    }
+    cmds
+}
+
+/// Keeps the draft for the next visit: no link holds a text that does not run, nor who has written
+/// an exercise and may see all of it. Each exercise has a draft of its own.
+fn keep(model: &mut Model, mut draft: Draft) -> Vec<Cmd> {
+    draft.link = import_export::current_link(model).unwrap_or_default();
+    let mut cmds = vec![Cmd::Remember { key: KEPT, value: draft.kept() }];
+    if let Some(id) = exercise_of(model) {
+        let value = exercises_begun::with(&model.exercises_begun, id, &draft);
+        model.exercises_begun = value.clone();
+        cmds.push(Cmd::Remember { key: BEGUN, value });
+    }
+    model.draft = Some(Rc::new(draft));
+    cmds
+}
+
+/// The id of the exercise that the run was opened as.
+fn exercise_of(model: &Model) -> Option<&'static str> {
+    let entry = model.run()?.script().base.and_then(catalog::entry);
+    entry.filter(|entry| entry.is_exercise).map(|entry| entry.id)
+}
+
+/// Goes on with what was written for the present exercise before.
+fn resume(model: &mut Model) -> Vec<Cmd> {
+    let id = exercise_of(model);
+    let begun = id.and_then(|id| exercises_begun::begun(&model.exercises_begun, id));
+    let (Some(draft), Some(scripts)) = (begun, SCRIPTS.get()) else { return Vec::new() };
+    // What does not run yet stands over the last version that did.
+    let last = if (scripts.scenario)(&draft.text).is_ok() { &draft.text } else { &draft.running };
+    let (Some(run), side) = (model.run(), model.side) else { return Vec::new() };
+    let Ok(changed) = changed(run, side, scripts, last) else { return Vec::new() };
+    let running = last.clone();
+    let mut cmds = edits::update::edit(model, |scenario| *scenario = changed);
+    let error = (scripts.scenario)(&draft.text).err();
+    cmds.extend(keep(model, Draft { running, error, ..draft }));
+    cmds
+}
+
+/// The present script as a file, if the run has nothing that a script can't say.
+pub fn file(model: &Model) -> Option<String> {
+    let (scripts, run) = (SCRIPTS.get()?, model.run()?);
+    let script = run.script();
+    if script.protocol != OWN {
+        return None;
+    }
+    let text = (scripts.text)(script);
+    let alone = (scripts.scenario)(text).ok()?;
+    let is_alone = Scenario { story: Story::default(), ..Scenario::clone(script) }
+        == Scenario { base: script.base, story: Story::default(), ..alone };
+    is_alone.then(|| text.to_string())
+}
+
+/// The scenario of all sides with another script for one of them.
+fn changed(run: &Run, side: usize, scripts: &Scripts, text: &str) -> Result<Scenario, ScriptError> {
+    let whole = run.script();
+    let Some(beside) = side.checked_sub(1) else {
+        return (scripts.with_text)(whole, text).map(fitting);
+    };
+    let changed = (scripts.with_text)(&run.scenario, text)?;
+    let mut whole = Scenario::clone(whole);
+    if let Some(variant) = whole.compared_with.get_mut(beside) {
+        variant.params = changed.params;
+    }
+    Ok(fitting(whole))
+}
+
+/// The scenario without the faults and requests of nodes that the script no longer has.
+fn fitting(mut scenario: Scenario) -> Scenario {
+    while let Err(ScenarioError::At { place, .. }) = catalog::validate(scenario.clone()) {
+        match place {
+            Place::Fault(index) => drop(scenario.faults.remove(index)),
+            Place::Request(index) => drop(scenario.requests.remove(index)),
+            _ => break,
+        }
+    }
+    scenario
+}
+
+/// Searches with what the script asks for: the present run may be a counterexample, which asks for
+/// less. An exercise is judged by its own run, too, which is shown meanwhile.
+fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let text = (scripts.text)(&run.scenario).to_string();
+    let Ok(asked) = (scripts.scenario)(&text) else { return Vec::new() };
+    let is_exercise = (scripts.shown)(&text).len() < text.len();
+    let mut cmds = Vec::new();
+    let scenario = if is_exercise {
+        let own = own_run(model, scripts, &text).unwrap_or(asked);
+        cmds = edits::update::edit(model, |scenario| *scenario = own.clone());
+        own
+    } else if asked.requests.is_empty() {
+        Scenario::clone(&run.scenario)
+    } else {
+        asked
+    };
+    model.playing = false;
+    let budget = (scripts.budget)(&text).and_then(|budget| Budget::parse(&budget).ok());
+    cmds.extend(explorer::update::search_script(model, &scenario, budget));
+    cmds
+}
+
+/// The run that the exercise came with, with the present script; `None` if a counterexample has
+/// taken its place. Whoever solves it may have changed the run since it was opened.
+fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
+    let present = model.run()?.script();
+    let entry = present.base.and_then(catalog::entry);
+    if let Some(entry) = entry.filter(|entry| entry.is_exercise) {
+        return (scripts.with_text)(&(entry.make)(), text).ok();
+    }
+    let draft = model.draft.as_deref().filter(|draft| draft.running == text);
+    let is_given = draft.is_none_or(|draft| draft.hidden > 0);
+    match model.undo.first().filter(|_| is_given) {
+        Some(first) => (scripts.with_text)(&first.scenario, text).ok(),
+        None => (!model.explorer.has_opened()).then(|| Scenario::clone(present)),
+    }
+}

@@ -1,0 +1,397 @@
+//! Edits of the scenario. Each makes a new scenario and runs it, with the playhead where it was.
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::player::{LocalizedText, Moment, Status};
+use splitbrain_scenario::comparison::{self, Variant};
+use splitbrain_scenario::registry;
+use splitbrain_scenario::scenario::{Scenario, Story, TimedRequest};
+use splitbrain_scenario::validate::{self, ValidScenario};
+use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::comparison::update::pick_side;
+use crate::edits::run_length;
+use crate::model::{Branch, Model, Place, Problem, Run, Selection, Tool, Version};
+use crate::msg::{Cmd, Msg};
+use crate::notices::problems;
+use crate::playback;
+use crate::ring;
+use crate::story::narrator;
+use crate::story::state::{Mode, Restart};
+use crate::strings::sentences;
+use crate::update::open;
+
+const UNDO_MAX: usize = 200;
+
+pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+    match msg {
+        Msg::Undone => undo(model),
+        Msg::Redone => redo(model),
+        Msg::Branched => branch_here(model),
+        Msg::BranchPicked { index } => return_to(model, index),
+        Msg::BranchRemoved { index } => {
+            take(&mut model.branches, index);
+            Vec::new()
+        }
+        _ if !model.editable() => Vec::new(),
+        Msg::StageEmptied => empty_stage(model),
+        Msg::FaultInjected { fault } => inject(model, fault),
+        Msg::DiskLost { node } => lose_disk(model, node),
+        Msg::CutDrawn { mut side } if !side.is_empty() => {
+            validate::put_in_order(&mut side);
+            inject(model, Fault::Partition { side })
+        }
+        Msg::LinkCut { a, b } => inject(model, Fault::Cut { a, b }),
+        Msg::AllHealed => inject(model, Fault::HealEverything),
+        Msg::FaultAdded { fault } => edit(model, |scenario| insert(scenario, fault)),
+        Msg::FaultChanged { index, fault } => edit(model, |scenario| {
+            take(&mut scenario.faults, index);
+            insert(scenario, fault);
+        }),
+        Msg::FaultRemoved { index } => edit(model, |scenario| {
+            take(&mut scenario.faults, index);
+        }),
+        Msg::RequestMade { node, word } => ring::update::request(model, node, word),
+        Msg::NodeAdded => ring::update::add_node(model),
+        Msg::RequestAdded { request } => edit(model, |scenario| ask(scenario, request)),
+        Msg::RequestChanged { index, request } => edit(model, |scenario| {
+            take(&mut scenario.requests, index);
+            ask(scenario, request);
+        }),
+        Msg::RequestRemoved { index } => edit(model, |scenario| {
+            take(&mut scenario.requests, index);
+        }),
+        Msg::ParamChanged { key, value } => switch_rule(model, key, &value),
+        Msg::ExperimentMade => make_experiment(model),
+        Msg::RulesMended => mend_rules(model),
+        Msg::RulesCompared => compare_rules(model),
+        Msg::OriginalRestored => restore_original(model),
+        Msg::SideAdded { protocol } => add_side(model, protocol),
+        Msg::SideRemoved { side } => remove_side(model, side),
+        Msg::SideKept { side } => match model.runs.get(side).map(|run| run.scenario.clone()) {
+            Some(alone) => edit(model, |scenario| *scenario = (*alone).clone()),
+            None => Vec::new(),
+        },
+        Msg::SeedChanged { seed } => edit(model, |scenario| scenario.seed = seed),
+        Msg::UntilChanged { until } => edit(model, |scenario| scenario.until = until),
+        Msg::LossChanged { ppm } => edit(model, |scenario| scenario.network.default.loss_ppm = ppm),
+        _ => Vec::new(),
+    }
+}
+
+/// The protocol as it comes, without requests, faults, story and other sides.
+fn empty_stage(model: &mut Model) -> Vec<Cmd> {
+    playback::update::seek(model, Time::ZERO);
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(info) = run.whole.as_ref().map(|whole| *whole.info()) else { return Vec::new() };
+    edit(model, |scenario| {
+        *scenario = (info.plain)();
+        scenario.requests.clear();
+        scenario.faults.clear();
+        scenario.story = Story::default();
+        scenario.base = None;
+    })
+}
+
+/// Adds a fault at the playhead.
+pub fn inject(model: &mut Model, fault: Fault) -> Vec<Cmd> {
+    let at = now(model);
+    edit(model, |scenario| insert(scenario, TimedFault { at, fault }))
+}
+
+/// Loses the disk of a node. The node has to be down for that: if it is up, it crashes first.
+pub fn lose_disk(model: &mut Model, node: NodeId) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let up = run.player.borrow().node(node, run.playhead).status != Status::Crashed;
+    let at = run.playhead.time;
+    model.selection = Selection::Node(node);
+    edit(model, |scenario| {
+        if up {
+            insert(scenario, TimedFault { at, fault: Fault::Crash { node } });
+        }
+        insert(scenario, TimedFault { at, fault: Fault::RestartDiskLost { node } });
+    })
+}
+
+/// Gives a parameter another value. A story plays on from the last note before the runs part.
+fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
+    let change = with_params(model, vec![(key, value)]);
+    match model.story.mode {
+        Mode::Story => restarted(model, Restart::AtDifference, |model| edit_story(model, change)),
+        Mode::Workbench | Mode::Write => edit(model, change),
+    }
+}
+
+/// Changes the scenario, and gives a story the length that it needs then.
+fn edit_story(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    let is_story = model.story.is_story();
+    edit(model, |scenario| {
+        change(scenario);
+        if is_story {
+            run_length::fit_to_story(scenario);
+        }
+    })
+}
+
+/// A change that gives parameters of the focused side other values.
+fn with_params<'a>(
+    model: &Model,
+    values: Vec<(&'a str, &'a str)>,
+) -> impl FnOnce(&mut Scenario) + use<'a> {
+    let params = model.run().map(|run| run.cluster.params.iter().map(|param| param.spec));
+    let specs: Vec<_> = params.into_iter().flatten().collect();
+    let beside = model.side.checked_sub(1);
+    move |scenario| {
+        let params = match beside.and_then(|beside| scenario.compared_with.get_mut(beside)) {
+            Some(side) => &mut side.params,
+            None => &mut scenario.params,
+        };
+        for (key, value) in values {
+            // The panel offers valid values only; an invalid one changes nothing.
+            let _ = params.set(&specs, key, value);
+        }
+    }
+}
+
+/// Makes the change that the story proposes, and plays from the last note before the runs part.
+fn make_experiment(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(experiment) = narrator::lesson(run.script()).experiment else { return Vec::new() };
+    restarted(model, Restart::AtDifference, |model| edit_story(model, experiment.change))
+}
+
+/// Sets every rule to its default, and plays on from the event at which that makes a difference.
+fn mend_rules(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
+    let defaults = rules.map(|spec| (spec.key, spec.default)).collect();
+    let (from, change) = (before_rule(model), with_params(model, defaults));
+    restarted(model, from, |model| edit_story(model, change))
+}
+
+/// Puts the run with every rule kept beside the broken one, and plays both from there.
+fn compare_rules(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let mut kept = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
+    for spec in run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule) {
+        let _ = kept.params.set(&[spec], spec.key, spec.default);
+    }
+    let change = |scenario: &mut Scenario| scenario.compared_with.push(kept);
+    let from = before_rule(model);
+    restarted(model, from, |model| edit_story(model, change))
+}
+
+/// The event before the one at which the broken rule makes a difference.
+fn before_rule(model: &Model) -> Restart {
+    let violation = model.story.narration.violation.as_ref();
+    let missed = violation.and_then(|violation| violation.rule_step());
+    Restart::At(missed.map_or(0, |step| step.moment.applied.saturating_sub(1)))
+}
+
+/// Makes an edit after which the story plays on by itself, unless nothing was changed.
+fn restarted(
+    model: &mut Model,
+    restart: Restart,
+    change: impl FnOnce(&mut Model) -> Vec<Cmd>,
+) -> Vec<Cmd> {
+    let before = model.generation;
+    let mut cmds = change(model);
+    model.story.restart = (model.generation != before).then_some(restart);
+    cmds.push(Cmd::ScrollToTop);
+    cmds
+}
+
+fn restore_original(model: &mut Model) -> Vec<Cmd> {
+    let original = model.run().and_then(|run| narrator::original(model, run.script()));
+    original.map_or_else(Vec::new, |original| commit(model, original))
+}
+
+/// Adds a side with the parameters of the focused one, as far as it has them, and gives it the
+/// focus.
+fn add_side(model: &mut Model, protocol: &str) -> Vec<Cmd> {
+    let protocols = catalog::protocols();
+    let info = registry::find(&protocols, protocol);
+    let (Some(info), Some(run)) = (info, model.run()) else { return Vec::new() };
+    let like = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
+    let side = comparison::similar_side(&like, info, &protocols);
+    let cmds = edit(model, |scenario| {
+        scenario.compared_with.push(side);
+        if let Some(until) = run_length::enough(scenario) {
+            scenario.until = until;
+        }
+    });
+    if model.problem.is_none() {
+        pick_side(model, model.runs.len() - 1);
+    }
+    cmds
+}
+
+fn remove_side(model: &mut Model, side: usize) -> Vec<Cmd> {
+    if model.runs.len() < 2 || side >= model.runs.len() {
+        return Vec::new();
+    }
+    if model.side > side || model.side + 1 == model.runs.len() {
+        pick_side(model, model.side - 1);
+    }
+    edit(model, |scenario| {
+        *scenario = comparison::without_side(scenario, side, &catalog::protocols())
+    })
+}
+
+/// Keeps the list in order of time; among equals the new one comes last.
+pub fn ask(scenario: &mut Scenario, request: TimedRequest) {
+    let place = scenario.requests.partition_point(|other| other.at <= request.at);
+    scenario.requests.insert(place, request);
+}
+
+fn now(model: &Model) -> Time {
+    model.run().map_or(Time::ZERO, |run| run.playhead.time)
+}
+
+/// Keeps the list in order of time; among equals the new one comes last.
+fn insert(scenario: &mut Scenario, fault: TimedFault) {
+    let place = scenario.faults.partition_point(|other| other.at <= fault.at);
+    scenario.faults.insert(place, fault);
+}
+
+fn take<T>(list: &mut Vec<T>, index: usize) -> Option<T> {
+    (index < list.len()).then(|| list.remove(index))
+}
+
+/// Runs a changed copy of the scenario, or says why it can't.
+pub fn edit(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    let Some(whole) = model.run().and_then(|run| run.whole.as_ref()) else { return Vec::new() };
+    let mut scenario = whole.to_scenario();
+    change(&mut scenario);
+    match catalog::validate(scenario) {
+        Ok(scenario) => commit(model, scenario),
+        Err(error) => refuse(model, problems::sentence(&error.message())),
+    }
+}
+
+/// Another run of the same protocol in place of the present one, which can be gone back to.
+/// This is also all that edits have in common.
+pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(before) = version_of(run) else { return Vec::new() };
+    if scenario == before.scenario {
+        return Vec::new();
+    }
+    let seen = model.watched_until;
+    let name = sentences::branch_of_edit(&run.cluster, &before.scenario, &scenario);
+    // The playhead may still be on its way to where it was before the last edit.
+    let cmds = replace(model, scenario, model.seek_target.unwrap_or(before.playhead.time));
+    if model.problem.is_some() {
+        return cmds;
+    }
+    keep_future(model, &before, seen, name);
+    model.undo.push(before);
+    if model.undo.len() > UNDO_MAX {
+        model.undo.remove(0);
+    }
+    model.redo.clear();
+    cmds
+}
+
+/// Keeps the old run as a branch if it was watched beyond the edit.
+fn keep_future(model: &mut Model, before: &Version, seen: Time, name: LocalizedText) {
+    let at = before.playhead.time;
+    if seen <= at {
+        return;
+    }
+    push_branch(model, name, before.scenario.clone(), before.playhead);
+    model.watched_until = at;
+}
+
+fn push_branch(model: &mut Model, name: LocalizedText, scenario: ValidScenario, playhead: Moment) {
+    if model.branches.iter().any(|branch| branch.scenario == scenario) {
+        return;
+    }
+    model.branches_made += 1;
+    model.branches.push(Branch { name, scenario, playhead });
+}
+
+/// Runs another scenario in place of the present one; the selection stays where it still means
+/// something: events and messages are renumbered by an edit of their past, nodes are not.
+fn replace(model: &mut Model, scenario: ValidScenario, time: Time) -> Vec<Cmd> {
+    let mut sides = match catalog::open_sides(&scenario) {
+        Ok(sides) => sides,
+        Err(error) => return refuse(model, problems::sentence(&error.message())),
+    };
+    // Each new run goes on from what it has in common with a present one.
+    for side in &mut sides {
+        for previous in &model.runs {
+            catalog::continue_run(&mut *side.player, &mut **previous.player.borrow_mut());
+        }
+    }
+    open::show_sides(model, &scenario, sides, time);
+    let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
+    match model.selection {
+        Selection::Node(node) if node.index() < nodes => {}
+        _ => model.selection = Selection::Nothing,
+    }
+    model.branches.retain(|branch| branch.scenario != scenario);
+    playback::update::announce(model);
+    if model.place == Place::Run {
+        return vec![Cmd::ShowLink];
+    }
+    // The first edit on the front door opens the page around its run. One can go back to the door.
+    (model.place, model.tool) = (Place::Run, Tool::Select);
+    let payload = open::FRONT_DOOR_RUN.to_string();
+    vec![Cmd::ShowPayload { payload, push: true }, Cmd::ApplyTheme, Cmd::ShowLink]
+}
+
+/// Says why an edit is not possible; the run stays as it is.
+fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
+    let title = problems::not_possible();
+    let payload = String::new();
+    model.problem = Some(Problem { is_edit: true, title, text, arrived: None, payload });
+    Vec::new()
+}
+
+fn undo(model: &mut Model) -> Vec<Cmd> {
+    let Some(version) = model.undo.pop() else { return Vec::new() };
+    let now = model.run().and_then(version_of);
+    let cmds = replace(model, version.scenario, version.playhead.time);
+    model.redo.extend(now);
+    cmds
+}
+
+fn redo(model: &mut Model) -> Vec<Cmd> {
+    let Some(version) = model.redo.pop() else { return Vec::new() };
+    let now = model.run().and_then(version_of);
+    let cmds = replace(model, version.scenario, version.playhead.time);
+    model.undo.extend(now);
+    cmds
+}
+
+fn version_of(run: &Run) -> Option<Version> {
+    Some(Version { scenario: run.whole.clone()?, playhead: run.playhead })
+}
+
+/// Keeps the present run as a branch.
+fn branch_here(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let name = sentences::branch_by_hand(model.branches_made + 1, run.playhead.time);
+    let Some(version) = version_of(run) else { return Vec::new() };
+    push_branch(model, name, version.scenario, version.playhead);
+    Vec::new()
+}
+
+/// Returns to a branch and keeps the present run as one.
+fn return_to(model: &mut Model, index: usize) -> Vec<Cmd> {
+    if index >= model.branches.len() {
+        return Vec::new();
+    }
+    let Some(version) = model.run().and_then(version_of) else { return Vec::new() };
+    let branch = model.branches.remove(index);
+    let cmds = replace(model, branch.scenario, branch.playhead.time);
+    if model.problem.is_none() {
+        let name = sentences::branch_left(version.playhead.time);
+        push_branch(model, name, version.scenario.clone(), version.playhead);
+        model.undo.push(version);
+        model.redo.clear();
+    }
+    cmds
+}

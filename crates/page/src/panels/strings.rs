@@ -1,0 +1,85 @@
+//! Texts of the header and of the panels for state, events, properties and costs.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_presentation::costs::Writes;
+
+use crate::strings::words;
+
+words! {
+    BRAND: "Splitbrain", "Splitbrain";
+    GALLERY_OPEN: "Choose a scenario", "选择场景";
+    OTHER_LANG: "中文", "English";
+    THEME_AUTO: "as the device", "跟随系统";
+    THEME_LIGHT: "light", "浅色";
+    THEME_DARK: "dark", "深色";
+    THEME_CONTRAST: "high contrast", "高对比度";
+    LOG_EARLIER: "earlier events", "更早的事件";
+    LOG_LATER: "later events", "更晚的事件";
+    LOG_FUTURE: "still to come", "尚未发生";
+    LOG_EMPTY: "Nothing has happened.", "什么都还没有发生。";
+    MEMORY: "in memory", "内存中";
+    ON_DISK: "on disk", "磁盘上";
+    UNSYNCED: "not yet on disk", "尚未落盘";
+    TIMERS: "timers", "定时器";
+    CLOCK: "own clock", "本地时钟";
+    CHANGED: "changed", "已变化";
+    SQUARES: "▪ has answered, ▫ has not", "▪ 已答复，▫ 尚未答复";
+    GONE: "lost in the crash", "崩溃中丢失";
+    NOTHING: "nothing", "无";
+    MORE_ROWS: "… select the node to see all", "……选中节点可查看全部";
+    PROPERTIES: "Must always hold", "必须始终成立";
+    SHOW: "show", "查看";
+    VERDICT_HOLDS: "holds", "成立";
+    VERDICT_VIOLATED: "violated", "被违反";
+    VERDICT_LATER: "will be violated", "将被违反";
+    VERDICT_WAITING: "not yet", "尚未达到";
+    VERDICT_STALLED: "stalled", "停滞";
+    VERDICT_IMPOSSIBLE: "impossible at present", "目前不可能";
+    RESTS_ON: "Why:", "原因：";
+    RULES_BROKEN: "Switched off in this run:", "本次运行中关掉的规则：";
+    KEEP_IT: "Switch the rule back on", "重新打开规则";
+}
+
+pub const COSTS: StaticText = StaticText::new("Costs so far", "至此的开销");
+pub const MESSAGES: StaticText = StaticText::new("messages", "消息");
+pub const WRITES: StaticText = StaticText::new("log writes", "日志写入");
+pub const LOCKED: StaticText = StaticText::new("locks held", "持锁时间");
+pub const TO_ANSWER: StaticText = StaticText::new("to the answer", "到答复");
+pub const TO_END: StaticText = StaticText::new("to its end", "到结束");
+
+pub fn writes_of(role: &str, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("log, {role}"),
+        Lang::Zh => format!("日志，{role}"),
+    }
+}
+
+pub fn forced_and_lazy(writes: Writes, lang: Lang) -> String {
+    let Writes { forced, lazy } = writes;
+    match lang {
+        Lang::En => format!("{forced} forced · {lazy} lazy"),
+        Lang::Zh => format!("强制刷盘 {forced} · 异步写 {lazy}"),
+    }
+}
+
+/// The delays on the way to an outcome: messages and forced writes that had to wait for each other.
+pub fn delays(messages: u32, writes: u32, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("{messages} messages + {writes} writes"),
+        Lang::Zh => format!("{messages} 条消息 + {writes} 次写入"),
+    }
+}
+
+pub fn sent(messages: u32, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("{messages} messages"),
+        Lang::Zh => format!("{messages} 条消息"),
+    }
+}
+
+pub fn in_short(messages: u32, forced: u32, lazy: u32, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("{messages} messages · {forced} forced, {lazy} lazy writes"),
+        Lang::Zh => format!("{messages} 条消息 · 强制刷盘 {forced}，异步写 {lazy}"),
+    }
+}

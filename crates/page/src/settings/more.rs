@@ -1,0 +1,81 @@
+//! Controls that are needed now and then: language, theme, files, help.
+
+use yew::prelude::*;
+
+use crate::context::UiContext;
+use crate::model::Dialog;
+use crate::msg::Msg;
+use crate::options::Theme;
+use crate::panels::header::{LangButtonProps, lang_button, theme_word};
+use crate::settings::strings as words;
+use crate::story;
+use crate::story::state::StoryMsg;
+use crate::strings;
+
+#[derive(PartialEq)]
+pub struct MoreProps {
+    pub ui: UiContext,
+    pub theme: Theme,
+}
+
+pub fn more(props: &MoreProps) -> Html {
+    let ui = &props.ui;
+    let themes = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Contrast].map(|theme| {
+        html! {
+            <button
+                type="button" aria-pressed={(theme == props.theme).to_string()}
+                onclick={ui.on_click(Msg::ThemePicked { theme })}
+            >
+                { ui.t(theme_word(theme)) }
+            </button>
+        }
+    });
+    html! {
+        <div class="more">
+            <h3>{ ui.t(words::FILES) }</h3>
+            <div class="buttons">
+                if ui.editable {
+                    <button type="button" onclick={ui.on_click(Msg::StageEmptied)}>
+                        { ui.t(strings::NEW) }
+                    </button>
+                }
+                <button type="button" onclick={ui.on_click(Msg::FileAsked)}>
+                    { ui.t(strings::OPEN_FILE) }
+                </button>
+                <button type="button" onclick={ui.on_click(Msg::SaveAsked)}>
+                    { ui.t(strings::SAVE_FILE) }
+                </button>
+            </div>
+            if ui.editable {
+                <h3>{ ui.t(strings::SIDES) }</h3>
+                <div class="buttons">
+                    <button
+                        type="button" onclick={ui.on_click(Msg::DialogOpened {
+                            dialog: Dialog::Compare,
+                        })}
+                    >
+                        { ui.t(strings::PUT_BESIDE) }
+                    </button>
+                </div>
+            }
+            <h3>{ ui.t(strings::THEME) }</h3>
+            <div class="buttons segmented">{ for themes }</div>
+            <div class="buttons">
+                { lang_button(&LangButtonProps { ui: ui.clone() }) }
+                <button
+                    type="button"
+                    onclick={ui.on_click(Msg::Story(StoryMsg::PresentationSwitched))}
+                >
+                    { ui.t(story::strings::PRESENT) }
+                </button>
+                <button
+                    type="button" onclick={ui.on_click(Msg::DialogOpened {
+                        dialog: Dialog::Help,
+                    })}
+                >
+                    { ui.t(strings::HELP) }
+                </button>
+            </div>
+        </div>
+    }
+}

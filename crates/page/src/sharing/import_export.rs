@@ -1,0 +1,273 @@
+//! Import and export: opening links, files and pictures; saving scenarios, pictures and traces.
+
+use splitbrain_base::chunk::File;
+use splitbrain_catalog::{self as catalog, Decoding};
+use splitbrain_draw::figure::{Figure, FigureKind, WIDTH};
+use splitbrain_import::trace::read::is_linked;
+use splitbrain_presentation::comparison;
+use splitbrain_presentation::export::{self, Format};
+use splitbrain_presentation::player::LocalizedText;
+use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::file;
+use splitbrain_scenario::image_metadata::{self, Kind};
+use splitbrain_scenario::link;
+use splitbrain_scenario::link::repair::sealed_link_in;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_script::is_script;
+use splitbrain_sim::time::Time;
+
+use crate::editor;
+use crate::figure::loaded_drawings;
+use crate::imported_history;
+use crate::imported_trace::open::FOREIGN_FILE;
+use crate::imported_trace::{self, Replay};
+use crate::model::Model;
+use crate::msg::{Cmd, Copied, Msg};
+use crate::notices::problems;
+use crate::story::writing::update::true_story;
+use crate::update::fetch;
+use crate::update::open::{fail, mode_of, open_fresh};
+
+/// The number of events that is exported at most: more than other tools draw, and quick to write.
+const EXPORTED_EVENTS_MAX: u32 = 20_000;
+const EVENTS_AT_ONCE: u32 = 10_000;
+
+/// Opens a link that holds more than a name, or a file, once the chunks it needs have loaded.
+pub fn open(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+    if let Some(cmds) = editor::update::open(model, &msg) {
+        return cmds;
+    }
+    let msg = with_link_found(msg);
+    if let Some(cmds) = imported_history::open::open(model, &msg) {
+        return cmds;
+    }
+    if let Some(cmds) = imported_trace::open::open(model, &msg) {
+        return cmds;
+    }
+    let opened = match &msg {
+        Msg::LinkArrived { payload } => open_payload(model, payload),
+        Msg::LinkPasted { text } => open_payload(model, text).map(|cmds| show_address(model, cmds)),
+        Msg::FileRead { bytes, .. } => {
+            open_file(model, bytes).map(|cmds| show_address(model, cmds))
+        }
+        // Files that can't be joined are opened one by one: here the first.
+        Msg::FilesRead { files } => {
+            let first = files.first().cloned();
+            let first = first.map(|(name, bytes)| Msg::FileRead { name, bytes });
+            return first.map_or_else(Vec::new, |first| open(model, first));
+        }
+        _ => return Vec::new(),
+    };
+    opened.unwrap_or_else(|NeedsChunk(file)| fetch(file, msg))
+}
+
+/// Opens a link to a scenario. Other messages come back for [`open`], whose readers of traces and
+/// histories a figure of a run does without.
+pub fn open_scenario_link(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
+    let Msg::LinkArrived { payload } = &msg else { return Err(msg) };
+    if is_linked(payload) || imported_history::open::is_address(payload) {
+        return Err(msg);
+    }
+    Ok(open_payload(model, payload).unwrap_or_else(|NeedsChunk(file)| fetch(file, msg)))
+}
+
+/// Text that was pasted is a file or holds a link, perhaps among other words.
+fn with_link_found(msg: Msg) -> Msg {
+    let pasted = match &msg {
+        Msg::FileRead { name, bytes } if name.is_empty() => str::from_utf8(bytes).ok(),
+        _ => None,
+    };
+    let Some(text) = pasted.filter(|text| !is_script(text)) else { return msg };
+    // The notes in a scenario file may have links of their own.
+    let is_json = text.starts_with('{') && !text.starts_with("{{");
+    // Logs with vector clocks have braces and several lines, Jepsen's have keywords, and TLC's
+    // counterexamples have states.
+    let is_log =
+        text.contains('\n') && ["{", " :", "State 1: "].iter().any(|sign| text.contains(sign));
+    if is_json || is_log && sealed_link_in(text).is_none() {
+        return msg;
+    }
+    Msg::LinkPasted { text: text.to_string() }
+}
+
+/// A link or a file can be opened once this chunk has been loaded.
+struct NeedsChunk(&'static File);
+
+/// The chunk to load before a link can be opened.
+pub fn chunk_needed_by(link: &str) -> Option<&'static File> {
+    if is_linked(link) {
+        return (!FOREIGN_FILE.is_here()).then_some(FOREIGN_FILE);
+    }
+    match catalog::decode_link(link) {
+        Ok(Decoding::NeedsChunk(file)) => Some(file),
+        Ok(Decoding::Done(_)) | Err(_) => None,
+    }
+}
+
+fn open_payload(model: &mut Model, payload: &str) -> Result<Vec<Cmd>, NeedsChunk> {
+    Ok(match catalog::decode_link(payload) {
+        Ok(Decoding::Done(decoded)) => {
+            let is_named = decoded.scenario.base == Some(payload_of(payload).as_str());
+            let mut known = model.shown_as.iter().filter(|(known, _)| *known == decoded.scenario);
+            let before = known.next().map(|(_, mode)| *mode);
+            let mode = mode_of(model, &decoded.scenario, is_named);
+            model.story.mode = before.unwrap_or(mode);
+            open_fresh(model, decoded.scenario, decoded.provenance)
+        }
+        Ok(Decoding::NeedsChunk(file)) => return Err(NeedsChunk(file)),
+        Err(error) => fail(model, problems::sentence(&error.message()), error.arrived(), payload),
+    })
+}
+
+fn open_file(model: &mut Model, bytes: &[u8]) -> Result<Vec<Cmd>, NeedsChunk> {
+    if image_metadata::kind(bytes) != Kind::Other {
+        return match image_metadata::payload(bytes).filter(|payload| !payload.is_empty()) {
+            Some(payload) => open_payload(model, &payload),
+            None => Ok(fail(model, problems::no_run_in_picture(), None, "")),
+        };
+    }
+    Ok(match catalog::decode_file(&String::from_utf8_lossy(bytes)) {
+        Ok(Decoding::Done(decoded)) => {
+            model.story.mode = mode_of(model, &decoded.scenario, true);
+            let cmds = open_fresh(model, decoded.scenario, decoded.provenance);
+            editor::update::show_whole(model);
+            cmds
+        }
+        Ok(Decoding::NeedsChunk(file)) => return Err(NeedsChunk(file)),
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    })
+}
+
+/// The address bar follows what was opened, if it was.
+fn show_address(model: &Model, mut cmds: Vec<Cmd>) -> Vec<Cmd> {
+    if model.problem.is_none() {
+        cmds.push(Cmd::ShowLink);
+    }
+    cmds
+}
+
+/// The payload of the link to the present scenario; it vouches for the trace hash once that is
+/// known.
+pub fn current_link(model: &Model) -> Result<String, LocalizedText> {
+    if let Some(opened) = &model.imported_trace {
+        return imported_trace::open::payload(opened);
+    }
+    let whole = model.run().and_then(|run| run.whole.as_ref());
+    let Some(whole) = whole else { return Ok(String::new()) };
+    let whole = &as_told(model, whole);
+    link::encode(whole, model.known_hash(), &catalog::protocols())
+        .map_err(|error| problems::sentence(&error.message()))
+}
+
+/// The scenario without notes that tell of another run.
+fn as_told(model: &Model, whole: &ValidScenario) -> ValidScenario {
+    let story = model.run().and_then(|run| true_story(model, run));
+    let Some(story) = story else { return whole.clone() };
+    let scenario = Scenario { story, ..whole.to_scenario() };
+    catalog::validate(scenario).unwrap_or_else(|_| whole.clone())
+}
+
+fn file_name(scenario: &Scenario, extension: &str) -> String {
+    format!("{}.{extension}", scenario.base.unwrap_or(scenario.protocol))
+}
+
+pub fn save(model: &mut Model) -> Vec<Cmd> {
+    if let Some(opened) = &model.imported_trace {
+        return imported_trace::open::save(opened);
+    }
+    let whole = model.run().and_then(|run| run.whole.clone());
+    let Some(whole) = whole else { return Vec::new() };
+    let whole = as_told(model, &whole);
+    if let Some(text) = editor::update::file(model) {
+        return vec![Cmd::Download { name: file_name(&whole, "sb"), text }];
+    }
+    match file::to_json(&whole, model.known_hash(), &catalog::protocols()) {
+        Ok(text) => vec![Cmd::Download { name: file_name(&whole, "json"), text }],
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    }
+}
+
+/// Exports the simulated part of the run.
+pub fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
+    if format == Format::Itf
+        && let Err(file) = catalog::know_types()
+    {
+        return fetch(file, Msg::ExportAsked { format });
+    }
+    let Some(run) = model.run() else { return Vec::new() };
+    let name = file_name(&run.scenario, format.extension());
+    let text = format.write(&**run.player.borrow(), 0..EXPORTED_EVENTS_MAX);
+    model.banner = format.warning(&text);
+    vec![Cmd::Download { name, text }]
+}
+
+/// Copies the part of the run that the space-time diagram shows, for Mermaid.
+pub fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let player = run.player.borrow();
+    let (from, to) = run.in_view.get();
+    let mut part = export::part(&**player, from, to);
+    part.end = part.end.min(part.start.saturating_add(EXPORTED_EVENTS_MAX));
+    let text = Format::Mermaid.write(&**player, part);
+    drop(player);
+    model.banner = Format::Mermaid.warning(&text);
+    vec![Cmd::Copy { text, what: Copied::Diagram }]
+}
+
+/// Saves the picture at the playhead, in the page's theme and language.
+pub fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
+    let payload = match current_link(model) {
+        Ok(payload) => payload,
+        // A trace that no link holds can be drawn all the same.
+        Err(_) if model.imported_trace.is_some() => String::new(),
+        Err(why) => return fail(model, why, None, ""),
+    };
+    let Some(run) = model.run() else { return Vec::new() };
+    let title = run.scenario.story.title.get(model.lang);
+    let player = run.player.borrow();
+    let figure = Figure {
+        of,
+        player: &**player,
+        at: run.playhead,
+        from: Time::ZERO,
+        width: WIDTH,
+        lang: model.lang,
+        theme: model.shown_theme(),
+        title: if title.is_empty() { player.cluster().protocol.get(model.lang) } else { title },
+        payload: &payload,
+    };
+    let Some(svg) = figure.svg_with(loaded_drawings()) else { return Vec::new() };
+    let name = |extension| {
+        let whole = file_name(&run.scenario, extension);
+        whole.replace(&format!(".{extension}"), &format!("-{}.{extension}", of.name()))
+    };
+    if png {
+        return vec![Cmd::DownloadPixels { name: name("png"), svg, payload }];
+    }
+    vec![Cmd::Download { name: name("svg"), text: svg }]
+}
+
+/// The scenario of a link alone, or why there is none.
+pub fn scenario(link: &str) -> Result<ValidScenario, String> {
+    let decoded = link::decode(link, &catalog::protocols());
+    decoded.map(|decoded| decoded.scenario).map_err(|error| error.to_string())
+}
+
+pub fn link_to(scenario: &Scenario) -> Option<String> {
+    let scenario = catalog::validate(scenario.clone()).ok()?;
+    link::encode(&scenario, None, &catalog::protocols()).ok()
+}
+
+/// A link's whole run, shown nowhere: its trace hash, and its events as text.
+pub fn run(link: &str) -> Result<Replay, String> {
+    if is_linked(link) {
+        return imported_trace::open::run(link);
+    }
+    let decoded = link::decode(link, &catalog::protocols()).map_err(|error| error.to_string())?;
+    let mut sides = catalog::open_sides(&decoded.scenario).map_err(|error| error.to_string())?;
+    for side in &mut sides {
+        while !side.player.advance(EVENTS_AT_ONCE).finished {}
+    }
+    Ok((format!("{:016x}", comparison::trace_hash(&sides)), comparison::timeline(&sides)))
+}

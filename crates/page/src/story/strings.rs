@@ -1,0 +1,156 @@
+//! Texts of stories: the notes, what they are about, and what broke.
+
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_sim::time::Time;
+
+use crate::story::state::ReadingPace;
+use crate::strings::sentences::ms_whole;
+use crate::strings::words;
+
+words! {
+    MODES: "How much is shown", "显示多少";
+    WORKBENCH: "Workbench", "工作台";
+    BREAK_SOMETHING: "Break something", "制造故障";
+    TO_GO_ON: "to go on", "继续";
+    TO_PAUSE: "to pause", "暂停";
+    SPACE: "Space", "空格";
+    GO_ON: "Go on", "继续";
+    REPEATS: "It would go on like this.", "之后会一直这样重复下去。";
+    AGAIN: "Again", "再来一遍";
+    WHO_KNOWS_WHAT: "Who knows what", "谁知道什么";
+    THE_RULE_HERE: "The rule here", "这里的规则";
+    MUST_ALWAYS_HOLD: "Must always hold", "必须始终成立";
+    ABOUT_NOTE: "About this note", "关于这条讲解";
+    READ_ABOUT_IT: "Read about it", "阅读说明";
+    ALL_NODES: "All nodes", "全部节点";
+    ALL_RULES: "All rules", "全部规则";
+    FAULTS_AND_REQUESTS: "Faults and requests", "故障与请求";
+    FUTURE_HIDDEN: "What comes is hidden", "后续已隐藏";
+    SHOW_FUTURE: "Show it", "显示";
+    HIDE_FUTURE: "Hide what comes", "隐藏后续";
+    YOUR_RUN: "Your run", "你的运行";
+    PUT_ASIDE: "The author’s notes are put aside from here on. They tell of another run.",
+        "从这里起，作者的讲解已收起：它们讲的是另一次运行。";
+    BACK_TO_THEIRS: "Back to theirs", "回到作者的运行";
+    SAME_RUN: "The same run. This change makes no difference here. Try it with a crash.",
+        "运行完全相同。这处改动在这里没有影响。让节点崩溃再试试。";
+    WHY: "Why?", "为什么？";
+    WHY_IT_BROKE: "Why it broke", "为什么被破坏";
+    RULE_MISSED: "Here the rule would have stepped in.", "规则本该在这里起作用。";
+    MEND_RULES: "Switch the rules back on", "重新打开这些规则";
+    MEND_RULE: "Switch the rule back on", "重新打开规则";
+    COMPARE_RULE: "Compare with the rule on", "与规则打开时对比";
+    BACK_TO_VIOLATION: "Back to what broke", "回到被破坏的时刻";
+    STEP_BACK: "Previous step", "上一步";
+    STEP_NEXT: "Next step", "下一步";
+    PACE: "Pace of reading", "阅读速度";
+    PACE_USUAL: "Reading pace", "按阅读速度";
+    PACE_WAIT: "Wait for me", "等我继续";
+    PACE_EVEN: "Even pace", "匀速播放";
+    NOTE: "Note", "讲解";
+    PRESENT: "Present", "演示";
+    END_PRESENTATION: "End the presentation", "结束演示";
+    WRITE_OWN: "Write your own story", "写自己的讲解";
+    WRITE: "Write", "编写";
+    WRITE_NOTE: "Write a note here", "在这里写一条讲解";
+    TITLE: "Title", "标题";
+    SUMMARY: "What it is about", "内容简介";
+    NOTES: "Notes", "讲解";
+    NO_NOTES: "No notes yet. Play the run to an event, and say what happens there.",
+        "还没有讲解。播放到某个事件，写下那里发生了什么。";
+    WHAT_HAPPENS: "What happens here?", "这里发生了什么？";
+    SHOWN_WHEN: "Shown at", "显示于";
+    QUESTION_WAITS: "Play waits at a question. The next note here is the answer.",
+        "播放会停在问题处。这里的下一条讲解就是答案。";
+    DONE: "Done", "完成";
+    REWRITE: "Write it anew", "重写";
+    REWRITE_HERE: "Rewrite it here", "在这里重写";
+    NO_LONGER: "No longer happens. Readers don’t see this note.", "不再发生。读者看不到这条讲解。";
+    HOW_IT_ENDS: "How this run ends: ", "这次运行的结局：";
+    NOTE_BEHIND: "Read the note that stands here", "阅读这里的讲解";
+    LINK_HAS_ALL: "The link carries all of it: the run and its notes.", "链接包含全部内容：运行和讲解。";
+    NOTE_BACK: "Previous note", "上一条讲解";
+    NOTE_NEXT: "Next note", "下一条讲解";
+    TRY_THIS: "Try this", "试一试";
+}
+
+pub fn pace(pace: ReadingPace, lang: Lang) -> String {
+    match pace {
+        ReadingPace::Usual => PACE_USUAL.get(lang).to_string(),
+        ReadingPace::Wait => PACE_WAIT.get(lang).to_string(),
+        ReadingPace::Even => PACE_EVEN.get(lang).to_string(),
+        ReadingPace::Half => format!("{} × ½", PACE_USUAL.get(lang)),
+        ReadingPace::Faster => format!("{} × 1½", PACE_USUAL.get(lang)),
+        ReadingPace::Double => format!("{} × 2", PACE_USUAL.get(lang)),
+    }
+}
+
+pub fn stopped_at(time: Time, lang: Lang) -> String {
+    let time = ms_whole(time);
+    match lang {
+        Lang::En => format!("The run stopped here, at {time}"),
+        Lang::Zh => format!("运行停在这里：{time}"),
+    }
+}
+
+/// The tag of a run that is not the author's any more.
+pub fn your_run(rules_off: usize) -> LocalizedText {
+    let (en, zh) = (YOUR_RUN.en, YOUR_RUN.zh);
+    match rules_off {
+        0 => LocalizedText::new(en, zh),
+        1 => LocalizedText::new(format!("{en}: 1 rule off"), format!("{zh}：关闭了 1 条规则")),
+        _ => LocalizedText::new(
+            format!("{en}: {rules_off} rules off"),
+            format!("{zh}：关闭了 {rules_off} 条规则"),
+        ),
+    }
+}
+
+/// One line about a violation that play has left behind.
+pub fn broken_at(time: Time, what: &str, lang: Lang) -> String {
+    let time = ms_whole(time);
+    match lang {
+        Lang::En => format!("✗ Broken at {time}: {what}"),
+        Lang::Zh => format!("✗ 在 {time} 被破坏：{what}"),
+    }
+}
+
+/// The same about a run that gets nothing done any more.
+pub fn stalled_at(time: Time, what: &str, lang: Lang) -> String {
+    let time = ms_whole(time);
+    match lang {
+        Lang::En => format!("! Stalled at {time}: {what}"),
+        Lang::Zh => format!("! 在 {time} 停滞：{what}"),
+    }
+}
+
+/// What the names in a note do.
+pub fn lights_up(names: &[&str], lang: Lang) -> String {
+    match (lang, names) {
+        (Lang::En, [one]) => format!("{one} lights up"),
+        (Lang::En, _) => format!("{} light up", names.join(", ")),
+        (Lang::Zh, _) => format!("{} 会亮起", names.join("、")),
+    }
+}
+
+pub fn next_story(title: StaticText, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("Next: {}", title.en),
+        Lang::Zh => format!("下一个：{}", title.zh),
+    }
+}
+
+pub fn notes(count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::En if count == 1 => String::from("1 note"),
+        Lang::En => format!("{count} notes"),
+        Lang::Zh => format!("{count} 条讲解"),
+    }
+}
+
+pub fn place(index: usize, count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("{} of {count}", index + 1),
+        Lang::Zh => format!("{} / {count}", index + 1),
+    }
+}
