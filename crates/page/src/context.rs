@@ -16,8 +16,9 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::derived::DerivedState;
-use crate::model::{Model, Problem, Run};
+use crate::model::{Model, Run};
 use crate::msg::Msg;
+use crate::notices::Problem;
 use crate::platform::PlatformHandle;
 
 /// What views need besides their data. Equal as long as language and permissions stay the same, so
@@ -185,7 +186,12 @@ impl UiContext {
         prose.get(self.lang)
     }
 
-    pub fn on_click(&self, msg: Msg) -> Callback<MouseEvent> {
+    pub fn on_click(&self, msg: impl Into<Msg>) -> Callback<MouseEvent> {
+        self.sending(msg.into())
+    }
+
+    /// Not generic, so that the download has its closure only once.
+    fn sending(&self, msg: Msg) -> Callback<MouseEvent> {
         let send = self.send.clone();
         Callback::from(move |_| send.emit(msg.clone()))
     }

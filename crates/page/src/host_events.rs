@@ -10,10 +10,12 @@ use splitbrain_scenario::json::Json;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
-use crate::model::{Layout, Model, Run};
+use crate::faults::FaultMsg;
+use crate::model::{Model, Run};
 use crate::msg::Msg;
 use crate::options::{Layer, View};
 use crate::panels::violations;
+use crate::settings::Layout;
 
 /// The state of the page when events were last reported.
 #[derive(Default)]
@@ -38,7 +40,7 @@ pub type HostEvent = (&'static str, Json);
 /// The events since the last snapshot, which becomes one of the present model.
 pub fn since(last: &mut HostSnapshot, model: &Model) -> Vec<HostEvent> {
     let mut events = Vec::new();
-    let problem = model.problem.as_ref().map(|problem| problem.text.en.clone());
+    let problem = model.notices.problem.as_ref().map(|problem| problem.text.en.clone());
     if let Some(text) = problem.as_ref().filter(|_| problem != last.problem) {
         events.push(("error", Json::object(vec![("message", Json::text(text))])));
     }
@@ -56,11 +58,11 @@ pub fn since(last: &mut HostSnapshot, model: &Model) -> Vec<HostEvent> {
 fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mut Vec<HostEvent>) {
     let is_new = last.generation != model.generation;
     if is_new {
-        let title = run.scenario.story.title.get(model.lang);
+        let title = run.scenario.story.title.get(model.settings.lang);
         let what = || Json::object(vec![("title", Json::text(title))]);
         let faults = |scenario: &Scenario| scenario.faults.len();
         let more = last.scenario.as_ref().is_some_and(|old| faults(old) < faults(run.script()));
-        if model.undo.is_empty() && model.redo.is_empty() {
+        if model.edits.undo.is_empty() && model.edits.redo.is_empty() {
             events.push(("load", what()));
         } else {
             events.extend(more.then(|| ("inject", what())));
@@ -71,16 +73,17 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
         last.ready = true;
         events.push(("ready", position(run)));
     }
-    if last.playing != model.playing {
-        events.push((if model.playing { "play" } else { "pause" }, position(run)));
+    if last.playing != model.playback.playing {
+        events.push((if model.playback.playing { "play" } else { "pause" }, position(run)));
     }
     let moment = run.playhead;
-    if !is_new && !model.playing && !last.playing && last.applied != moment.applied {
+    if !is_new && !model.playback.playing && !last.playing && last.applied != moment.applied {
         events.push(("step", position(run)));
     }
     let note = model.story.note;
     if let Some(index) = note.filter(|_| note != last.note || is_new) {
-        let text = model.story.notes().get(index).map_or("", |note| note.text.get(model.lang));
+        let text =
+            model.story.notes().get(index).map_or("", |note| note.text.get(model.settings.lang));
         let (index, text) = (Json::Whole(index as u64), Json::text(text));
         events.push(("note", Json::object(vec![("index", index), ("text", text)])));
     }
@@ -90,7 +93,7 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
     }
     last.generation = model.generation;
     last.scenario = Some(run.script().clone());
-    last.playing = model.playing;
+    last.playing = model.playback.playing;
     last.note = note;
     (last.time, last.applied) = (moment.time, moment.applied);
 }
@@ -134,10 +137,10 @@ fn height(model: &Model, run: &Run, violated: usize) -> u32 {
     const WHOLE: u32 = 760;
     let picture = match model.options.view {
         View::Spacetime => AXIS + LANE * run.cluster.nodes.len() as u32,
-        _ => ((model.width * 0.5) as u32).clamp(250, 460),
+        _ => ((model.settings.width * 0.5) as u32).clamp(250, 460),
     };
     let note = if run.scenario.story.tells() { NOTE } else { 0 };
-    let is_listed = model.layout == Layout::Narrow && !model.options.hides("properties");
+    let is_listed = model.settings.layout == Layout::Narrow && !model.options.hides("properties");
     let lines = if is_listed { violated.min(violations::LINES_MAX) as u32 } else { 0 };
     match model.layer() {
         Layer::Diagram => picture,
@@ -163,5 +166,5 @@ pub fn fault(model: &Model, text: &str) -> Result<Msg, String> {
     }
     let fault = faults::fault(text, run.script(), run.playhead.time, &catalog::protocols());
     let fault = fault.map_err(|error| error.to_string())?;
-    Ok(Msg::FaultAdded { fault })
+    Ok(Msg::Fault(FaultMsg::FaultAdded { fault }))
 }

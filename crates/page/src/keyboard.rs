@@ -3,10 +3,19 @@
 use splitbrain_scenario::fault_table::DELAY_US;
 use splitbrain_sim::fault::{Fault, MessageName};
 
+use crate::comparison::SideMsg;
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
+use crate::gallery::SearchMsg;
 use crate::imported_history::HistoryMsg;
-use crate::model::{Dialog, LowerPane, Model, Place, Selection, Tool};
+use crate::lanes::LaneMsg;
+use crate::model::{Dialog, Model, Place};
 use crate::msg::Msg;
+use crate::notices::NoticeMsg;
+use crate::panels::{LowerPane, PanelMsg};
+use crate::playback::PlaybackMsg;
 use crate::ring::RingMsg;
+use crate::selection::{Selection, SelectionMsg, Tool};
 use crate::story::state::{StoryMsg, ViolationStage, WritingMsg};
 
 /// A key that went down.
@@ -36,22 +45,24 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
     if press.key == "Escape" {
         return escape_key(model);
     }
-    let is_busy = model.dialog.is_some() || model.problem.is_some();
+    let is_busy = model.dialog.is_some() || model.notices.problem.is_some();
     if press.on == Focus::Field || is_busy || model.story.writing.is_some() {
         return None;
     }
     if press.chord {
         return undo_key(model, press);
     }
-    if !model.keys_on {
+    if !model.settings.keys_on {
         return None;
     }
     // Whoever types on while the search is still being loaded means the search.
-    if model.awaits_search && press.key.chars().count() == 1 {
-        return Some(Msg::SearchTyped { text: format!("{}{}", model.query, press.key) });
+    if model.gallery.awaits_search && press.key.chars().count() == 1 {
+        return Some(Msg::Search(SearchMsg::Typed {
+            text: format!("{}{}", model.gallery.query, press.key),
+        }));
     }
     if press.key == "/" && !model.options.embed {
-        return Some(Msg::SearchAsked);
+        return Some(Msg::Search(SearchMsg::Asked));
     }
     match model.place {
         Place::Gallery => return None,
@@ -66,33 +77,33 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
 
 fn escape_key(model: &Model) -> Option<Msg> {
     // A problem stands in front of the dialog that it arose in.
-    if model.problem.is_some() && model.run().is_some() {
-        Some(Msg::ProblemClosed)
+    if model.notices.problem.is_some() && model.run().is_some() {
+        Some(Msg::Notice(NoticeMsg::ProblemClosed))
     } else if model.dialog.is_some() {
         Some(Msg::DialogClosed)
     } else if model.story.writing.is_some() {
         Some(Msg::Writing(WritingMsg::NoteLeft))
     } else if model.story.is_presented {
         Some(Msg::Story(StoryMsg::PresentationSwitched))
-    } else if model.menu.is_some() {
-        Some(Msg::MenuClosed)
-    } else if model.tool != Tool::Select {
-        Some(Msg::ToolPicked { tool: Tool::Select })
-    } else if model.selection != Selection::Nothing || model.ring.key.is_some() {
-        Some(Msg::Deselected)
+    } else if model.selection.menu.is_some() {
+        Some(Msg::Selection(SelectionMsg::MenuClosed))
+    } else if model.selection.tool != Tool::Select {
+        Some(Msg::Selection(SelectionMsg::ToolPicked { tool: Tool::Select }))
+    } else if model.selection.current != Selection::Nothing || model.ring.key.is_some() {
+        Some(Msg::Selection(SelectionMsg::Deselected))
     } else {
         None
     }
 }
 
 fn undo_key(model: &Model, press: &Press) -> Option<Msg> {
-    if !model.keys_on {
+    if !model.settings.keys_on {
         return None;
     }
     match press.key.to_ascii_lowercase().as_str() {
-        "z" if press.shift => Some(Msg::Redone),
-        "z" => Some(Msg::Undone),
-        "y" => Some(Msg::Redone),
+        "z" if press.shift => Some(Msg::Edit(EditMsg::Redone)),
+        "z" => Some(Msg::Edit(EditMsg::Undone)),
+        "y" => Some(Msg::Edit(EditMsg::Redone)),
         _ => None,
     }
 }
@@ -120,23 +131,23 @@ fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
     let step = if press.shift { 10 } else { 1 };
     match press.key.as_str() {
         " " if !pushes && model.story.is_story() => Some(Msg::Story(StoryMsg::WentOn)),
-        " " if !pushes => Some(Msg::PlayToggled),
+        " " if !pushes => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
         "Enter" if press.on == Focus::Page && model.story.violation == ViolationStage::Shown => {
             Some(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))
         }
-        "k" | "K" | "." => Some(Msg::PlayToggled),
-        "ArrowRight" if !slides => Some(Msg::Stepped { events: step }),
-        "ArrowLeft" if !slides => Some(Msg::Stepped { events: -step }),
+        "k" | "K" | "." => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
+        "ArrowRight" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: step })),
+        "ArrowLeft" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: -step })),
         // What stopped play may have a note of its own behind it.
         "PageDown" if !slides && model.story.violation == ViolationStage::Shown => {
             Some(Msg::Story(StoryMsg::WentOn))
         }
-        "PageDown" if !slides => Some(Msg::NoteStepped { notes: 1 }),
-        "PageUp" if !slides => Some(Msg::NoteStepped { notes: -1 }),
-        "Home" if !slides => Some(Msg::WentHome),
-        "End" if !slides => Some(Msg::WentToEnd),
-        "+" | "=" => Some(Msg::SpeedChanged { by: 1 }),
-        "-" | "_" => Some(Msg::SpeedChanged { by: -1 }),
+        "PageDown" if !slides => Some(Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })),
+        "PageUp" if !slides => Some(Msg::Playback(PlaybackMsg::NoteStepped { notes: -1 })),
+        "Home" if !slides => Some(Msg::Playback(PlaybackMsg::WentHome)),
+        "End" if !slides => Some(Msg::Playback(PlaybackMsg::WentToEnd)),
+        "+" | "=" => Some(Msg::Playback(PlaybackMsg::SpeedChanged { by: 1 })),
+        "-" | "_" => Some(Msg::Playback(PlaybackMsg::SpeedChanged { by: -1 })),
         _ => None,
     }
 }
@@ -149,16 +160,16 @@ fn view_key(model: &Model, press: &Press) -> Option<Msg> {
             if has_ring && !press.shift {
                 return Some(Msg::Ring(RingMsg::Shown { ring: model.ring.shows_cluster }));
             }
-            let pane = match model.lower_pane {
+            let pane = match model.panels.lower_pane {
                 LowerPane::Diagram => LowerPane::Log,
                 LowerPane::Log if has_ring => LowerPane::Comparison,
                 LowerPane::Log | LowerPane::Comparison => LowerPane::Diagram,
             };
-            Some(Msg::LowerPanePicked { pane })
+            Some(Msg::Panel(PanelMsg::LowerPanePicked { pane }))
         }
-        "o" if model.runs.len() > 1 => Some(Msg::SideSwitched),
-        "o" => Some(Msg::OrderSwitched),
-        "j" => Some(Msg::BreakSought),
+        "o" if model.runs.len() > 1 => Some(Msg::Side(SideMsg::Switched)),
+        "o" => Some(Msg::Lane(LaneMsg::OrderSwitched)),
+        "j" => Some(Msg::Lane(LaneMsg::BreakSought)),
         "f" => Some(Msg::Story(StoryMsg::PresentationSwitched)),
         "n" if model.editable() => Some(Msg::Writing(WritingMsg::NoteBegun)),
         "s" => Some(Msg::DialogOpened { dialog: Dialog::Share }),
@@ -167,7 +178,7 @@ fn view_key(model: &Model, press: &Press) -> Option<Msg> {
             let digit = key.parse::<u16>().ok().filter(|digit| (1..=9).contains(digit))?;
             let run = model.run()?;
             let node = run.cluster.nodes.get(usize::from(digit) - 1)?;
-            Some(Msg::NodeSelected { node: node.id })
+            Some(Msg::Selection(SelectionMsg::NodeSelected { node: node.id }))
         }
     }
 }
@@ -177,10 +188,10 @@ fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
     if !model.editable() {
         return None;
     }
-    let node = model.selection.node();
+    let node = model.selection.current.node();
     let message = selected_message(model);
-    let tool = |tool: Tool| Some(Msg::ToolPicked { tool });
-    let fault = |fault: Fault| Some(Msg::FaultInjected { fault });
+    let tool = |tool: Tool| Some(Msg::Selection(SelectionMsg::ToolPicked { tool }));
+    let fault = |fault: Fault| Some(Msg::Fault(FaultMsg::FaultInjected { fault }));
     match press.key.to_ascii_lowercase().as_str() {
         "c" => node.map_or(tool(Tool::Crash), |node| fault(Fault::Crash { node })),
         "r" => node.map_or(tool(Tool::Restart), |node| fault(Fault::Restart { node })),
@@ -195,14 +206,14 @@ fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
             let node = node.or_else(|| run.cluster.askable.first().copied())?;
             Some(Msg::DialogOpened { dialog: Dialog::Ask { node } })
         }
-        "z" => Some(Msg::Undone),
-        "b" => Some(Msg::Branched),
+        "z" => Some(Msg::Edit(EditMsg::Undone)),
+        "b" => Some(Msg::Edit(EditMsg::Branched)),
         _ => None,
     }
 }
 
 fn selected_message(model: &Model) -> Option<MessageName> {
-    let Selection::Message(id) = model.selection else { return None };
+    let Selection::Message(id) = model.selection.current else { return None };
     let run = model.run()?;
     let player = run.player.borrow();
     player.message(id).map(|message| message.name)

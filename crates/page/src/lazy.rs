@@ -230,7 +230,7 @@ pub fn loaded_views() -> LoadedViews {
 /// Chunks that this page needs and that are not loaded. Empty after a failed download, so that it
 /// is not retried at once. `has_intent` says that the reader has pointed at the page or focused it.
 pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
-    if model.failed_download.is_some() {
+    if model.notices.failed_download.is_some() {
         return Vec::new();
     }
     // This dialog lists every protocol.
@@ -241,7 +241,7 @@ pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
     if model.place == Place::Start && !START.file.is_here() {
         missing.push(START.file);
     }
-    if (model.place == Place::Gallery || model.searches > 0) && !GALLERY.file.is_here() {
+    if (model.place == Place::Gallery || model.gallery.searches > 0) && !GALLERY.file.is_here() {
         missing.push(GALLERY.file);
     }
     if model.run().is_some() && needs_full_page(model) && !FULL_PAGE.file.is_here() {
@@ -257,9 +257,9 @@ pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
         missing.push(LANES.file);
     }
     // The first run is shown before these are fetched.
-    if model.run().is_some() || model.problem.is_some() {
+    if model.run().is_some() || model.notices.problem.is_some() {
         let is_figure = model.layer() != Layer::Full;
-        let edits = !is_figure || has_intent || model.problem.is_some();
+        let edits = !is_figure || has_intent || model.notices.problem.is_some();
         let wanted = [Some(VIEWING.file), edits.then_some(EDITING.file)].into_iter().flatten();
         missing.extend(wanted.filter(|file| !file.is_here()));
     }

@@ -25,7 +25,6 @@ pub mod model;
 pub mod msg;
 pub mod notices;
 pub mod options;
-pub mod page_cmd;
 pub mod panels;
 pub mod platform;
 pub mod playback;

@@ -4,48 +4,49 @@
 use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
-use splitbrain_base::lang::Lang;
-use splitbrain_draw::figure::FigureKind;
-use splitbrain_presentation::export::Format;
-use splitbrain_presentation::lanes::verdict::Promise;
 use splitbrain_presentation::search_job::JobRequest;
-use splitbrain_scenario::scenario::TimedRequest;
-use splitbrain_sim::fault::{Fault, TimedFault};
-use splitbrain_sim::protocol::NodeId;
-use splitbrain_sim::request_text::RequestText;
-use splitbrain_sim::time::Time;
 
+use crate::comparison::SideMsg;
 use crate::editor::EditorMsg;
 use crate::editor::typing::Typing;
+use crate::edits::EditMsg;
 use crate::explorer::ExplorerMsg;
+use crate::faults::FaultMsg;
+use crate::gallery::SearchMsg;
 use crate::imported_history::HistoryMsg;
 use crate::imported_trace::ImportedTraceMsg;
-use crate::model::{Dialog, LowerPane, Tab, Tool};
-use crate::options::Theme;
-use crate::page_cmd::PageCmd;
+use crate::lanes::LaneMsg;
+use crate::model::Dialog;
+use crate::notices::NoticeMsg;
+use crate::panels::PanelMsg;
+use crate::playback::PlaybackMsg;
 use crate::ring::RingMsg;
+use crate::selection::SelectionMsg;
+use crate::settings::SettingsMsg;
+use crate::sharing::{Copied, ExportMsg};
 use crate::story::state::{StoryMsg, WritingMsg};
 
-/// A position on the screen in CSS pixels.
-pub type Point = (f64, f64);
-
-/// The text that was copied last, so that its button can confirm it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Copied {
-    Link,
-    Embed,
-    /// The setup code of a documentation site.
-    Setup,
-    /// The operations of a proof, as a history of their own.
-    Test,
-    /// A sequence diagram.
-    Diagram,
-    Failed,
-}
-
+/// A message of one feature, or one that concerns the page as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
-    // Opening scenarios.
+    Edit(EditMsg),
+    Editor(EditorMsg),
+    Explorer(ExplorerMsg),
+    Export(ExportMsg),
+    Fault(FaultMsg),
+    ImportedHistory(HistoryMsg),
+    ImportedTrace(ImportedTraceMsg),
+    Lane(LaneMsg),
+    Notice(NoticeMsg),
+    Panel(PanelMsg),
+    Playback(PlaybackMsg),
+    Ring(RingMsg),
+    Search(SearchMsg),
+    Selection(SelectionMsg),
+    Settings(SettingsMsg),
+    Side(SideMsg),
+    Story(StoryMsg),
+    Writing(WritingMsg),
     /// The payload in the address, or a message in its place.
     LinkArrived {
         payload: String,
@@ -63,223 +64,11 @@ pub enum Msg {
     FilesRead {
         files: Vec<(String, Vec<u8>)>,
     },
-    /// Moves to the search, and opens the gallery where there is none.
-    SearchAsked,
-    /// The search field has the focus.
-    SearchReached,
-    SearchTyped {
-        text: String,
-    },
-    ProblemClosed,
-    BannerClosed,
-    /// A chunk could not be loaded; `then` is the message that waits for it.
-    FetchFailed {
-        then: Option<Box<Msg>>,
-    },
-    FetchedAgain,
-    FetchGivenUp,
-    // Time.
-    FrameArrived {
-        now_ms: f64,
-    },
-    PlayToggled,
-    Played,
-    Paused,
-    Stepped {
-        events: i32,
-    },
-    NoteStepped {
-        notes: i32,
-    },
-    SoughtTo {
-        time: Time,
-    },
-    SoughtToEvent {
-        event: u32,
-    },
-    WentHome,
-    WentToEnd,
-    SpeedChanged {
-        by: i32,
-    },
-    SpeedPicked {
-        index: usize,
-    },
-    // Selecting.
-    /// A node was chosen in a list or by a key, whatever tool is picked.
-    NodeSelected {
-        node: NodeId,
-    },
-    /// A node was clicked in the picture: the picked tool acts on it. `at` is `None` if it was
-    /// pressed by a key.
-    NodeClicked {
-        node: NodeId,
-        at: Option<Point>,
-    },
-    MessageClicked {
-        message: u32,
-        at: Option<Point>,
-    },
-    /// A message was clicked in the diagram.
-    ArrowClicked {
-        message: u32,
-        at: Option<Point>,
-    },
-    EventClicked {
-        event: u32,
-    },
-    Deselected,
-    /// A promise to clients was clicked; it broke with this event.
-    PromisePicked {
-        promise: Promise,
-        event: Option<u32>,
-    },
-    /// An order that explains what clients were told is to be shown, or no longer.
-    OrderSwitched,
-    /// The next answer that breaks a promise to clients was asked for.
-    BreakSought,
-    /// A side of a comparison got the focus.
-    SidePicked {
-        side: usize,
-    },
-    SideSwitched,
-    MenuClosed,
-    ViolationShown {
-        property: usize,
-    },
-    RuleShown {
-        key: &'static str,
-    },
-    ToolPicked {
-        tool: Tool,
-    },
-    TabPicked {
-        sheet: Tab,
-    },
-    LowerPanePicked {
-        pane: LowerPane,
-    },
-    Story(StoryMsg),
-    Writing(WritingMsg),
-    Editor(EditorMsg),
-    Ring(RingMsg),
-    Explorer(ExplorerMsg),
-    ImportedTrace(ImportedTraceMsg),
-    ImportedHistory(HistoryMsg),
     DialogOpened {
         dialog: Dialog,
     },
-    FaultFormOpened {
-        index: Option<usize>,
-    },
     DialogClosed,
-    LangPicked,
-    /// The embedding page set the language, which is not remembered.
-    LangSet {
-        lang: Lang,
-    },
-    ThemeSet {
-        theme: Theme,
-    },
-    ThemePicked {
-        theme: Theme,
-    },
-    KeysSwitched,
-    // Edits of the scenario.
-    /// Begin with nothing: the protocol as it comes, without requests, faults and story.
-    StageEmptied,
-    FaultInjected {
-        fault: Fault,
-    },
-    DiskLost {
-        node: NodeId,
-    },
-    CutDrawn {
-        side: Vec<NodeId>,
-    },
-    LinkCut {
-        a: NodeId,
-        b: NodeId,
-    },
-    AllHealed,
-    /// A new node joins the ring.
-    NodeAdded,
-    /// A request to a member of the ring, at the playhead.
-    RequestMade {
-        node: NodeId,
-        word: RequestText,
-    },
-    RequestAdded {
-        request: TimedRequest,
-    },
-    RequestChanged {
-        index: usize,
-        request: TimedRequest,
-    },
-    RequestRemoved {
-        index: usize,
-    },
-    FaultChanged {
-        index: usize,
-        fault: TimedFault,
-    },
-    FaultAdded {
-        fault: TimedFault,
-    },
-    FaultRemoved {
-        index: usize,
-    },
-    ParamChanged {
-        key: &'static str,
-        value: String,
-    },
-    /// The experiment that the story proposes was asked for.
-    ExperimentMade,
-    /// The default values of all rules were asked for in the explanation of a violation.
-    RulesMended,
-    /// The same run with every rule kept is to stand beside the broken one.
-    RulesCompared,
-    /// All edits are taken back, so that the author's notes hold again.
-    OriginalRestored,
-    SideAdded {
-        protocol: &'static str,
-    },
-    SideRemoved {
-        side: usize,
-    },
-    /// One side is to be shown alone.
-    SideKept {
-        side: usize,
-    },
     SeedAsked,
-    SeedChanged {
-        seed: u64,
-    },
-    UntilChanged {
-        until: Time,
-    },
-    LossChanged {
-        ppm: u32,
-    },
-    Undone,
-    Redone,
-    Branched,
-    BranchPicked {
-        index: usize,
-    },
-    BranchRemoved {
-        index: usize,
-    },
-    // The browser.
-    Resized {
-        width: f64,
-    },
-    SchemeChanged {
-        dark: bool,
-    },
-    MotionChanged {
-        reduced: bool,
-    },
     TextCopied {
         what: Copied,
     },
@@ -288,17 +77,37 @@ pub enum Msg {
         what: Copied,
     },
     FileAsked,
-    SaveAsked,
-    ExportAsked {
-        format: Format,
-    },
-    /// Copies the part that the space-time diagram shows, as a sequence diagram.
-    DiagramCopied,
-    PictureAsked {
-        of: FigureKind,
-        png: bool,
-    },
-    FullscreenAsked,
+}
+
+macro_rules! from_feature {
+    ($($variant:ident($type:ty)),* $(,)?) => {
+        $(impl From<$type> for Msg {
+            fn from(msg: $type) -> Msg {
+                Msg::$variant(msg)
+            }
+        })*
+    };
+}
+
+from_feature! {
+    Edit(EditMsg),
+    Editor(EditorMsg),
+    Explorer(ExplorerMsg),
+    Export(ExportMsg),
+    Fault(FaultMsg),
+    ImportedHistory(HistoryMsg),
+    ImportedTrace(ImportedTraceMsg),
+    Lane(LaneMsg),
+    Notice(NoticeMsg),
+    Panel(PanelMsg),
+    Playback(PlaybackMsg),
+    Ring(RingMsg),
+    Search(SearchMsg),
+    Selection(SelectionMsg),
+    Settings(SettingsMsg),
+    Side(SideMsg),
+    Story(StoryMsg),
+    Writing(WritingMsg),
 }
 
 /// A command that the platform carries out.
@@ -360,4 +169,15 @@ pub enum Cmd {
     ExplorerStop,
     /// Simulates for some milliseconds of real time.
     Simulate,
+}
+
+/// A command about the page itself: its address, its focus, its fields.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum PageCmd {
+    /// Finds the line of the script at a point of the screen, or that of the caret.
+    FindLine(Option<(f64, f64)>),
+    /// Takes the focus from a drawing that was clicked, so that Space goes on.
+    LeaveDrawing,
+    /// Says in the address whether a story is told, so that a reload shows the same.
+    ShowMode { is_story: bool },
 }

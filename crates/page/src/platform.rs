@@ -6,14 +6,15 @@ use std::rc::Rc;
 use yew::{Event, NodeRef};
 
 use crate::model::Model;
-use crate::msg::{Cmd, Point};
+use crate::msg::Cmd;
+use crate::selection::Point;
 
 /// Returns the focus to the element that had it.
 pub type ReturnFocus = Box<dyn FnOnce()>;
 
 pub trait Platform {
     fn now_ms(&self) -> f64;
-    /// Starts or stops the frames that arrive as [`crate::msg::Msg::FrameArrived`].
+    /// Starts or stops the frames that arrive as [`crate::playback::PlaybackMsg::FrameArrived`].
     fn set_frames(&self, wanted: bool);
     /// Works in a task of its own, after so many milliseconds.
     fn later(&self, ms: i32, work: Box<dyn FnOnce()>);

@@ -52,7 +52,7 @@ impl Model {
 
     /// Whether the next frame has anything to do.
     pub fn wants_frames(&self) -> bool {
-        self.run().is_some() && (self.playing || !self.finished())
+        self.run().is_some() && (self.playback.playing || !self.finished())
     }
 
     pub fn has_script(&self) -> bool {
@@ -64,6 +64,15 @@ impl Model {
         // A script has none, and looking would run it again.
         let run = self.run().filter(|run| !run.is_script());
         run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
+    }
+
+    /// Events of the imported trace that the search has found, or those of the line of a script
+    /// that is pointed at.
+    pub fn found(&self) -> Rc<Vec<u32>> {
+        let found = self.imported_trace.as_ref().map(|foreign| &foreign.search.found);
+        let line =
+            Some(&self.editor.pointed_line).filter(|line| line.generation == self.generation);
+        found.or(line.map(|line| &line.events)).cloned().unwrap_or_default()
     }
 
     /// Moves all playheads before the first event.

@@ -5,16 +5,17 @@ use yew::prelude::*;
 use crate::app::{panels, pictures};
 use crate::context::{DrawingCallbacks, Link, LoadedViews, RenderContext, UiContext};
 use crate::derived::DerivedState;
-use crate::model::{Layout, Model, Place};
+use crate::model::{Model, Place};
 use crate::notices::banner::banner as bar;
 use crate::notices::banner::{BannerProps, FailedDownloadProps, failed_download};
 use crate::options::Layer;
 use crate::ring;
+use crate::settings::Layout;
 use crate::strings;
 
 /// The classes by which the style sheets lay the page out.
 fn page_class(model: &Model) -> Classes {
-    let layout = match model.layout {
+    let layout = match model.settings.layout {
         Layout::Wide => "wide",
         Layout::Medium => "medium",
         Layout::Narrow => "narrow",
@@ -94,7 +95,9 @@ pub fn page(
             if let (Some(editing), Some((derived, _))) = (loaded.editing, sides.get(model.side)) {
                 { (editing.dialog)(ui, model, derived, link) }
             }
-            <div class="hidden" role="status" aria-live="polite">{ &model.announcement }</div>
+            <div class="hidden" role="status" aria-live="polite">
+                { &model.notices.announcement }
+            </div>
         </div>
     }
 }
@@ -105,7 +108,7 @@ fn waiting() -> Html {
 }
 
 fn problem(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
-    let (Some(problem), Some(editing)) = (&model.problem, loaded.editing) else {
+    let (Some(problem), Some(editing)) = (&model.notices.problem, loaded.editing) else {
         return Html::default();
     };
     (editing.problem)(ui, problem, model.run().is_some())
@@ -114,14 +117,14 @@ fn problem(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
 fn download_banner(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
     // A dialog in front of the page has a banner of its own.
     let in_front = model.dialog.is_some() && loaded.editing.is_some();
-    if model.failed_download.is_none() || in_front {
+    if model.notices.failed_download.is_none() || in_front {
         return Html::default();
     }
     failed_download(&FailedDownloadProps { ui: ui.clone(), has_run: model.run().is_some() })
 }
 
 pub fn banner(ui: &UiContext, model: &Model) -> Html {
-    let Some(text) = &model.banner else { return Html::default() };
+    let Some(text) = &model.notices.banner else { return Html::default() };
     bar(&BannerProps { ui: ui.clone(), text: text.clone() })
 }
 
@@ -140,7 +143,7 @@ fn skeleton(context: &RenderContext, contexts: &[RenderContext]) -> Html {
         <>
             <header class="top" />
             <main aria-busy="true">
-                if model.layout == Layout::Narrow {
+                if model.settings.layout == Layout::Narrow {
                     { stage }
                 } else {
                     <aside class="left" />
@@ -159,7 +162,7 @@ fn embedded(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let alone = model.layer() == Layer::Diagram;
     // Without room for all sides one is shown, and the others can be switched to.
-    let several = contexts.len() > 1 && model.layout != Layout::Narrow;
+    let several = contexts.len() > 1 && model.settings.layout != Layout::Narrow;
     html! {
         <>
             <main>

@@ -9,10 +9,10 @@ use crate::comparison::sides;
 use crate::context::RenderContext;
 use crate::editor;
 use crate::imported_trace;
-use crate::model::{Layout, LowerPane, Tab};
-use crate::msg::Msg;
 use crate::options::View;
+use crate::panels::{LowerPane, PanelMsg, Tab};
 use crate::ring;
+use crate::settings::Layout;
 use crate::story;
 use crate::strings;
 
@@ -20,7 +20,7 @@ use crate::strings;
 pub fn full(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_story = model.story.is_story();
-    let body = match model.layout {
+    let body = match model.settings.layout {
         Layout::Narrow if is_story => story::page::narrow(context, contexts),
         Layout::Wide | Layout::Medium if is_story => story::page::wide(context, contexts),
         Layout::Narrow => narrow(context, contexts),
@@ -76,7 +76,7 @@ fn wide(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                 if shown("state") && has_ring {
                     { context.editing(|views| views.inspector) }
                 }
-                if shown("log") && model.lower_pane == LowerPane::Diagram && !has_ring {
+                if shown("log") && model.panels.lower_pane == LowerPane::Diagram && !has_ring {
                     { panels::log(context) }
                 }
             </aside>
@@ -110,7 +110,7 @@ fn left_column(context: &RenderContext) -> Html {
 /// to choose from.
 fn below_picture(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { model, derived, .. } = *context;
-    let body = match model.lower_pane {
+    let body = match model.panels.lower_pane {
         LowerPane::Comparison if derived.ring.picture.is_some() => {
             context.ring(|views| views.comparison)
         }
@@ -247,13 +247,13 @@ fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
         None => &own[..],
     };
     let tabs = tabs.iter().copied().map(|(sheet, label)| {
-        let on = sheet == model.tab;
+        let on = sheet == model.panels.tab;
         html! {
             <button
                 type="button" role="tab" id={format!("tab-{}", label.en)}
                 aria-selected={on.to_string()} aria-controls="sheet"
                 class={classes!(on.then_some("on"))}
-                onclick={ui.on_click(Msg::TabPicked { sheet })}
+                onclick={ui.on_click(PanelMsg::TabPicked { sheet })}
             >
                 { ui.t(label) }
             </button>
@@ -276,7 +276,7 @@ fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
 
 fn sheet(context: &RenderContext) -> Html {
     let RenderContext { model, .. } = *context;
-    let tab = match (context.editor(), model.tab) {
+    let tab = match (context.editor(), model.panels.tab) {
         (Some(editor), Tab::Events) => return (editor.script)(context),
         // A script has no rules. What is below the picture takes their place.
         (Some(_), Tab::Rules) => Tab::Events,
@@ -289,9 +289,9 @@ fn sheet(context: &RenderContext) -> Html {
             <>
                 { pictures::logs(context) }
                 { panels::lower_pane_switch(context) }
-                if model.lower_pane == LowerPane::Log {
+                if model.panels.lower_pane == LowerPane::Log {
                     { panels::log(context) }
-                } else if model.lower_pane == LowerPane::Comparison && model.has_ring() {
+                } else if model.panels.lower_pane == LowerPane::Comparison && model.has_ring() {
                     { context.ring(|views| views.comparison) }
                 } else {
                     { pictures::diagram(context) }

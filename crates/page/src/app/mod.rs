@@ -15,11 +15,15 @@ use splitbrain_presentation::player::Window;
 use splitbrain_scenario::comparison::ROWS_MAX;
 use yew::prelude::*;
 
+use crate::comparison::SideMsg;
 use crate::context::{DrawingCallbacks, UiContext};
 use crate::derived::DerivedState;
+use crate::faults::FaultMsg;
 use crate::lazy::{self, FULL_PAGE, LANES, LOGS, RING};
 use crate::msg::Msg;
+use crate::playback::PlaybackMsg;
 use crate::ring;
+use crate::selection::SelectionMsg;
 use crate::store::StoreHandle;
 use crate::story::state::StoryMsg;
 
@@ -71,7 +75,7 @@ impl Component for App {
         let link = store.link();
         let model = store.model();
         let ui = UiContext {
-            lang: model.lang,
+            lang: model.settings.lang,
             send: self.send.clone(),
             platform,
             surface,
@@ -127,7 +131,7 @@ fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
     let focused = store.clone();
     let send = Callback::from(move |msg| {
         if focused.0.model().side != side {
-            focused.0.dispatch(Msg::SidePicked { side });
+            focused.0.dispatch(Msg::Side(SideMsg::Picked { side }));
         }
         focused.0.dispatch(msg);
     });
@@ -141,17 +145,19 @@ fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
         Rc::new(window.unwrap_or(NO_WINDOW))
     });
     DrawingCallbacks {
-        on_node: send.reform(|(node, at)| Msg::NodeClicked { node, at }),
+        on_node: send.reform(|(node, at)| Msg::Selection(SelectionMsg::NodeClicked { node, at })),
         on_node_pointed: sender(store).reform(|node| Msg::Story(StoryMsg::NodePointed { node })),
-        on_message: send.reform(|(message, at)| Msg::MessageClicked { message, at }),
-        on_cut: send.reform(|side| Msg::CutDrawn { side }),
-        on_cut_link: send.reform(|(a, b)| Msg::LinkCut { a, b }),
+        on_message: send
+            .reform(|(message, at)| Msg::Selection(SelectionMsg::MessageClicked { message, at })),
+        on_cut: send.reform(|side| Msg::Fault(FaultMsg::CutDrawn { side })),
+        on_cut_link: send.reform(|(a, b)| Msg::Fault(FaultMsg::LinkCut { a, b })),
         on_key: ring::views::on_key(&send),
         on_move: ring::views::on_move(&send),
-        on_ground: send.reform(|()| Msg::Deselected),
-        on_event: send.reform(|event| Msg::EventClicked { event }),
-        on_arrow: send.reform(|(message, at)| Msg::ArrowClicked { message, at }),
-        on_seek: sender(store).reform(|time| Msg::SoughtTo { time }),
+        on_ground: send.reform(|()| Msg::Selection(SelectionMsg::Deselected)),
+        on_event: send.reform(|event| Msg::Selection(SelectionMsg::EventClicked { event })),
+        on_arrow: send
+            .reform(|(message, at)| Msg::Selection(SelectionMsg::ArrowClicked { message, at })),
+        on_seek: sender(store).reform(|time| Msg::Playback(PlaybackMsg::SoughtTo { time })),
         window,
     }
 }

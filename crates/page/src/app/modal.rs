@@ -32,11 +32,11 @@ pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Optio
     let Some(dialog) = &model.dialog else { return Html::default() };
     // These two need no run.
     if let Dialog::Help = dialog {
-        let body = memo(help, HelpProps { ui: ui.clone(), keys_on: model.keys_on });
+        let body = memo(help, HelpProps { ui: ui.clone(), keys_on: model.settings.keys_on });
         return framed(ui, model, strings::HELP, false, body);
     }
     if let Dialog::More = dialog {
-        let body = memo(more, MoreProps { ui: ui.clone(), theme: model.theme });
+        let body = memo(more, MoreProps { ui: ui.clone(), theme: model.settings.theme });
         return framed(ui, model, strings::MORE, false, body);
     }
     let Some(run) = model.run() else { return Html::default() };
@@ -100,7 +100,7 @@ fn shared(ui: &UiContext, model: &Model, run: &Run, link: Option<&Link>) -> Html
         is_story: model.story.is_story() && !is_name,
         unit: run.cluster.unit,
         copied: model.copied,
-        theme: model.shown_theme(),
+        theme: model.settings.shown_theme(),
     })
 }
 
@@ -122,7 +122,7 @@ fn framed(ui: &UiContext, model: &Model, title: StaticText, wide: bool, body: Ht
     let has_run = model.run().is_some();
     let children = html! {
         <>
-            if model.failed_download.is_some() {
+            if model.notices.failed_download.is_some() {
                 { failed_download(&FailedDownloadProps { ui: ui.clone(), has_run }) }
             }
             { body }

@@ -9,20 +9,21 @@ use crate::controls::asked_for::asked_for;
 use crate::editor;
 use crate::edits::{branches, rules, setup, undo};
 use crate::faults;
-use crate::model::{LowerPane, Model, Run, Selection, Tab};
-use crate::msg::Msg;
+use crate::model::{Model, Run};
 use crate::options::{Layer, View};
-use crate::panels::{costs, header, inspector, log, properties, violations};
+use crate::panels::{
+    LowerPane, PanelMsg, Tab, costs, header, inspector, log, properties, violations,
+};
 use crate::playback::transport;
 use crate::ring;
-use crate::selection::stage;
+use crate::selection::{Selection, stage};
 use crate::story;
 use crate::strings;
 
 pub fn title(model: &Model, run: &Run) -> String {
-    let title = run.scenario.story.title.get(model.lang);
+    let title = run.scenario.story.title.get(model.settings.lang);
     if title.is_empty() {
-        return run.cluster.protocol.get(model.lang).to_string();
+        return run.cluster.protocol.get(model.settings.lang).to_string();
     }
     title.to_string()
 }
@@ -38,8 +39,8 @@ pub fn header(context: &RenderContext) -> Html {
             protocol: ui.t(own.unwrap_or(run.cluster.protocol)).into(),
             title: title(model, run).into(),
             is_log: model.imported_trace.is_some(),
-            theme: model.theme,
-            layout: model.layout,
+            theme: model.settings.theme,
+            layout: model.settings.layout,
             mode: model.story.mode,
             tag: model.story.tag.get(ui.lang).to_string().into(),
         },
@@ -101,10 +102,10 @@ pub fn rules(context: &RenderContext) -> Html {
             ui: ui.clone(),
             cluster: run.cluster.clone(),
             scenario: run.scenario.clone(),
-            shown: model.rule_shown,
+            shown: model.panels.rule_shown,
         },
     );
-    let is_asked_for = model.tab == Tab::Rules && model.rule_shown.is_none();
+    let is_asked_for = model.panels.tab == Tab::Rules && model.panels.rule_shown.is_none();
     asked_for("rules", &ui.platform, is_asked_for, panel)
 }
 
@@ -141,20 +142,20 @@ pub fn faults(context: &RenderContext) -> Html {
         undo: undo::undo(context),
         redo: undo::redo(context),
     });
-    asked_for("faults", &ui.platform, model.tab == Tab::Faults, panel)
+    asked_for("faults", &ui.platform, model.panels.tab == Tab::Faults, panel)
 }
 
 pub fn branches(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     memo(
         branches::branches,
-        branches::BranchesProps { ui: ui.clone(), branches: model.branches.clone() },
+        branches::BranchesProps { ui: ui.clone(), branches: model.edits.branches.clone() },
     )
 }
 
 pub fn inspector(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
-    let selected = match model.selection {
+    let selected = match model.selection.current {
         Selection::Node(node) => Some(node),
         Selection::Event(_) => derived.event_node,
         _ => None,
@@ -179,7 +180,7 @@ pub fn properties(context: &RenderContext) -> Html {
             cluster: run.cluster.clone(),
             scenario: run.scenario.clone(),
             properties: derived.properties.clone(),
-            shown: model.violation_shown,
+            shown: model.panels.violation_shown,
             culprits: derived.culprits.clone(),
             // The editor has a button of its own for that.
             may_search: ui.editable && context.editor().is_none(),
@@ -195,7 +196,7 @@ pub fn costs(context: &RenderContext) -> Html {
 
 pub fn log(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
-    let selected = match model.selection {
+    let selected = match model.selection.current {
         Selection::Event(event) => Some(event),
         _ => None,
     };
@@ -214,7 +215,7 @@ pub fn log(context: &RenderContext) -> Html {
 }
 
 pub fn palette(ui: &UiContext, model: &Model) -> Html {
-    memo(stage::palette, stage::PaletteProps { ui: ui.clone(), tool: model.tool })
+    memo(stage::palette, stage::PaletteProps { ui: ui.clone(), tool: model.selection.tool })
 }
 
 pub fn legend(context: &RenderContext) -> Html {
@@ -234,8 +235,8 @@ pub fn lower_pane_switch(context: &RenderContext) -> Html {
     let panes = offered.map(|(pane, label)| {
         html! {
             <button
-                type="button" aria-pressed={(pane == model.lower_pane).to_string()}
-                onclick={ui.on_click(Msg::LowerPanePicked { pane })}
+                type="button" aria-pressed={(pane == model.panels.lower_pane).to_string()}
+                onclick={ui.on_click(PanelMsg::LowerPanePicked { pane })}
             >
                 { ui.t(label) }
             </button>
@@ -258,13 +259,13 @@ pub fn transport(context: &RenderContext) -> Html {
         transport::transport,
         transport::TransportProps {
             ui: ui.clone(),
-            playing: model.playing,
+            playing: model.playback.playing,
             time: run.playhead.time,
             until: model.end_of(run),
             unit: run.cluster.unit,
-            speed: model.speed,
+            speed: model.playback.speed,
             pace: model.story.is_story().then_some(model.story.pace),
-            layout: model.layout,
+            layout: model.settings.layout,
             embedded,
             open_full,
             scrubber: pictures::scrubber(context),

@@ -15,10 +15,12 @@ use yew::prelude::*;
 
 use crate::context::RenderContext;
 use crate::controls::icon::{Icon, picture};
-use crate::model::{Layout, Model, Run, Selection, Tool};
-use crate::msg::Msg;
+use crate::model::{Model, Run};
+use crate::playback::PlaybackMsg;
 use crate::ring::ring_tools;
 use crate::selection::menu::{MenuProps, Subject, act_menu};
+use crate::selection::{Selection, Tool};
+use crate::settings::Layout;
 use crate::strings;
 use crate::strings::faults::node_name;
 use crate::strings::rounds::in_words;
@@ -41,7 +43,7 @@ pub fn cluster(context: &RenderContext) -> Html {
         Lang::Zh => run.cluster.in_chinese(picture).map(Rc::new),
     };
     let picture = in_chinese.as_ref().unwrap_or(picture);
-    let (selected_node, selected_message) = match model.selection {
+    let (selected_node, selected_message) = match model.selection.current {
         Selection::Node(node) => (Some(node), None),
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
         Selection::Nothing | Selection::Event(_) | Selection::Message(_) => (None, None),
@@ -54,7 +56,7 @@ pub fn cluster(context: &RenderContext) -> Html {
         named: model.story.named.clone(),
         selected_node,
         selected_message,
-        cutting: model.tool == Tool::Cut && ui.editable,
+        cutting: model.selection.tool == Tool::Cut && ui.editable,
         tells_roles: model.story.is_story(),
         still: model.reduced_motion(),
         insets: INSETS,
@@ -70,7 +72,7 @@ pub fn cluster(context: &RenderContext) -> Html {
             { ui.draw_queue.draw(cluster::cluster(props)) }
         </div>
     };
-    if derived.logs.logs.is_none() || model.layout == Layout::Narrow {
+    if derived.logs.logs.is_none() || model.settings.layout == Layout::Narrow {
         return canvas;
     }
     html! { <div class="beside-logs">{ canvas }{ logs(context) }</div> }
@@ -90,7 +92,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, side, .. } = *context;
     let whole = model.end_of(run);
     let until = end_of_events(model).unwrap_or(whole).min(whole);
-    let (selected, selected_message) = match model.selection {
+    let (selected, selected_message) = match model.selection.current {
         Selection::Event(event) if context.has_focus() => (Some(event), None),
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
         _ => (None, None),
@@ -117,7 +119,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
         found: model.found(),
         faults: derived.marks.faults.clone(),
         lanes: lane_layer(context, selected),
-        down: model.layout == Layout::Narrow,
+        down: model.settings.layout == Layout::Narrow,
         id: format!("spacetime-{side}"),
         on_event: callbacks.on_event.clone(),
         on_message: callbacks.on_arrow.clone(),
@@ -138,7 +140,7 @@ fn lane_layer(context: &RenderContext, selected: Option<u32>) -> Option<LaneLaye
         draw: context.loaded.lanes?.layer,
         judged: state.judged.clone()?,
         explained: state.explained,
-        shows_order: context.model.shows_order,
+        shows_order: context.model.lanes.shows_order,
         is_script: context.model.has_script(),
         selected,
         on_event: context.callbacks.on_event.clone(),
@@ -181,7 +183,7 @@ pub fn scrubber(context: &RenderContext) -> Html {
 /// The open menu beside the clicked node or message.
 pub fn menu(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
-    let Some(menu) = model.menu else { return Html::default() };
+    let Some(menu) = model.selection.menu else { return Html::default() };
     let (title, subject) = match menu.of {
         Selection::Node(node) => {
             let Some(picture) = &derived.picture else { return Html::default() };
@@ -212,12 +214,13 @@ pub fn menu(context: &RenderContext) -> Html {
 
 pub fn play_overlay(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let idle = !model.playing;
+    let idle = !model.playback.playing;
     html! {
         <>
             <button
                 type="button" class={classes!("overlay", idle.then_some("idle"))}
-                aria-label={ui.t(strings::CLICK_TO_PLAY)} onclick={ui.on_click(Msg::PlayToggled)}
+                aria-label={ui.t(strings::CLICK_TO_PLAY)}
+                onclick={ui.on_click(PlaybackMsg::PlayToggled)}
             >
                 if idle {
                     <span class="tbtn play">{ picture(Icon::Play) }</span>

@@ -14,10 +14,14 @@ use web_sys::Window;
 use crate::browser::frames::Frames;
 use crate::browser::platform::Browser;
 use crate::browser::script_listeners::ScriptListeners;
+use crate::edits::EditMsg;
 use crate::lazy::{self, EDITING, EditingFunctions, VIEWING};
-use crate::model::{Run, Selection};
+use crate::model::Run;
 use crate::msg::Msg;
 use crate::options::Theme;
+use crate::playback::PlaybackMsg;
+use crate::selection::Selection;
+use crate::settings::SettingsMsg;
 use crate::store::{Store, StoreHandle};
 
 pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
@@ -31,30 +35,30 @@ pub fn install(window: &Window, store: &StoreHandle, browser: &Rc<Browser>) {
     add::<dyn Fn() -> u32, _>(&api, "frames", move || frames.frames_worked());
     let shared = store.clone();
     add::<dyn Fn(f64), _>(&api, "seek", move |us: f64| {
-        shared.dispatch(Msg::SoughtTo { time: Time(us.max(0.0) as u64) });
+        shared.dispatch(Msg::Playback(PlaybackMsg::SoughtTo { time: Time(us.max(0.0) as u64) }));
     });
     let shared = store.clone();
     add::<dyn Fn(JsValue), _>(&api, "step", move |events: JsValue| {
         let events = events.as_f64().unwrap_or(1.0);
-        shared.dispatch(Msg::Stepped { events: events as i32 });
+        shared.dispatch(Msg::Playback(PlaybackMsg::Stepped { events: events as i32 }));
     });
     for (name, msg) in [
-        ("play", Msg::Played),
-        ("pause", Msg::Paused),
-        ("undo", Msg::Undone),
-        ("redo", Msg::Redone),
+        ("play", Msg::Playback(PlaybackMsg::Played)),
+        ("pause", Msg::Playback(PlaybackMsg::Paused)),
+        ("undo", Msg::Edit(EditMsg::Undone)),
+        ("redo", Msg::Edit(EditMsg::Redone)),
     ] {
         let shared = store.clone();
         add::<dyn Fn(), _>(&api, name, move || shared.dispatch(msg.clone()));
     }
     let shared = store.clone();
     add::<dyn Fn(String), _>(&api, "setTheme", move |name: String| {
-        shared.dispatch(Msg::ThemeSet { theme: theme(&name) });
+        shared.dispatch(Msg::Settings(SettingsMsg::ThemeSet { theme: theme(&name) }));
     });
     let shared = store.clone();
     add::<dyn Fn(String), _>(&api, "setLang", move |name: String| {
         let lang = if name.starts_with("zh") { Lang::Zh } else { Lang::En };
-        shared.dispatch(Msg::LangSet { lang });
+        shared.dispatch(Msg::Settings(SettingsMsg::LangSet { lang }));
     });
     let shared = store.clone();
     add::<dyn Fn() -> JsValue, _>(&api, "getLink", move || match payload(&shared) {
@@ -191,17 +195,17 @@ fn payload(store: &Store) -> Option<String> {
 fn state(store: &Store) -> JsValue {
     let model = store.model();
     let time = |time: Time| Json::Whole(time.us());
-    let problem = model.problem.as_ref().map(|problem| problem.text.en.clone());
-    let banner = model.banner.as_ref().map(|banner| banner.en.clone());
-    let is_english = model.lang == Lang::En;
+    let problem = model.notices.problem.as_ref().map(|problem| problem.text.en.clone());
+    let banner = model.notices.banner.as_ref().map(|banner| banner.en.clone());
+    let is_english = model.settings.lang == Lang::En;
     let mut fields = vec![
         ("problem", text_or_null(problem)),
         ("banner", text_or_null(banner)),
         ("lang", Json::text(if is_english { "en" } else { "zh" })),
-        ("playing", Json::Bool(model.playing)),
+        ("playing", Json::Bool(model.playback.playing)),
         ("drawn", Json::Bool(store.is_drawn() && !store.is_fetching())),
-        ("branches", number(model.branches.len())),
-        ("undo", number(model.undo.len())),
+        ("branches", number(model.edits.branches.len())),
+        ("undo", number(model.edits.undo.len())),
         ("link", text_or_null(payload(store))),
     ];
     if let Some(run) = model.run() {
@@ -221,7 +225,7 @@ fn state(store: &Store) -> JsValue {
             ("side", number(model.side)),
             ("sides", Json::List(model.runs.iter().map(side).collect())),
             ("violations", Json::List(violations.collect())),
-            ("selection", text_or_null(selected(model.selection, run))),
+            ("selection", text_or_null(selected(model.selection.current, run))),
         ]);
     } else {
         // Nothing is open.

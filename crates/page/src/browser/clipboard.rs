@@ -5,7 +5,8 @@ use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 
-use crate::msg::{Copied, Msg};
+use crate::msg::Msg;
+use crate::sharing::Copied;
 use crate::store::Store;
 
 /// Copies the text and reports to the store whether that worked.

@@ -17,6 +17,7 @@ use crate::browser::viewing_commands::VIEWING_COMMANDS;
 use crate::browser::{files, location};
 use crate::keyboard::{self, Focus, Press};
 use crate::msg::Msg;
+use crate::settings::SettingsMsg;
 use crate::store::{Store, StoreHandle};
 use crate::story::state::StoryMsg;
 
@@ -159,8 +160,8 @@ fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
 fn preferences(window: &Window, store: &Rc<Store>) {
     type Make = fn(bool) -> Msg;
     let watched: [(&str, Make); 2] = [
-        (DARK, |dark| Msg::SchemeChanged { dark }),
-        (REDUCED, |reduced| Msg::MotionChanged { reduced }),
+        (DARK, |dark| Msg::Settings(SettingsMsg::SchemeChanged { dark })),
+        (REDUCED, |reduced| Msg::Settings(SettingsMsg::MotionChanged { reduced })),
     ];
     for (query, make) in watched {
         let Ok(Some(list)) = window.match_media(query) else { continue };
@@ -211,7 +212,7 @@ fn sizes(root: &HtmlElement, store: &Rc<Store>) {
     let (watched, store) = (root.clone(), store.clone());
     let closure = Closure::<dyn Fn()>::new(move || {
         let width = f64::from(watched.client_width());
-        store.dispatch(Msg::Resized { width });
+        store.dispatch(Msg::Settings(SettingsMsg::Resized { width }));
     });
     if let Ok(observer) = ResizeObserver::new(closure.as_ref().unchecked_ref()) {
         observer.observe(root);

@@ -240,7 +240,7 @@ impl Explorer {
         let Some(store) = self.store.upgrade() else { return };
         let is_script = store.model().run().is_some_and(Run::is_script);
         if is_script {
-            let why = SCRIPT_NEEDS_WORKER.get(store.model().lang);
+            let why = SCRIPT_NEEDS_WORKER.get(store.model().settings.lang);
             // The page may still be busy with the click that began the search.
             let (me, number) = (self.clone(), self.present.get());
             return later(0, move || me.take_report(number, Report::failed(why.to_string())));

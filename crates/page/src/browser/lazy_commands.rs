@@ -8,18 +8,13 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, SvgElement};
 use yew::NodeRef;
 
-use crate::browser::clipboard;
 use crate::browser::explorer::Explorer;
-use crate::browser::files;
-use crate::browser::history_judge;
-use crate::browser::png_export;
-use crate::browser::text_field;
-use crate::browser::{document, later};
+use crate::browser::{clipboard, document, files, history_judge, later, png_export, text_field};
 use crate::editor::EditorMsg;
 use crate::lazy::EDITING_FILE;
-use crate::msg::{Cmd, Msg, Point};
-use crate::page_cmd::PageCmd;
+use crate::msg::{Cmd, Msg, PageCmd};
 use crate::platform::ReturnFocus;
+use crate::selection::Point;
 use crate::store::Store;
 
 /// The distance in pixels between a floating element and the edge of the window.

@@ -32,10 +32,11 @@ use crate::browser::platform::Browser;
 use crate::browser::surface::BrowserSurface;
 use crate::editor::{self, Draft};
 use crate::gallery::progress;
-use crate::model::{Model, System};
+use crate::model::Model;
 use crate::msg::Msg;
 use crate::options::{Options, Theme};
 use crate::platform::PlatformHandle;
+use crate::settings::{SettingsMsg, System};
 use crate::store::StoreHandle;
 
 /// Starts the page, or in a worker the explorer.
@@ -58,20 +59,20 @@ fn mount() {
     };
     let keys_remembered = storage::recall("keys").is_none_or(|keys| keys != "off");
     let mut model = Model::new(options, lang, theme, system);
-    model.keys_on &= keys_remembered;
-    model.seen = storage::recall(progress::KEY).unwrap_or_default();
-    model.exercises_begun = storage::recall(editor::BEGUN).unwrap_or_default();
+    model.settings.keys_on &= keys_remembered;
+    model.gallery.seen = storage::recall(progress::KEY).unwrap_or_default();
+    model.editor.exercises_begun = storage::recall(editor::BEGUN).unwrap_or_default();
     let kept = storage::recall(editor::KEPT);
-    model.draft = kept.and_then(|kept| Draft::from_kept(&kept)).map(Rc::new);
+    model.editor.draft = kept.and_then(|kept| Draft::from_kept(&kept)).map(Rc::new);
     let store = StoreHandle::new(model);
     let browser = Browser::new(&store);
     store.0.set_platform(PlatformHandle(browser.clone()), SurfaceHandle(Rc::new(BrowserSurface)));
     let Some(root) = make_root(&document) else { return };
     dom_events::start(&window, &document, &root, &store, &browser);
     api::install(&window, &store, &browser);
-    store.0.dispatch(Msg::SchemeChanged { dark: system.dark });
+    store.0.dispatch(Msg::Settings(SettingsMsg::SchemeChanged { dark: system.dark }));
     let width = root.client_width();
-    store.0.dispatch(Msg::Resized { width: f64::from(width) });
+    store.0.dispatch(Msg::Settings(SettingsMsg::Resized { width: f64::from(width) }));
     store.0.dispatch(Msg::LinkArrived { payload: location::payload() });
     yew::Renderer::<App>::with_root_and_props(root.into(), AppProps { store }).render();
 }

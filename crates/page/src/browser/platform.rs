@@ -11,16 +11,15 @@ use web_sys::{
 };
 use yew::NodeRef;
 
-use crate::browser::document;
 use crate::browser::explorer::Explorer;
 use crate::browser::frames::Frames;
 use crate::browser::lazy_commands::LAZY_COMMANDS;
-use crate::browser::location;
-use crate::browser::storage;
 use crate::browser::viewing_commands::VIEWING_COMMANDS;
+use crate::browser::{document, location, storage};
 use crate::model::{Model, Place};
-use crate::msg::{Cmd, Point};
+use crate::msg::Cmd;
 use crate::platform::{Platform, ReturnFocus};
+use crate::selection::Point;
 use crate::store::{Store, StoreHandle};
 use crate::strings;
 
@@ -174,14 +173,14 @@ fn element(id: &str) -> Option<HtmlElement> {
 fn apply_theme(model: &Model) {
     let Some(document) = document() else { return };
     let Some(root) = document.document_element() else { return };
-    let theme = model.shown_theme();
-    let lang = if model.lang == Lang::En { "en" } else { "zh-Hans" };
+    let theme = model.settings.shown_theme();
+    let lang = if model.settings.lang == Lang::En { "en" } else { "zh-Hans" };
     let _ = root.set_attribute("data-theme", theme);
     let _ = root.set_attribute("lang", lang);
     let run = model.run().filter(|_| model.place == Place::Run);
     let title = match model.place {
-        Place::Gallery => strings::GALLERY.get(model.lang),
-        _ => run.map_or("", |run| run.scenario.story.title.get(model.lang)),
+        Place::Gallery => strings::GALLERY.get(model.settings.lang),
+        _ => run.map_or("", |run| run.scenario.story.title.get(model.settings.lang)),
     };
     document.set_title(&if title.is_empty() {
         "Splitbrain".to_string()

@@ -11,6 +11,7 @@ use crate::browser::api::{json_text, plain};
 use crate::host_events::HostSnapshot;
 use crate::lazy::VIEWING;
 use crate::msg::Msg;
+use crate::notices::NoticeMsg;
 use crate::store::Store;
 
 /// Listeners for events, and promises that wait for a scenario to open.
@@ -83,7 +84,7 @@ impl ScriptListeners {
         let promise = Promise::new(&mut |resolve, reject| {
             self.waiting.borrow_mut().push((resolve, reject));
         });
-        self.store.dispatch(Msg::ProblemClosed);
+        self.store.dispatch(Msg::Notice(NoticeMsg::ProblemClosed));
         self.store.dispatch(match what.as_string() {
             Some(text) => Msg::LinkPasted { text },
             None => Msg::FileRead { name: String::new(), bytes: json_text(what).into_bytes() },

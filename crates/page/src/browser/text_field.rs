@@ -7,7 +7,7 @@ use web_sys::{Document, Element, HtmlTextAreaElement};
 
 use crate::editor::FIELD;
 use crate::editor::typing::{Change, Typing, byte_at, change, units_until};
-use crate::msg::Point;
+use crate::selection::Point;
 
 /// Types as soon as the page has done with the message that asked for it: it hears of the change.
 pub fn type_soon(document: &Document, typing: Typing) {

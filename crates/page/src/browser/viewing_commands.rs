@@ -6,8 +6,7 @@ use web_sys::{HtmlLinkElement, Url};
 
 use crate::browser::{document, later};
 use crate::lazy::VIEWING_FILE;
-use crate::msg::Cmd;
-use crate::page_cmd::PageCmd;
+use crate::msg::{Cmd, PageCmd};
 use crate::sharing::paper::paper;
 use crate::store::Store;
 

@@ -4,9 +4,9 @@ use splitbrain_catalog as catalog;
 use splitbrain_scenario::registry::ProtocolInfo;
 use yew::prelude::*;
 
+use crate::comparison::SideMsg;
 use crate::comparison::strings as words;
 use crate::context::UiContext;
-use crate::msg::Msg;
 
 #[derive(PartialEq)]
 pub struct CompareProps {
@@ -27,7 +27,8 @@ pub fn compare(props: &CompareProps) -> Html {
         Some(html! {
             <li key={info.id}>
                 <button
-                    type="button" onclick={ui.on_click(Msg::SideAdded { protocol: info.id })}
+                    type="button"
+                    onclick={ui.on_click(SideMsg::Added { protocol: info.id })}
                 >
                     <b>{ ui.t(name) }</b>
                     <span>{ ui.t(what) }</span>

@@ -5,3 +5,23 @@ pub mod side_rows;
 pub mod sides;
 pub mod strings;
 pub mod update;
+
+/// Messages about the sides of a comparison.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SideMsg {
+    /// A side of a comparison got the focus.
+    Picked {
+        side: usize,
+    },
+    Switched,
+    Added {
+        protocol: &'static str,
+    },
+    Removed {
+        side: usize,
+    },
+    /// One side is to be shown alone.
+    Kept {
+        side: usize,
+    },
+}

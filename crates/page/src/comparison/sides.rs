@@ -7,13 +7,13 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 use yew::prelude::*;
 
 use crate::app::pictures;
+use crate::comparison::SideMsg;
 use crate::comparison::strings as words;
 use crate::context::RenderContext;
 use crate::controls::icon::{Icon, picture};
 use crate::editor::OWN;
 use crate::edits::rules::value_words;
 use crate::model::{Model, Run};
-use crate::msg::Msg;
 use crate::panels::costs;
 use crate::panels::properties::verdict_sign;
 use crate::ring;
@@ -108,7 +108,7 @@ fn head(context: &RenderContext) -> Html {
             <h2 class="side-title">
                 <button
                     type="button" class="quiet" aria-pressed={context.has_focus().to_string()}
-                    onclick={ui.on_click(Msg::SidePicked { side })}
+                    onclick={ui.on_click(SideMsg::Picked { side })}
                 >
                     { &name }
                 </button>
@@ -118,7 +118,7 @@ fn head(context: &RenderContext) -> Html {
                     type="button" class="quiet tiny"
                     aria-label={sentences::act_on(ui.t(words::SIDE_REMOVE), &name, ui.lang)}
                     title={ui.t(words::SIDE_REMOVE)}
-                    onclick={ui.on_click(Msg::SideRemoved { side })}
+                    onclick={ui.on_click(SideMsg::Removed { side })}
                 >
                     { picture(Icon::Close) }
                 </button>

@@ -115,11 +115,11 @@ impl DerivedState {
             // While a long run is simulated, texts about all of it are renewed in steps.
             events: if run.finished { run.events } else { run.events / STRIDE },
             finished: run.finished,
-            lang: model.lang,
+            lang: model.settings.lang,
             focused,
         };
         if self.run_key != Some(key) {
-            self.refresh_run(run, model.lang);
+            self.refresh_run(run, model.settings.lang);
             self.run_key = Some(key);
         }
         let at = run.playhead;

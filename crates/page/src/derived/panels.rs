@@ -12,7 +12,8 @@ use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey, StateKey};
-use crate::model::{Model, Run, Selection};
+use crate::model::{Model, Run};
+use crate::selection::Selection;
 use crate::strings::faults;
 
 /// The number of events up to which costs are counted again at each event.
@@ -24,23 +25,23 @@ const CROWD: usize = 64;
 pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     let Some(key) = derived.run_key else { return };
     if derived.script_key != Some(key) {
-        derived.refresh_script(run, model.lang);
+        derived.refresh_script(run, model.settings.lang);
         derived.script_key = Some(key);
     }
     let at = run.playhead;
-    let selected = model.selection.node();
+    let selected = model.selection.current.node();
     let alone = (run.cluster.nodes.len() > CROWD).then_some(selected);
     let alone = if key.focused { alone } else { Some(None) };
-    let time = (!model.playing).then_some(at.time);
+    let time = (!model.playback.playing).then_some(at.time);
     let state = StateKey { run: key, applied: at.applied, time, alone };
     if derived.state_key != Some(state) {
-        derived.refresh_state(run, model.lang, alone);
+        derived.refresh_state(run, model.settings.lang, alone);
         derived.state_key = Some(state);
     }
     let third = LOG_ROWS / 3;
     let first = (at.applied / third).saturating_sub(1) * third;
     if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {
-        derived.refresh_log(run, model.lang, (key, first));
+        derived.refresh_log(run, model.settings.lang, (key, first));
     }
     derived.refresh_costs(run, (key, at));
     if key.focused {
@@ -101,7 +102,7 @@ impl DerivedState {
     }
 
     fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
-        let wanted = model.violation_shown.map(|property| (key, property));
+        let wanted = model.panels.violation_shown.map(|property| (key, property));
         if self.culprits_key == wanted {
             return;
         }
@@ -110,15 +111,17 @@ impl DerivedState {
             .and_then(|(_, property)| self.violations.iter().find(|v| v.property == property));
         let player = run.player.borrow();
         let events = shown.map(|violation| with_causes(&**player, violation)).unwrap_or_default();
-        let culprits =
-            events.iter().filter_map(|event| player.event(*event, model.lang)).map(Rc::new);
+        let culprits = events
+            .iter()
+            .filter_map(|event| player.event(*event, model.settings.lang))
+            .map(Rc::new);
         let culprits: Vec<Rc<EventView>> = culprits.collect();
         self.culprit_events = Rc::new(events);
         self.culprits = Rc::new(culprits);
     }
 
     fn refresh_cone(&mut self, model: &Model, run: &Run, key: RunKey) {
-        let wanted = match model.selection {
+        let wanted = match model.selection.current {
             Selection::Event(event) if event < run.events => Some((key, event)),
             _ => None,
         };

@@ -15,7 +15,8 @@ use crate::editor::strings as words;
 use crate::editor::typing::Typing;
 use crate::editor::{EditorMsg, FIELD};
 use crate::model::SharedPlayer;
-use crate::msg::{Msg, Point};
+use crate::msg::Msg;
+use crate::selection::Point;
 
 /// The ids of what is said of the field.
 const KEYS: &str = "script-keys";
@@ -236,7 +237,7 @@ fn complaint(ui: &UiContext, script: &str, error: &ScriptError, can_mend: bool) 
         html! {
             <button
                 type="button" class="small"
-                onclick={ui.on_click(Msg::Editor(EditorMsg::TypingAsked { typing }))}
+                onclick={ui.on_click(EditorMsg::TypingAsked { typing })}
             >
                 { words::mend(text, ui.lang) }
             </button>

@@ -13,8 +13,9 @@ use crate::editor::lines::Violation;
 use crate::editor::scripts::SCRIPTS;
 use crate::editor::search::{SearchProps, search};
 use crate::editor::strings as words;
-use crate::model::{Model, Run, Selection, Tab};
-use crate::msg::Msg;
+use crate::model::{Model, Run};
+use crate::panels::{PanelMsg, Tab};
+use crate::selection::Selection;
 use crate::strings::{self, sentences};
 
 /// The page of the documentation about the language.
@@ -30,18 +31,18 @@ fn running(run: &Run) -> &str {
 
 /// What is written in the editor, if it belongs to this run.
 fn draft<'a>(model: &'a Model, run: &Run) -> Option<&'a Draft> {
-    model.draft.as_deref().filter(|draft| draft.running == running(run))
+    model.editor.draft.as_deref().filter(|draft| draft.running == running(run))
 }
 
 pub fn column(context: &RenderContext, rest: Html) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let is_rest = matches!(model.tab, Tab::Faults | Tab::Rules);
+    let is_rest = matches!(model.panels.tab, Tab::Faults | Tab::Rules);
     let tabs = [(Tab::Events, words::SCRIPT, !is_rest), (Tab::Faults, strings::SCRIPT, is_rest)];
     let tabs = tabs.into_iter().map(|(sheet, label, on)| {
         html! {
             <button
                 type="button" class="small" aria-pressed={on.to_string()}
-                onclick={ui.on_click(Msg::TabPicked { sheet })}
+                onclick={ui.on_click(PanelMsg::TabPicked { sheet })}
             >
                 { ui.t(label) }
             </button>
@@ -124,10 +125,10 @@ fn field_and_search(context: &RenderContext) -> Html {
 /// The selected event, or the last one before the playhead. In a long run it takes a while to see
 /// what ran, so that it has to stand still.
 fn step(model: &Model, run: &Run) -> Option<Step> {
-    if model.playing && run.events > PLAYED_EVENTS_MAX {
+    if model.playback.playing && run.events > PLAYED_EVENTS_MAX {
         return None;
     }
-    let event = match model.selection {
+    let event = match model.selection.current {
         Selection::Event(event) => Some(event),
         _ => run.playhead.applied.checked_sub(1),
     };

@@ -11,9 +11,8 @@ use crate::editor::exercises_begun::begun;
 use crate::editor::scripts::SCRIPTS;
 use crate::editor::strings as words;
 use crate::explorer::{Explorer, Task};
-use crate::gallery::progress::has_seen;
+use crate::gallery::has_seen;
 use crate::model::Run;
-use crate::msg::Msg;
 use crate::story::strings::next_story;
 
 /// The question above the script; nothing if the script is no exercise.
@@ -31,14 +30,14 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
         };
         html! { <li>{ mark }{ ui.t(one.text) }</li> }
     });
-    let draft = model.draft.as_deref().filter(|draft| draft.running == script);
+    let draft = model.editor.draft.as_deref().filter(|draft| draft.running == script);
     let has_mistake = draft.is_some_and(|draft| draft.error.is_some());
     let is_searched = !has_mistake && is_searched(&model.explorer);
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&hold)));
     let is_proved = verdict == Some(words::SOLVED);
-    let was_solved = run.script().base.is_some_and(|id| has_seen(&model.seen, id));
+    let was_solved = run.script().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
     let next = model.story.facts.next.filter(|_| was_solved);
-    let begun = run.script().base.and_then(|id| begun(&model.exercises_begun, id));
+    let begun = run.script().base.and_then(|id| begun(&model.editor.exercises_begun, id));
     let begun = begun.filter(|begun| begun.text != script && draft.is_none());
     html! {
         <section class="exercise" aria-labelledby="exercise-title">
@@ -52,7 +51,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
             if begun.is_some() && ui.editable {
                 <button
                     type="button" class="small"
-                    onclick={ui.on_click(Msg::Editor(EditorMsg::ExerciseResumed))}
+                    onclick={ui.on_click(EditorMsg::ExerciseResumed)}
                 >
                     { ui.t(words::RESUME) }
                 </button>

@@ -30,6 +30,15 @@ pub const BEGUN: &str = "exercises";
 /// The id of the field with the script.
 pub const FIELD: &str = "script";
 
+#[derive(Debug, Default)]
+pub struct EditorState {
+    /// What is written in the editor, once something was.
+    pub draft: Option<Rc<Draft>>,
+    /// What was written for each exercise, as the browser keeps it.
+    pub exercises_begun: String,
+    pub pointed_line: PointedLine,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub enum EditorMsg {
     Written {

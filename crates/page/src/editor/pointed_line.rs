@@ -17,7 +17,7 @@ const EVENTS_AT_ONCE: u32 = 16;
 const EVENTS_MAX: u32 = 4_000;
 
 pub fn point(model: &mut Model, line: Option<u32>) -> Vec<Cmd> {
-    let (generation, pointed) = (model.generation, &mut model.pointed_line);
+    let (generation, pointed) = (model.generation, &mut model.editor.pointed_line);
     pointed.line = line;
     // The events of this run are being looked through already.
     if line.is_none() || pointed.generation == generation {
@@ -31,11 +31,11 @@ pub fn point(model: &mut Model, line: Option<u32>) -> Vec<Cmd> {
 /// Looks through the next events, and asks for more if there are any.
 pub fn read(model: &mut Model) -> Vec<Cmd> {
     let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return Vec::new() };
-    if model.pointed_line.generation != model.generation {
+    if model.editor.pointed_line.generation != model.generation {
         return Vec::new();
     }
     let starts = LineStarts::of((scripts.text)(&run.scenario));
-    let first = model.pointed_line.read;
+    let first = model.editor.pointed_line.read;
     let end = run.events.min(EVENTS_MAX);
     let player = run.player.borrow();
     let allowance = Allowance::of(&**player);
@@ -45,9 +45,9 @@ pub fn read(model: &mut Model) -> Vec<Cmd> {
         last += 1;
     }
     drop(player);
-    model.pointed_line.ran.extend(ran);
-    model.pointed_line.read = last;
-    model.pointed_line.find();
+    model.editor.pointed_line.ran.extend(ran);
+    model.editor.pointed_line.read = last;
+    model.editor.pointed_line.find();
     if last == end {
         return Vec::new();
     }

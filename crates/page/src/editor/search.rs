@@ -41,14 +41,14 @@ fn draw(props: &SearchProps) -> Html {
             <div class="search-row">
                 if is_working {
                     <button
-                        type="button" onclick={ui.on_click(Msg::Explorer(ExplorerMsg::Stopped))}
+                        type="button" onclick={ui.on_click(ExplorerMsg::Stopped)}
                     >
                         { ui.t(explorer::strings::STOP) }
                     </button>
                 } else {
                     <button
                         type="button" class="primary" disabled={wrong_line.is_some()}
-                        onclick={ui.on_click(Msg::Editor(EditorMsg::SearchAsked))}
+                        onclick={ui.on_click(EditorMsg::SearchAsked)}
                     >
                         { ui.t(words::SEARCH) }
                     </button>

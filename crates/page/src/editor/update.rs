@@ -16,8 +16,7 @@ use crate::editor::{BEGUN, Draft, EditorMsg, KEPT, OWN, exercises_begun, pointed
 use crate::edits;
 use crate::explorer;
 use crate::model::{Model, Run};
-use crate::msg::{Cmd, Msg};
-use crate::page_cmd::PageCmd;
+use crate::msg::{Cmd, Msg, PageCmd};
 use crate::sharing::import_export;
 use crate::story::state::Mode;
 use crate::update::{fetch, open};
@@ -52,7 +51,7 @@ pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
     let link = import_export::current_link(model).unwrap_or_default();
     let draft = Draft { text, running, link, error, changes: 0, hidden: 0 };
     cmds.extend([Cmd::ShowLink, Cmd::Remember { key: KEPT, value: draft.kept() }]);
-    model.draft = Some(Rc::new(draft));
+    model.editor.draft = Some(Rc::new(draft));
     Some(cmds)
 }
 
@@ -63,7 +62,7 @@ pub fn show_whole(model: &mut Model) {
         let text = (scripts.text)(run.script()).to_string();
         let (running, link) = (text.clone(), String::new());
         let draft = Draft { text, running, link, error: None, changes: 0, hidden: 0 };
-        model.draft = Some(Rc::new(draft));
+        model.editor.draft = Some(Rc::new(draft));
     }
 }
 
@@ -71,7 +70,7 @@ pub fn update(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
     let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return Vec::new() };
     let running = (scripts.text)(&run.scenario).to_string();
     // A draft of another script is left alone: that one was taken back, or another was opened.
-    let draft = model.draft.clone().filter(|draft| draft.running == running);
+    let draft = model.editor.draft.clone().filter(|draft| draft.running == running);
     match msg {
         EditorMsg::LineSought { at } => vec![Cmd::Page(PageCmd::FindLine(at))],
         EditorMsg::LinePointed { line } => {
@@ -90,7 +89,7 @@ pub fn update(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
             // What was written last may not run yet.
             let mut cmds = draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft));
             let is_wrong = |draft: &Draft| draft.error.is_some() && draft.running == running;
-            if !model.draft.as_deref().is_some_and(is_wrong) {
+            if !model.editor.draft.as_deref().is_some_and(is_wrong) {
                 cmds.extend(search(model, scripts));
             }
             cmds
@@ -101,7 +100,7 @@ pub fn update(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
 /// Keeps what is written. A mistake is told only when nothing more is written; one that is told is
 /// looked for at once, so that it goes as soon as it is mended.
 fn write(model: &mut Model, scripts: &Scripts, running: String, text: String) -> Vec<Cmd> {
-    let before = model.draft.as_deref();
+    let before = model.editor.draft.as_deref();
     let shown = before.filter(|draft| draft.running == running);
     let changes = before.map_or(0, |draft| draft.changes) + 1;
     let has_error = shown.is_some_and(|draft| draft.error.is_some());
@@ -117,7 +116,7 @@ fn write(model: &mut Model, scripts: &Scripts, running: String, text: String) ->
     let (text, hidden) = (text + between + end, hidden + between.len());
     let error = if has_error { (scripts.scenario)(&text).err() } else { None };
     let link = shown.map(|draft| draft.link.clone()).unwrap_or_default();
-    model.draft = Some(Rc::new(Draft { text, running, link, error, changes, hidden }));
+    model.editor.draft = Some(Rc::new(Draft { text, running, link, error, changes, hidden }));
     let then = Box::new(Msg::Editor(EditorMsg::Rested { changes }));
     vec![Cmd::Wait(REST_MS, then)]
 }
@@ -136,9 +135,9 @@ fn run_draft(model: &mut Model, scripts: &Scripts, draft: &Draft) -> Vec<Cmd> {
         changed.story = Story::default();
     }
     // Every pause in writing would leave a branch.
-    model.watched_until = run.playhead.time;
+    model.playback.watched_until = run.playhead.time;
     let mut cmds = edits::update::edit(model, |scenario| *scenario = changed);
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         let running = draft.text.clone();
         cmds.extend(keep(model, Draft { running, error: None, ..draft.clone() }));
     }
@@ -151,11 +150,11 @@ fn keep(model: &mut Model, mut draft: Draft) -> Vec<Cmd> {
     draft.link = import_export::current_link(model).unwrap_or_default();
     let mut cmds = vec![Cmd::Remember { key: KEPT, value: draft.kept() }];
     if let Some(id) = exercise_of(model) {
-        let value = exercises_begun::with(&model.exercises_begun, id, &draft);
-        model.exercises_begun = value.clone();
+        let value = exercises_begun::with(&model.editor.exercises_begun, id, &draft);
+        model.editor.exercises_begun = value.clone();
         cmds.push(Cmd::Remember { key: BEGUN, value });
     }
-    model.draft = Some(Rc::new(draft));
+    model.editor.draft = Some(Rc::new(draft));
     cmds
 }
 
@@ -168,7 +167,7 @@ fn exercise_of(model: &Model) -> Option<&'static str> {
 /// Goes on with what was written for the present exercise before.
 fn resume(model: &mut Model) -> Vec<Cmd> {
     let id = exercise_of(model);
-    let begun = id.and_then(|id| exercises_begun::begun(&model.exercises_begun, id));
+    let begun = id.and_then(|id| exercises_begun::begun(&model.editor.exercises_begun, id));
     let (Some(draft), Some(scripts)) = (begun, SCRIPTS.get()) else { return Vec::new() };
     // What does not run yet stands over the last version that did.
     let last = if (scripts.scenario)(&draft.text).is_ok() { &draft.text } else { &draft.running };
@@ -238,7 +237,7 @@ fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
     } else {
         asked
     };
-    model.playing = false;
+    model.playback.playing = false;
     let budget = (scripts.budget)(&text).and_then(|budget| Budget::parse(&budget).ok());
     cmds.extend(explorer::update::search_script(model, &scenario, budget));
     cmds
@@ -252,9 +251,9 @@ fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
     if let Some(entry) = entry.filter(|entry| entry.is_exercise) {
         return (scripts.with_text)(&(entry.make)(), text).ok();
     }
-    let draft = model.draft.as_deref().filter(|draft| draft.running == text);
+    let draft = model.editor.draft.as_deref().filter(|draft| draft.running == text);
     let is_given = draft.is_none_or(|draft| draft.hidden > 0);
-    match model.undo.first().filter(|_| is_given) {
+    match model.edits.undo.first().filter(|_| is_given) {
         Some(first) => (scripts.with_text)(&first.scenario, text).ok(),
         None => (!model.explorer.has_opened()).then(|| Scenario::clone(present)),
     }

@@ -5,8 +5,7 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
 use crate::edits::strings as words;
-use crate::model::Branch;
-use crate::msg::Msg;
+use crate::edits::{Branch, EditMsg};
 use crate::strings::{self, sentences};
 
 #[derive(PartialEq)]
@@ -25,13 +24,13 @@ pub fn branches(props: &BranchesProps) -> Html {
                 <button
                     type="button" class="quiet what"
                     aria-label={sentences::act_on(ui.t(words::BRANCH_BACK), &name, ui.lang)}
-                    onclick={ui.on_click(Msg::BranchPicked { index })}
+                    onclick={ui.on_click(EditMsg::BranchPicked { index })}
                 >
                     { &name }
                 </button>
                 <button
                     type="button" class="quiet tiny" aria-label={remove}
-                    onclick={ui.on_click(Msg::BranchRemoved { index })}
+                    onclick={ui.on_click(EditMsg::BranchRemoved { index })}
                 >
                     { picture(Icon::Close) }
                 </button>
@@ -43,7 +42,7 @@ pub fn branches(props: &BranchesProps) -> Html {
             <h2 id="branches-title">
                 { ui.t(words::BRANCHES) }
                 <button
-                    type="button" class="quiet small" onclick={ui.on_click(Msg::Branched)}
+                    type="button" class="quiet small" onclick={ui.on_click(EditMsg::Branched)}
                 >
                     { ui.t(words::BRANCH_HERE) }
                 </button>

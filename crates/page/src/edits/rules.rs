@@ -12,6 +12,7 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::switch::{SwitchProps, switch};
+use crate::edits::EditMsg;
 use crate::edits::strings as words;
 use crate::msg::Msg;
 use crate::strings;
@@ -71,7 +72,7 @@ fn use_rule(props: &RuleProps) -> Html {
     let others = other_values(param);
     // Switching off picks the first way to break the rule.
     let flipped = if kept { others.first().cloned() } else { Some(spec.default.to_string()) };
-    let flip = flipped.map(|value| Msg::ParamChanged { key: spec.key, value });
+    let flip = flipped.map(|value| Msg::Edit(EditMsg::ParamChanged { key: spec.key, value }));
     let several = others.len() > 1;
     let words = value_words(ui.lang, param, value);
     let class = classes!("rule", (!kept).then_some("is-broken"), props.shown.then_some("shown"));
@@ -159,7 +160,7 @@ pub struct ParamSelectProps {
 pub fn param_select(props: &ParamSelectProps) -> Html {
     let (ui, param) = (&props.ui, &props.param);
     let key = param.spec.key;
-    let pick = ui.on_value(move |value| Some(Msg::ParamChanged { key, value }));
+    let pick = ui.on_value(move |value| Some(Msg::Edit(EditMsg::ParamChanged { key, value })));
     let options = all_values(param).into_iter().map(|value| {
         let words = value_words(ui.lang, param, &value);
         let selected = value == props.value;

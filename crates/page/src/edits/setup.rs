@@ -9,6 +9,7 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::edits::EditMsg;
 use crate::edits::rules::{ParamSelectProps, param_select};
 use crate::edits::strings as words;
 use crate::faults::panel::is_empty;
@@ -42,15 +43,16 @@ pub fn setup(props: &SetupProps) -> Html {
     });
     let on_seed = ui.on_value(|text| {
         let seed = text.trim().parse().ok()?;
-        Some(Msg::SeedChanged { seed })
+        Some(Msg::Edit(EditMsg::SeedChanged { seed }))
     });
-    let on_until = ui.on_value(|text| Some(Msg::UntilChanged { until: parse_ms(&text)? }));
+    let on_until =
+        ui.on_value(|text| Some(Msg::Edit(EditMsg::UntilChanged { until: parse_ms(&text)? })));
     let on_loss = ui.on_value(|text| {
         // A percentage is read like a time in ms, with three decimals. A thousandth of a percent is
         // ten per million.
         let thousandths = parse_ms(text.trim_end_matches('%'))?.us();
         let ppm = u32::try_from(thousandths * 10).ok().filter(|ppm| *ppm <= 1_000_000)?;
-        Some(Msg::LossChanged { ppm })
+        Some(Msg::Edit(EditMsg::LossChanged { ppm }))
     });
     let loss = Time(u64::from(scenario.network.default.loss_ppm / 10));
     html! {

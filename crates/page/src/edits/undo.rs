@@ -11,13 +11,13 @@ use crate::strings::sentences::act_on;
 
 /// `Undo: crash A2`; `None` if there is nothing to take back.
 pub fn undo(context: &RenderContext) -> Option<String> {
-    let before = context.model.undo.last()?.scenario.shared();
+    let before = context.model.edits.undo.last()?.scenario.shared();
     Some(name(context, strings::UNDO, (before, context.run.script())))
 }
 
 /// `Redo: crash A2`; `None` if nothing was taken back.
 pub fn redo(context: &RenderContext) -> Option<String> {
-    let after = context.model.redo.last()?.scenario.shared();
+    let after = context.model.edits.redo.last()?.scenario.shared();
     Some(name(context, strings::REDO, (context.run.script(), after)))
 }
 

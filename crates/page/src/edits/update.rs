@@ -1,22 +1,18 @@
 //! Edits of the scenario. Each makes a new scenario and runs it, with the playhead where it was.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::player::{LocalizedText, Moment, Status};
-use splitbrain_scenario::comparison::{self, Variant};
-use splitbrain_scenario::registry;
-use splitbrain_scenario::scenario::{Scenario, Story, TimedRequest};
-use splitbrain_scenario::validate::{self, ValidScenario};
-use splitbrain_sim::fault::{Fault, TimedFault};
-use splitbrain_sim::protocol::NodeId;
+use splitbrain_presentation::player::{LocalizedText, Moment};
+use splitbrain_scenario::comparison::Variant;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
-use crate::comparison::update::pick_side;
-use crate::edits::run_length;
-use crate::model::{Branch, Model, Place, Problem, Run, Selection, Tool, Version};
-use crate::msg::{Cmd, Msg};
-use crate::notices::problems;
+use crate::edits::{Branch, EditMsg, Version, run_length};
+use crate::model::{Model, Place, Run};
+use crate::msg::Cmd;
+use crate::notices::{Problem, problems};
 use crate::playback;
-use crate::ring;
+use crate::selection::{Selection, Tool};
 use crate::story::narrator;
 use crate::story::state::{Mode, Restart};
 use crate::strings::sentences;
@@ -24,59 +20,28 @@ use crate::update::open;
 
 const UNDO_MAX: usize = 200;
 
-pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
     match msg {
-        Msg::Undone => undo(model),
-        Msg::Redone => redo(model),
-        Msg::Branched => branch_here(model),
-        Msg::BranchPicked { index } => return_to(model, index),
-        Msg::BranchRemoved { index } => {
-            take(&mut model.branches, index);
+        EditMsg::Undone => undo(model),
+        EditMsg::Redone => redo(model),
+        EditMsg::Branched => branch_here(model),
+        EditMsg::BranchPicked { index } => return_to(model, index),
+        EditMsg::BranchRemoved { index } => {
+            take(&mut model.edits.branches, index);
             Vec::new()
         }
         _ if !model.editable() => Vec::new(),
-        Msg::StageEmptied => empty_stage(model),
-        Msg::FaultInjected { fault } => inject(model, fault),
-        Msg::DiskLost { node } => lose_disk(model, node),
-        Msg::CutDrawn { mut side } if !side.is_empty() => {
-            validate::put_in_order(&mut side);
-            inject(model, Fault::Partition { side })
+        EditMsg::StageEmptied => empty_stage(model),
+        EditMsg::ParamChanged { key, value } => switch_rule(model, key, &value),
+        EditMsg::ExperimentMade => make_experiment(model),
+        EditMsg::RulesMended => mend_rules(model),
+        EditMsg::RulesCompared => compare_rules(model),
+        EditMsg::OriginalRestored => restore_original(model),
+        EditMsg::SeedChanged { seed } => edit(model, |scenario| scenario.seed = seed),
+        EditMsg::UntilChanged { until } => edit(model, |scenario| scenario.until = until),
+        EditMsg::LossChanged { ppm } => {
+            edit(model, |scenario| scenario.network.default.loss_ppm = ppm)
         }
-        Msg::LinkCut { a, b } => inject(model, Fault::Cut { a, b }),
-        Msg::AllHealed => inject(model, Fault::HealEverything),
-        Msg::FaultAdded { fault } => edit(model, |scenario| insert(scenario, fault)),
-        Msg::FaultChanged { index, fault } => edit(model, |scenario| {
-            take(&mut scenario.faults, index);
-            insert(scenario, fault);
-        }),
-        Msg::FaultRemoved { index } => edit(model, |scenario| {
-            take(&mut scenario.faults, index);
-        }),
-        Msg::RequestMade { node, word } => ring::update::request(model, node, word),
-        Msg::NodeAdded => ring::update::add_node(model),
-        Msg::RequestAdded { request } => edit(model, |scenario| ask(scenario, request)),
-        Msg::RequestChanged { index, request } => edit(model, |scenario| {
-            take(&mut scenario.requests, index);
-            ask(scenario, request);
-        }),
-        Msg::RequestRemoved { index } => edit(model, |scenario| {
-            take(&mut scenario.requests, index);
-        }),
-        Msg::ParamChanged { key, value } => switch_rule(model, key, &value),
-        Msg::ExperimentMade => make_experiment(model),
-        Msg::RulesMended => mend_rules(model),
-        Msg::RulesCompared => compare_rules(model),
-        Msg::OriginalRestored => restore_original(model),
-        Msg::SideAdded { protocol } => add_side(model, protocol),
-        Msg::SideRemoved { side } => remove_side(model, side),
-        Msg::SideKept { side } => match model.runs.get(side).map(|run| run.scenario.clone()) {
-            Some(alone) => edit(model, |scenario| *scenario = (*alone).clone()),
-            None => Vec::new(),
-        },
-        Msg::SeedChanged { seed } => edit(model, |scenario| scenario.seed = seed),
-        Msg::UntilChanged { until } => edit(model, |scenario| scenario.until = until),
-        Msg::LossChanged { ppm } => edit(model, |scenario| scenario.network.default.loss_ppm = ppm),
-        _ => Vec::new(),
     }
 }
 
@@ -91,26 +56,6 @@ fn empty_stage(model: &mut Model) -> Vec<Cmd> {
         scenario.faults.clear();
         scenario.story = Story::default();
         scenario.base = None;
-    })
-}
-
-/// Adds a fault at the playhead.
-pub fn inject(model: &mut Model, fault: Fault) -> Vec<Cmd> {
-    let at = now(model);
-    edit(model, |scenario| insert(scenario, TimedFault { at, fault }))
-}
-
-/// Loses the disk of a node. The node has to be down for that: if it is up, it crashes first.
-pub fn lose_disk(model: &mut Model, node: NodeId) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
-    let up = run.player.borrow().node(node, run.playhead).status != Status::Crashed;
-    let at = run.playhead.time;
-    model.selection = Selection::Node(node);
-    edit(model, |scenario| {
-        if up {
-            insert(scenario, TimedFault { at, fault: Fault::Crash { node } });
-        }
-        insert(scenario, TimedFault { at, fault: Fault::RestartDiskLost { node } });
     })
 }
 
@@ -207,55 +152,8 @@ fn restore_original(model: &mut Model) -> Vec<Cmd> {
     original.map_or_else(Vec::new, |original| commit(model, original))
 }
 
-/// Adds a side with the parameters of the focused one, as far as it has them, and gives it the
-/// focus.
-fn add_side(model: &mut Model, protocol: &str) -> Vec<Cmd> {
-    let protocols = catalog::protocols();
-    let info = registry::find(&protocols, protocol);
-    let (Some(info), Some(run)) = (info, model.run()) else { return Vec::new() };
-    let like = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
-    let side = comparison::similar_side(&like, info, &protocols);
-    let cmds = edit(model, |scenario| {
-        scenario.compared_with.push(side);
-        if let Some(until) = run_length::enough(scenario) {
-            scenario.until = until;
-        }
-    });
-    if model.problem.is_none() {
-        pick_side(model, model.runs.len() - 1);
-    }
-    cmds
-}
-
-fn remove_side(model: &mut Model, side: usize) -> Vec<Cmd> {
-    if model.runs.len() < 2 || side >= model.runs.len() {
-        return Vec::new();
-    }
-    if model.side > side || model.side + 1 == model.runs.len() {
-        pick_side(model, model.side - 1);
-    }
-    edit(model, |scenario| {
-        *scenario = comparison::without_side(scenario, side, &catalog::protocols())
-    })
-}
-
-/// Keeps the list in order of time; among equals the new one comes last.
-pub fn ask(scenario: &mut Scenario, request: TimedRequest) {
-    let place = scenario.requests.partition_point(|other| other.at <= request.at);
-    scenario.requests.insert(place, request);
-}
-
-fn now(model: &Model) -> Time {
-    model.run().map_or(Time::ZERO, |run| run.playhead.time)
-}
-
-/// Keeps the list in order of time; among equals the new one comes last.
-fn insert(scenario: &mut Scenario, fault: TimedFault) {
-    let place = scenario.faults.partition_point(|other| other.at <= fault.at);
-    scenario.faults.insert(place, fault);
-}
-
-fn take<T>(list: &mut Vec<T>, index: usize) -> Option<T> {
+/// Removes the item at `index`, if there is one.
+pub fn take<T>(list: &mut Vec<T>, index: usize) -> Option<T> {
     (index < list.len()).then(|| list.remove(index))
 }
 
@@ -278,19 +176,19 @@ pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     if scenario == before.scenario {
         return Vec::new();
     }
-    let seen = model.watched_until;
+    let seen = model.playback.watched_until;
     let name = sentences::branch_of_edit(&run.cluster, &before.scenario, &scenario);
     // The playhead may still be on its way to where it was before the last edit.
-    let cmds = replace(model, scenario, model.seek_target.unwrap_or(before.playhead.time));
-    if model.problem.is_some() {
+    let cmds = replace(model, scenario, model.playback.seek_target.unwrap_or(before.playhead.time));
+    if model.notices.problem.is_some() {
         return cmds;
     }
     keep_future(model, &before, seen, name);
-    model.undo.push(before);
-    if model.undo.len() > UNDO_MAX {
-        model.undo.remove(0);
+    model.edits.undo.push(before);
+    if model.edits.undo.len() > UNDO_MAX {
+        model.edits.undo.remove(0);
     }
-    model.redo.clear();
+    model.edits.redo.clear();
     cmds
 }
 
@@ -301,15 +199,15 @@ fn keep_future(model: &mut Model, before: &Version, seen: Time, name: LocalizedT
         return;
     }
     push_branch(model, name, before.scenario.clone(), before.playhead);
-    model.watched_until = at;
+    model.playback.watched_until = at;
 }
 
 fn push_branch(model: &mut Model, name: LocalizedText, scenario: ValidScenario, playhead: Moment) {
-    if model.branches.iter().any(|branch| branch.scenario == scenario) {
+    if model.edits.branches.iter().any(|branch| branch.scenario == scenario) {
         return;
     }
-    model.branches_made += 1;
-    model.branches.push(Branch { name, scenario, playhead });
+    model.edits.branches_made += 1;
+    model.edits.branches.push(Branch { name, scenario, playhead });
 }
 
 /// Runs another scenario in place of the present one; the selection stays where it still means
@@ -327,17 +225,17 @@ fn replace(model: &mut Model, scenario: ValidScenario, time: Time) -> Vec<Cmd> {
     }
     open::show_sides(model, &scenario, sides, time);
     let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
-    match model.selection {
+    match model.selection.current {
         Selection::Node(node) if node.index() < nodes => {}
-        _ => model.selection = Selection::Nothing,
+        _ => model.selection.current = Selection::Nothing,
     }
-    model.branches.retain(|branch| branch.scenario != scenario);
+    model.edits.branches.retain(|branch| branch.scenario != scenario);
     playback::update::announce(model);
     if model.place == Place::Run {
         return vec![Cmd::ShowLink];
     }
     // The first edit on the front door opens the page around its run. One can go back to the door.
-    (model.place, model.tool) = (Place::Run, Tool::Select);
+    (model.place, model.selection.tool) = (Place::Run, Tool::Select);
     let payload = open::FRONT_DOOR_RUN.to_string();
     vec![Cmd::ShowPayload { payload, push: true }, Cmd::ApplyTheme, Cmd::ShowLink]
 }
@@ -346,23 +244,23 @@ fn replace(model: &mut Model, scenario: ValidScenario, time: Time) -> Vec<Cmd> {
 fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
     let title = problems::not_possible();
     let payload = String::new();
-    model.problem = Some(Problem { is_edit: true, title, text, arrived: None, payload });
+    model.notices.problem = Some(Problem { is_edit: true, title, text, arrived: None, payload });
     Vec::new()
 }
 
 fn undo(model: &mut Model) -> Vec<Cmd> {
-    let Some(version) = model.undo.pop() else { return Vec::new() };
+    let Some(version) = model.edits.undo.pop() else { return Vec::new() };
     let now = model.run().and_then(version_of);
     let cmds = replace(model, version.scenario, version.playhead.time);
-    model.redo.extend(now);
+    model.edits.redo.extend(now);
     cmds
 }
 
 fn redo(model: &mut Model) -> Vec<Cmd> {
-    let Some(version) = model.redo.pop() else { return Vec::new() };
+    let Some(version) = model.edits.redo.pop() else { return Vec::new() };
     let now = model.run().and_then(version_of);
     let cmds = replace(model, version.scenario, version.playhead.time);
-    model.undo.extend(now);
+    model.edits.undo.extend(now);
     cmds
 }
 
@@ -373,7 +271,7 @@ fn version_of(run: &Run) -> Option<Version> {
 /// Keeps the present run as a branch.
 fn branch_here(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
-    let name = sentences::branch_by_hand(model.branches_made + 1, run.playhead.time);
+    let name = sentences::branch_by_hand(model.edits.branches_made + 1, run.playhead.time);
     let Some(version) = version_of(run) else { return Vec::new() };
     push_branch(model, name, version.scenario, version.playhead);
     Vec::new()
@@ -381,17 +279,17 @@ fn branch_here(model: &mut Model) -> Vec<Cmd> {
 
 /// Returns to a branch and keeps the present run as one.
 fn return_to(model: &mut Model, index: usize) -> Vec<Cmd> {
-    if index >= model.branches.len() {
+    if index >= model.edits.branches.len() {
         return Vec::new();
     }
     let Some(version) = model.run().and_then(version_of) else { return Vec::new() };
-    let branch = model.branches.remove(index);
+    let branch = model.edits.branches.remove(index);
     let cmds = replace(model, branch.scenario, branch.playhead.time);
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         let name = sentences::branch_left(version.playhead.time);
         push_branch(model, name, version.scenario.clone(), version.playhead);
-        model.undo.push(version);
-        model.redo.clear();
+        model.edits.undo.push(version);
+        model.edits.redo.clear();
     }
     cmds
 }

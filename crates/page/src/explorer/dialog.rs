@@ -300,7 +300,7 @@ fn found(ui: &UiContext, report: &Report) -> Html {
                 <div class="buttons">
                     <button
                         type="button" class="primary"
-                        onclick={ui.on_click(Msg::Explorer(ExplorerMsg::Opened))}
+                        onclick={ui.on_click(ExplorerMsg::Opened)}
                     >
                         { ui.t(words::OPEN) }
                     </button>
@@ -355,7 +355,7 @@ fn allow_more(props: &ExploreProps) -> Html {
         html! {
             <button
                 type="button" class="small"
-                onclick={ui.on_click(Msg::Explorer(ExplorerMsg::Started { draft }))}
+                onclick={ui.on_click(ExplorerMsg::Started { draft })}
             >
                 { ui.t(word) }
             </button>
@@ -383,7 +383,7 @@ fn futures(props: &ExploreProps) -> Html {
             <div class="buttons">
                 <button
                     type="button" disabled={working.is_some()}
-                    onclick={ui.on_click(Msg::Explorer(ExplorerMsg::FuturesAsked))}
+                    onclick={ui.on_click(ExplorerMsg::FuturesAsked)}
                 >
                     { ui.t(words::INEVITABLE) }
                 </button>

@@ -15,8 +15,8 @@ use crate::explorer::{Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task}
 use crate::gallery::progress;
 use crate::model::{Dialog, Model};
 use crate::msg::Cmd;
+use crate::panels;
 use crate::playback;
-use crate::selection;
 use crate::sharing::import_export;
 
 pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
@@ -40,7 +40,7 @@ pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
 fn start(model: &mut Model, draft: Draft) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let events = if draft.here { run.playhead.applied } else { 0 };
-    model.playing = false;
+    model.playback.playing = false;
     model.dialog = Some(Dialog::Explore);
     search(model, draft, events)
 }
@@ -96,7 +96,7 @@ fn try_futures(model: &mut Model) -> Vec<Cmd> {
 fn begin(model: &mut Model, search: SearchTask, link: Option<String>) -> Vec<Cmd> {
     let mut report = Report::default();
     let payload = link.unwrap_or_else(|| {
-        report.outcome = Outcome::Failed(words::TOO_LONG.get(model.lang).to_string());
+        report.outcome = Outcome::Failed(words::TOO_LONG.get(model.settings.lang).to_string());
         String::new()
     });
     let draft = &model.explorer.draft;
@@ -131,13 +131,13 @@ fn reported(model: &mut Model, report: Rc<Report>) -> Vec<Cmd> {
         return search_link(model, draft, events, Some(task.request.payload.clone()));
     }
     if task.report.outcome.is_over() {
-        model.announcement = words::verdict(&task, model.lang);
+        model.notices.announcement = words::verdict(&task, model.settings.lang);
         let is_seen = model.dialog == Some(Dialog::Explore);
         if !is_seen && task.has_found() && model.explorer.draft.is_of_script() {
             return open(model);
         }
         if !is_seen && task.has_found() {
-            model.banner = Some(words::found_behind());
+            model.notices.banner = Some(words::found_behind());
         }
         let exercise = model.run().filter(|_| model.story.facts.is_exercise);
         let solved = exercise.filter(|run| is_solved(&model.explorer, run));
@@ -189,7 +189,7 @@ fn open(model: &mut Model) -> Vec<Cmd> {
     }
     match task.report.property {
         _ if model.story.is_story() => playback::update::seek(model, Time::ZERO),
-        Some(property) => selection::update::show_violation(model, property),
+        Some(property) => panels::update::show_violation(model, property),
         None => {}
     }
     cmds

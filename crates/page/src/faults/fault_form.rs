@@ -13,6 +13,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::faults::FaultMsg;
 use crate::faults::draft::Draft;
 use crate::faults::strings as words;
 use crate::msg::Msg;
@@ -42,8 +43,10 @@ fn use_fault_form(props: &FaultFormProps) -> Html {
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             match (draft.finish(nodes), index) {
-                (Ok(fault), Some(index)) => ui.send.emit(Msg::FaultChanged { index, fault }),
-                (Ok(fault), None) => ui.send.emit(Msg::FaultAdded { fault }),
+                (Ok(fault), Some(index)) => {
+                    ui.send.emit(Msg::Fault(FaultMsg::FaultChanged { index, fault }))
+                }
+                (Ok(fault), None) => ui.send.emit(Msg::Fault(FaultMsg::FaultAdded { fault })),
                 (Err(why), _) => trouble.set(Some(why)),
             }
         })
@@ -63,7 +66,7 @@ fn use_fault_form(props: &FaultFormProps) -> Html {
                 </button>
                 if let Some(index) = props.index {
                     <button
-                        type="button" onclick={ui.on_click(Msg::FaultRemoved { index })}
+                        type="button" onclick={ui.on_click(FaultMsg::FaultRemoved { index })}
                     >
                         { ui.t(strings::DELETE) }
                     </button>

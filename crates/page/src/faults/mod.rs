@@ -7,3 +7,25 @@ pub mod panel;
 pub mod request_form;
 pub mod request_sentence;
 pub mod strings;
+pub mod update;
+
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::protocol::NodeId;
+
+/// Edits of the faults and requests. A fault without a time happens at the playhead.
+#[derive(Clone, Debug, PartialEq)]
+pub enum FaultMsg {
+    FaultFormOpened { index: Option<usize> },
+    FaultInjected { fault: Fault },
+    DiskLost { node: NodeId },
+    CutDrawn { side: Vec<NodeId> },
+    LinkCut { a: NodeId, b: NodeId },
+    AllHealed,
+    FaultAdded { fault: TimedFault },
+    FaultChanged { index: usize, fault: TimedFault },
+    FaultRemoved { index: usize },
+    RequestAdded { request: TimedRequest },
+    RequestChanged { index: usize, request: TimedRequest },
+    RequestRemoved { index: usize },
+}

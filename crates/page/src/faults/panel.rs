@@ -15,6 +15,8 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
 use crate::derived::FaultEffect;
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
 use crate::faults::fault_sentence::FaultSentence;
 use crate::faults::request_sentence::RequestSentence;
 use crate::faults::strings as words;
@@ -72,8 +74,8 @@ fn use_faults(props: &FaultsProps) -> Html {
                 { ui.t(strings::SCRIPT) }
                 if ui.editable {
                     <span class="nav">
-                        { tool(ui, Icon::Undo, (strings::UNDO, &props.undo), Msg::Undone) }
-                        { tool(ui, Icon::Redo, (strings::REDO, &props.redo), Msg::Redone) }
+                        { tool(ui, Icon::Undo, (strings::UNDO, &props.undo), EditMsg::Undone) }
+                        { tool(ui, Icon::Redo, (strings::REDO, &props.redo), EditMsg::Redone) }
                     </span>
                 }
             </h2>
@@ -94,7 +96,7 @@ fn use_faults(props: &FaultsProps) -> Html {
 }
 
 /// A button with the name of what it does, or with its act alone while there is nothing to do.
-fn tool(ui: &UiContext, icon: Icon, names: (StaticText, &Option<String>), msg: Msg) -> Html {
+fn tool(ui: &UiContext, icon: Icon, names: (StaticText, &Option<String>), msg: EditMsg) -> Html {
     let (act, name) = names;
     let label = name.clone().unwrap_or_else(|| ui.t(act).to_string());
     html! {
@@ -126,12 +128,12 @@ fn additions(props: &FaultsProps) -> Html {
             }
             <button
                 type="button" class="small"
-                onclick={ui.on_click(Msg::FaultFormOpened { index: None })}
+                onclick={ui.on_click(FaultMsg::FaultFormOpened { index: None })}
             >
                 { ui.t(words::FAULT_ADD) }
             </button>
             if !is_empty(&props.scenario) {
-                <button type="button" class="small" onclick={ui.on_click(Msg::StageEmptied)}>
+                <button type="button" class="small" onclick={ui.on_click(EditMsg::StageEmptied)}>
                     { ui.t(strings::NEW) }
                 </button>
             }
@@ -144,8 +146,9 @@ fn requests(props: &FaultsProps, most: usize) -> Vec<Line> {
     let requests = props.scenario.requests.iter().enumerate().take(most);
     let line = |(index, request): (usize, &TimedRequest)| {
         let send = ui.send.clone();
-        let on_change =
-            Callback::from(move |request| send.emit(Msg::RequestChanged { index, request }));
+        let on_change = Callback::from(move |request| {
+            send.emit(Msg::Fault(FaultMsg::RequestChanged { index, request }))
+        });
         let is_left_out = props.requests_left_out.contains(&index);
         Line {
             at: request.at,
@@ -153,7 +156,7 @@ fn requests(props: &FaultsProps, most: usize) -> Vec<Line> {
             sentence: RequestSentence { ui, cluster, request, on_change }.draw(),
             words: format!("{} ← “{}”", faults::node_name(cluster, request.node), request.word),
             edit: None,
-            remove: Msg::RequestRemoved { index },
+            remove: Msg::Fault(FaultMsg::RequestRemoved { index }),
             missed: is_left_out.then_some(words::NOT_ASKED_HERE),
         }
     };
@@ -165,7 +168,9 @@ fn failures(props: &FaultsProps, most: usize) -> Vec<Line> {
     let faults = props.scenario.faults.iter().enumerate().take(most);
     let line = |(index, timed): (usize, &TimedFault)| {
         let send = ui.send.clone();
-        let on_change = Callback::from(move |fault| send.emit(Msg::FaultChanged { index, fault }));
+        let on_change = Callback::from(move |fault| {
+            send.emit(Msg::Fault(FaultMsg::FaultChanged { index, fault }))
+        });
         let label = props.labels.get(index).and_then(Option::as_deref);
         let missed = match props.fault_effects.get(index) {
             Some(FaultEffect::NoEffect) => Some(words::FOUND_NOTHING),
@@ -177,8 +182,8 @@ fn failures(props: &FaultsProps, most: usize) -> Vec<Line> {
             key: format!("fault {index}"),
             sentence: FaultSentence { ui, cluster, timed, label, on_change }.draw(),
             words: faults::describe(cluster, &timed.fault, label, ui.lang),
-            edit: Some(Msg::FaultFormOpened { index: Some(index) }),
-            remove: Msg::FaultRemoved { index },
+            edit: Some(Msg::Fault(FaultMsg::FaultFormOpened { index: Some(index) })),
+            remove: Msg::Fault(FaultMsg::FaultRemoved { index }),
             missed,
         }
     };

@@ -11,6 +11,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::faults::FaultMsg;
 use crate::faults::request_sentence::RequestSentence;
 use crate::msg::Msg;
 use crate::strings;
@@ -36,7 +37,7 @@ fn use_ask(props: &AskProps) -> Html {
         let (ui, draft) = (ui.clone(), draft.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            ui.send.emit(Msg::RequestAdded { request: draft.borrow().clone() });
+            ui.send.emit(Msg::Fault(FaultMsg::RequestAdded { request: draft.borrow().clone() }));
         })
     };
     let request = draft.borrow().clone();

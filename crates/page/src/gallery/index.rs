@@ -4,7 +4,7 @@
 use splitbrain_base::lang::StaticText;
 
 use crate::editor::OWN;
-use crate::gallery::progress::has_seen;
+use crate::gallery::has_seen;
 
 const INDEX: &str = include_str!("index.txt");
 /// So much of the index as the front door shows: stories of a path have no titles here. It is part

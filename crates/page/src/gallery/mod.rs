@@ -12,3 +12,32 @@ pub mod start;
 pub mod stories;
 pub mod strings;
 pub mod top;
+pub mod update;
+
+#[derive(Debug, Default)]
+pub struct GalleryState {
+    /// The stories that were seen to their end, each followed by a space.
+    pub seen: String,
+    /// How often the search was asked for.
+    pub searches: u32,
+    /// Whether the search was asked for and its field is not there yet.
+    pub awaits_search: bool,
+    pub query: String,
+}
+
+/// Messages about the search.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SearchMsg {
+    /// Moves to the search, and opens the gallery where there is none.
+    Asked,
+    /// The search field has the focus.
+    Reached,
+    Typed {
+        text: String,
+    },
+}
+
+/// Whether the story is among those of [`GalleryState::seen`].
+pub fn has_seen(seen: &str, id: &str) -> bool {
+    seen.split(' ').any(|known| known == id)
+}

@@ -1,6 +1,7 @@
 //! The stories that were seen to their last note, and the challenges that were solved. Only this
 //! browser remembers them.
 
+use crate::gallery::has_seen;
 use crate::model::Model;
 use crate::msg::Cmd;
 
@@ -9,15 +10,10 @@ pub const KEY: &str = "seen";
 
 /// Remembers a story that was seen, or a challenge that was solved.
 pub fn mark_seen(model: &mut Model, id: &str) -> Vec<Cmd> {
-    if has_seen(&model.seen, id) {
+    if has_seen(&model.gallery.seen, id) {
         return Vec::new();
     }
-    model.seen.push_str(id);
-    model.seen.push(' ');
-    vec![Cmd::Remember { key: KEY, value: model.seen.clone() }]
-}
-
-/// Whether the story is among those of [`Model::seen`].
-pub fn has_seen(seen: &str, id: &str) -> bool {
-    seen.split(' ').any(|known| known == id)
+    model.gallery.seen.push_str(id);
+    model.gallery.seen.push(' ');
+    vec![Cmd::Remember { key: KEY, value: model.gallery.seen.clone() }]
 }

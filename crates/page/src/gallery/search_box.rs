@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
+use crate::gallery::SearchMsg;
 use crate::gallery::index::minutes;
 use crate::gallery::search::{Found, find};
 use crate::gallery::strings as words;
@@ -40,8 +41,8 @@ struct Choice {
 pub fn search(ui: &UiContext, model: &Model) -> Html {
     let props = SearchProps {
         ui: ui.clone(),
-        searches: model.searches,
-        query: model.query.clone(),
+        searches: model.gallery.searches,
+        query: model.gallery.query.clone(),
         has_list: model.place != Place::Gallery,
     };
     memo_with_hooks("search".into(), |props, ctx| use_search(props).run(ctx), props)
@@ -62,7 +63,7 @@ fn use_search(props: &SearchProps) -> Html {
     let found = find(&props.query);
     let choices = choices(&found, ui);
     let active_now = (*active).min(choices.len().saturating_sub(1));
-    let search = ui.send.reform(|text| Msg::SearchTyped { text });
+    let search = ui.send.reform(|text| Msg::Search(SearchMsg::Typed { text }));
     let on_input = {
         let (platform, search, active) = (ui.platform.clone(), search.clone(), active.clone());
         Callback::from(move |event: InputEvent| {
@@ -101,7 +102,7 @@ fn use_search(props: &SearchProps) -> Html {
                 aria-expanded={has_list.then(|| is_open.to_string())}
                 aria-controls={has_list.then_some("found")} aria-activedescendant={active_id}
                 value={props.query.clone()} oninput={on_input} onkeydown={on_key}
-                onfocus={ui.send.reform(|_: FocusEvent| Msg::SearchReached)}
+                onfocus={ui.send.reform(|_: FocusEvent| Msg::Search(SearchMsg::Reached))}
             />
             <kbd>{ "/" }</kbd>
             if has_list {

@@ -9,15 +9,16 @@ use crate::app::pictures;
 use crate::context::{RenderContext, UiContext};
 use crate::controls::icon::{Icon, picture};
 use crate::editor::FIRST_SCRIPT;
+use crate::gallery::has_seen;
 use crate::gallery::icons::{icon, place};
 use crate::gallery::index::{
     Kind, Story, Topic, exercises, minutes, story_count, topics_of_front_door,
 };
-use crate::gallery::progress::has_seen;
 use crate::gallery::strings as words;
 use crate::gallery::top::top;
 use crate::imported_history::open::ADDRESS;
 use crate::msg::Msg;
+use crate::playback::PlaybackMsg;
 use crate::strings;
 use crate::update::open::{FRONT_DOOR_RUN, GALLERY};
 
@@ -39,9 +40,9 @@ struct DoorsProps {
 
 pub fn start(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let script = model.draft.as_ref().map(|draft| draft.link.clone());
+    let script = model.editor.draft.as_ref().map(|draft| draft.link.clone());
     let script = script.filter(|link| !link.is_empty());
-    let doors = DoorsProps { ui: ui.clone(), seen: model.seen.clone(), script };
+    let doors = DoorsProps { ui: ui.clone(), seen: model.gallery.seen.clone(), script };
     html! {
         <>
             { top(ui, model, context.loaded) }
@@ -55,7 +56,7 @@ pub fn start(context: &RenderContext) -> Html {
 
 fn figure(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let has_begun = model.playing || run.playhead.time > Time::ZERO;
+    let has_begun = model.playback.playing || run.playhead.time > Time::ZERO;
     html! {
         <section class="figure" aria-labelledby="question">
             <h1 id="question">
@@ -101,7 +102,7 @@ fn opening(context: &RenderContext) -> Html {
         <div class="told-note">
             <p>{ first.map_or("", |note| note.text.get(ui.lang)) }</p>
             <button
-                type="button" class="primary start-play" onclick={ui.on_click(Msg::Played)}
+                type="button" class="primary start-play" onclick={ui.on_click(PlaybackMsg::Played)}
             >
                 { picture(Icon::Play) }
                 { ui.t(strings::PLAY) }

@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::context::{LoadedViews, UiContext};
 use crate::editor::FIRST_SCRIPT;
 use crate::gallery::details::{Details, details};
+use crate::gallery::has_seen;
 use crate::gallery::index::{Kind, Story, Topic, minutes, topics};
-use crate::gallery::progress::has_seen;
 use crate::gallery::results::results;
 use crate::gallery::search::find;
 use crate::gallery::small_picture::small_picture;
@@ -56,9 +56,12 @@ struct StoriesProps {
 pub fn stories(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
     let props = StoriesProps {
         ui: ui.clone(),
-        seen: model.seen.clone(),
-        query: model.query.trim().to_string(),
-        came_from: model.run().and_then(|run| run.script().base).filter(|_| model.searches == 0),
+        seen: model.gallery.seen.clone(),
+        query: model.gallery.query.trim().to_string(),
+        came_from: model
+            .run()
+            .and_then(|run| run.script().base)
+            .filter(|_| model.gallery.searches == 0),
     };
     html! {
         <>

@@ -4,13 +4,14 @@ use yew::prelude::*;
 
 use crate::context::{LoadedViews, UiContext};
 use crate::controls::icon::{Icon, picture};
+use crate::gallery::SearchMsg;
 use crate::gallery::strings as words;
-use crate::model::{Layout, Model};
-use crate::msg::Msg;
+use crate::model::Model;
 use crate::panels::header;
+use crate::settings::Layout;
 
 pub fn top(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
-    let narrow = model.layout == Layout::Narrow;
+    let narrow = model.settings.layout == Layout::Narrow;
     html! {
         <header class="top">
             { header::mark(ui, narrow) }
@@ -22,7 +23,7 @@ pub fn top(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
             }
             <span class="grow" />
             if !narrow {
-                { header::settings(ui, model.theme) }
+                { header::settings(ui, model.settings.theme) }
             }
             { header::more(ui) }
         </header>
@@ -32,7 +33,7 @@ pub fn top(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
 /// Looks like the search, whose chunk it asks for.
 fn search_button(ui: &UiContext) -> Html {
     html! {
-        <button type="button" class="find" onclick={ui.on_click(Msg::SearchAsked)}>
+        <button type="button" class="find" onclick={ui.on_click(SearchMsg::Asked)}>
             { picture(Icon::Search) }
             <span>{ ui.t(words::SEARCH_HINT) }</span>
             <kbd>{ "/" }</kbd>

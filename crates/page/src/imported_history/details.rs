@@ -14,7 +14,7 @@ use crate::imported_history::HistoryMsg;
 use crate::imported_history::opened::{Judged, View};
 use crate::imported_history::strings as words;
 use crate::model::Model;
-use crate::msg::{Copied, Msg};
+use crate::sharing::Copied;
 
 /// So many lines are shown on each side of the picked answer.
 const LINES: u32 = 8;
@@ -90,7 +90,7 @@ fn operation(ui: &UiContext, view: &View, at: usize) -> Html {
                 </dl>
                 <button
                     type="button" class="small"
-                    onclick={ui.on_click(Msg::ImportedHistory(HistoryMsg::OperationEnlarged))}
+                    onclick={ui.on_click(HistoryMsg::OperationEnlarged)}
                 >
                     { ui.t(words::ENLARGE) }{ " " }<kbd>{ "Enter" }</kbd>
                 </button>
@@ -101,7 +101,7 @@ fn operation(ui: &UiContext, view: &View, at: usize) -> Html {
 
 fn picks(ui: &UiContext, operation: usize) -> Callback<MouseEvent> {
     let operation = Some(operation);
-    ui.on_click(Msg::ImportedHistory(HistoryMsg::OperationPicked { operation }))
+    ui.on_click(HistoryMsg::OperationPicked { operation })
 }
 
 /// All that an operation read and wrote.
@@ -138,7 +138,7 @@ fn suffice(ui: &UiContext, view: &View, proof: &Proof, is_copied: bool) -> Html 
                 if has_lines {
                     <button
                         type="button" class="small"
-                        onclick={ui.on_click(Msg::ImportedHistory(HistoryMsg::ProofCopied))}
+                        onclick={ui.on_click(HistoryMsg::ProofCopied)}
                     >
                         { ui.t(label) }
                     </button>

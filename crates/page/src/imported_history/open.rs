@@ -58,8 +58,8 @@ pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
         model.imported_history = Some(begin(file));
     }
     let is_new = model.place != Place::History && file.is_some();
-    (model.place, model.playing, model.problem) = (Place::History, false, None);
-    (model.dialog, model.menu) = (None, None);
+    (model.place, model.playback.playing, model.notices.problem) = (Place::History, false, None);
+    (model.dialog, model.selection.menu) = (None, None);
     let mut cmds = vec![Cmd::ApplyTheme];
     if is_new {
         cmds.push(Cmd::ShowPayload { payload: ADDRESS.to_string(), push: true });

@@ -19,7 +19,8 @@ use crate::imported_history::examples::EXAMPLES;
 use crate::imported_history::search::next_of;
 use crate::imported_history::strings as words;
 use crate::imported_history::{HistoryMsg, HistoryPage};
-use crate::msg::{Cmd, Copied};
+use crate::msg::Cmd;
+use crate::sharing::Copied;
 
 /// So much is read in a step, which takes about as long as a frame or two.
 const BYTES_AT_ONCE: usize = 512 << 10;

@@ -20,9 +20,10 @@ use crate::imported_history::overview::{OverviewProps, overview};
 use crate::imported_history::search::search;
 use crate::imported_history::strings as words;
 use crate::imported_history::verdict::{heading, headline};
-use crate::model::{Layout, Model};
+use crate::model::Model;
 use crate::msg::Msg;
 use crate::panels::header;
+use crate::settings::Layout;
 
 pub fn page(ui: &UiContext, model: &Model) -> Html {
     let Some(page) = &model.imported_history else { return Html::default() };
@@ -48,7 +49,7 @@ fn all(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
 }
 
 fn top(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
-    let narrow = model.layout == Layout::Narrow;
+    let narrow = model.settings.layout == Layout::Narrow;
     let has_file = !matches!(opened.stage, Stage::Waiting);
     html! {
         <header class="top">
@@ -62,7 +63,7 @@ fn top(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
             </div>
             <span class="grow" />
             if !narrow {
-                { header::settings(ui, model.theme) }
+                { header::settings(ui, model.settings.theme) }
             }
             { header::more(ui) }
             if has_file {
@@ -108,7 +109,7 @@ fn shown(ui: &UiContext, model: &Model, opened: &Opened, view: &View) -> Html {
     let picked = details(ui, model, view);
     html! {
         <main>
-            if model.layout == Layout::Wide {
+            if model.settings.layout == Layout::Wide {
                 { file }
                 { center }
                 { picked }

@@ -13,8 +13,6 @@ use std::rc::Rc;
 use splitbrain_import::trace::read::{Rule, Source, Trace, TraceLink};
 use splitbrain_presentation::player::LocalizedText;
 
-use crate::model::Model;
-
 /// The result of a run that was played without being shown: its trace hash, and its events as text.
 pub type Replay = (String, String);
 
@@ -86,16 +84,6 @@ pub enum ImportedTraceMsg {
     },
     /// The expression is done.
     RuleEntered,
-}
-
-impl Model {
-    /// Events of the imported trace that the search has found, or those of the line of a script
-    /// that is pointed at.
-    pub fn found(&self) -> Rc<Vec<u32>> {
-        let found = self.imported_trace.as_ref().map(|foreign| &foreign.search.found);
-        let line = Some(&self.pointed_line).filter(|line| line.generation == self.generation);
-        found.or(line.map(|line| &line.events)).cloned().unwrap_or_default()
-    }
 }
 
 impl ImportedTrace {

@@ -69,7 +69,7 @@ pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
     let Some(chunk) = FOREIGN.get() else { return Some(fetch(FOREIGN.file, msg.clone())) };
     let mut cmds = (chunk.open)(model, linked);
     // The address bar follows what was opened, if a link can hold it.
-    if model.problem.is_none() && !matches!(msg, Msg::LinkArrived { .. }) {
+    if model.notices.problem.is_none() && !matches!(msg, Msg::LinkArrived { .. }) {
         cmds.push(Cmd::ShowLink);
     }
     Some(cmds)

@@ -10,8 +10,8 @@ use crate::context::{RenderContext, UiContext};
 use crate::imported_trace::controls::{beside, hosts, rule, time, window};
 use crate::imported_trace::strings as words;
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::model::Layout;
 use crate::msg::Msg;
+use crate::settings::Layout;
 
 struct PanelProps {
     ui: UiContext,
@@ -36,7 +36,7 @@ impl PartialEq for PanelProps {
 
 pub fn panel(context: &RenderContext) -> Html {
     let Some(opened) = context.model.imported_trace.clone() else { return Html::default() };
-    let first = context.model.layout != Layout::Narrow;
+    let first = context.model.settings.layout != Layout::Narrow;
     memo(draw, PanelProps { ui: context.ui.clone(), opened, first })
 }
 
@@ -117,7 +117,7 @@ fn search(ui: &UiContext, opened: &ImportedTrace) -> Html {
             <button
                 type="button" aria-label={ui.t(label)} title={ui.t(label)}
                 disabled={search.all.is_empty()}
-                onclick={ui.on_click(Msg::ImportedTrace(ImportedTraceMsg::Stepped { forward }))}
+                onclick={ui.on_click(ImportedTraceMsg::Stepped { forward })}
             >
                 { sign }
             </button>

@@ -16,10 +16,11 @@ use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::imported_trace::reading::{Reading, preview, read};
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, Search};
-use crate::model::{LowerPane, Model, Run, Selection};
-use crate::msg::{Cmd, Msg};
+use crate::model::{Model, Run};
+use crate::msg::Cmd;
 use crate::notices::problems::sentence;
-use crate::selection;
+use crate::panels::LowerPane;
+use crate::selection::{self, Selection};
 use crate::update::open::{fail, reset_session, show_runs};
 
 /// Opens the trace of a link or a file. If it can't be read, the present run stays.
@@ -47,14 +48,14 @@ fn begin(model: &mut Model, linked: TraceLink, reading: Reading) -> Vec<Cmd> {
     let difference = opened.shown.first_difference;
     show_runs(model, vec![run(&opened)], Time::ZERO);
     model.imported_trace = Some(opened);
-    model.lower_pane = LowerPane::Diagram;
+    model.panels.lower_pane = LowerPane::Diagram;
     let has_start = model.options.start.is_some();
-    let mut cmds = reset_session(model, None);
+    let cmds = reset_session(model, None);
     if !has_start {
         model.move_playhead(first);
         // Executions side by side open where they first differ.
         if let Some(event) = difference {
-            cmds.extend(selection::update::update(model, Msg::EventClicked { event }));
+            selection::update::select_event(model, event);
         }
     }
     cmds
@@ -184,7 +185,10 @@ fn step(model: &mut Model, mut opened: ImportedTrace, forward: bool) -> Vec<Cmd>
     }
     model.imported_trace = Some(opened);
     match event {
-        Some(event) => selection::update::update(model, Msg::EventClicked { event: event as u32 }),
+        Some(event) => {
+            selection::update::select_event(model, event as u32);
+            Vec::new()
+        }
         None => Vec::new(),
     }
 }
@@ -192,7 +196,7 @@ fn step(model: &mut Model, mut opened: ImportedTrace, forward: bool) -> Vec<Cmd>
 /// The number of the found event after the present position, or of the one before it, continuing at
 /// the other end.
 fn next_found(opened: &ImportedTrace, model: &Model, forward: bool) -> Option<u32> {
-    let here = match model.selection {
+    let here = match model.selection.current {
         Selection::Event(event) => Some(event),
         _ => model.run().and_then(|run| run.playhead.applied.checked_sub(1)),
     };
@@ -211,7 +215,7 @@ fn next_found(opened: &ImportedTrace, model: &Model, forward: bool) -> Option<u3
 /// Shows another part of the same trace. Selection and playhead stay at their events.
 fn show(model: &mut Model, opened: &ImportedTrace, before: &Trace) {
     let number = |event: u32| before.events.get(event as usize).map(|event| event.number);
-    let selected = match model.selection {
+    let selected = match model.selection.current {
         Selection::Event(event) => number(event),
         _ => None,
     };
@@ -226,7 +230,7 @@ fn show(model: &mut Model, opened: &ImportedTrace, before: &Trace) {
     let here = here.filter(|_| !is_left).unwrap_or_else(|| first_moment(&opened.shown));
     show_runs(model, vec![run(opened)], Time::ZERO);
     model.move_playhead(here);
-    model.selection = match (selected, model.selection) {
+    model.selection.current = match (selected, model.selection.current) {
         (Some(event), _) => Selection::Event(event as u32),
         (None, Selection::Node(node)) if node.index() < opened.shown.hosts.len() => {
             Selection::Node(node)

@@ -53,7 +53,7 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
     };
     let promises = judged.promises();
     let chosen =
-        model.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));
+        model.lanes.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));
     state.explained = chosen.or_else(|| promises.into_iter().find(is_broken));
 }
 

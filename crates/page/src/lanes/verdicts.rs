@@ -9,9 +9,9 @@ use yew::prelude::*;
 
 use crate::comparison::side_rows;
 use crate::context::RenderContext;
+use crate::lanes::LaneMsg;
 use crate::lanes::statements::statements;
 use crate::lanes::strings as words;
-use crate::msg::Msg;
 
 pub fn verdicts(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, .. } = *context;
@@ -29,7 +29,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
     let applied = run.playhead.applied;
     let explained = derived.lanes.explained;
     // A promise that is broken is explained; of another one a click tells what it means.
-    let asked = model.promise_chosen.filter(|asked| explained != Some(*asked));
+    let asked = model.lanes.promise_chosen.filter(|asked| explained != Some(*asked));
     let asked = asked.filter(|asked| promises.contains(asked));
     let standing = |promise: &Promise| judged.at(*promise, applied);
     let strongest = promises.iter().find(|promise| standing(promise) == Standing::Holds).copied();
@@ -47,7 +47,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
             <button
                 type="button" {class} title={ui.t(meaning)}
                 aria-pressed={[explained, asked].contains(&Some(promise)).to_string()}
-                onclick={ui.on_click(Msg::PromisePicked { promise, event })}
+                onclick={ui.on_click(LaneMsg::PromisePicked { promise, event })}
             >
                 <span class="sign">{ sign }</span>
                 { ui.t(name) }
@@ -67,8 +67,8 @@ pub fn verdicts(context: &RenderContext) -> Html {
                 if judged.has_order() {
                     <button
                         type="button" class="quiet level order" title={ui.t(words::ORDER)}
-                        aria-pressed={model.shows_order.to_string()}
-                        onclick={ui.on_click(Msg::OrderSwitched)}
+                        aria-pressed={model.lanes.shows_order.to_string()}
+                        onclick={ui.on_click(LaneMsg::OrderSwitched)}
                     >
                         { ui.t(words::SHOW_ORDER) }
                     </button>

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::logs::strings as words;
-use crate::msg::Msg;
+use crate::playback::PlaybackMsg;
 
 /// `applied` is the number of events before the playhead.
 pub fn clients(ui: &UiContext, player: &dyn Player, all: &[Attempts], applied: u32) -> Html {
@@ -72,7 +72,7 @@ fn row(ui: &UiContext, player: &dyn Player, attempt: &Attempt, waits: bool) -> H
         Told::NotLeader(None) => ui.t(words::NOT_LEADER).to_string(),
         Told::NotLeader(Some(leader)) => words::ask(name(player, leader), ui.lang),
     };
-    let seek = ui.on_click(Msg::SoughtToEvent { event: attempt.event });
+    let seek = ui.on_click(PlaybackMsg::SoughtToEvent { event: attempt.event });
     html! {
         <tr>
             <td>

@@ -18,8 +18,8 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::model::SharedPlayer;
-use crate::msg::Msg;
 use crate::options::Layer;
+use crate::panels::PanelMsg;
 use crate::strings::{TO_THE_RULE, VIEWS};
 
 #[derive(Clone, PartialEq)]
@@ -284,7 +284,10 @@ fn reason(props: &LogsProps, index: u32) -> Html {
             <b>{ title }</b>{ " " }{ ui.localized(&standing.text()) }
             if let Some(key) = rule {
                 { " " }
-                <button type="button" class="link" onclick={ui.on_click(Msg::RuleShown { key })}>
+                <button
+                    type="button" class="link"
+                    onclick={ui.on_click(PanelMsg::RuleShown { key })}
+                >
                     { ui.t(TO_THE_RULE) }
                 </button>
             }

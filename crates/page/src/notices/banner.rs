@@ -4,7 +4,7 @@ use splitbrain_presentation::player::LocalizedText;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::msg::Msg;
+use crate::notices::NoticeMsg;
 use crate::notices::strings as words;
 use crate::strings;
 
@@ -19,7 +19,7 @@ pub fn banner(props: &BannerProps) -> Html {
     html! {
         <div class="banner" role="status">
             <p>{ ui.localized(&props.text) }</p>
-            <button type="button" class="small" onclick={ui.on_click(Msg::BannerClosed)}>
+            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::BannerClosed)}>
                 { ui.t(strings::CLOSE) }
             </button>
         </div>
@@ -39,11 +39,11 @@ pub fn failed_download(props: &FailedDownloadProps) -> Html {
     html! {
         <div class="banner" role="alert">
             <p>{ ui.t(words::NOT_FETCHED) }</p>
-            <button type="button" class="small" onclick={ui.on_click(Msg::FetchedAgain)}>
+            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchedAgain)}>
                 { ui.t(words::FETCH_AGAIN) }
             </button>
             if props.has_run {
-                <button type="button" class="small" onclick={ui.on_click(Msg::FetchGivenUp)}>
+                <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchGivenUp)}>
                     { ui.t(strings::CLOSE) }
                 </button>
             }

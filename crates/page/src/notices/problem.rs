@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::dialog::{DialogProps, dialog};
-use crate::model::Problem;
 use crate::msg::Msg;
 use crate::notices::strings as words;
+use crate::notices::{NoticeMsg, Problem};
 use crate::strings;
 use crate::update::open::GALLERY;
 
@@ -32,7 +32,7 @@ pub fn problem_card(ui: &UiContext, problem: &Problem, has_run: bool) -> Html {
     if !has_run {
         return card;
     }
-    let (ui, close) = (ui.clone(), Msg::ProblemClosed);
+    let (ui, close) = (ui.clone(), Msg::Notice(NoticeMsg::ProblemClosed));
     let props =
         DialogProps { ui, id: "problem", close, title: title.into(), wide: false, children: card };
     dialog("problem", props)
@@ -114,7 +114,7 @@ fn other_ways(props: &ProblemProps) -> Html {
 
 fn close(ui: &UiContext) -> Html {
     html! {
-        <button type="button" onclick={ui.on_click(Msg::ProblemClosed)}>
+        <button type="button" onclick={ui.on_click(NoticeMsg::ProblemClosed)}>
             { ui.t(strings::CLOSE) }
         </button>
     }

@@ -4,10 +4,11 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
-use crate::model::{Dialog, Layout};
+use crate::model::Dialog;
 use crate::msg::Msg;
 use crate::options::Theme;
 use crate::panels::strings as words;
+use crate::settings::{Layout, SettingsMsg};
 use crate::story;
 use crate::story::state::{Mode, StoryMsg};
 use crate::strings;
@@ -82,7 +83,7 @@ fn modes(props: &HeaderProps) -> Html {
         html! {
             <button
                 type="button" class="small" aria-pressed={(mode == props.mode).to_string()}
-                onclick={ui.on_click(Msg::Story(StoryMsg::ModePicked { mode }))}
+                onclick={ui.on_click(StoryMsg::ModePicked { mode })}
             >
                 { ui.t(label) }
             </button>
@@ -154,7 +155,7 @@ pub fn settings(ui: &UiContext, theme: Theme) -> Html {
             <button
                 type="button" class="quiet round"
                 aria-label={theme_label.clone()} title={theme_label}
-                onclick={ui.on_click(Msg::ThemePicked { theme: next_theme(theme) })}
+                onclick={ui.on_click(SettingsMsg::ThemePicked { theme: next_theme(theme) })}
             >
                 { picture(Icon::Theme) }
             </button>
@@ -174,7 +175,7 @@ pub fn lang_button(props: &LangButtonProps) -> Html {
     html! {
         <button
             type="button" class="quiet" lang={other}
-            onclick={ui.on_click(Msg::LangPicked)}
+            onclick={ui.on_click(SettingsMsg::LangPicked)}
         >
             { ui.t(words::OTHER_LANG) }
         </button>

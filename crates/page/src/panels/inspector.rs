@@ -13,6 +13,7 @@ use crate::context::UiContext;
 use crate::controls::reveal::reveal;
 use crate::msg::Msg;
 use crate::panels::strings as words;
+use crate::selection::SelectionMsg;
 use crate::strings::rounds::in_words;
 use crate::strings::{self, sentences};
 
@@ -80,8 +81,11 @@ fn card(props: &CardProps) -> Html {
     let down = view.status == Status::Crashed;
     let frame = NodeRef::default();
     let class = classes!("card", props.selected.then_some("sel"), down.then_some("down"));
-    let msg =
-        if props.selected { Msg::Deselected } else { Msg::NodeSelected { node: props.cluster.id } };
+    let msg = if props.selected {
+        Msg::Selection(SelectionMsg::Deselected)
+    } else {
+        Msg::Selection(SelectionMsg::NodeSelected { node: props.cluster.id })
+    };
     html! {
         <div ref={frame.clone()} {class}>
             <h3>

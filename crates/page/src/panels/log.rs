@@ -10,8 +10,9 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::controls::reveal::reveal;
 use crate::derived::LogPage;
-use crate::msg::Msg;
 use crate::panels::strings as words;
+use crate::playback::PlaybackMsg;
+use crate::selection::SelectionMsg;
 use crate::strings::faults::node_name;
 use crate::strings::{self, sentences};
 
@@ -78,7 +79,7 @@ fn turn(ui: &UiContext, label: splitbrain_base::lang::StaticText, event: u32) ->
     html! {
         <button
             type="button" class="quiet small"
-            onclick={ui.on_click(Msg::SoughtToEvent { event })}
+            onclick={ui.on_click(PlaybackMsg::SoughtToEvent { event })}
         >
             { "… " }{ ui.t(label) }
         </button>
@@ -115,7 +116,7 @@ fn row(props: &RowProps) -> Html {
         <li ref={frame.clone()} {class} aria-current={props.now.then_some("step")}>
             <button
                 type="button"
-                onclick={ui.on_click(Msg::EventClicked { event: event.index })}
+                onclick={ui.on_click(SelectionMsg::EventClicked { event: event.index })}
             >
                 <span class="at mono">{ sentences::ms_short(event.time) }</span>
                 <b>{ who }</b>

@@ -13,9 +13,12 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::edits::EditMsg;
 use crate::model::Dialog;
 use crate::msg::Msg;
+use crate::panels::PanelMsg;
 use crate::panels::strings as words;
+use crate::playback::PlaybackMsg;
 use crate::strings::{self, sentences};
 
 #[derive(PartialEq)]
@@ -100,7 +103,7 @@ fn row(props: &PropertiesProps, property: &PropertyView, says_more: bool) -> Htm
                         type="button" class="link" aria-label={
                             sentences::act_on(ui.t(words::SHOW), ui.t(property.name), ui.lang)
                         }
-                        onclick={ui.on_click(Msg::ViolationShown { property: property.index })}
+                        onclick={ui.on_click(PanelMsg::ViolationShown { property: property.index })}
                     >
                         { ui.t(words::SHOW) }
                     </button>
@@ -166,7 +169,7 @@ fn use_explanation(props: &ExplanationProps) -> Html {
             <li key={index}>
                 <button
                     type="button" class="link"
-                    onclick={ui.on_click(Msg::SoughtToEvent { event: index })}
+                    onclick={ui.on_click(PlaybackMsg::SoughtToEvent { event: index })}
                 >
                     { sentences::ms(event.time) }{ ": " }
                     { sentences::event_with_notes(&props.cluster, event) }
@@ -185,14 +188,14 @@ fn use_explanation(props: &ExplanationProps) -> Html {
                     { ui.t(param.title) }{ " " }
                     <button
                         type="button" class="link"
-                        onclick={ui.on_click(Msg::RuleShown { key: param.spec.key })}
+                        onclick={ui.on_click(PanelMsg::RuleShown { key: param.spec.key })}
                     >
                         { ui.t(strings::TO_THE_RULE) }
                     </button>
                     { " " }
                     <button
                         type="button" class="link" disabled={!ui.editable}
-                        onclick={ui.on_click(Msg::ParamChanged { key: param.spec.key, value })}
+                        onclick={ui.on_click(EditMsg::ParamChanged { key: param.spec.key, value })}
                     >
                         { ui.t(words::KEEP_IT) }
                     </button>

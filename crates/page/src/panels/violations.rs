@@ -8,9 +8,9 @@ use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::msg::Msg;
 use crate::panels::properties::verdict_sign;
 use crate::panels::strings as words;
+use crate::playback::PlaybackMsg;
 use crate::strings::sentences;
 
 /// The number of lines that still leaves room for the picture in a figure of usual height.
@@ -65,7 +65,7 @@ fn line(props: &ViolationsProps, violation: &ViolationView) -> Html {
             <button
                 type="button" class="link"
                 aria-label={sentences::act_on(ui.t(words::SHOW), ui.t(property.text), ui.lang)}
-                onclick={ui.on_click(Msg::SoughtToEvent { event })}
+                onclick={ui.on_click(PlaybackMsg::SoughtToEvent { event })}
             >
                 { ui.t(words::SHOW) }
             </button>

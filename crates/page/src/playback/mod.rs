@@ -3,3 +3,60 @@
 pub mod strings;
 pub mod transport;
 pub mod update;
+
+use splitbrain_sim::time::Time;
+
+/// Simulated microseconds in a real millisecond at speed 1×.
+pub const PACE_US_PER_MS: f64 = 10.0;
+/// The speeds to choose from, as multiples of the pace.
+pub const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
+const SPEED_NORMAL: usize = 3;
+
+#[derive(Debug, Default)]
+pub struct Playback {
+    pub playing: bool,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+    /// The time that the playhead moves to once it is simulated.
+    pub seek_target: Option<Time>,
+    /// The latest time that was shown. An edit before it keeps the old run as a branch.
+    pub watched_until: Time,
+    /// The time of the last frame; `None` while there are no frames.
+    pub frame_ms: Option<f64>,
+    /// The part of a microsecond that the playhead has yet to move.
+    pub carry_us: f64,
+}
+
+impl Playback {
+    /// Paused, at the nearest speed that can be chosen.
+    pub fn new(speed: Option<f64>) -> Playback {
+        Playback { speed: speed.map_or(SPEED_NORMAL, nearest_speed), ..Playback::default() }
+    }
+}
+
+fn nearest_speed(wanted: f64) -> usize {
+    let mut best = SPEED_NORMAL;
+    for (index, speed) in SPEEDS.iter().enumerate() {
+        if (speed - wanted).abs() < (SPEEDS[best] - wanted).abs() {
+            best = index;
+        }
+    }
+    best
+}
+
+/// Messages that move the playhead or change its speed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PlaybackMsg {
+    FrameArrived { now_ms: f64 },
+    PlayToggled,
+    Played,
+    Paused,
+    Stepped { events: i32 },
+    NoteStepped { notes: i32 },
+    SoughtTo { time: Time },
+    SoughtToEvent { event: u32 },
+    WentHome,
+    WentToEnd,
+    SpeedChanged { by: i32 },
+    SpeedPicked { index: usize },
+}

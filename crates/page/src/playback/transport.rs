@@ -7,9 +7,10 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
-use crate::model::{Layout, SPEEDS};
 use crate::msg::Msg;
 use crate::playback::strings as words;
+use crate::playback::{PlaybackMsg, SPEEDS};
+use crate::settings::Layout;
 use crate::story;
 use crate::story::state::{ReadingPace, StoryMsg};
 use crate::strings::{self, sentences};
@@ -42,16 +43,16 @@ pub fn transport(props: &TransportProps) -> Html {
     html! {
         <footer class="transport" aria-label={ui.t(words::TRANSPORT)} role="contentinfo">
             if !brief {
-                { button(ui, Icon::Start, words::TO_START, Msg::WentHome) }
+                { button(ui, Icon::Start, words::TO_START, PlaybackMsg::WentHome) }
             }
-            { button(ui, Icon::Back, words::STEP_BACK, Msg::Stepped { events: -1 }) }
+            { button(ui, Icon::Back, words::STEP_BACK, PlaybackMsg::Stepped { events: -1 }) }
             <button
                 type="button" class="tbtn play" aria-label={ui.t(label)} title={ui.t(label)}
-                onclick={ui.on_click(Msg::PlayToggled)}
+                onclick={ui.on_click(PlaybackMsg::PlayToggled)}
             >
                 { picture(icon) }
             </button>
-            { button(ui, Icon::On, words::STEP_ON, Msg::Stepped { events: 1 }) }
+            { button(ui, Icon::On, words::STEP_ON, PlaybackMsg::Stepped { events: 1 }) }
             <div class="scrub">{ props.scrubber.clone() }</div>
             <span class="reading mono">
                 { sentences::ms_short(props.time) }<span class="unit">{ props.unit.suffix() }</span>
@@ -76,7 +77,7 @@ pub fn transport(props: &TransportProps) -> Html {
     }
 }
 
-fn button(ui: &UiContext, icon: Icon, label: StaticText, msg: Msg) -> Html {
+fn button(ui: &UiContext, icon: Icon, label: StaticText, msg: PlaybackMsg) -> Html {
     html! {
         <button
             type="button" class="tbtn" aria-label={ui.t(label)} title={ui.t(label)}
@@ -89,7 +90,9 @@ fn button(ui: &UiContext, icon: Icon, label: StaticText, msg: Msg) -> Html {
 
 fn speeds(props: &TransportProps) -> Html {
     let ui = &props.ui;
-    let pick = ui.on_value(|text| Some(Msg::SpeedPicked { index: text.parse().ok()? }));
+    let pick = ui.on_value(|text| {
+        Some(Msg::Playback(PlaybackMsg::SpeedPicked { index: text.parse().ok()? }))
+    });
     let options = SPEEDS.iter().enumerate().map(|(index, speed)| {
         html! {
             <option value={index.to_string()} selected={index == props.speed}>

@@ -5,44 +5,44 @@ use splitbrain_scenario::link::Comparison;
 use splitbrain_scenario::scenario::ENGINE_EPOCH;
 use splitbrain_sim::time::Time;
 
-use crate::model::{Model, PACE_US_PER_MS, Run, SPEEDS};
-use crate::msg::{Cmd, Msg};
+use crate::model::{Model, Run};
+use crate::msg::Cmd;
 use crate::notices::problems;
 use crate::options::Start;
+use crate::playback::{PACE_US_PER_MS, PlaybackMsg, SPEEDS};
 
 /// The longest time between two frames that the playhead makes up for.
 const FRAME_MS_MAX: f64 = 100.0;
 
-pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+pub fn update(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
     match msg {
-        Msg::FrameArrived { now_ms } => return next_frame(model, now_ms),
-        Msg::PlayToggled if model.playing => pause(model),
-        Msg::PlayToggled | Msg::Played => play(model),
-        Msg::Paused => pause(model),
-        Msg::Stepped { events } => step(model, events),
-        Msg::NoteStepped { notes } => step_note(model, notes),
-        Msg::SoughtTo { time } => seek(model, time),
-        Msg::SoughtToEvent { event } => seek_event(model, event),
-        Msg::WentHome => seek(model, Time::ZERO),
-        Msg::WentToEnd => {
+        PlaybackMsg::FrameArrived { now_ms } => return next_frame(model, now_ms),
+        PlaybackMsg::PlayToggled if model.playback.playing => pause(model),
+        PlaybackMsg::PlayToggled | PlaybackMsg::Played => play(model),
+        PlaybackMsg::Paused => pause(model),
+        PlaybackMsg::Stepped { events } => step(model, events),
+        PlaybackMsg::NoteStepped { notes } => step_note(model, notes),
+        PlaybackMsg::SoughtTo { time } => seek(model, time),
+        PlaybackMsg::SoughtToEvent { event } => seek_event(model, event),
+        PlaybackMsg::WentHome => seek(model, Time::ZERO),
+        PlaybackMsg::WentToEnd => {
             if let Some(until) = model.run().map(Run::until) {
                 seek(model, until);
             }
         }
-        Msg::SpeedChanged { by } => {
-            let speed = model.speed.saturating_add_signed(by as isize);
-            model.speed = speed.min(SPEEDS.len() - 1);
+        PlaybackMsg::SpeedChanged { by } => {
+            let speed = model.playback.speed.saturating_add_signed(by as isize);
+            model.playback.speed = speed.min(SPEEDS.len() - 1);
         }
-        Msg::SpeedPicked { index } => model.speed = index.min(SPEEDS.len() - 1),
-        _ => {}
+        PlaybackMsg::SpeedPicked { index } => model.playback.speed = index.min(SPEEDS.len() - 1),
     }
     Vec::new()
 }
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
-    let last_ms = model.frame_ms.replace(now_ms).unwrap_or(now_ms);
+    let last_ms = model.playback.frame_ms.replace(now_ms).unwrap_or(now_ms);
     let passed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX);
-    if model.playing {
+    if model.playback.playing {
         advance_playhead(model, passed_ms);
     }
     if model.finished() { Vec::new() } else { vec![Cmd::Simulate] }
@@ -50,8 +50,8 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
 
 fn advance_playhead(model: &mut Model, passed_ms: f64) {
     let pace = PACE_US_PER_MS / model.run().map_or(1.0, |run| run.cluster.unit.worth().sqrt());
-    let us = passed_ms * pace * SPEEDS[model.speed] + model.carry_us;
-    model.carry_us = us.fract();
+    let us = passed_ms * pace * SPEEDS[model.playback.speed] + model.playback.carry_us;
+    model.playback.carry_us = us.fract();
     let discrete = model.reduced_motion();
     let simulated = model.simulated();
     let Some(now) = model.run().map(|run| run.playhead.time) else { return };
@@ -62,12 +62,12 @@ fn advance_playhead(model: &mut Model, passed_ms: f64) {
         // The playhead jumps from event to event; the time in between is carried over.
         let last = model.runs.iter().map(|run| last_event_until(run, reached)).max();
         reached = last.map_or(now, |last| last.max(now));
-        model.carry_us = us - reached.since(now) as f64;
+        model.playback.carry_us = us - reached.since(now) as f64;
     }
     if let Some(moment) = model.run().map(|run| run.moment(reached)) {
         model.move_playhead(moment);
     }
-    model.watched_until = model.watched_until.max(reached);
+    model.playback.watched_until = model.playback.watched_until.max(reached);
     let over = model.finished() && reached >= simulated;
     if over && model.options.looped {
         model.rewind();
@@ -104,12 +104,13 @@ pub fn take_in_progress(model: &mut Model) {
     }
     let (simulated, finished) = (model.simulated(), model.finished());
     // Without a time to seek, sides that were behind catch up.
-    let moment = model.run().map(|run| match model.seek_target {
+    let moment = model.run().map(|run| match model.playback.seek_target {
         Some(goal) => run.moment(goal.min(simulated)),
         None => run.playhead,
     });
     // More events may follow at the last simulated time.
-    model.seek_target = model.seek_target.filter(|goal| *goal >= simulated && !finished);
+    model.playback.seek_target =
+        model.playback.seek_target.filter(|goal| *goal >= simulated && !finished);
     if let Some(moment) = moment {
         model.move_playhead(moment);
     }
@@ -121,9 +122,9 @@ pub fn take_in_progress(model: &mut Model) {
 /// Takes in what the store has simulated. A screen reader was told of the playhead when it still
 /// waited for the run, so it is told again when it has arrived.
 pub fn follow_simulation(model: &mut Model) {
-    let was_waiting = model.seek_target.is_some_and(|time| time > Time::ZERO);
+    let was_waiting = model.playback.seek_target.is_some_and(|time| time > Time::ZERO);
     take_in_progress(model);
-    if was_waiting && model.seek_target.is_none() && !model.playing {
+    if was_waiting && model.playback.seek_target.is_none() && !model.playback.playing {
         announce(model);
     }
     go_to_start(model);
@@ -149,7 +150,7 @@ pub fn check_provenance(model: &mut Model) {
     }
     let Some(made) = model.provenance.take() else { return };
     let hash = model.trace_hash();
-    model.banner = match made.compare(hash) {
+    model.notices.banner = match made.compare(hash) {
         Comparison::Same | Comparison::Unsaid => None,
         Comparison::OlderEngine | Comparison::NewerEngine => {
             Some(problems::other_engine(made.epoch, ENGINE_EPOCH))
@@ -163,22 +164,22 @@ fn play(model: &mut Model) {
     if model.finished() && now >= model.simulated() {
         model.rewind();
     }
-    model.playing = true;
-    model.frame_ms = None;
-    model.carry_us = 0.0;
-    model.menu = None;
+    model.playback.playing = true;
+    model.playback.frame_ms = None;
+    model.playback.carry_us = 0.0;
+    model.selection.menu = None;
 }
 
 fn pause(model: &mut Model) {
-    model.playing = false;
-    model.frame_ms = None;
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
     announce(model);
 }
 
 /// Steps over single events, even if several share a time.
 fn step(model: &mut Model, events: i32) {
-    model.playing = false;
-    model.frame_ms = None;
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
     let Some(run) = model.run() else { return };
     let at = run.playhead;
     let player = run.player.borrow();
@@ -216,7 +217,7 @@ pub fn seek(model: &mut Model, time: Time) {
     let Some(run) = model.run() else { return };
     let time = time.min(run.until());
     let moment = run.moment(time.min(simulated));
-    model.seek_target = (time >= simulated && !finished).then_some(time);
+    model.playback.seek_target = (time >= simulated && !finished).then_some(time);
     move_to(model, moment);
 }
 
@@ -225,16 +226,16 @@ pub fn seek_event(model: &mut Model, event: u32) {
     let Some(run) = model.run() else { return };
     let outline = run.player.borrow().outline(event);
     let Some(time) = outline.map(|event| event.time) else { return };
-    model.seek_target = None;
-    model.playing = false;
-    model.frame_ms = None;
+    model.playback.seek_target = None;
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
     move_to(model, Moment { applied: event + 1, time });
 }
 
 fn move_to(model: &mut Model, moment: Moment) {
     model.move_playhead(moment);
-    model.watched_until = model.watched_until.max(moment.time);
-    model.menu = None;
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
+    model.selection.menu = None;
     announce(model);
 }
 
@@ -243,9 +244,9 @@ pub fn announce(model: &mut Model) {
     let Some(run) = model.run() else { return };
     let at = run.playhead;
     let last = at.applied.checked_sub(1);
-    let event = last.and_then(|last| run.player.borrow().event(last, model.lang));
+    let event = last.and_then(|last| run.player.borrow().event(last, model.settings.lang));
     let unit = run.cluster.unit.suffix();
-    model.announcement = match event {
+    model.notices.announcement = match event {
         None => format!("{}{unit}", at.time),
         Some(event) => format!("{}{unit}. {}", event.time, event.text),
     };

@@ -9,7 +9,8 @@ use splitbrain_presentation::ring_data::{
 };
 use splitbrain_sim::protocol::NodeId;
 
-use crate::model::{LowerPane, Model, Run};
+use crate::model::{Model, Run};
+use crate::panels::LowerPane;
 
 #[derive(Default)]
 pub struct RingState {
@@ -75,7 +76,8 @@ impl RingState {
             self.path_key = wanted;
         }
         // Comparing all algorithms takes a while, so it is done only while the comparison is shown.
-        let subject = self.picture.as_ref().filter(|_| model.lower_pane == LowerPane::Comparison);
+        let subject =
+            self.picture.as_ref().filter(|_| model.panels.lower_pane == LowerPane::Comparison);
         if let Some(subject) = subject.map(|picture| Subject::of(model.generation, picture))
             && self.subject.as_ref() != Some(&subject)
         {

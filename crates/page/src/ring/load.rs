@@ -12,11 +12,11 @@ use splitbrain_sim::sort::sort_by_number;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::model::Tool;
 use crate::msg::Msg;
 use crate::panels::inspector::hue_class;
 use crate::ring::strings as words;
 use crate::ring::{KEY_LEN_MAX, RingMsg, WEIGHT_MAX, weight_word};
+use crate::selection::{SelectionMsg, Tool};
 
 /// The number of members up to which all are listed; of more the fullest and the emptiest are.
 const ROWS_MAX: usize = 16;
@@ -114,7 +114,7 @@ fn row(load: &Load, scale: &Scale, member: &MemberLook) -> Html {
         let at = (f64::from(event.client_x()), f64::from(event.client_y()));
         // A key press has no position on the screen.
         let at = (event.detail() > 0).then_some(at);
-        send.emit(Msg::NodeClicked { node, at });
+        send.emit(Msg::Selection(SelectionMsg::NodeClicked { node, at }));
     };
     html! {
         <li key={node.0} {class}>
@@ -152,7 +152,7 @@ fn weight(load: &Load, member: &MemberLook) -> Html {
     let node = member.node;
     let on_change = ui.on_value(move |entered| {
         let word = weight_word(entered.parse().ok()?)?;
-        Some(Msg::RequestMade { node, word })
+        Some(Msg::Ring(RingMsg::RequestMade { node, word }))
     });
     html! {
         <>

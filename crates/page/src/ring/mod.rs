@@ -71,12 +71,25 @@ pub fn changes_ring(word: RequestText) -> bool {
     matches!(text, "join" | "leave") || text.starts_with(['w', 'm'])
 }
 
-/// Messages about the view of the ring.
+/// Messages about the view of the ring, and requests to its members.
 #[derive(Clone, Debug, PartialEq)]
 pub enum RingMsg {
-    Shown { ring: bool },
-    ViewerPicked { viewer: Option<NodeId> },
-    KeyPicked { name: Option<String> },
+    Shown {
+        ring: bool,
+    },
+    ViewerPicked {
+        viewer: Option<NodeId>,
+    },
+    KeyPicked {
+        name: Option<String>,
+    },
+    /// A new node joins the ring.
+    NodeAdded,
+    /// A request to a member of the ring, at the playhead.
+    RequestMade {
+        node: NodeId,
+        word: RequestText,
+    },
 }
 
 #[cfg(test)]

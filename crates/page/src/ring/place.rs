@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::context::UiContext;
 use crate::msg::Msg;
 use crate::ring::strings as words;
-use crate::ring::{KEY_LEN_MAX, RingAct, WEIGHT_MAX};
+use crate::ring::{KEY_LEN_MAX, RingAct, RingMsg, WEIGHT_MAX};
 use crate::strings;
 use crate::strings::faults::node_name;
 
@@ -37,7 +37,7 @@ pub fn place(
             let node = ui.platform.field(&form, "node").parse().ok().map(NodeId);
             let word = act.word(&ui.platform.field(&form, "entered"));
             if let (Some(node), Some(word)) = (node, word) {
-                ui.send.emit(Msg::RequestMade { node, word });
+                ui.send.emit(Msg::Ring(RingMsg::RequestMade { node, word }));
             }
         })
     };

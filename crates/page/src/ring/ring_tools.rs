@@ -12,10 +12,11 @@ use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::model::{Dialog, Tool};
+use crate::model::Dialog;
 use crate::msg::Msg;
 use crate::ring::strings as words;
 use crate::ring::{RingAct, RingMsg};
+use crate::selection::{SelectionMsg, Tool};
 use crate::strings;
 
 const TOOLS: [(Tool, StaticText); 4] = [
@@ -34,7 +35,7 @@ pub fn palette(ui: &UiContext, outside: &[NodeId], picture: &RingPicture, tool: 
                 <button
                     key={label.en} type="button" class={classes!(on.then_some("on"))}
                     aria-pressed={on.to_string()}
-                    onclick={ui.on_click(Msg::ToolPicked { tool: *each })}
+                    onclick={ui.on_click(SelectionMsg::ToolPicked { tool: *each })}
                 >
                     { ui.t(*label) }
                 </button>
@@ -77,8 +78,10 @@ fn hint(tool: Tool) -> Option<StaticText> {
 /// one.
 fn join(outside: &[NodeId]) -> Option<Msg> {
     match outside {
-        [] => Some(Msg::NodeAdded),
-        [node] => Some(Msg::RequestMade { node: *node, word: RequestText::new("join")? }),
+        [] => Some(Msg::Ring(RingMsg::NodeAdded)),
+        [node] => {
+            Some(Msg::Ring(RingMsg::RequestMade { node: *node, word: RequestText::new("join")? }))
+        }
         [node, ..] => {
             let dialog = Dialog::Place { act: RingAct::Join, node: *node };
             Some(Msg::DialogOpened { dialog })
@@ -130,7 +133,7 @@ pub fn bar(props: &BarProps) -> Html {
         html! {
             <button
                 type="button" class="small" aria-pressed={(ring != *shows_cluster).to_string()}
-                onclick={ui.on_click(Msg::Ring(RingMsg::Shown { ring }))}
+                onclick={ui.on_click(RingMsg::Shown { ring })}
             >
                 { ui.t(label) }
             </button>

@@ -1,4 +1,5 @@
-//! Requests to members of the hash ring, after which the playhead moves on to where they show.
+//! Changes of the view of the hash ring, and requests to its members. After a request the playhead
+//! moves on to where it shows.
 
 use std::rc::Rc;
 
@@ -8,16 +9,34 @@ use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::edits::update::{ask, edit};
+use crate::edits::update::edit;
+use crate::faults::update::ask;
 use crate::model::Model;
 use crate::msg::Cmd;
 use crate::playback;
-use crate::ring::{RingAct, changes_ring};
+use crate::ring::{RingAct, RingMsg, changes_ring};
+use crate::selection::Selection;
 
 /// The number of events after the playhead in which a change may show.
 const EVENTS_MAX: u32 = 200;
 /// In a larger ring it takes too long to look for the change.
 const NODES_MAX: usize = 64;
+
+pub fn update(model: &mut Model, msg: RingMsg) -> Vec<Cmd> {
+    match msg {
+        RingMsg::Shown { ring } => model.ring.shows_cluster = !ring,
+        RingMsg::ViewerPicked { viewer } => model.ring.viewer = viewer,
+        RingMsg::KeyPicked { name } => {
+            model.ring.key = name.filter(|name| !name.is_empty());
+            model.selection.current = Selection::Nothing;
+            model.selection.menu = None;
+        }
+        _ if !model.editable() => {}
+        RingMsg::NodeAdded => return add_node(model),
+        RingMsg::RequestMade { node, word } => return request(model, node, word),
+    }
+    Vec::new()
+}
 
 /// A request to a member at the playhead.
 pub fn request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
@@ -32,7 +51,7 @@ pub fn request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
 }
 
 /// Adds a spare node, and its request to join.
-pub fn add_node(model: &mut Model) -> Vec<Cmd> {
+fn add_node(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let specs: Vec<_> = run.cluster.params.iter().map(|param| param.spec).collect();
     let spare = specs.iter().find(|spec| spec.key == "spare");

@@ -29,7 +29,7 @@ pub fn drawing(context: &RenderContext) -> Html {
         picture: picture.clone(),
         transfers: derived.ring.transfers.clone(),
         cluster_picture: cluster_picture.clone(),
-        selected: model.selection.node(),
+        selected: model.selection.current.node(),
         path: derived.ring.path.clone(),
         still: model.reduced_motion(),
         on_node: callbacks.on_node.clone(),
@@ -49,7 +49,7 @@ pub fn palette(context: &RenderContext) -> Html {
     let Some(picture) = &derived.ring.picture else { return Html::default() };
     let outside =
         derived.picture.as_ref().map(|all| ring_tools::outside(&run.cluster, picture, all));
-    ring_tools::palette(ui, &outside.unwrap_or_default(), picture, model.tool)
+    ring_tools::palette(ui, &outside.unwrap_or_default(), picture, model.selection.tool)
 }
 
 pub fn bar(context: &RenderContext) -> Html {
@@ -80,8 +80,8 @@ pub fn load(context: &RenderContext) -> Html {
         cluster: &run.cluster,
         picture,
         path: derived.ring.path.as_deref(),
-        selected: model.selection.node(),
-        tool: model.tool,
+        selected: model.selection.current.node(),
+        tool: model.selection.tool,
     })
 }
 
@@ -100,7 +100,7 @@ pub fn on_move(send: &Callback<Msg>) -> Callback<Plan> {
     let send = send.clone();
     Callback::from(move |plan: Plan| {
         if let Some(word) = move_word(plan.number, plan.to) {
-            send.emit(Msg::RequestMade { node: plan.owner, word });
+            send.emit(Msg::Ring(RingMsg::RequestMade { node: plan.owner, word }));
         }
     })
 }

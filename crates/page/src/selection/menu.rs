@@ -10,10 +10,12 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::faults::FaultMsg;
 use crate::model::Dialog;
-use crate::msg::{Msg, Point};
-use crate::ring::{self, RingAct};
+use crate::msg::Msg;
+use crate::ring::{self, RingAct, RingMsg};
 use crate::selection::strings as words;
+use crate::selection::{Point, SelectionMsg};
 use crate::strings;
 
 /// What the menu is about, in as much detail as the acts need.
@@ -85,7 +87,10 @@ fn use_act_menu(props: &MenuProps) -> Html {
         <div ref={frame} class="menu" role="group" tabindex="-1" aria-label={&props.title}>
             <b class="title">{ &props.title }</b>
             <ul>{ for items }</ul>
-            <button type="button" class="quiet small" onclick={ui.on_click(Msg::MenuClosed)}>
+            <button
+                type="button" class="quiet small"
+                onclick={ui.on_click(SelectionMsg::MenuClosed)}
+            >
                 { ui.t(strings::CLOSE) }
             </button>
         </div>
@@ -96,8 +101,10 @@ fn ring_acts(node: NodeId, member: bool) -> Vec<(StaticText, Msg)> {
     let form = |act: RingAct| Msg::DialogOpened { dialog: Dialog::Place { act, node } };
     let word = if member { ring::leave_word() } else { RingAct::Join.word("") };
     let label = if member { ring::strings::LEAVE } else { ring::strings::JOIN };
-    let mut acts: Vec<(StaticText, Msg)> =
-        word.into_iter().map(|word| (label, Msg::RequestMade { node, word })).collect();
+    let mut acts: Vec<(StaticText, Msg)> = word
+        .into_iter()
+        .map(|word| (label, Msg::Ring(RingMsg::RequestMade { node, word })))
+        .collect();
     if member {
         acts.push((ring::strings::WEIGHT_ACT, form(RingAct::Weight)));
         acts.push((ring::strings::ADD_KEY_ACT, form(RingAct::Put)));
@@ -123,7 +130,7 @@ fn node_acts(node: NodeId, status: Status, slow: bool, cut_off: bool) -> Vec<(St
     let clock = entries.iter().position(|(_, entry)| entry.when == When::NodeClock);
     let mut acts = faults(entries, Target::Node(node));
     if let Some(clock) = clock {
-        acts.insert(clock, (words::LOSE_DISK, Msg::DiskLost { node }));
+        acts.insert(clock, (words::LOSE_DISK, Msg::Fault(FaultMsg::DiskLost { node })));
     }
     acts
 }
@@ -140,7 +147,10 @@ fn message_acts(message: MessageName, in_flight: bool) -> Vec<(StaticText, Msg)>
 
 fn faults(entries: Vec<Offer>, target: Target) -> Vec<(StaticText, Msg)> {
     let act = |(spec, entry): Offer| {
-        (entry.label, Msg::FaultInjected { fault: spec.build_at(target, entry.amount) })
+        (
+            entry.label,
+            Msg::Fault(FaultMsg::FaultInjected { fault: spec.build_at(target, entry.amount) }),
+        )
     };
     entries.into_iter().map(act).collect()
 }

@@ -10,10 +10,10 @@ use splitbrain_presentation::player::{ClusterInfo, Glyph};
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::model::Tool;
-use crate::msg::Msg;
+use crate::faults::FaultMsg;
 use crate::panels::inspector::hue_class;
 use crate::selection::strings as words;
+use crate::selection::{SelectionMsg, Tool};
 use crate::strings;
 
 const TOOLS: [(Tool, StaticText); 13] = [
@@ -46,7 +46,7 @@ pub fn palette(props: &PaletteProps) -> Html {
             <button
                 key={label.en} type="button" class={classes!(on.then_some("on"))}
                 aria-pressed={on.to_string()}
-                onclick={ui.on_click(Msg::ToolPicked { tool: *tool })}
+                onclick={ui.on_click(SelectionMsg::ToolPicked { tool: *tool })}
             >
                 { ui.t(*label) }
             </button>
@@ -57,7 +57,7 @@ pub fn palette(props: &PaletteProps) -> Html {
             <div class="tools" role="toolbar" aria-label={ui.t(strings::TOOLS)}>
                 { for tools }
                 <span class="gap" />
-                <button type="button" onclick={ui.on_click(Msg::AllHealed)}>
+                <button type="button" onclick={ui.on_click(FaultMsg::AllHealed)}>
                     { ui.t(words::HEAL_ALL) }
                 </button>
             </div>

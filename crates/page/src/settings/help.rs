@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::switch::{SwitchProps, switch};
-use crate::msg::Msg;
+use crate::settings::SettingsMsg;
 use crate::settings::strings as words;
 
 #[derive(PartialEq)]
@@ -45,7 +45,7 @@ pub fn help(props: &HelpProps) -> Html {
                         labelled_by: "keys-label".into(),
                         alarming: false,
                         disabled: false,
-                        on_flip: ui.on_click(Msg::KeysSwitched),
+                        on_flip: ui.on_click(SettingsMsg::KeysSwitched),
                     })
                 }
                 <label for="keys-switch" id="keys-label">{ ui.t(words::KEYS_ON) }</label>

@@ -3,11 +3,14 @@
 use yew::prelude::*;
 
 use crate::context::UiContext;
+use crate::edits::EditMsg;
 use crate::model::Dialog;
 use crate::msg::Msg;
 use crate::options::Theme;
 use crate::panels::header::{LangButtonProps, lang_button, theme_word};
+use crate::settings::SettingsMsg;
 use crate::settings::strings as words;
+use crate::sharing::ExportMsg;
 use crate::story;
 use crate::story::state::StoryMsg;
 use crate::strings;
@@ -24,7 +27,7 @@ pub fn more(props: &MoreProps) -> Html {
         html! {
             <button
                 type="button" aria-pressed={(theme == props.theme).to_string()}
-                onclick={ui.on_click(Msg::ThemePicked { theme })}
+                onclick={ui.on_click(SettingsMsg::ThemePicked { theme })}
             >
                 { ui.t(theme_word(theme)) }
             </button>
@@ -35,14 +38,14 @@ pub fn more(props: &MoreProps) -> Html {
             <h3>{ ui.t(words::FILES) }</h3>
             <div class="buttons">
                 if ui.editable {
-                    <button type="button" onclick={ui.on_click(Msg::StageEmptied)}>
+                    <button type="button" onclick={ui.on_click(EditMsg::StageEmptied)}>
                         { ui.t(strings::NEW) }
                     </button>
                 }
                 <button type="button" onclick={ui.on_click(Msg::FileAsked)}>
                     { ui.t(strings::OPEN_FILE) }
                 </button>
-                <button type="button" onclick={ui.on_click(Msg::SaveAsked)}>
+                <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
                     { ui.t(strings::SAVE_FILE) }
                 </button>
             </div>
@@ -64,7 +67,7 @@ pub fn more(props: &MoreProps) -> Html {
                 { lang_button(&LangButtonProps { ui: ui.clone() }) }
                 <button
                     type="button"
-                    onclick={ui.on_click(Msg::Story(StoryMsg::PresentationSwitched))}
+                    onclick={ui.on_click(StoryMsg::PresentationSwitched)}
                 >
                     { ui.t(story::strings::PRESENT) }
                 </button>

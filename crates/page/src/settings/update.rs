@@ -2,27 +2,28 @@
 
 use splitbrain_base::lang::Lang;
 
-use crate::model::{Layout, Model};
-use crate::msg::{Cmd, Msg};
+use crate::model::Model;
+use crate::msg::Cmd;
 use crate::options::Theme;
+use crate::settings::{Layout, SettingsMsg};
 
-pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+pub fn update(model: &mut Model, msg: SettingsMsg) -> Vec<Cmd> {
     match msg {
-        Msg::LangPicked => {
-            model.lang = if model.lang == Lang::En { Lang::Zh } else { Lang::En };
-            let value = if model.lang == Lang::En { "en" } else { "zh" };
+        SettingsMsg::LangPicked => {
+            model.settings.lang = if model.settings.lang == Lang::En { Lang::Zh } else { Lang::En };
+            let value = if model.settings.lang == Lang::En { "en" } else { "zh" };
             vec![Cmd::ApplyTheme, Cmd::Remember { key: "lang", value: value.to_string() }]
         }
-        Msg::LangSet { lang } => {
-            model.lang = lang;
+        SettingsMsg::LangSet { lang } => {
+            model.settings.lang = lang;
             vec![Cmd::ApplyTheme]
         }
-        Msg::ThemeSet { theme } => {
-            model.theme = theme;
+        SettingsMsg::ThemeSet { theme } => {
+            model.settings.theme = theme;
             vec![Cmd::ApplyTheme]
         }
-        Msg::ThemePicked { theme } => {
-            model.theme = theme;
+        SettingsMsg::ThemePicked { theme } => {
+            model.settings.theme = theme;
             let value = match theme {
                 Theme::Auto => "auto",
                 Theme::Light => "light",
@@ -31,24 +32,23 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
             };
             vec![Cmd::ApplyTheme, Cmd::Remember { key: "theme", value: value.to_string() }]
         }
-        Msg::KeysSwitched => {
-            model.keys_on = !model.keys_on;
-            let value = if model.keys_on { "on" } else { "off" };
+        SettingsMsg::KeysSwitched => {
+            model.settings.keys_on = !model.settings.keys_on;
+            let value = if model.settings.keys_on { "on" } else { "off" };
             vec![Cmd::Remember { key: "keys", value: value.to_string() }]
         }
-        Msg::Resized { width } => {
-            model.layout = Layout::of_width(width);
-            model.width = width;
+        SettingsMsg::Resized { width } => {
+            model.settings.layout = Layout::of_width(width);
+            model.settings.width = width;
             Vec::new()
         }
-        Msg::SchemeChanged { dark } => {
-            model.system.dark = dark;
+        SettingsMsg::SchemeChanged { dark } => {
+            model.settings.system.dark = dark;
             vec![Cmd::ApplyTheme]
         }
-        Msg::MotionChanged { reduced } => {
-            model.system.reduced_motion = reduced;
+        SettingsMsg::MotionChanged { reduced } => {
+            model.settings.system.reduced_motion = reduced;
             Vec::new()
         }
-        _ => Vec::new(),
     }
 }

@@ -11,9 +11,10 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::imported_trace;
-use crate::msg::{Copied, Msg};
+use crate::msg::Msg;
 use crate::sharing::embeds::{Copyable, EmbedsProps, copyable, embeds, qr};
 use crate::sharing::strings as words;
+use crate::sharing::{Copied, ExportMsg};
 use crate::strings::{self, sentences};
 
 /// The length from which mail programs break links and chats split messages.
@@ -107,14 +108,14 @@ fn use_share(props: &ShareProps) -> Html {
                 },
             } }
             <div class="buttons">
-                <button type="button" onclick={ui.on_click(Msg::SaveAsked)}>
+                <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
                     { ui.t(save_label(props)) }
                 </button>
             </div>
             <fieldset class="buttons">
                 <legend>{ ui.t(words::EXPORT) }</legend>
                 { for exports(props.imported).map(|(format, label)| html! {
-                    <button type="button" onclick={ui.on_click(Msg::ExportAsked { format })}>
+                    <button type="button" onclick={ui.on_click(ExportMsg::ExportAsked { format })}>
                         { ui.t(label) }
                     </button>
                 }) }
@@ -129,7 +130,7 @@ fn use_share(props: &ShareProps) -> Html {
 fn copy_diagram(ui: &UiContext, copied: Option<Copied>) -> Html {
     let is_copied = copied == Some(Copied::Diagram);
     html! {
-        <button type="button" onclick={ui.on_click(Msg::DiagramCopied)}>
+        <button type="button" onclick={ui.on_click(ExportMsg::DiagramCopied)}>
             { ui.t(if is_copied { words::COPIED } else { words::COPY_MERMAID }) }
         </button>
     }
@@ -145,7 +146,7 @@ fn pictures(ui: &UiContext, has_ring: bool) -> Html {
     let shown = PICTURES.iter().filter(|(of, _)| *of != FigureKind::Ring || has_ring);
     let rows = shown.map(|(of, label)| {
         let button = |png: bool, word: &'static str| {
-            let msg = Msg::PictureAsked { of: *of, png };
+            let msg = Msg::Export(ExportMsg::PictureAsked { of: *of, png });
             html! {
                 <button
                     type="button" onclick={ui.on_click(msg)}

@@ -9,7 +9,8 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::context::UiContext;
-use crate::msg::{Copied, Msg};
+use crate::msg::Msg;
+use crate::sharing::Copied;
 use crate::sharing::embed_code::{Figure, GENERATORS, LAYERS, address, code};
 use crate::sharing::strings as words;
 use crate::strings::sentences;

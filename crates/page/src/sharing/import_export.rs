@@ -23,8 +23,9 @@ use crate::imported_history;
 use crate::imported_trace::open::FOREIGN_FILE;
 use crate::imported_trace::{self, Replay};
 use crate::model::Model;
-use crate::msg::{Cmd, Copied, Msg};
+use crate::msg::{Cmd, Msg};
 use crate::notices::problems;
+use crate::sharing::{Copied, ExportMsg};
 use crate::story::writing::update::true_story;
 use crate::update::fetch;
 use crate::update::open::{fail, mode_of, open_fresh};
@@ -109,7 +110,8 @@ fn open_payload(model: &mut Model, payload: &str) -> Result<Vec<Cmd>, NeedsChunk
     Ok(match catalog::decode_link(payload) {
         Ok(Decoding::Done(decoded)) => {
             let is_named = decoded.scenario.base == Some(payload_of(payload).as_str());
-            let mut known = model.shown_as.iter().filter(|(known, _)| *known == decoded.scenario);
+            let mut known =
+                model.story.shown_as.iter().filter(|(known, _)| *known == decoded.scenario);
             let before = known.next().map(|(_, mode)| *mode);
             let mode = mode_of(model, &decoded.scenario, is_named);
             model.story.mode = before.unwrap_or(mode);
@@ -141,7 +143,7 @@ fn open_file(model: &mut Model, bytes: &[u8]) -> Result<Vec<Cmd>, NeedsChunk> {
 
 /// The address bar follows what was opened, if it was.
 fn show_address(model: &Model, mut cmds: Vec<Cmd>) -> Vec<Cmd> {
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         cmds.push(Cmd::ShowLink);
     }
     cmds
@@ -168,11 +170,20 @@ fn as_told(model: &Model, whole: &ValidScenario) -> ValidScenario {
     catalog::validate(scenario).unwrap_or_else(|_| whole.clone())
 }
 
+pub fn update(model: &mut Model, msg: ExportMsg) -> Vec<Cmd> {
+    match msg {
+        ExportMsg::SaveAsked => save(model),
+        ExportMsg::ExportAsked { format } => export(model, format),
+        ExportMsg::DiagramCopied => copy_diagram(model),
+        ExportMsg::PictureAsked { of, png } => picture(model, of, png),
+    }
+}
+
 fn file_name(scenario: &Scenario, extension: &str) -> String {
     format!("{}.{extension}", scenario.base.unwrap_or(scenario.protocol))
 }
 
-pub fn save(model: &mut Model) -> Vec<Cmd> {
+fn save(model: &mut Model) -> Vec<Cmd> {
     if let Some(opened) = &model.imported_trace {
         return imported_trace::open::save(opened);
     }
@@ -189,21 +200,21 @@ pub fn save(model: &mut Model) -> Vec<Cmd> {
 }
 
 /// Exports the simulated part of the run.
-pub fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
+fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
     if format == Format::Itf
         && let Err(file) = catalog::know_types()
     {
-        return fetch(file, Msg::ExportAsked { format });
+        return fetch(file, Msg::Export(ExportMsg::ExportAsked { format }));
     }
     let Some(run) = model.run() else { return Vec::new() };
     let name = file_name(&run.scenario, format.extension());
     let text = format.write(&**run.player.borrow(), 0..EXPORTED_EVENTS_MAX);
-    model.banner = format.warning(&text);
+    model.notices.banner = format.warning(&text);
     vec![Cmd::Download { name, text }]
 }
 
 /// Copies the part of the run that the space-time diagram shows, for Mermaid.
-pub fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
+fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let player = run.player.borrow();
     let (from, to) = run.in_view.get();
@@ -211,12 +222,12 @@ pub fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
     part.end = part.end.min(part.start.saturating_add(EXPORTED_EVENTS_MAX));
     let text = Format::Mermaid.write(&**player, part);
     drop(player);
-    model.banner = Format::Mermaid.warning(&text);
+    model.notices.banner = Format::Mermaid.warning(&text);
     vec![Cmd::Copy { text, what: Copied::Diagram }]
 }
 
 /// Saves the picture at the playhead, in the page's theme and language.
-pub fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
+fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
     let payload = match current_link(model) {
         Ok(payload) => payload,
         // A trace that no link holds can be drawn all the same.
@@ -224,7 +235,7 @@ pub fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
         Err(why) => return fail(model, why, None, ""),
     };
     let Some(run) = model.run() else { return Vec::new() };
-    let title = run.scenario.story.title.get(model.lang);
+    let title = run.scenario.story.title.get(model.settings.lang);
     let player = run.player.borrow();
     let figure = Figure {
         of,
@@ -232,9 +243,13 @@ pub fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
         at: run.playhead,
         from: Time::ZERO,
         width: WIDTH,
-        lang: model.lang,
-        theme: model.shown_theme(),
-        title: if title.is_empty() { player.cluster().protocol.get(model.lang) } else { title },
+        lang: model.settings.lang,
+        theme: model.settings.shown_theme(),
+        title: if title.is_empty() {
+            player.cluster().protocol.get(model.settings.lang)
+        } else {
+            title
+        },
         payload: &payload,
     };
     let Some(svg) = figure.svg_with(loaded_drawings()) else { return Vec::new() };

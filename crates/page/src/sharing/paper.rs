@@ -15,11 +15,11 @@ use crate::strings::sentences;
 /// What is printed, as HTML; `None` where the page shows no run.
 pub fn paper(model: &Model) -> Option<String> {
     let run = model.run().filter(|_| model.place == Place::Run)?;
-    let summary = model.story.summary(&run.scenario.story.summary).get(model.lang);
+    let summary = model.story.summary(&run.scenario.story.summary).get(model.settings.lang);
     let title = escaped(&panels::title(model, run));
     let mut html = format!("<h1>{title}</h1><p>{}</p>", escaped(summary));
     for side in &model.runs {
-        let heading = sides::title_of(side, model, model.lang);
+        let heading = sides::title_of(side, model, model.settings.lang);
         if model.runs.len() > 1 {
             html += &format!("<h2>{}</h2>", escaped(&heading));
         }
@@ -33,7 +33,7 @@ pub fn paper(model: &Model) -> Option<String> {
 fn pictures(model: &Model, run: &Run) -> String {
     let player = run.player.borrow();
     let last = player.event_count().checked_sub(1);
-    let last = last.and_then(|last| player.event(last, model.lang));
+    let last = last.and_then(|last| player.event(last, model.settings.lang));
     let end = last.map_or(Time::ZERO, |event| event.time).min(model.end_of(run));
     let figure = |of: FigureKind, at: Moment| {
         let figure = Figure {
@@ -42,7 +42,7 @@ fn pictures(model: &Model, run: &Run) -> String {
             at,
             from: Time::ZERO,
             width: WIDTH,
-            lang: model.lang,
+            lang: model.settings.lang,
             theme: "light",
             title: "",
             payload: "",
@@ -73,7 +73,7 @@ fn notes(model: &Model) -> String {
     let notes = model.story.notes().iter().enumerate().map(|(index, note)| {
         let class = if model.story.note == Some(index) { " class=\"here\"" } else { "" };
         let time = sentences::ms_whole(note.moment.time);
-        let text = escaped(note.text.get(model.lang));
+        let text = escaped(note.text.get(model.settings.lang));
         format!("<tr{class}><th>{time}</th><td>{text}</td></tr>")
     });
     format!("<table>{}</table>", notes.collect::<String>())

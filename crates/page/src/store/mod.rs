@@ -13,11 +13,13 @@ use splitbrain_draw::surface::SurfaceHandle;
 use yew::{Callback, Html};
 
 use crate::context::Link;
+use crate::edits::EditMsg;
 use crate::lazy::{self, EDITING, VIEWING};
 use crate::model::{Model, SharedPlayer};
 use crate::msg::{Cmd, Msg};
+use crate::notices::NoticeMsg;
 use crate::platform::PlatformHandle;
-use crate::playback;
+use crate::playback::{self, PlaybackMsg};
 use crate::store::tasks::{TASKS, Tasks};
 use crate::update::{fetch, update};
 
@@ -131,7 +133,7 @@ impl Store {
         let has_script = self.model().has_script();
         match TASKS.get().filter(|_| has_script) {
             Some(tasks) => (tasks.script_frame)(self, now_ms),
-            None => self.dispatch(Msg::FrameArrived { now_ms }),
+            None => self.dispatch(Msg::Playback(PlaybackMsg::FrameArrived { now_ms })),
         }
     }
 
@@ -169,7 +171,7 @@ impl Store {
             (_, Cmd::Simulate) => self.simulate(),
             (Some(platform), Cmd::DrawSeed) => {
                 if let Some(seed) = platform.fresh_seed() {
-                    self.dispatch(Msg::SeedChanged { seed });
+                    self.dispatch(Msg::Edit(EditMsg::SeedChanged { seed }));
                 }
             }
             (_, Cmd::Fetch { file, then }) => self.fetch(file, Some(then)),
@@ -244,7 +246,7 @@ impl Store {
                 store.coming.borrow_mut().retain(|coming| *coming != file);
             }
             match then {
-                _ if !whole => store.dispatch(Msg::FetchFailed { then }),
+                _ if !whole => store.dispatch(Msg::Notice(NoticeMsg::FetchFailed { then })),
                 Some(then) => store.dispatch(*then),
                 None => match TASKS.get() {
                     Some(tasks) => (tasks.follow_chunk)(&store),

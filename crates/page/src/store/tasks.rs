@@ -11,6 +11,7 @@ use yew::Html;
 
 use crate::lazy::VIEWING_FILE;
 use crate::msg::{Cmd, Msg};
+use crate::playback::PlaybackMsg;
 use crate::store::Store;
 use crate::store::draw_queue::{self, DrawQueue};
 use crate::story::narrator;
@@ -108,7 +109,7 @@ fn script_frame(store: &Store, now_ms: f64) {
     }
     postpone(store, move |store| {
         if store.tasks.is_idle() {
-            dispatch(store, Msg::FrameArrived { now_ms });
+            dispatch(store, Msg::Playback(PlaybackMsg::FrameArrived { now_ms }));
         } else {
             draw_queue::resume(store);
         }

@@ -12,10 +12,12 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::controls::switch::{SwitchProps, switch};
+use crate::edits::EditMsg;
 use crate::edits::rules::value_words;
-use crate::model::{Layout, Tab};
 use crate::msg::Msg;
 use crate::panels::properties::verdict_sign;
+use crate::panels::{PanelMsg, Tab};
+use crate::settings::Layout;
 use crate::story::note_list::note_list;
 use crate::story::state::{Mode, StoryMsg, WritingMsg};
 use crate::story::strings as words;
@@ -29,7 +31,7 @@ const NODES_MAX: usize = 4;
 pub fn about(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     if model.story.mode == Mode::Write {
-        let is_phone = model.layout == Layout::Narrow;
+        let is_phone = model.settings.layout == Layout::Narrow;
         return html! {
             <>
                 { writing::forms::notes(context) }
@@ -60,13 +62,13 @@ pub fn about(context: &RenderContext) -> Html {
             }
             <div class="doors-small">
                 if ui.editable && is_broken && can_compare(context) {
-                    <button type="button" onclick={ui.on_click(Msg::RulesCompared)}>
+                    <button type="button" onclick={ui.on_click(EditMsg::RulesCompared)}>
                         { ui.t(words::COMPARE_RULE) }<span>{ "›" }</span>
                     </button>
                 }
                 if ui.editable {
                     <button
-                        type="button" onclick={ui.on_click(Msg::Writing(WritingMsg::NoteBegun))}
+                        type="button" onclick={ui.on_click(WritingMsg::NoteBegun)}
                     >
                         { ui.t(words::WRITE_NOTE) }<kbd>{ "N" }</kbd>
                     </button>
@@ -106,7 +108,7 @@ fn own_run(context: &RenderContext) -> Html {
                 <p class="put-aside">
                     { ui.t(words::PUT_ASIDE) }{ " " }
                     <button
-                        type="button" class="link" onclick={ui.on_click(Msg::OriginalRestored)}
+                        type="button" class="link" onclick={ui.on_click(EditMsg::OriginalRestored)}
                     >
                         { ui.t(words::BACK_TO_THEIRS) }
                     </button>
@@ -216,8 +218,9 @@ fn law(ui: &UiContext, param: &ParamText, value: &str) -> Html {
     let is_kept = value == spec.default;
     let off = param.values.iter().map(|(value, _)| *value).find(|value| *value != spec.default);
     let flipped = if is_kept { off } else { Some(spec.default) };
-    let on_flip = flipped
-        .map(|value| ui.on_click(Msg::ParamChanged { key: spec.key, value: value.to_string() }));
+    let on_flip = flipped.map(|value| {
+        ui.on_click(EditMsg::ParamChanged { key: spec.key, value: value.to_string() })
+    });
     // The full name of a quorum has its usual size, which is true only while the rule is kept.
     let full_name = rule_name(param);
     let name = if is_kept { full_name.get(ui.lang) } else { param.title.get(ui.lang) };
@@ -259,7 +262,7 @@ fn experiment(context: &RenderContext, lesson: &Lesson) -> Html {
         <div class="experiment" key="experiment">
             <p>{ question }</p>
             if let Some(experiment) = lesson.experiment.filter(|_| ui.editable) {
-                <button type="button" onclick={ui.on_click(Msg::ExperimentMade)}>
+                <button type="button" onclick={ui.on_click(EditMsg::ExperimentMade)}>
                     { ui.t(experiment.button) }
                 </button>
             }
@@ -293,7 +296,7 @@ fn promise(context: &RenderContext, lesson: &Lesson) -> Html {
 fn door(ui: &UiContext, label: splitbrain_base::lang::StaticText, tab: Tab, count: usize) -> Html {
     let send = ui.send.clone();
     let open = Callback::from(move |_| {
-        send.emit(Msg::TabPicked { sheet: tab });
+        send.emit(Msg::Panel(PanelMsg::TabPicked { sheet: tab }));
         send.emit(Msg::Story(StoryMsg::ModePicked { mode: Mode::Workbench }));
     });
     html! {

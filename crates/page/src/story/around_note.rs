@@ -4,6 +4,7 @@ use splitbrain_sim::protocol::PropertyKind;
 use yew::prelude::*;
 
 use crate::context::RenderContext;
+use crate::edits::EditMsg;
 use crate::gallery;
 use crate::gallery::index::minutes;
 use crate::model::Dialog;
@@ -70,7 +71,7 @@ pub fn ended(context: &RenderContext) -> Html {
             if let Some(experiment) = experiment {
                 <b>{ question }</b>
                 <button
-                    type="button" class="dare-it" onclick={ui.on_click(Msg::ExperimentMade)}
+                    type="button" class="dare-it" onclick={ui.on_click(EditMsg::ExperimentMade)}
                 >
                     { ui.t(experiment.button) }
                 </button>
@@ -92,7 +93,7 @@ pub fn ended(context: &RenderContext) -> Html {
             }
             <button
                 type="button" class="quiet"
-                onclick={ui.on_click(Msg::Story(StoryMsg::StartedAgain))}
+                onclick={ui.on_click(StoryMsg::StartedAgain)}
             >
                 { ui.t(words::AGAIN) }
             </button>

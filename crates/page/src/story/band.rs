@@ -8,8 +8,9 @@ use yew::prelude::*;
 
 use crate::context::RenderContext;
 use crate::controls::icon::{Icon, picture};
-use crate::model::Layout;
 use crate::msg::Msg;
+use crate::playback::PlaybackMsg;
+use crate::settings::Layout;
 use crate::story::state::StoryMsg;
 use crate::story::strings as words;
 use crate::strings;
@@ -109,7 +110,7 @@ fn way(context: &RenderContext) -> Html {
         return Html::default();
     }
     // Nothing waits for the reader while messages fly.
-    let moves = model.playing && model.story.reading.is_none();
+    let moves = model.playback.playing && model.story.reading.is_none();
     let place = model
         .story
         .note
@@ -118,7 +119,7 @@ fn way(context: &RenderContext) -> Html {
         html! {
             <button
                 type="button" class="quiet tiny" aria-label={ui.t(label)}
-                onclick={ui.on_click(Msg::NoteStepped { notes })}
+                onclick={ui.on_click(PlaybackMsg::NoteStepped { notes })}
             >
                 { picture(icon) }
             </button>
@@ -133,9 +134,9 @@ fn way(context: &RenderContext) -> Html {
             </span>
             if model.story.is_story() && !model.is_story_over() {
                 <button
-                    type="button" class="next" onclick={ui.on_click(Msg::Story(StoryMsg::WentOn))}
+                    type="button" class="next" onclick={ui.on_click(StoryMsg::WentOn)}
                 >
-                    if model.layout == Layout::Narrow {
+                    if model.settings.layout == Layout::Narrow {
                         { ui.t(if moves { strings::PAUSE } else { words::GO_ON }) }{ " ›" }
                     } else {
                         <kbd>{ ui.t(words::SPACE) }</kbd>

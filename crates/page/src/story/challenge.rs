@@ -10,7 +10,6 @@ use crate::context::RenderContext;
 use crate::explorer::{self, Draft, ExplorerMsg};
 use crate::gallery::index::next_challenge;
 use crate::gallery::strings::NEXT;
-use crate::msg::Msg;
 
 pub fn challenge(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
@@ -30,7 +29,8 @@ pub fn challenge(context: &RenderContext) -> Html {
         ChallengeStatus::Met => ("met", explorer::strings::MET),
     };
     let done = broken.filter(|_| status == ChallengeStatus::Met);
-    let next = done.filter(|_| !is_answer).and_then(|_| next_challenge(entry.id, &model.seen));
+    let next =
+        done.filter(|_| !is_answer).and_then(|_| next_challenge(entry.id, &model.gallery.seen));
     let name = property.map(|index| ui.t(run.cluster.properties[index].text));
     html! {
         <section class={classes!("challenge", class)} aria-labelledby="challenge-title">
@@ -53,9 +53,9 @@ pub fn challenge(context: &RenderContext) -> Html {
             if ui.editable {
                 <button
                     type="button" class="small"
-                    onclick={ui.on_click(Msg::Explorer(ExplorerMsg::Started {
+                    onclick={ui.on_click(ExplorerMsg::Started {
                         draft: answer(challenge, property),
-                    }))}
+                    })}
                 >
                     { ui.t(explorer::strings::ANSWER) }
                 </button>

@@ -20,8 +20,7 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::gallery::index::{Kind, Story, topics};
 use crate::model::{Model, Place, Run};
-use crate::msg::Cmd;
-use crate::page_cmd::PageCmd;
+use crate::msg::{Cmd, PageCmd};
 use crate::story::state::{GalleryFacts, LitKey, StoryState, ViolationStage};
 use crate::story::strings as words;
 use crate::story::telling::{Subject, Telling};
@@ -71,7 +70,7 @@ pub fn sync(
     }
     update::follow_violation(model, at);
     let StoryState { mode, told, note, violation, pointed, .. } = model.story;
-    let key = LitKey { mode, told, note, violation, pointed, lang: model.lang };
+    let key = LitKey { mode, told, note, violation, pointed, lang: model.settings.lang };
     let is_new = model.story.lit_for != Some(key);
     if is_new {
         let (nodes, messages) = lit(model);
@@ -92,8 +91,8 @@ pub fn remember_mode(model: &mut Model) -> Vec<Cmd> {
     let Some(whole) = whole.filter(|_| model.place == Place::Run) else { return Vec::new() };
     let is_named = entry_of(&whole).is_some_and(|entry| (entry.make)() == **whole.shared());
     let is_story = model.story.is_story() && !is_named;
-    model.shown_as.retain(|(known, _)| *known != whole);
-    model.shown_as.push((whole, model.story.mode));
+    model.story.shown_as.retain(|(known, _)| *known != whole);
+    model.story.shown_as.push((whole, model.story.mode));
     vec![Cmd::Page(PageCmd::ShowMode { is_story })]
 }
 
@@ -107,7 +106,7 @@ fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
     // Kinds of messages have English names, so the English text names them in both languages.
     let text = text_in_band(story);
     let mut cast = Cast::of(&text.en, &run.cluster);
-    cast.nodes = named_nodes(text.get(model.lang), &run.cluster);
+    cast.nodes = named_nodes(text.get(model.settings.lang), &run.cluster);
     match story.pointed {
         Some(Named::Node(node)) => return (vec![node], Vec::new()),
         Some(Named::Message(kind)) => cast.kinds = vec![NamedKind { kind, is_by_name: true }],

@@ -7,8 +7,7 @@ use crate::app::{full_page, panels, pictures};
 use crate::comparison::sides;
 use crate::context::RenderContext;
 use crate::editor;
-use crate::model::Tab;
-use crate::msg::Msg;
+use crate::panels::{PanelMsg, Tab};
 use crate::story::band::band;
 use crate::story::state::{Mode, StoryMsg};
 use crate::story::strings as words;
@@ -66,13 +65,13 @@ pub fn presented(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                 // A click beside the note goes on, as the keys do.
                 <button
                     type="button" class="quiet advance" aria-label={ui.t(words::GO_ON)}
-                    onclick={ui.on_click(Msg::Story(StoryMsg::WentOn))}
+                    onclick={ui.on_click(StoryMsg::WentOn)}
                 />
                 { band(context) }
                 <div class="far" aria-hidden="true">{ for parts }</div>
                 <button
                     type="button" class="quiet leave"
-                    onclick={ui.on_click(Msg::Story(StoryMsg::PresentationSwitched))}
+                    onclick={ui.on_click(StoryMsg::PresentationSwitched)}
                 >
                     { ui.t(words::END_PRESENTATION) }
                 </button>
@@ -92,7 +91,7 @@ fn tools_button(context: &RenderContext) -> Html {
     html! {
         <button
             type="button" class="small corner" aria-expanded={model.story.shows_tools.to_string()}
-            onclick={ui.on_click(Msg::Story(StoryMsg::ToolsShown { shown }))}
+            onclick={ui.on_click(StoryMsg::ToolsShown { shown })}
         >
             { ui.t(words::BREAK_SOMETHING) }
         </button>
@@ -114,7 +113,7 @@ fn future_button(context: &RenderContext) -> Html {
             }
             <button
                 type="button" class="small"
-                onclick={ui.on_click(Msg::Story(StoryMsg::FutureShown { shown: !shown }))}
+                onclick={ui.on_click(StoryMsg::FutureShown { shown: !shown })}
             >
                 { ui.t(label) }
             </button>
@@ -133,18 +132,19 @@ const TABS: [(Tab, splitbrain_base::lang::StaticText); 4] = [
 pub fn narrow(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let tabs = TABS.into_iter().map(|(sheet, label)| {
-        let on = sheet == model.tab;
+        let on = sheet == model.panels.tab;
         html! {
             <button
                 type="button" role="tab" id={format!("tab-{}", label.en)}
                 aria-selected={on.to_string()} aria-controls="sheet"
-                class={classes!(on.then_some("on"))} onclick={ui.on_click(Msg::TabPicked { sheet })}
+                class={classes!(on.then_some("on"))}
+                onclick={ui.on_click(PanelMsg::TabPicked { sheet })}
             >
                 { ui.t(label) }
             </button>
         }
     });
-    let sheet = match model.tab {
+    let sheet = match model.panels.tab {
         Tab::Events => html! {
             <>
                 { pictures::logs(context) }

@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 use crate::context::UiContext;
 use crate::controls::icon::{Icon, picture};
-use crate::msg::Msg;
+use crate::edits::EditMsg;
+use crate::playback::PlaybackMsg;
 use crate::story::strings as words;
 use crate::strings::{self, sentences};
 
@@ -41,7 +42,7 @@ pub fn story(props: &StoryProps) -> Html {
             <li class={class} key={index}>
                 <button
                     type="button" aria-current={current}
-                    onclick={ui.on_click(Msg::SoughtTo { time: note.moment.time })}
+                    onclick={ui.on_click(PlaybackMsg::SoughtTo { time: note.moment.time })}
                 >
                     { note.text.get(ui.lang) }
                 </button>
@@ -74,7 +75,7 @@ pub fn story(props: &StoryProps) -> Html {
                     <h2>{ ui.t(words::TRY_THIS) }</h2>
                     <p>{ try_this }</p>
                     if let Some(button) = props.experiment {
-                        <button type="button" onclick={ui.on_click(Msg::ExperimentMade)}>
+                        <button type="button" onclick={ui.on_click(EditMsg::ExperimentMade)}>
                             { ui.t(button) }
                         </button>
                     }
@@ -98,14 +99,14 @@ pub fn note_nav(props: &NoteNavProps) -> Html {
         <span class="nav">
             <button
                 type="button" class="quiet tiny" aria-label={ui.t(words::NOTE_BACK)}
-                onclick={ui.on_click(Msg::NoteStepped { notes: -1 })}
+                onclick={ui.on_click(PlaybackMsg::NoteStepped { notes: -1 })}
             >
                 { picture(Icon::Back) }
             </button>
             <span class="place">{ sentences::note_place(props.now, props.count) }</span>
             <button
                 type="button" class="quiet tiny" aria-label={ui.t(words::NOTE_NEXT)}
-                disabled={at_end} onclick={ui.on_click(Msg::NoteStepped { notes: 1 })}
+                disabled={at_end} onclick={ui.on_click(PlaybackMsg::NoteStepped { notes: 1 })}
             >
                 { picture(Icon::On) }
             </button>

@@ -133,6 +133,8 @@ impl Default for GalleryFacts {
 #[derive(Clone, Debug, Default)]
 pub struct StoryState {
     pub mode: Mode,
+    /// How runs were shown, so that the browser's way back shows them the same.
+    pub shown_as: Vec<(ValidScenario, Mode)>,
     pub pace: ReadingPace,
     /// Whether what comes after the playhead is drawn.
     pub shows_future: bool,
@@ -189,6 +191,7 @@ impl StoryState {
         let StoryState { mode, pace, shows_future, is_presented, is_original, .. } = *self;
         *self = StoryState {
             mode,
+            shown_as: std::mem::take(&mut self.shown_as),
             pace,
             shows_future,
             is_presented,

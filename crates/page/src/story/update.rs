@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use crate::gallery::progress;
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
-use crate::playback;
+use crate::playback::{self, PlaybackMsg};
 use crate::story::narrator;
 use crate::story::state::{Mode, Reading, ReadingPace, Restart, StoryMsg, ViolationStage};
 use crate::story::strings as words;
@@ -24,15 +24,21 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     match msg {
         Msg::Story(msg) => return story_message(model, msg),
         _ if !model.story.is_story() || model.run().is_none() => return Err(msg),
-        Msg::FrameArrived { now_ms } if model.playing && model.story.pace != ReadingPace::Even => {
+        Msg::Playback(PlaybackMsg::FrameArrived { now_ms })
+            if model.playback.playing && model.story.pace != ReadingPace::Even =>
+        {
             return Ok(next_frame(model, now_ms));
         }
-        Msg::NoteStepped { notes } if explained_step(model).is_some() => turn_reason(model, notes),
-        Msg::NoteStepped { notes } => step_note(model, notes),
-        Msg::Stepped { events } if explained_step(model).is_some() => step_reason(model, events),
-        Msg::Played => play(model),
-        Msg::PlayToggled if !model.playing => play(model),
-        Msg::WentToEnd => go_to_end(model),
+        Msg::Playback(PlaybackMsg::NoteStepped { notes }) if explained_step(model).is_some() => {
+            turn_reason(model, notes)
+        }
+        Msg::Playback(PlaybackMsg::NoteStepped { notes }) => step_note(model, notes),
+        Msg::Playback(PlaybackMsg::Stepped { events }) if explained_step(model).is_some() => {
+            step_reason(model, events)
+        }
+        Msg::Playback(PlaybackMsg::Played) => play(model),
+        Msg::Playback(PlaybackMsg::PlayToggled) if !model.playback.playing => play(model),
+        Msg::Playback(PlaybackMsg::WentToEnd) => go_to_end(model),
         other => return Err(other),
     }
     Ok(remember(model))
@@ -64,7 +70,7 @@ fn story_message(model: &mut Model, msg: StoryMsg) -> Result<Vec<Cmd>, Msg> {
         StoryMsg::ModePicked { mode } => {
             model.story.mode = mode;
             model.story.reading = None;
-            model.playing = false;
+            model.playback.playing = false;
             return Ok(narrator::remember_mode(model));
         }
         StoryMsg::PacePicked { index } => {
@@ -103,7 +109,7 @@ pub fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
 fn go_to_end(model: &mut Model) {
     let end = model.story.schedule.end;
     playback::update::seek(model, end);
-    model.playing = false;
+    model.playback.playing = false;
     model.story.reading = None;
     model.story.note = model.story.notes().len().checked_sub(1);
 }
@@ -112,15 +118,15 @@ fn go_to_end(model: &mut Model) {
 /// the next note at once.
 fn go_on(model: &mut Model) {
     if model.story.mode != Mode::Story {
-        playback::update::update(model, Msg::PlayToggled);
+        playback::update::update(model, PlaybackMsg::PlayToggled);
     } else if model.story.settling_ms > 0.0 {
         // The press was meant for what stood here before.
     } else if model.story.reading.take().is_some() {
         play(model);
-    } else if model.playing && model.story.is_presented {
+    } else if model.playback.playing && model.story.is_presented {
         step_note(model, 1);
-    } else if model.playing {
-        playback::update::update(model, Msg::Paused);
+    } else if model.playback.playing {
+        playback::update::update(model, PlaybackMsg::Paused);
     } else {
         play(model);
     }
@@ -135,13 +141,13 @@ fn play(model: &mut Model) {
         rewind(model);
     }
     start_frames(model);
-    model.menu = None;
+    model.selection.menu = None;
 }
 
 /// Lets play begin at once, even if it has just stopped by itself.
 fn start_frames(model: &mut Model) {
-    model.playing = true;
-    model.frame_ms = None;
+    model.playback.playing = true;
+    model.playback.frame_ms = None;
     model.story.settling_ms = 0.0;
 }
 
@@ -166,14 +172,14 @@ fn rewind(model: &mut Model) {
 }
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
-    let last_ms = model.frame_ms.replace(now_ms).unwrap_or(now_ms);
+    let last_ms = model.playback.frame_ms.replace(now_ms).unwrap_or(now_ms);
     let passed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX);
     if model.story.told != Some(model.generation) {
         return vec![Cmd::Simulate];
     }
     if model.story.settling_ms > 0.0 {
         model.story.settling_ms -= passed_ms;
-        model.playing = model.story.settling_ms > 0.0;
+        model.playback.playing = model.story.settling_ms > 0.0;
     } else if !is_reading(model, passed_ms) {
         advance(model, passed_ms);
     }
@@ -217,7 +223,7 @@ fn advance(model: &mut Model, passed_ms: f64) {
             move_to(model, end.max(now.time));
             settle(model);
             if model.story.schedule.repeats {
-                model.announcement = words::REPEATS.get(model.lang).to_string();
+                model.notices.announcement = words::REPEATS.get(model.settings.lang).to_string();
             }
         }
         None => move_to(model, reached),
@@ -227,7 +233,7 @@ fn advance(model: &mut Model, passed_ms: f64) {
 fn move_to(model: &mut Model, time: Time) {
     if let Some(moment) = model.run().map(|run| run.moment(time)) {
         model.move_playhead(moment);
-        model.watched_until = model.watched_until.max(time);
+        model.playback.watched_until = model.playback.watched_until.max(time);
     }
 }
 
@@ -250,21 +256,22 @@ fn next_stop(model: &Model, now: Moment) -> Option<(Stop, Moment)> {
 /// Stops at a note for as long as it takes to read.
 fn read(model: &mut Model, index: usize, moment: Moment) {
     model.move_playhead(moment);
-    model.watched_until = model.watched_until.max(moment.time);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
     model.story.note = Some(index);
     model.story.pointed = None;
     let Some(run) = model.run() else { return };
     let Some(note) = model.story.notes().get(index) else { return };
-    let text = note.text.get(model.lang);
+    let text = note.text.get(model.settings.lang);
     let total_ms = 1_000.0 * reading::seconds(text, &run.cluster);
     let count = model.story.notes().len();
-    model.announcement = format!("{}. {text}", reading::position(index, count, model.lang));
+    model.notices.announcement =
+        format!("{}. {text}", reading::position(index, count, model.settings.lang));
     model.story.reading = Some(Reading { passed_ms: 0.0, total_ms });
 }
 
 fn show_violation(model: &mut Model, moment: Moment) {
     model.move_playhead(moment);
-    model.watched_until = model.watched_until.max(moment.time);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
     model.story.violation = ViolationStage::Shown;
     settle(model);
 }
@@ -277,7 +284,7 @@ fn settle(model: &mut Model) {
 /// Shows a step of the explanation, with its picture; `None` goes back to what broke.
 fn show_reason(model: &mut Model, step: Option<usize>) {
     let Some(violation) = model.story.narration.violation.clone() else { return };
-    model.playing = false;
+    model.playback.playing = false;
     model.story.settling_ms = 0.0;
     let reason = step.and_then(|step| violation.steps.get(step).map(|reason| (step, reason)));
     let (stage, moment) = match reason {
@@ -319,7 +326,7 @@ fn step_note(model: &mut Model, notes: i32) {
             Some((Stop::Note(index), moment)) => read(model, index, moment),
             Some((Stop::Violation, moment)) => {
                 show_violation(model, moment);
-                model.playing = false;
+                model.playback.playing = false;
                 model.story.settling_ms = 0.0;
             }
             None => go_to_end(model),
@@ -336,9 +343,9 @@ fn step_note(model: &mut Model, notes: i32) {
 /// Shows a note, even where a broken promise would stand in its place.
 fn show_note(model: &mut Model, index: usize) {
     let Some(moment) = model.story.notes().get(index).map(|note| note.moment) else { return };
-    (model.playing, model.story.settling_ms) = (false, 0.0);
+    (model.playback.playing, model.story.settling_ms) = (false, 0.0);
     model.move_playhead(moment);
-    model.watched_until = model.watched_until.max(moment.time);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
     (model.story.note, model.story.reading) = (Some(index), None);
     model.story.violation = ViolationStage::Passed;
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::context::{RenderContext, UiContext};
 use crate::controls::icon::{Icon, picture};
-use crate::edits::undo;
+use crate::edits::{EditMsg, undo};
 use crate::msg::Msg;
 use crate::story::band::marked;
 use crate::story::state::{StoryMsg, ViolationStage};
@@ -54,13 +54,13 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
             <div class="acts">
                 <button
                     type="button" class="primary"
-                    onclick={ui.on_click(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))}
+                    onclick={ui.on_click(StoryMsg::ReasonShown { step: Some(0) })}
                 >
                     { ui.t(words::WHY) }
                 </button>
                 { mend(context, violation) }
                 <button
-                    type="button" class="quiet" onclick={ui.on_click(Msg::Story(StoryMsg::WentOn))}
+                    type="button" class="quiet" onclick={ui.on_click(StoryMsg::WentOn)}
                 >
                     { ui.t(words::GO_ON) }{ " " }<kbd>{ ui.t(words::SPACE) }</kbd>
                 </button>
@@ -74,7 +74,7 @@ fn note_behind(context: &RenderContext, violation: &ViolationStory) -> Option<Ht
     let (ui, story) = (context.ui, &context.model.story);
     let is_hidden = |note: &Note| note.by_author && note.moment == violation.moment;
     let index = story.notes().iter().rposition(is_hidden)?;
-    let read = ui.on_click(Msg::Story(StoryMsg::NotePicked { index }));
+    let read = ui.on_click(StoryMsg::NotePicked { index });
     Some(html! {
         <button type="button" class="link" onclick={read}>{ ui.t(words::NOTE_BEHIND) }</button>
     })
@@ -109,7 +109,7 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
                 { mend(context, violation) }
                 <button
                     type="button" class="quiet"
-                    onclick={ui.on_click(Msg::Story(StoryMsg::ReasonShown { step: None }))}
+                    onclick={ui.on_click(StoryMsg::ReasonShown { step: None })}
                 >
                     { ui.t(words::BACK_TO_VIOLATION) }
                 </button>
@@ -161,9 +161,9 @@ fn mend(context: &RenderContext, violation: &ViolationStory) -> Html {
     let broken = rules.filter(|spec| run.scenario.params.get(spec) != spec.default);
     let act = match (violation.is_mended_by_rules, broken.count()) {
         _ if !ui.editable => None,
-        (true, 1) => Some((ui.t(words::MEND_RULE).to_string(), Msg::RulesMended)),
-        (true, _) => Some((ui.t(words::MEND_RULES).to_string(), Msg::RulesMended)),
-        (false, _) => undo::undo(context).map(|label| (label, Msg::Undone)),
+        (true, 1) => Some((ui.t(words::MEND_RULE).to_string(), Msg::Edit(EditMsg::RulesMended))),
+        (true, _) => Some((ui.t(words::MEND_RULES).to_string(), Msg::Edit(EditMsg::RulesMended))),
+        (false, _) => undo::undo(context).map(|label| (label, Msg::Edit(EditMsg::Undone))),
     };
     let Some((label, msg)) = act else { return Html::default() };
     html! { <button type="button" onclick={ui.on_click(msg)}>{ label }</button> }

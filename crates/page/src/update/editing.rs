@@ -1,19 +1,23 @@
 //! The messages that the chunk `editing` handles: selecting, editing, exploring, import and export.
 
+use crate::comparison;
 use crate::editor;
 use crate::edits;
 use crate::explorer;
+use crate::faults;
+use crate::gallery::{self, SearchMsg};
 use crate::imported_history;
 use crate::imported_trace;
-use crate::model::{Dialog, Model, Place};
+use crate::lanes;
+use crate::model::{Dialog, Model};
 use crate::msg::{Cmd, Msg};
-use crate::page_cmd::PageCmd;
+use crate::panels;
+use crate::ring;
 use crate::selection;
 use crate::sharing::import_export;
 use crate::story::state::StoryMsg;
 use crate::story::update::switch_presentation;
 use crate::story::writing;
-use crate::update::open;
 
 /// Applies a message that [`crate::update::update`] gave back.
 pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
@@ -22,65 +26,50 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         | Msg::LinkPasted { .. }
         | Msg::FileRead { .. }
         | Msg::FilesRead { .. } => import_export::open(model, msg),
-        Msg::SearchAsked => search(model),
+        Msg::Search(SearchMsg::Asked) => gallery::update::open_search(model),
         Msg::CopyAsked { text, what } => vec![Cmd::Copy { text, what }],
         Msg::FileAsked => vec![Cmd::PickFile],
-        Msg::FullscreenAsked => vec![Cmd::ToggleFullscreen],
         Msg::Story(StoryMsg::PresentationSwitched) => {
             writing::update::after_draft(model, switch_presentation)
         }
-        Msg::SaveAsked => import_export::save(model),
-        Msg::PictureAsked { of, png } => import_export::picture(model, of, png),
-        Msg::ExportAsked { format } => import_export::export(model, format),
-        Msg::DiagramCopied => import_export::copy_diagram(model),
-        Msg::NodeClicked { .. }
-        | Msg::MessageClicked { .. }
-        | Msg::ArrowClicked { .. }
-        | Msg::EventClicked { .. } => {
-            let mut cmds = selection::update::update(model, msg);
-            cmds.push(Cmd::Page(PageCmd::LeaveDrawing));
-            cmds
-        }
+        Msg::Export(msg) => import_export::update(model, msg),
         Msg::DialogOpened { dialog: Dialog::Share } => {
-            writing::update::after_draft(model, |model| selection::update::update(model, msg))
+            writing::update::after_draft(model, |model| open_dialog(model, Dialog::Share))
         }
-        Msg::NodeSelected { .. }
-        | Msg::Deselected
-        | Msg::SidePicked { .. }
-        | Msg::SideSwitched
-        | Msg::MenuClosed
-        | Msg::ViolationShown { .. }
-        | Msg::RuleShown { .. }
-        | Msg::PromisePicked { .. }
-        | Msg::OrderSwitched
-        | Msg::BreakSought
-        | Msg::ToolPicked { .. }
-        | Msg::TabPicked { .. }
-        | Msg::LowerPanePicked { .. }
-        | Msg::Ring(_)
-        | Msg::DialogOpened { .. }
-        | Msg::FaultFormOpened { .. }
-        | Msg::DialogClosed => selection::update::update(model, msg),
+        Msg::DialogOpened { dialog } => open_dialog(model, dialog),
+        Msg::DialogClosed => {
+            (model.dialog, model.copied) = (None, None);
+            Vec::new()
+        }
+        Msg::Selection(msg) => selection::update::update(model, msg),
+        Msg::Panel(msg) => {
+            panels::update::update(model, msg);
+            Vec::new()
+        }
+        Msg::Lane(msg) => {
+            lanes::update::update(model, msg);
+            Vec::new()
+        }
+        Msg::Side(msg) => comparison::update::update(model, msg),
+        Msg::Fault(msg) => faults::update::update(model, msg),
+        Msg::Ring(msg) => ring::update::update(model, msg),
         Msg::ImportedTrace(msg) => imported_trace::open::update(model, msg),
         Msg::ImportedHistory(msg) => imported_history::open::update(model, msg),
         // An imported trace can be searched, and nothing else.
         _ if model.imported_trace.is_some() => Vec::new(),
         Msg::Explorer(msg) => explorer::update::update(model, msg),
-        Msg::Writing(_) if !model.editable() => Vec::new(),
-        Msg::Writing(msg) => writing::update::update(model, msg),
-        Msg::Editor(_) if !model.editable() => Vec::new(),
-        Msg::Editor(msg) => editor::update::update(model, msg),
-        _ => edits::update::update(model, msg),
+        Msg::Edit(msg) => edits::update::update(model, msg),
+        Msg::Writing(msg) if model.editable() => writing::update::update(model, msg),
+        Msg::Editor(msg) if model.editable() => editor::update::update(model, msg),
+        _ => Vec::new(),
     }
 }
 
-/// The search is on the front door and in the gallery.
-fn search(model: &mut Model) -> Vec<Cmd> {
-    model.searches += 1;
-    if matches!(model.place, Place::Start | Place::Gallery) {
-        return Vec::new();
-    }
-    let mut cmds = open::show_gallery(model);
-    cmds.push(Cmd::ShowPayload { payload: open::GALLERY.to_string(), push: true });
-    cmds
+fn open_dialog(model: &mut Model, dialog: Dialog) -> Vec<Cmd> {
+    model.playback.playing = false;
+    model.selection.menu = None;
+    model.copied = None;
+    model.notices.problem = model.notices.problem.take().filter(|_| model.runs.is_empty());
+    model.dialog = Some(dialog);
+    Vec::new()
 }

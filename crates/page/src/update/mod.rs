@@ -1,5 +1,5 @@
-//! How messages change the model: plain functions, tested without a browser and without the page's
-//! views. What is here belongs to the first download; `editing` and what it calls come in a chunk.
+//! Routes each message to the update of its feature. Updates are plain functions, tested without a
+//! browser. Those called here belong to the first download; [`editing`] calls those in a chunk.
 
 pub mod editing;
 pub mod open;
@@ -8,8 +8,10 @@ mod tests;
 
 use splitbrain_base::chunk::File;
 
+use crate::gallery;
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
+use crate::notices;
 use crate::playback;
 use crate::settings;
 
@@ -18,43 +20,14 @@ use crate::settings;
 pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     match msg {
         Msg::LinkArrived { payload } => return open::link(model, payload),
-        Msg::SearchAsked => {
-            model.awaits_search = true;
-            return Err(msg);
-        }
-        Msg::SearchReached => model.awaits_search = false,
-        Msg::SearchTyped { text } => model.query = text,
-        Msg::ProblemClosed => model.problem = None,
-        Msg::BannerClosed => model.banner = None,
-        Msg::FetchFailed { then } => open::fetch_failed(model, then),
-        Msg::FetchedAgain => {
-            if let Some(then) =
-                model.failed_download.take().and_then(|failed_download| failed_download.then)
-            {
+        Msg::Search(msg) => return gallery::update::update(model, msg),
+        Msg::Notice(msg) => {
+            if let Some(then) = notices::update::update(model, msg) {
                 return update(model, *then);
             }
         }
-        Msg::FetchGivenUp => open::give_up_fetching(model),
-        Msg::FrameArrived { .. }
-        | Msg::PlayToggled
-        | Msg::Played
-        | Msg::Paused
-        | Msg::Stepped { .. }
-        | Msg::NoteStepped { .. }
-        | Msg::SoughtTo { .. }
-        | Msg::SoughtToEvent { .. }
-        | Msg::WentHome
-        | Msg::WentToEnd
-        | Msg::SpeedChanged { .. }
-        | Msg::SpeedPicked { .. } => return Ok(playback::update::update(model, msg)),
-        Msg::LangPicked
-        | Msg::LangSet { .. }
-        | Msg::ThemePicked { .. }
-        | Msg::ThemeSet { .. }
-        | Msg::KeysSwitched
-        | Msg::Resized { .. }
-        | Msg::SchemeChanged { .. }
-        | Msg::MotionChanged { .. } => return Ok(settings::update::update(model, msg)),
+        Msg::Playback(msg) => return Ok(playback::update::update(model, msg)),
+        Msg::Settings(msg) => return Ok(settings::update::update(model, msg)),
         Msg::TextCopied { what } => model.copied = Some(what),
         Msg::SeedAsked => return Ok(vec![Cmd::DrawSeed]),
         other => return Err(other),

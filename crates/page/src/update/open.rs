@@ -14,11 +14,14 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
 use crate::editor::OWN;
-use crate::model::{FailedDownload, LowerPane, Model, Place, Problem, Run, Selection, Tool};
+use crate::edits::EditHistory;
+use crate::model::{Model, Place, Run};
 use crate::msg::{Cmd, Msg};
-use crate::notices::problems;
+use crate::notices::{Problem, problems};
 use crate::options::Layer;
-use crate::playback;
+use crate::panels::LowerPane;
+use crate::playback::{self, PlaybackMsg};
+use crate::selection::{Selection, Tool};
 use crate::story::state::Mode;
 use crate::update::fetch;
 
@@ -49,7 +52,7 @@ pub fn link(model: &mut Model, payload: String) -> Result<Vec<Cmd>, Msg> {
     };
     if model.place == Place::Start {
         // The gallery keeps its search, so that one can go back to what was found.
-        model.query.clear();
+        model.gallery.query.clear();
     }
     if let Some(file) = chunk_needed_by(name) {
         return Ok(fetch(file, Msg::LinkArrived { payload }));
@@ -61,7 +64,7 @@ pub fn link(model: &mut Model, payload: String) -> Result<Vec<Cmd>, Msg> {
     let cmds = show_fresh(model, &scenario, vec![side], None);
     if place == Place::Start {
         // A click on a node crashes it.
-        (model.place, model.tool) = (place, Tool::Crash);
+        (model.place, model.selection.tool) = (place, Tool::Crash);
     }
     Ok(cmds)
 }
@@ -74,23 +77,8 @@ pub fn mode_of(model: &Model, scenario: &Scenario, is_named: bool) -> Mode {
 }
 
 pub fn show_gallery(model: &mut Model) -> Vec<Cmd> {
-    (model.place, model.playing, model.problem) = (Place::Gallery, false, None);
+    (model.place, model.playback.playing, model.notices.problem) = (Place::Gallery, false, None);
     vec![Cmd::ApplyTheme]
-}
-
-/// A chunk could not be loaded. What a person asked for is not forgotten over what was merely
-/// fetched ahead.
-pub fn fetch_failed(model: &mut Model, then: Option<Box<Msg>>) {
-    let earlier = model.failed_download.take().and_then(|failed_download| failed_download.then);
-    model.failed_download = Some(FailedDownload { then: then.or(earlier) });
-    model.awaits_search = false;
-}
-
-pub fn give_up_fetching(model: &mut Model) {
-    model.failed_download = None;
-    model.dialog = None;
-    model.menu = None;
-    model.problem = None;
 }
 
 /// The chunk to load before the scenario `name` can be opened; `None` if it is loaded or `name` is
@@ -110,10 +98,10 @@ pub fn fail(
     arrived: Option<(usize, usize)>,
     payload: &str,
 ) -> Vec<Cmd> {
-    model.playing = false;
+    model.playback.playing = false;
     let title = problems::not_opened();
     let payload = payload.to_string();
-    model.problem = Some(Problem { is_edit: false, title, text, arrived, payload });
+    model.notices.problem = Some(Problem { is_edit: false, title, text, arrived, payload });
     Vec::new()
 }
 
@@ -142,22 +130,19 @@ fn show_fresh(
 /// Resets selection, history and playhead for a newly opened run.
 pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     model.place = Place::Run;
-    model.searches = 0;
-    model.problem = None;
-    model.banner = None;
-    model.undo.clear();
-    model.redo.clear();
-    model.branches.clear();
-    model.branches_made = 0;
-    model.selection = Selection::Nothing;
-    model.tool = Tool::Select;
-    model.playing = false;
+    model.gallery.searches = 0;
+    model.notices.problem = None;
+    model.notices.banner = None;
+    model.edits = EditHistory::default();
+    model.selection.current = Selection::Nothing;
+    model.selection.tool = Tool::Select;
+    model.playback.playing = false;
     model.ring.viewer = None;
     model.ring.key = None;
     if model.has_ring() {
-        model.lower_pane = LowerPane::Comparison;
-    } else if model.lower_pane == LowerPane::Comparison {
-        model.lower_pane = LowerPane::Diagram;
+        model.panels.lower_pane = LowerPane::Comparison;
+    } else if model.panels.lower_pane == LowerPane::Comparison {
+        model.panels.lower_pane = LowerPane::Diagram;
     }
     model.side = 0;
     let opened = model.run().and_then(|run| run.whole.clone());
@@ -167,11 +152,11 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
     }
     model.story.reset(opened);
     model.provenance = made;
-    model.watched_until = Time::ZERO;
+    model.playback.watched_until = Time::ZERO;
     playback::update::check_provenance(model);
     playback::update::go_to_start(model);
     if std::mem::take(&mut model.options.autoplay) {
-        playback::update::update(model, Msg::Played);
+        playback::update::update(model, PlaybackMsg::Played);
     }
     vec![Cmd::ApplyTheme, Cmd::ScrollToTop]
 }
@@ -187,14 +172,14 @@ pub fn show_sides(model: &mut Model, scenario: &ValidScenario, sides: Vec<Played
 /// Replaces the present runs.
 pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.generation += 1;
-    model.menu = None;
-    model.violation_shown = None;
-    model.rule_shown = None;
+    model.selection.menu = None;
+    model.panels.violation_shown = None;
+    model.panels.rule_shown = None;
     model.dialog = None;
-    model.frame_ms = None;
+    model.playback.frame_ms = None;
     model.provenance = None;
     model.explorer.forget_results();
-    model.seek_target = Some(time);
+    model.playback.seek_target = Some(time);
     model.runs = runs;
     if model.has_script() {
         // It is told only later, and may not have the nodes and properties of the last notes.

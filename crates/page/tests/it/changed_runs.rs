@@ -2,10 +2,12 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_page::model::{Dialog, Model, System};
+use splitbrain_page::edits::EditMsg;
+use splitbrain_page::model::{Dialog, Model};
 use splitbrain_page::msg::Msg;
 use splitbrain_page::options::{Options, Theme};
-use splitbrain_page::playback;
+use splitbrain_page::playback::{self, PlaybackMsg};
+use splitbrain_page::settings::System;
 use splitbrain_page::sharing::import_export;
 use splitbrain_page::sharing::paper::paper;
 use splitbrain_page::story;
@@ -72,7 +74,7 @@ fn the_closing_note_comes_when_it_is_true() {
     let entries = catalog::entries().filter(|entry| entry.lesson.experiment.is_some());
     let early = entries.filter(|entry| {
         let mut model = opened(entry.id);
-        send(&mut model, Msg::ExperimentMade);
+        send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
         let is_closed = model.story.narration.violation.is_none() || !entry.answer.en.is_empty();
         model.story.is_changed() && is_closed && ends_early(&model)
     });
@@ -82,7 +84,7 @@ fn the_closing_note_comes_when_it_is_true() {
 #[test]
 fn the_closing_note_of_a_comparison_waits_for_every_side() {
     let mut model = opened("backup.partition");
-    send(&mut model, Msg::ExperimentMade);
+    send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
     let closed = model.story.notes().last().expect("a note").moment.time;
     for side in &model.runs {
         let player = side.player.borrow();
@@ -124,7 +126,8 @@ fn the_authors_summary_is_printed_only_with_the_authors_run() {
 fn going_on_steps_through_the_explanation_and_back_to_what_broke() {
     let mut model = opened("paxos.crash?adopt=ignore");
     let steps = model.story.narration.violation.as_ref().expect("a violation").steps.len();
-    for msg in [Msg::Story(StoryMsg::WentOn), Msg::NoteStepped { notes: 1 }] {
+    for msg in [Msg::Story(StoryMsg::WentOn), Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })]
+    {
         send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
         for step in 0..steps {
             assert_eq!(model.story.violation, ViolationStage::Explained(step));
@@ -152,11 +155,11 @@ fn the_note_that_is_being_typed_is_shared_and_presented() {
 #[test]
 fn the_list_of_notes_hides_what_comes_and_has_the_violation() {
     let mut model = opened(STALLED_LOCK);
-    send(&mut model, Msg::NoteStepped { notes: 1 });
+    send(&mut model, Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 }));
     assert_eq!(lines(&model.story).len(), 1);
     send(&mut model, Msg::Story(StoryMsg::ReasonShown { step: None }));
     assert_eq!(lines(&model.story).last().map(|line| line.note), Some(None));
-    send(&mut model, Msg::WentHome);
+    send(&mut model, Msg::Playback(PlaybackMsg::WentHome));
     send(&mut model, Msg::Story(StoryMsg::FutureShown { shown: true }));
     assert_eq!(lines(&model.story).len(), model.story.notes().len() + 1);
 }

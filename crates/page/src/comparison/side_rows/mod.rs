@@ -21,12 +21,15 @@ use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
+use crate::comparison::SideMsg;
 use crate::comparison::sides::title_of;
 use crate::comparison::strings as words;
 use crate::context::{RenderContext, UiContext};
 use crate::controls::icon::{Icon, picture};
-use crate::model::{LowerPane, Selection, Tool};
 use crate::msg::Msg;
+use crate::panels::{LowerPane, PanelMsg};
+use crate::playback::PlaybackMsg;
+use crate::selection::{Selection, Tool};
 use crate::strings::sentences;
 
 /// The size of a row's drawing until it is measured.
@@ -35,7 +38,7 @@ const SIZE: (f64, f64) = (420.0, 138.0);
 /// Whether the sides are shown as rows: always if they are too many for pictures.
 pub fn are_shown(contexts: &[RenderContext]) -> bool {
     let Some(RenderContext { model, .. }) = contexts.first() else { return false };
-    let are_wanted = contexts.len() > SIDES_MAX || model.lower_pane == LowerPane::Comparison;
+    let are_wanted = contexts.len() > SIDES_MAX || model.panels.lower_pane == LowerPane::Comparison;
     let has_row = |context: &RenderContext| context.derived.lanes.row.is_some();
     are_wanted && contexts.len() > 1 && contexts.iter().all(has_row)
 }
@@ -56,8 +59,8 @@ pub fn rows(contexts: &[RenderContext]) -> Html {
         now: run.playhead.time,
         hides_future: model.story.hides_future(),
         faults: faults.collect(),
-        selected: model.selection.node(),
-        has_tool: ui.editable && model.tool != Tool::Select,
+        selected: model.selection.current.node(),
+        has_tool: ui.editable && model.selection.tool != Tool::Select,
     };
     memo_with_hooks("side-rows".into(), |props, ctx| use_rows(props).run(ctx), props)
 }
@@ -71,7 +74,8 @@ pub fn switch(context: &RenderContext) -> Html {
     let pane = LowerPane::Comparison;
     html! {
         <button
-            type="button" class="quiet level" onclick={ui.on_click(Msg::LowerPanePicked { pane })}
+            type="button" class="quiet level"
+            onclick={ui.on_click(PanelMsg::LowerPanePicked { pane })}
         >
             { ui.t(words::ROWS) }
         </button>
@@ -127,7 +131,7 @@ fn side(context: &RenderContext) -> Option<Side> {
         judged: derived.lanes.judged.clone()?,
         row: derived.lanes.row.clone()?,
         at: run.playhead,
-        selected_event: match model.selection {
+        selected_event: match model.selection.current {
             Selection::Event(event) if context.has_focus() => Some(event),
             _ => None,
         },
@@ -166,7 +170,7 @@ fn head(props: &RowsProps, axes: &Axes, axis: NodeRef) -> Html {
     let clicked = axes.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
         let at = Point::new(surface.local(&there, &event).x, 0.0);
-        send.emit(Msg::SoughtTo { time: clicked.time_at(at) });
+        send.emit(Msg::Playback(PlaybackMsg::SoughtTo { time: clicked.time_at(at) }));
     });
     let pane = LowerPane::Diagram;
     html! {
@@ -184,7 +188,7 @@ fn head(props: &RowsProps, axes: &Axes, axis: NodeRef) -> Html {
                 } else {
                     <button
                         type="button" class="quiet small" title={ui.t(words::PICTURES_WHY)}
-                        onclick={ui.on_click(Msg::LowerPanePicked { pane })}
+                        onclick={ui.on_click(PanelMsg::LowerPanePicked { pane })}
                     >
                         { ui.t(words::PICTURES) }
                     </button>
@@ -202,7 +206,7 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
         Some(manner) => (ui.t(manner.name), ui.t(manner.order)),
         None => side.title.split_once(" · ").unwrap_or((&side.title, "")),
     };
-    let alone = ui.send.reform(move |()| Msg::SideKept { side: index });
+    let alone = ui.send.reform(move |()| Msg::Side(SideMsg::Kept { side: index }));
     let on_enter = alone.clone();
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Enter" {
@@ -214,14 +218,15 @@ fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
     let on_remove = Callback::from(move |event: MouseEvent| {
         // The row below gets its place, and shall not be picked.
         event.stop_propagation();
-        send.emit(Msg::SideRemoved { side: index });
+        send.emit(Msg::Side(SideMsg::Removed { side: index }));
     });
     let remove = sentences::act_on(ui.t(words::SIDE_REMOVE), &side.title, ui.lang);
     let class = classes!("row-grid", "side-row", side.has_focus.then_some("focused"));
     html! {
         <section
             key={index} {class}
-            aria-label={side.title.clone()} onclick={ui.on_click(Msg::SidePicked { side: index })}
+            aria-label={side.title.clone()}
+            onclick={ui.on_click(SideMsg::Picked { side: index })}
             ondblclick={alone.reform(|_: MouseEvent| ())}
         >
             <div class="row-name">

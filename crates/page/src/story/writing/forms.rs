@@ -206,7 +206,7 @@ fn use_note_form(props: &NoteFormProps) -> Html {
         }
     });
     let old = draft.old.clone();
-    let remove = old.map(|old| ui.on_click(Msg::Writing(WritingMsg::NoteRemoved { old })));
+    let remove = old.map(|old| ui.on_click(WritingMsg::NoteRemoved { old }));
     html! {
         <form class="told-note editing" onsubmit={submit}>
             <textarea
@@ -227,7 +227,7 @@ fn use_note_form(props: &NoteFormProps) -> Html {
                 }
                 <button
                     type="button" class="quiet"
-                    onclick={ui.on_click(Msg::Writing(WritingMsg::NoteLeft))}
+                    onclick={ui.on_click(WritingMsg::NoteLeft)}
                 >
                     { ui.t(strings::CANCEL) }
                 </button>

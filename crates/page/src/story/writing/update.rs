@@ -14,7 +14,7 @@ use crate::story::narrator;
 use crate::story::state::{Mode, NoteDraft, Restart, WritingMsg};
 
 pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
-    let lang = model.lang;
+    let lang = model.settings.lang;
     // What the text names lights up.
     model.story.lit_for = None;
     match msg {
@@ -53,9 +53,9 @@ pub fn update(model: &mut Model, msg: WritingMsg) -> Vec<Cmd> {
 pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {
     model.story.writing.take_if(|draft| draft.text.trim().is_empty());
     let Some(draft) = model.story.writing.clone() else { return show(model) };
-    model.problem = None;
+    model.notices.problem = None;
     let mut cmds = update(model, WritingMsg::NoteWritten);
-    match model.problem {
+    match model.notices.problem {
         Some(_) => model.story.writing = Some(draft),
         None => cmds.extend(show(model)),
     }
@@ -64,14 +64,15 @@ pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>)
 
 /// Begins a note at the playhead. One that was written for this very moment is written anew.
 fn begin(model: &mut Model, old: Option<StoryNote>) {
-    model.playing = false;
+    model.playback.playing = false;
     let Some(run) = model.run() else { return };
     let at = run.playhead.time;
     let here = || run.script().story.notes.iter().rev().find(|note| note.at == at);
     // The next note at the event of a question is its answer.
-    let is_question = |note: &&StoryNote| note.text.get(model.lang).ends_with(['?', '？']);
+    let is_question = |note: &&StoryNote| note.text.get(model.settings.lang).ends_with(['?', '？']);
     let old = old.or_else(|| here().filter(|note| !is_question(note)).cloned());
-    let text = old.as_ref().map(|old| old.text.get(model.lang).to_string()).unwrap_or_default();
+    let text =
+        old.as_ref().map(|old| old.text.get(model.settings.lang).to_string()).unwrap_or_default();
     model.story.writing = Some(NoteDraft { at, text, old });
 }
 
@@ -88,7 +89,7 @@ fn finish(model: &mut Model) -> Vec<Cmd> {
     let mut place = None;
     if !text.is_empty() {
         let mut known = old.as_ref().map(|old| old.text.clone()).unwrap_or_default();
-        set(&mut known, text, model.lang);
+        set(&mut known, text, model.settings.lang);
         // Behind all that is read at the same event, unless it was there before.
         let stays = old.as_ref().is_some_and(|old| old.at == at);
         let last = before.filter(|_| stays).unwrap_or_else(|| notes_until(model, &notes, at));
@@ -101,7 +102,7 @@ fn finish(model: &mut Model) -> Vec<Cmd> {
         true => write_for_this_run(model, notes),
         false => write(model, |story| story.notes = notes),
     };
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         model.story.set_aside.extend(untold);
         model.story.set_aside.retain(|note| !is_old(note));
     }
@@ -122,7 +123,7 @@ fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
     let original = model.run().and_then(|run| narrator::original(model, run.script()));
     let cmds = edit_story(model, change);
     let Some(present) = model.run().and_then(|run| run.whole.clone()) else { return cmds };
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         let story = present.story.clone();
         let written_for = original.map(|run| Scenario { story, ..run.to_scenario() });
         model.story.opened =
@@ -133,10 +134,10 @@ fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
 
 /// The run stays the same, so that no branch is kept of it.
 fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
-    let seen = model.watched_until;
-    model.watched_until = Time::ZERO;
+    let seen = model.playback.watched_until;
+    model.playback.watched_until = Time::ZERO;
     let cmds = edit(model, |scenario| change(&mut scenario.story));
-    model.watched_until = seen;
+    model.playback.watched_until = seen;
     cmds
 }
 
@@ -150,7 +151,7 @@ fn write_for_this_run(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
             story.summary = LocalizedText::default();
         }
     });
-    if model.problem.is_none() {
+    if model.notices.problem.is_none() {
         model.story.opened = model.run().and_then(|run| run.whole.clone());
     }
     cmds

@@ -10,10 +10,13 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 
 use super::{opened, press, run, seek, update};
+use crate::edits::EditMsg;
 use crate::explorer::{Draft, ExplorerMsg, ROUNDS};
+use crate::faults::FaultMsg;
 use crate::keyboard::{self, Focus, Press};
 use crate::model::{Dialog, Model};
 use crate::msg::{Cmd, Msg};
+use crate::ring::RingMsg;
 
 fn word(text: &str) -> RequestText {
     RequestText::new(text).expect("a word")
@@ -29,9 +32,9 @@ fn requests_are_changed_in_place_and_changed_back() {
     let mut model = opened("paxos.crash");
     let before = requests(&model);
     let request = TimedRequest { at: Time::from_ms(200), node: NodeId(1), word: word("red") };
-    update(&mut model, Msg::RequestChanged { index: 0, request });
+    update(&mut model, Msg::Fault(FaultMsg::RequestChanged { index: 0, request }));
     assert_eq!(requests(&model), [before[1].clone(), (200_000, 1, "red".to_string())]);
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(requests(&model), before);
 }
 
@@ -41,11 +44,11 @@ fn a_problem_stands_in_front_of_the_dialog_it_arose_in() {
     let node = NodeId(0);
     update(&mut model, Msg::DialogOpened { dialog: Dialog::Ask { node } });
     let request = TimedRequest { at: Time::ZERO, node, word: word("hello") };
-    update(&mut model, Msg::RequestAdded { request });
-    let problem = model.problem.as_ref().expect("a problem");
+    update(&mut model, Msg::Fault(FaultMsg::RequestAdded { request }));
+    let problem = model.notices.problem.as_ref().expect("a problem");
     assert!(problem.is_edit && problem.text.en.contains("hello"), "{problem:?}");
     press(&mut model, "Escape");
-    assert_eq!((&model.problem, &model.dialog), (&None, &Some(Dialog::Ask { node })));
+    assert_eq!((&model.notices.problem, &model.dialog), (&None, &Some(Dialog::Ask { node })));
     press(&mut model, "Escape");
     assert_eq!(model.dialog, None);
 }
@@ -53,22 +56,25 @@ fn a_problem_stands_in_front_of_the_dialog_it_arose_in() {
 #[test]
 fn an_empty_stage_has_no_story() {
     let mut model = opened("paxos.crash?n=5");
-    update(&mut model, Msg::StageEmptied);
+    update(&mut model, Msg::Edit(EditMsg::StageEmptied));
     let scenario = run(&model).scenario.clone();
     assert!(scenario.requests.is_empty() && scenario.faults.is_empty());
     assert!(scenario.base.is_none() && scenario.story.title.is_empty());
     assert_eq!(run(&model).cluster.nodes.len(), 5);
-    update(&mut model, Msg::ParamChanged { key: "n", value: "5".to_string() });
+    update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "n", value: "5".to_string() }));
     assert!(run(&model).scenario.story.title.is_empty());
-    update(&mut model, Msg::Undone);
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(run(&model).scenario.base, Some("paxos.crash"));
 }
 
 #[test]
 fn control_and_y_redo() {
     let mut model = opened("paxos.crash");
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } });
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } }),
+    );
     let mut chord = |key: &str| {
         let press = Press { key: key.to_string(), shift: false, chord: true, on: Focus::Page };
         let msg = keyboard::message_for(&model, &press).expect("a message");
@@ -92,7 +98,7 @@ fn ring(model: &Model) -> (Vec<u16>, Vec<u32>) {
 #[test]
 fn a_point_that_is_moved_at_the_start_stays_where_it_was_put() {
     let mut model = opened("ring.vnodes1");
-    update(&mut model, Msg::RequestMade { node: NodeId(0), word: word("m1x8000") });
+    update(&mut model, Msg::Ring(RingMsg::RequestMade { node: NodeId(0), word: word("m1x8000") }));
     assert!(ring(&model).1.contains(&0x8000_0000), "{:?}", run(&model).playhead);
 }
 
@@ -102,7 +108,7 @@ fn whoever_joins_is_drawn_with_all_others() {
     // E joins at this time, and nobody but E knows.
     seek(&mut model, 1_001);
     assert_eq!(ring(&model).0, [0, 1, 2, 3, 4]);
-    update(&mut model, Msg::NodeAdded);
+    update(&mut model, Msg::Ring(RingMsg::NodeAdded));
     assert_eq!(ring(&model).0, [0, 1, 2, 3, 4, 5]);
 }
 

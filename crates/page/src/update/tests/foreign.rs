@@ -3,10 +3,15 @@
 use splitbrain_import::trace::read::Rule;
 use splitbrain_sim::time::Time;
 
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg};
-use crate::model::{Model, Selection};
+use crate::model::Model;
 use crate::msg::{Cmd, Msg};
+use crate::notices::NoticeMsg;
 use crate::options::Options;
+use crate::ring::RingMsg;
+use crate::selection::Selection;
 use crate::sharing::import_export;
 use crate::update::tests::{fresh, opened, press, run, seek, update};
 
@@ -31,7 +36,7 @@ fn a_log_takes_the_place_of_the_run_and_its_link_brings_it_back() {
     let mut model = opened("paxos.peace");
     seek(&mut model, 20);
     let cmds = dropped(&mut model, LOG);
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
     assert!(cmds.contains(&Cmd::ShowLink), "{cmds:?}");
     let payload = import_export::current_link(&model).expect("short");
     // A short trace opens at its end, where all of it is to be seen.
@@ -54,25 +59,31 @@ fn nothing_can_be_done_to_it() {
     for key in ["c", "r", "h", "w", "z", "b", "d"] {
         press(&mut model, key);
     }
-    for msg in [Msg::Undone, Msg::Redone, Msg::Branched, Msg::AllHealed, Msg::NodeAdded] {
+    for msg in [
+        Msg::Edit(EditMsg::Undone),
+        Msg::Edit(EditMsg::Redone),
+        Msg::Edit(EditMsg::Branched),
+        Msg::Fault(FaultMsg::AllHealed),
+        Msg::Ring(RingMsg::NodeAdded),
+    ] {
         assert!(update(&mut model, msg).is_empty());
     }
-    assert_eq!((model.trace_hash(), model.branches.len()), (hash, 0));
-    assert_eq!(model.problem, None);
+    assert_eq!((model.trace_hash(), model.edits.branches.len()), (hash, 0));
+    assert_eq!(model.notices.problem, None);
 }
 
 #[test]
 fn a_damaged_one_leaves_what_is_open() {
     let mut model = opened("paxos.peace");
     dropped(&mut model, "{\"resourceSpans\": [{\"scopeSpans\": [\n");
-    let problem = model.problem.clone().expect("a problem");
+    let problem = model.notices.problem.clone().expect("a problem");
     assert_eq!(problem.text.en, "Line 2: the JSON is damaged or cut off: a value should follow.");
     assert_eq!(run(&model).scenario.base, Some("paxos.peace"));
-    update(&mut model, Msg::ProblemClosed);
+    update(&mut model, Msg::Notice(NoticeMsg::ProblemClosed));
     dropped(&mut model, LOG);
     let payload = import_export::current_link(&model).expect("short");
     update(&mut model, Msg::LinkArrived { payload: payload[..payload.len() - 9].to_string() });
-    let problem = model.problem.clone().expect("a problem");
+    let problem = model.notices.problem.clone().expect("a problem");
     assert_eq!(problem.arrived, Some((payload.len() - 9, payload.len())));
     assert_eq!(run(&model).events, 4);
 }
@@ -142,18 +153,18 @@ fn what_is_found_is_stepped_through_and_the_rest_hidden() {
     assert_eq!(*model.found(), [1, 3]);
     for (forward, event) in [(true, 1), (true, 3), (true, 1), (false, 3), (false, 1)] {
         send(&mut model, ImportedTraceMsg::Stepped { forward });
-        assert_eq!(model.selection, Selection::Event(event));
+        assert_eq!(model.selection.current, Selection::Event(event));
         assert_eq!(run(&model).playhead.applied, event + 1);
     }
     send(&mut model, ImportedTraceMsg::Stepped { forward: true });
     send(&mut model, ImportedTraceMsg::OnlySwitched);
     // The second of two, and the playhead behind it.
-    assert_eq!((run(&model).events, model.selection), (2, Selection::Event(1)));
+    assert_eq!((run(&model).events, model.selection.current), (2, Selection::Event(1)));
     assert_eq!(run(&model).playhead.applied, 2);
     let link = import_export::current_link(&model).expect("short");
     send(&mut model, searched("nowhere"));
     assert_eq!((run(&model).events, model.found().len()), (4, 0));
-    assert_eq!(model.selection, Selection::Event(3));
+    assert_eq!(model.selection.current, Selection::Event(3));
     update(&mut model, Msg::LinkPasted { text: link });
     assert_eq!(run(&model).events, 2);
     send(&mut model, searched("/(/"));

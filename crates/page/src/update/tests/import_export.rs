@@ -5,6 +5,7 @@ use splitbrain_sim::time::Time;
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
 use crate::options::Options;
+use crate::sharing::ExportMsg;
 use crate::update::tests::{fresh, opened, run, update};
 
 fn paste(model: &mut Model, text: &str) {
@@ -20,13 +21,14 @@ fn a_link_is_found_in_pasted_text() {
     paste(&mut model, mail);
     assert_eq!(run(&model).scenario.base, Some("paxos.crash"));
     paste(&mut model, "nothing to open");
-    assert!(model.problem.is_some());
+    assert!(model.notices.problem.is_some());
 }
 
 #[test]
 fn the_diagram_in_view_is_copied_for_mermaid() {
     let mut model = opened("paxos.crash");
-    let copied = |model: &mut Model| match &update(model, Msg::DiagramCopied)[..] {
+    let copied = |model: &mut Model| match &update(model, Msg::Export(ExportMsg::DiagramCopied))[..]
+    {
         [Cmd::Copy { text, .. }] => text.clone(),
         other => panic!("{other:?}"),
     };

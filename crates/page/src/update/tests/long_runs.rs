@@ -5,9 +5,11 @@ use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
 use crate::model::Model;
 use crate::msg::Msg;
-use crate::playback;
+use crate::playback::{self, PlaybackMsg};
 use crate::update::tests::{opened, run, update};
 
 const EVENTS: u32 = 20_000;
@@ -15,7 +17,7 @@ const EVENTS: u32 = 20_000;
 /// A run of the ring, whose members send messages for as long as it lasts.
 fn long_run() -> Model {
     let mut model = opened("ring");
-    update(&mut model, Msg::UntilChanged { until: Time::from_ms(3_600_000) });
+    update(&mut model, Msg::Edit(EditMsg::UntilChanged { until: Time::from_ms(3_600_000) }));
     while run(&model).events < EVENTS && !model.finished() {
         run(&model).player.borrow_mut().advance(1_000);
         playback::update::take_in_progress(&mut model);
@@ -26,7 +28,7 @@ fn long_run() -> Model {
 
 /// The last event before the playhead, which an edit at the playhead must not change.
 fn last_event(model: &Model, at: Moment) -> String {
-    let event = run(model).player.borrow().event(at.applied - 1, model.lang);
+    let event = run(model).player.borrow().event(at.applied - 1, model.settings.lang);
     event.expect("an event").text.clone()
 }
 
@@ -35,15 +37,18 @@ fn an_edit_keeps_playhead_and_past() {
     let mut model = long_run();
     // All events of this time are simulated.
     let time = Time(run(&model).simulated.us() - 1);
-    update(&mut model, Msg::SoughtTo { time });
+    update(&mut model, Msg::Playback(PlaybackMsg::SoughtTo { time }));
     let at = run(&model).playhead;
     let last = last_event(&model, at);
-    update(&mut model, Msg::FaultInjected { fault: Fault::Pause { node: NodeId(1) } });
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Pause { node: NodeId(1) } }),
+    );
     assert_eq!(run(&model).playhead.time, time);
     assert!(run(&model).playhead.applied > at.applied, "the fault is an event of its own");
     assert_eq!(last_event(&model, at), last);
     // The way back is as short.
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(run(&model).playhead, at);
     assert_eq!(last_event(&model, at), last);
 }
@@ -51,6 +56,6 @@ fn an_edit_keeps_playhead_and_past() {
 #[test]
 fn another_seed_starts_anew() {
     let mut model = long_run();
-    update(&mut model, Msg::SeedChanged { seed: 77 });
+    update(&mut model, Msg::Edit(EditMsg::SeedChanged { seed: 77 }));
     assert!(run(&model).events < EVENTS);
 }

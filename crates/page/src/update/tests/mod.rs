@@ -14,11 +14,17 @@ use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
+use crate::gallery::SearchMsg;
 use crate::keyboard::{self, Focus, Press};
-use crate::model::{Dialog, Layout, Model, Place, Run, Selection, System, Tool};
+use crate::model::{Dialog, Model, Place, Run};
 use crate::msg::{Cmd, Msg};
 use crate::options::{Options, Start, Theme};
-use crate::playback;
+use crate::panels::PanelMsg;
+use crate::playback::{self, PlaybackMsg};
+use crate::selection::{Selection, SelectionMsg, Tool};
+use crate::settings::{Layout, SettingsMsg, System};
 use crate::update;
 
 const P1: NodeId = NodeId(0);
@@ -30,7 +36,7 @@ fn fresh(options: Options) -> Model {
 fn opened(payload: &str) -> Model {
     let mut model = fresh(Options::default());
     update(&mut model, Msg::LinkArrived { payload: payload.to_string() });
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
     model
 }
 
@@ -56,7 +62,7 @@ fn press(model: &mut Model, key: &str) -> Vec<Cmd> {
 }
 
 fn seek(model: &mut Model, ms: u64) {
-    update(model, Msg::SoughtTo { time: Time::from_ms(ms) });
+    update(model, Msg::Playback(PlaybackMsg::SoughtTo { time: Time::from_ms(ms) }));
 }
 
 fn status(model: &Model, node: NodeId) -> Status {
@@ -70,10 +76,10 @@ fn what_is_typed_before_the_search_is_there_is_searched_for() {
     for key in ["/", "2", "p", "c"] {
         press(&mut model, key);
     }
-    assert_eq!((model.query.as_str(), run(&model).script().faults.len()), ("2pc", 0));
-    update(&mut model, Msg::SearchReached);
+    assert_eq!((model.gallery.query.as_str(), run(&model).script().faults.len()), ("2pc", 0));
+    update(&mut model, Msg::Search(SearchMsg::Reached));
     press(&mut model, "c");
-    assert_eq!(model.query, "2pc");
+    assert_eq!(model.gallery.query, "2pc");
 }
 
 #[test]
@@ -81,7 +87,7 @@ fn nothing_named_opens_the_front_door_paused() {
     let model = opened("");
     assert_eq!(model.place, Place::Start);
     assert_eq!(run(&model).scenario.base, Some("paxos.first"));
-    assert!(!model.playing);
+    assert!(!model.playback.playing);
     assert!(!model.wants_frames());
     assert_eq!(run(&model).playhead.time, Time::ZERO);
 }
@@ -91,11 +97,11 @@ fn a_bad_link_opens_nothing_and_says_why() {
     let mut model = fresh(Options::default());
     update(&mut model, Msg::LinkArrived { payload: "paxos.duel?c=zz.1234567&n=5".to_string() });
     assert!(model.run().is_none());
-    let problem = model.problem.as_ref().expect("a problem");
+    let problem = model.notices.problem.as_ref().expect("a problem");
     assert!(!problem.text.en.is_empty() && !problem.text.zh.is_empty());
     assert_eq!(problem.payload, "paxos.duel?c=zz.1234567&n=5");
     update(&mut model, Msg::LinkPasted { text: "https://x.org/p/#paxos.duel".to_string() });
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
     assert_eq!(run(&model).scenario.base, Some("paxos.duel"));
 }
 
@@ -104,11 +110,11 @@ fn a_failed_open_keeps_the_run() {
     let mut model = opened("paxos.peace");
     seek(&mut model, 20);
     update(&mut model, Msg::FileRead { name: String::new(), bytes: b"{".to_vec() });
-    assert!(model.problem.is_some());
+    assert!(model.notices.problem.is_some());
     assert_eq!(run(&model).scenario.base, Some("paxos.peace"));
     assert_eq!(run(&model).playhead.time, Time::from_ms(20));
     press(&mut model, "Escape");
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
 }
 
 #[test]
@@ -118,11 +124,11 @@ fn view_options_set_the_start() {
     let mut model = fresh(options);
     update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
     assert_eq!(run(&model).playhead.time, Time(30_500));
-    assert!(model.playing);
+    assert!(model.playback.playing);
     // Only the first time.
     update(&mut model, Msg::LinkArrived { payload: "paxos.duel".to_string() });
     assert_eq!(run(&model).playhead.time, Time::ZERO);
-    assert!(!model.playing);
+    assert!(!model.playback.playing);
 }
 
 #[test]
@@ -130,16 +136,19 @@ fn a_fault_strikes_at_the_playhead_and_is_undone() {
     let mut model = opened("paxos.peace");
     let before = run(&model).scenario.clone();
     seek(&mut model, 12);
-    let cmds = update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: P1 } });
+    let cmds = update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: P1 } }),
+    );
     assert_eq!(cmds, [Cmd::ShowLink]);
     assert_eq!(run(&model).playhead.time, Time::from_ms(12));
     assert_eq!(status(&model, P1), Status::Crashed);
     let crash = TimedFault { at: Time::from_ms(12), fault: Fault::Crash { node: P1 } };
     assert_eq!(run(&model).scenario.faults, [crash]);
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(run(&model).scenario, before);
     assert_eq!(status(&model, P1), Status::Up);
-    update(&mut model, Msg::Redone);
+    update(&mut model, Msg::Edit(EditMsg::Redone));
     assert_eq!(status(&model, P1), Status::Crashed);
 }
 
@@ -149,40 +158,43 @@ fn an_edit_of_a_watched_past_keeps_the_future_as_a_branch() {
     let old = run(&model).scenario.clone();
     seek(&mut model, 40);
     seek(&mut model, 10);
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: P1 } });
-    assert_eq!(model.branches.len(), 1);
-    assert_eq!(*model.branches[0].scenario, *old);
-    assert_eq!(model.branches[0].name.en, "without “crash P1” at 10 ms");
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: P1 } }));
+    assert_eq!(model.edits.branches.len(), 1);
+    assert_eq!(*model.edits.branches[0].scenario, *old);
+    assert_eq!(model.edits.branches[0].name.en, "without “crash P1” at 10 ms");
     // The new future has not been watched: another edit at the same moment loses nothing.
-    update(&mut model, Msg::FaultInjected { fault: Fault::Pause { node: NodeId(2) } });
-    assert_eq!(model.branches.len(), 1);
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Pause { node: NodeId(2) } }),
+    );
+    assert_eq!(model.edits.branches.len(), 1);
     let edited = run(&model).scenario.clone();
-    update(&mut model, Msg::BranchPicked { index: 0 });
+    update(&mut model, Msg::Edit(EditMsg::BranchPicked { index: 0 }));
     assert_eq!(run(&model).scenario, old);
-    assert_eq!(model.branches.len(), 1);
-    assert_eq!(*model.branches[0].scenario, *edited);
-    update(&mut model, Msg::Undone);
+    assert_eq!(model.edits.branches.len(), 1);
+    assert_eq!(*model.edits.branches[0].scenario, *edited);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(run(&model).scenario, edited);
 }
 
 #[test]
 fn faults_are_edited_moved_and_deleted() {
     let mut model = opened("paxos.peace");
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: P1 } });
-    update(&mut model, Msg::FaultInjected { fault: Fault::Restart { node: P1 } });
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: P1 } }));
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Restart { node: P1 } }));
     let fault = TimedFault { at: Time::from_ms(50), fault: Fault::Crash { node: P1 } };
-    update(&mut model, Msg::FaultChanged { index: 0, fault });
+    update(&mut model, Msg::Fault(FaultMsg::FaultChanged { index: 0, fault }));
     let script = |model: &Model| -> Vec<(Time, Fault)> {
         run(model).scenario.faults.iter().map(|timed| (timed.at, timed.fault.clone())).collect()
     };
     let (crash, restart) = (Fault::Crash { node: P1 }, Fault::Restart { node: P1 });
     assert_eq!(script(&model), [(Time::ZERO, restart), (Time::from_ms(50), crash.clone())]);
     let pause = TimedFault { at: Time::from_ms(60), fault: Fault::Pause { node: P1 } };
-    update(&mut model, Msg::FaultChanged { index: 0, fault: pause.clone() });
+    update(&mut model, Msg::Fault(FaultMsg::FaultChanged { index: 0, fault: pause.clone() }));
     assert_eq!(script(&model), [(Time::from_ms(50), crash), (pause.at, pause.fault)]);
-    update(&mut model, Msg::FaultRemoved { index: 0 });
+    update(&mut model, Msg::Fault(FaultMsg::FaultRemoved { index: 0 }));
     assert_eq!(run(&model).scenario.faults.len(), 1);
-    update(&mut model, Msg::FaultRemoved { index: 7 });
+    update(&mut model, Msg::Fault(FaultMsg::FaultRemoved { index: 7 }));
     assert_eq!(run(&model).scenario.faults.len(), 1);
 }
 
@@ -191,19 +203,19 @@ fn steps_go_event_by_event_and_back() {
     let mut model = opened("paxos.peace");
     seek(&mut model, 0);
     let start = run(&model).playhead.applied;
-    update(&mut model, Msg::Stepped { events: 1 });
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: 1 }));
     let after = run(&model).playhead;
     assert_eq!(after.applied, start + 1);
-    assert!(model.announcement.contains("ms."), "{}", model.announcement);
+    assert!(model.notices.announcement.contains("ms."), "{}", model.notices.announcement);
     // Between two events, back leads to the one that has happened.
-    update(&mut model, Msg::SoughtTo { time: after.time + 1 });
-    update(&mut model, Msg::Stepped { events: -1 });
+    update(&mut model, Msg::Playback(PlaybackMsg::SoughtTo { time: after.time + 1 }));
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: -1 }));
     assert_eq!(run(&model).playhead, after);
-    update(&mut model, Msg::Stepped { events: -1 });
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: -1 }));
     assert_eq!(run(&model).playhead.applied, start);
-    update(&mut model, Msg::Stepped { events: -1_000 });
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: -1_000 }));
     assert_eq!(run(&model).playhead.applied, 0);
-    update(&mut model, Msg::Stepped { events: 1_000_000 });
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: 1_000_000 }));
     assert_eq!(run(&model).playhead.applied, run(&model).events);
 }
 
@@ -211,16 +223,16 @@ fn steps_go_event_by_event_and_back() {
 fn playing_moves_the_playhead_and_stops_at_the_end() {
     let mut model = opened("paxos.peace?until=100");
     press(&mut model, " ");
-    assert!(model.playing && model.wants_frames());
-    update(&mut model, Msg::FrameArrived { now_ms: 1_000.0 });
-    update(&mut model, Msg::FrameArrived { now_ms: 1_050.0 });
+    assert!(model.playback.playing && model.wants_frames());
+    update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_000.0 }));
+    update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_050.0 }));
     assert_eq!(run(&model).playhead.time, Time(500));
     // A frame that was long in coming does not jump.
-    update(&mut model, Msg::FrameArrived { now_ms: 61_050.0 });
+    update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 61_050.0 }));
     assert_eq!(run(&model).playhead.time, Time(1_500));
     seek(&mut model, 1_000_000);
-    update(&mut model, Msg::FrameArrived { now_ms: 61_100.0 });
-    assert!(!model.playing && !model.wants_frames());
+    update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 61_100.0 }));
+    assert!(!model.playback.playing && !model.wants_frames());
     press(&mut model, "k");
     assert_eq!(run(&model).playhead.time, Time::ZERO);
 }
@@ -230,10 +242,13 @@ fn reduced_motion_plays_from_event_to_event() {
     let options = Options { reduced_motion: Some(true), ..Options::default() };
     let mut model = fresh(options);
     update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
-    update(&mut model, Msg::Played);
+    update(&mut model, Msg::Playback(PlaybackMsg::Played));
     let mut seen = Vec::new();
     for frame in 0..200 {
-        update(&mut model, Msg::FrameArrived { now_ms: f64::from(frame) * 20.0 });
+        update(
+            &mut model,
+            Msg::Playback(PlaybackMsg::FrameArrived { now_ms: f64::from(frame) * 20.0 }),
+        );
         seen.push(run(&model).playhead);
     }
     seen.dedup();
@@ -251,34 +266,46 @@ fn reduced_motion_plays_from_event_to_event() {
 #[test]
 fn a_broken_rule_shows_its_violation() {
     let mut model = opened("paxos.crash");
-    update(&mut model, Msg::ParamChanged { key: "adopt", value: "ignore".to_string() });
+    update(
+        &mut model,
+        Msg::Edit(EditMsg::ParamChanged { key: "adopt", value: "ignore".to_string() }),
+    );
     let violations = run(&model).player.borrow().violations(Lang::En);
     let first = violations.first().expect("a violation");
-    update(&mut model, Msg::ViolationShown { property: first.property });
-    assert_eq!(model.selection, Selection::Event(first.event));
-    assert_eq!(model.violation_shown, Some(first.property));
+    update(&mut model, Msg::Panel(PanelMsg::ViolationShown { property: first.property }));
+    assert_eq!(model.selection.current, Selection::Event(first.event));
+    assert_eq!(model.panels.violation_shown, Some(first.property));
     assert_eq!(run(&model).playhead.applied, first.event + 1);
-    update(&mut model, Msg::ParamChanged { key: "adopt", value: "highest".to_string() });
+    update(
+        &mut model,
+        Msg::Edit(EditMsg::ParamChanged { key: "adopt", value: "highest".to_string() }),
+    );
     assert!(run(&model).player.borrow().violations(Lang::En).is_empty());
-    assert_eq!(model.violation_shown, None);
+    assert_eq!(model.panels.violation_shown, None);
 }
 
 #[test]
 fn tools_act_on_what_is_clicked() {
     let mut model = opened("paxos.peace");
     seek(&mut model, 4);
-    update(&mut model, Msg::NodeClicked { node: P1, at: Some((1.0, 2.0)) });
-    assert_eq!(model.selection, Selection::Node(P1));
-    assert!(model.menu.is_some());
-    update(&mut model, Msg::ToolPicked { tool: Tool::Crash });
-    assert!(model.menu.is_none());
-    update(&mut model, Msg::NodeClicked { node: P1, at: Some((1.0, 2.0)) });
+    update(
+        &mut model,
+        Msg::Selection(SelectionMsg::NodeClicked { node: P1, at: Some((1.0, 2.0)) }),
+    );
+    assert_eq!(model.selection.current, Selection::Node(P1));
+    assert!(model.selection.menu.is_some());
+    update(&mut model, Msg::Selection(SelectionMsg::ToolPicked { tool: Tool::Crash }));
+    assert!(model.selection.menu.is_none());
+    update(
+        &mut model,
+        Msg::Selection(SelectionMsg::NodeClicked { node: P1, at: Some((1.0, 2.0)) }),
+    );
     assert_eq!(status(&model, P1), Status::Crashed);
     // The same tool brings it back.
-    update(&mut model, Msg::NodeClicked { node: P1, at: None });
+    update(&mut model, Msg::Selection(SelectionMsg::NodeClicked { node: P1, at: None }));
     assert_eq!(status(&model, P1), Status::Up);
     press(&mut model, "Escape");
-    assert_eq!(model.tool, Tool::Select);
+    assert_eq!(model.selection.tool, Tool::Select);
 }
 
 #[test]
@@ -286,7 +313,7 @@ fn a_lost_disk_needs_the_node_down() {
     let mut model = opened("paxos.peace");
     seek(&mut model, 30);
     let acceptor = NodeId(2);
-    update(&mut model, Msg::DiskLost { node: acceptor });
+    update(&mut model, Msg::Fault(FaultMsg::DiskLost { node: acceptor }));
     let kinds: Vec<Fault> =
         run(&model).scenario.faults.iter().map(|timed| timed.fault.clone()).collect();
     assert_eq!(kinds, [Fault::Crash { node: acceptor }, Fault::RestartDiskLost { node: acceptor }]);
@@ -298,9 +325,9 @@ fn read_only_pages_change_nothing() {
     let mut model = fresh(Options { readonly: true, ..Options::default() });
     update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
     let before = run(&model).scenario.clone();
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: P1 } });
-    update(&mut model, Msg::ParamChanged { key: "n", value: "5".to_string() });
-    model.selection = Selection::Node(P1);
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: P1 } }));
+    update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "n", value: "5".to_string() }));
+    model.selection.current = Selection::Node(P1);
     press(&mut model, "c");
     assert_eq!(run(&model).scenario, before);
 }
@@ -309,7 +336,7 @@ fn read_only_pages_change_nothing() {
 fn keys_do_what_the_help_says() {
     let mut model = opened("paxos.peace");
     press(&mut model, "2");
-    assert_eq!(model.selection, Selection::Node(NodeId(1)));
+    assert_eq!(model.selection.current, Selection::Node(NodeId(1)));
     press(&mut model, "c");
     assert_eq!(status(&model, NodeId(1)), Status::Crashed);
     press(&mut model, "r");
@@ -327,7 +354,7 @@ fn keys_do_what_the_help_says() {
     assert_eq!(run(&model).scenario.faults.len(), 3);
     press(&mut model, "Escape");
     assert_eq!(model.dialog, None);
-    update(&mut model, Msg::KeysSwitched);
+    update(&mut model, Msg::Settings(SettingsMsg::KeysSwitched));
     press(&mut model, "c");
     assert_eq!(run(&model).scenario.faults.len(), 3);
 }
@@ -342,7 +369,10 @@ fn fields_and_buttons_keep_their_keys() {
     assert_eq!(press("c", Focus::Field), None);
     assert_eq!(press(" ", Focus::Button), None);
     assert_eq!(press("ArrowRight", Focus::Slider), None);
-    assert_eq!(press("ArrowRight", Focus::Button), Some(Msg::Stepped { events: 1 }));
+    assert_eq!(
+        press("ArrowRight", Focus::Button),
+        Some(Msg::Playback(PlaybackMsg::Stepped { events: 1 }))
+    );
 }
 
 #[test]
@@ -360,7 +390,7 @@ fn widths_choose_the_layout() {
     let mut model = opened("");
     for (width, layout) in [(360.0, Layout::Narrow), (640.0, Layout::Medium), (900.0, Layout::Wide)]
     {
-        update(&mut model, Msg::Resized { width });
-        assert_eq!(model.layout, layout);
+        update(&mut model, Msg::Settings(SettingsMsg::Resized { width }));
+        assert_eq!(model.settings.layout, layout);
     }
 }

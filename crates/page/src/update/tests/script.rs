@@ -11,6 +11,7 @@ use super::{fresh, opened, press, run, seek, update};
 use crate::derived::{DerivedState, LOG_ROWS, panels};
 use crate::editor::{Draft, EditorMsg};
 use crate::explorer::{ExplorerMsg, SCRIPT_ROUNDS};
+use crate::faults::FaultMsg;
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
 use crate::options::{Options, Start};
@@ -26,7 +27,7 @@ fn write(model: &mut Model, text: &str) {
 }
 
 fn draft(model: &Model) -> &Draft {
-    model.draft.as_deref().expect("a draft")
+    model.editor.draft.as_deref().expect("a draft")
 }
 
 #[test]
@@ -34,14 +35,17 @@ fn what_is_written_runs_with_the_same_faults_and_playhead() {
     let mut model = opened("own");
     write(&mut model, SCRIPT);
     seek(&mut model, 30);
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } });
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } }),
+    );
     write(&mut model, &SCRIPT.replace("ask A1", "ask A1, A2 at 50"));
     assert_eq!(run(&model).playhead.time, Time::from_ms(30));
     assert_eq!((run(&model).scenario.requests.len(), run(&model).scenario.faults.len()), (2, 1));
-    assert!(model.branches.is_empty());
+    assert!(model.edits.branches.is_empty());
     // The node with the fault is gone.
     write(&mut model, &SCRIPT.replace('3', "2"));
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
     assert_eq!((run(&model).cluster.nodes.len(), run(&model).scenario.faults.len()), (2, 0));
     press(&mut model, "z");
     assert_eq!((run(&model).cluster.nodes.len(), run(&model).scenario.faults.len()), (3, 1));
@@ -60,7 +64,10 @@ fn a_mistake_keeps_the_last_run_until_it_is_mended() {
     assert!(draft(&model).error.is_some());
     assert_eq!((model.generation, &draft(&model).text), (before, &wrong));
     // Other edits leave the text as it is.
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } });
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } }),
+    );
     assert_eq!(draft(&model).text, wrong);
     update(&mut model, Msg::Editor(EditorMsg::Written { text: SCRIPT.to_string() }));
     assert_eq!(draft(&model).error, None, "it goes at once");
@@ -73,7 +80,7 @@ fn a_file_with_a_script_opens_in_the_editor() {
     update(&mut model, file(&SCRIPT.replace('\n', "\r\n")));
     assert_eq!((run(&model).cluster.nodes.len(), &draft(&model).error), (3, &None));
     update(&mut model, file("node a"));
-    assert_eq!(model.problem, None);
+    assert_eq!(model.notices.problem, None);
     assert!(draft(&model).error.is_some() && draft(&model).text == "node a");
 }
 
@@ -118,7 +125,11 @@ fn the_playhead_waits_for_a_script_that_is_not_simulated_yet() {
     write(&mut model, &(text + "  "));
     simulate(&mut model);
     assert_eq!(run(&model).playhead, at);
-    assert!(model.announcement.starts_with(&at.time.to_string()), "{}", model.announcement);
+    assert!(
+        model.notices.announcement.starts_with(&at.time.to_string()),
+        "{}",
+        model.notices.announcement
+    );
 }
 
 #[test]

@@ -6,9 +6,15 @@ use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::model::{Model, Selection};
+use crate::comparison::SideMsg;
+use crate::edits::EditMsg;
+use crate::faults::FaultMsg;
+use crate::model::Model;
 use crate::msg::Msg;
+use crate::notices::NoticeMsg;
 use crate::options::Options;
+use crate::playback::PlaybackMsg;
+use crate::selection::{Selection, SelectionMsg};
 use crate::sharing::import_export;
 use crate::update::tests::{fresh, opened, press, run, seek, update};
 
@@ -35,16 +41,19 @@ fn one_transport_moves_all_sides() {
         model.runs.iter().map(|run| run.player.borrow().events_until(Time::from_ms(300))).collect();
     assert_eq!(applied, counted);
     assert!(applied[0] != applied[2], "{applied:?}");
-    update(&mut model, Msg::Stepped { events: 3 });
+    update(&mut model, Msg::Playback(PlaybackMsg::Stepped { events: 3 }));
     assert!(times(&model).iter().all(|time| *time == times(&model)[0]));
-    update(&mut model, Msg::Played);
+    update(&mut model, Msg::Playback(PlaybackMsg::Played));
     for frame in 0..10 {
-        update(&mut model, Msg::FrameArrived { now_ms: f64::from(frame) * 20.0 });
+        update(
+            &mut model,
+            Msg::Playback(PlaybackMsg::FrameArrived { now_ms: f64::from(frame) * 20.0 }),
+        );
     }
     assert!(times(&model).iter().all(|time| *time == times(&model)[0] && time.us() > 300_000));
-    update(&mut model, Msg::WentToEnd);
-    update(&mut model, Msg::FrameArrived { now_ms: 300.0 });
-    assert!(!model.playing);
+    update(&mut model, Msg::Playback(PlaybackMsg::WentToEnd));
+    update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 300.0 }));
+    assert!(!model.playback.playing);
 }
 
 #[test]
@@ -52,14 +61,14 @@ fn a_fault_strikes_all_sides_and_is_undone_on_all() {
     let mut model = opened(DOUBT);
     seek(&mut model, 40);
     let before = import_export::current_link(&model);
-    update(&mut model, Msg::SidePicked { side: 2 });
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: R1 } });
+    update(&mut model, Msg::Side(SideMsg::Picked { side: 2 }));
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: R1 } }));
     assert_eq!(statuses(&model, R1), [Status::Crashed; 3]);
     assert_eq!(model.side, 2);
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(statuses(&model, R1), [Status::Up; 3]);
     assert_eq!(import_export::current_link(&model), before);
-    update(&mut model, Msg::Redone);
+    update(&mut model, Msg::Edit(EditMsg::Redone));
     assert_eq!(statuses(&model, R1), [Status::Crashed; 3]);
 }
 
@@ -72,7 +81,7 @@ fn rules_are_of_the_side_with_the_focus() {
     let before = hashes(&model);
     press(&mut model, "o");
     assert_eq!(model.side, 1);
-    let set = Msg::ParamChanged { key: "alone", value: "abort".to_string() };
+    let set = Msg::Edit(EditMsg::ParamChanged { key: "alone", value: "abort".to_string() });
     update(&mut model, set);
     let after = hashes(&model);
     assert_eq!((after[0], after[2]), (before[0], before[2]));
@@ -85,42 +94,42 @@ fn rules_are_of_the_side_with_the_focus() {
 #[test]
 fn the_link_of_all_sides_opens_them_again() {
     let mut model = opened(DOUBT);
-    update(&mut model, Msg::FaultInjected { fault: Fault::Crash { node: R1 } });
+    update(&mut model, Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: R1 } }));
     let payload = import_export::current_link(&model).expect("a link");
     let again = opened(&payload);
     assert_eq!(run(&again).whole, run(&model).whole);
     assert_eq!(again.trace_hash(), model.trace_hash());
-    assert_eq!(again.banner, None);
+    assert_eq!(again.notices.banner, None);
     // A link that saw another run of any side is found out.
     let whole = run(&model).whole.as_ref().expect("a scenario");
     let wrong = link::encode(whole, Some(1), splitbrain_catalog::PROTOCOLS);
-    assert!(opened(&wrong.expect("a link")).banner.is_some());
+    assert!(opened(&wrong.expect("a link")).notices.banner.is_some());
 }
 
 #[test]
 fn a_side_is_put_beside_and_taken_away() {
     let mut model = opened("commit.told");
-    update(&mut model, Msg::SideAdded { protocol: "commit" });
+    update(&mut model, Msg::Side(SideMsg::Added { protocol: "commit" }));
     assert_eq!((model.runs.len(), model.side), (2, 1));
     let hash = |model: &Model, side: usize| model.runs[side].player.borrow().trace_hash();
     assert_eq!(hash(&model, 0), hash(&model, 1));
-    update(&mut model, Msg::SideAdded { protocol: "paxos" });
+    update(&mut model, Msg::Side(SideMsg::Added { protocol: "paxos" }));
     assert_eq!((model.runs.len(), model.side), (3, 2));
     // There is room for three.
-    update(&mut model, Msg::SideAdded { protocol: "paxos" });
-    assert!(model.problem.is_some() && model.runs.len() == 3);
-    update(&mut model, Msg::ProblemClosed);
+    update(&mut model, Msg::Side(SideMsg::Added { protocol: "paxos" }));
+    assert!(model.notices.problem.is_some() && model.runs.len() == 3);
+    update(&mut model, Msg::Notice(NoticeMsg::ProblemClosed));
     let three = run(&model).whole.clone();
-    update(&mut model, Msg::SideRemoved { side: 0 });
+    update(&mut model, Msg::Side(SideMsg::Removed { side: 0 }));
     assert_eq!((model.runs.len(), model.side), (2, 1));
     assert_eq!(run(&model).scenario.protocol, "paxos");
-    update(&mut model, Msg::SideRemoved { side: 1 });
+    update(&mut model, Msg::Side(SideMsg::Removed { side: 1 }));
     assert_eq!((model.runs.len(), model.side), (1, 0));
     assert_eq!(run(&model).script(), &run(&model).scenario);
-    update(&mut model, Msg::SideRemoved { side: 0 });
+    update(&mut model, Msg::Side(SideMsg::Removed { side: 0 }));
     assert_eq!(model.runs.len(), 1);
-    update(&mut model, Msg::Undone);
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(run(&model).whole, three);
 }
 
@@ -128,9 +137,9 @@ fn a_side_is_put_beside_and_taken_away() {
 fn one_side_is_kept_and_the_others_come_back() {
     let mut model = opened(DOUBT);
     let hash = model.runs[1].player.borrow().trace_hash();
-    update(&mut model, Msg::SideKept { side: 1 });
+    update(&mut model, Msg::Side(SideMsg::Kept { side: 1 }));
     assert_eq!((model.runs.len(), model.trace_hash()), (1, hash));
-    update(&mut model, Msg::Undone);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
     assert_eq!(model.runs.len(), 3);
 }
 
@@ -144,20 +153,20 @@ fn a_comparison_goes_on_until_it_shows_the_difference() {
         picture.nodes.iter().filter(|node| !node.locks.is_empty()).count()
     };
     assert_eq!(locked(&model, 0), 2);
-    update(&mut model, Msg::SideAdded { protocol: "threephase" });
+    update(&mut model, Msg::Side(SideMsg::Added { protocol: "threephase" }));
     assert_eq!([locked(&model, 0), locked(&model, 1)], [2, 0]);
 }
 
 #[test]
 fn the_selection_stays_where_it_means_the_same() {
     let mut model = opened(DOUBT);
-    update(&mut model, Msg::NodeSelected { node: R1 });
-    update(&mut model, Msg::SidePicked { side: 1 });
-    assert_eq!(model.selection, Selection::Node(R1));
-    update(&mut model, Msg::EventClicked { event: 4 });
-    update(&mut model, Msg::SidePicked { side: 0 });
-    assert_eq!(model.selection, Selection::Nothing);
-    update(&mut model, Msg::SidePicked { side: 7 });
+    update(&mut model, Msg::Selection(SelectionMsg::NodeSelected { node: R1 }));
+    update(&mut model, Msg::Side(SideMsg::Picked { side: 1 }));
+    assert_eq!(model.selection.current, Selection::Node(R1));
+    update(&mut model, Msg::Selection(SelectionMsg::EventClicked { event: 4 }));
+    update(&mut model, Msg::Side(SideMsg::Picked { side: 0 }));
+    assert_eq!(model.selection.current, Selection::Nothing);
+    update(&mut model, Msg::Side(SideMsg::Picked { side: 7 }));
     assert_eq!(model.side, 0);
 }
 
@@ -165,7 +174,7 @@ fn the_selection_stays_where_it_means_the_same() {
 fn read_only_sides_stay() {
     let mut model = fresh(Options { readonly: true, ..Options::default() });
     update(&mut model, Msg::LinkArrived { payload: DOUBT.to_string() });
-    update(&mut model, Msg::SideAdded { protocol: "paxos" });
-    update(&mut model, Msg::SideRemoved { side: 0 });
-    assert_eq!((model.runs.len(), &model.problem), (3, &None));
+    update(&mut model, Msg::Side(SideMsg::Added { protocol: "paxos" }));
+    update(&mut model, Msg::Side(SideMsg::Removed { side: 0 }));
+    assert_eq!((model.runs.len(), &model.notices.problem), (3, &None));
 }

@@ -4,9 +4,11 @@ use splitbrain_base::lang::Lang;
 use splitbrain_sim::time::Time;
 
 use super::{fresh, opened, run, update as update_page};
+use crate::edits::EditMsg;
 use crate::model::{Model, Run};
 use crate::msg::{Cmd, Msg};
 use crate::options::Options;
+use crate::playback::PlaybackMsg;
 use crate::story;
 use crate::story::state::{Mode, StoryMsg, ViolationStage};
 
@@ -28,9 +30,12 @@ fn story(payload: &str) -> Model {
 
 /// Lets real time pass.
 fn wait(model: &mut Model, ms: u32) {
-    let start = model.frame_ms.unwrap_or_default();
+    let start = model.playback.frame_ms.unwrap_or_default();
     for frame in 1..=ms / 20 {
-        update(model, Msg::FrameArrived { now_ms: start + f64::from(20 * frame) });
+        update(
+            model,
+            Msg::Playback(PlaybackMsg::FrameArrived { now_ms: start + f64::from(20 * frame) }),
+        );
     }
 }
 
@@ -39,7 +44,7 @@ fn play_to_stop(model: &mut Model) {
     for _ in 0..2_000 {
         wait(model, 20);
         let is_broken = model.story.violation == ViolationStage::Shown;
-        if model.story.reading.is_some() || is_broken || !model.playing {
+        if model.story.reading.is_some() || is_broken || !model.playback.playing {
             return;
         }
     }
@@ -51,7 +56,7 @@ fn a_run_that_is_told_in_many_tasks_has_the_same_notes() {
     let tell = |has_time: bool, edits: &[u64]| {
         let (mut model, mut telling, mut tasks) = (story("paxos.crash"), None, 0);
         for seed in edits {
-            update_page(&mut model, Msg::SeedChanged { seed: *seed });
+            update_page(&mut model, Msg::Edit(EditMsg::SeedChanged { seed: *seed }));
             story::narrator::sync(&mut model, &mut telling, &|| has_time);
         }
         while telling.is_some() {
@@ -78,7 +83,7 @@ fn play_waits_on_the_event_of_each_note() {
     let mut model = story("paxos.crash");
     let notes = model.story.notes().to_vec();
     assert_eq!(notes.len(), run(&model).scenario.story.notes.len());
-    update(&mut model, Msg::Played);
+    update(&mut model, Msg::Playback(PlaybackMsg::Played));
     for (index, note) in notes.iter().enumerate() {
         play_to_stop(&mut model);
         assert_eq!(model.story.note, Some(index));
@@ -90,7 +95,7 @@ fn play_waits_on_the_event_of_each_note() {
         update(&mut model, Msg::Story(StoryMsg::WentOn));
     }
     play_to_stop(&mut model);
-    assert!(!model.playing && model.is_story_over());
+    assert!(!model.playback.playing && model.is_story_over());
 }
 
 #[test]
@@ -103,9 +108,9 @@ fn a_figure_that_is_told_to_pauses_at_each_note() {
     times.retain(|time| *time > Time::ZERO);
     assert!(times.len() > 3, "{times:?}");
     for time in times {
-        update(&mut model, Msg::Played);
+        update(&mut model, Msg::Playback(PlaybackMsg::Played));
         play_to_stop(&mut model);
-        assert_eq!((model.playing, run(&model).playhead.time), (false, time));
+        assert_eq!((model.playback.playing, run(&model).playhead.time), (false, time));
     }
 }
 
@@ -123,8 +128,8 @@ fn a_picture_tells_most_at_the_note_before_a_promise_breaks() {
 fn notes_end_at_the_first_event_that_differs() {
     let mut model = story("paxos.crash");
     let notes = model.story.notes().to_vec();
-    update(&mut model, Msg::ExperimentMade);
-    assert!(model.playing, "the changed run plays by itself");
+    update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
+    assert!(model.playback.playing, "the changed run plays by itself");
     let difference = model.story.narration.difference.expect("another run");
     let told = model.story.notes().to_vec();
     let by_author = told.iter().take_while(|note| note.by_author).count();
@@ -135,7 +140,7 @@ fn notes_end_at_the_first_event_that_differs() {
     assert!(answer.by_author && answer.text.en.contains("and now it is “green”"));
     let place = model.story.note.expect("a note before the runs part");
     assert_eq!(place, by_author - 1, "from the last note before the runs part");
-    update(&mut model, Msg::OriginalRestored);
+    update(&mut model, Msg::Edit(EditMsg::OriginalRestored));
     assert_eq!(model.story.notes(), notes);
 }
 
@@ -146,7 +151,7 @@ fn all_rules_are_switched_back_on_together() {
     assert!(violation.is_mended_by_rules);
     let reason = &violation.reason.en;
     assert!(reason.starts_with("A3 is down.") && reason.contains("P1 proposes “blue”"), "{reason}");
-    update(&mut model, Msg::RulesMended);
+    update(&mut model, Msg::Edit(EditMsg::RulesMended));
     assert!(run(&model).scenario.params.changed().next().is_none());
     assert_eq!(model.story.narration.violation, None);
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
@@ -157,7 +162,7 @@ fn all_rules_are_switched_back_on_together() {
 #[test]
 fn the_run_with_every_rule_kept_stands_beside_the_broken_one() {
     let mut model = story("paxos.crash?adopt=ignore");
-    update(&mut model, Msg::RulesCompared);
+    update(&mut model, Msg::Edit(EditMsg::RulesCompared));
     let broken = |run: &Run| run.player.borrow().violations(Lang::En).len();
     let broken: Vec<usize> = model.runs.iter().map(broken).collect();
     assert!(broken.len() == 2 && broken[0] > 0 && broken[1] == 0, "{broken:?}");
@@ -166,12 +171,12 @@ fn the_run_with_every_rule_kept_stands_beside_the_broken_one() {
 #[test]
 fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
     let mut model = story("paxos.first");
-    update(&mut model, Msg::ParamChanged { key: "q2", value: "all".to_string() });
+    update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "q2", value: "all".to_string() }));
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("A majority has it")), "{told:?}");
     assert!(told.last().is_some_and(|last| last.contains("all of them")), "{told:?}");
     assert!(model.story.is_experiment_open);
-    update(&mut model, Msg::ExperimentMade);
+    update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
     let violation = model.story.narration.violation.as_ref().expect("A3 is needed");
     assert!(violation.reason.en.starts_with("A3 is down."), "{}", violation.reason.en);
 }
@@ -179,23 +184,26 @@ fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
 #[test]
 fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
     let mut model = story("lock.first");
-    update(&mut model, Msg::ExperimentMade);
+    update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
     assert_eq!(model.story.narration.violation, None);
     let until = run(&model).scenario.until;
-    update(&mut model, Msg::ParamChanged { key: "ephemeral", value: "off".to_string() });
+    update(
+        &mut model,
+        Msg::Edit(EditMsg::ParamChanged { key: "ephemeral", value: "off".to_string() }),
+    );
     assert!(run(&model).scenario.until > until);
     // The lock is never given back.
     let violation = model.story.narration.violation.as_ref().map(|violation| &violation.headline);
     let said = violation.or(model.story.notes().last().map(|note| &note.text)).expect("an end");
     assert_eq!(said.en, "A client waits, and no running client has the lock.");
-    update(&mut model, Msg::RulesMended);
+    update(&mut model, Msg::Edit(EditMsg::RulesMended));
     assert_eq!(run(&model).scenario.until, until, "the run that was there before");
 }
 
 #[test]
 fn a_note_that_a_violation_has_hidden_is_read_after_it() {
     let mut model = story("paxos.gap");
-    update(&mut model, Msg::Played);
+    update(&mut model, Msg::Playback(PlaybackMsg::Played));
     while model.story.violation != ViolationStage::Shown {
         play_to_stop(&mut model);
         update(&mut model, Msg::Story(StoryMsg::WentOn));
@@ -212,7 +220,10 @@ fn a_note_that_a_violation_has_hidden_is_read_after_it() {
 fn a_change_without_effect_keeps_the_notes() {
     let mut model = story("paxos.first");
     let notes = model.story.notes().to_vec();
-    update(&mut model, Msg::ParamChanged { key: "adopt", value: "ignore".to_string() });
+    update(
+        &mut model,
+        Msg::Edit(EditMsg::ParamChanged { key: "adopt", value: "ignore".to_string() }),
+    );
     assert_eq!(model.story.narration.difference, None);
     assert_eq!(model.story.notes(), notes);
     assert!(model.is_edit_without_effect());
@@ -224,7 +235,7 @@ fn a_broken_promise_stops_play_once() {
     let violation = model.story.narration.violation.clone().expect("two values are chosen");
     assert_eq!(violation.headline.en, "“blue” was chosen, and now “green” is, too.");
     assert!(violation.rule_step().is_some_and(|step| step.text.en.contains("proposes “green”")));
-    update(&mut model, Msg::Played);
+    update(&mut model, Msg::Playback(PlaybackMsg::Played));
     for _ in 0..20 {
         play_to_stop(&mut model);
         if model.story.violation == ViolationStage::Shown {
@@ -236,7 +247,7 @@ fn a_broken_promise_stops_play_once() {
     update(&mut model, Msg::Story(StoryMsg::WentOn));
     assert_eq!(model.story.violation, ViolationStage::Shown, "a late press passes nothing by");
     wait(&mut model, 1_000);
-    assert!(!model.playing);
+    assert!(!model.playback.playing);
     update(&mut model, Msg::Story(StoryMsg::ReasonShown { step: Some(0) }));
     assert_eq!(run(&model).playhead, violation.steps[0].moment);
     for _ in &violation.steps {
@@ -247,7 +258,7 @@ fn a_broken_promise_stops_play_once() {
     for _ in 0..20 {
         play_to_stop(&mut model);
         assert_eq!(model.story.violation, ViolationStage::Passed);
-        if !model.playing {
+        if !model.playback.playing {
             return;
         }
         update(&mut model, Msg::Story(StoryMsg::WentOn));

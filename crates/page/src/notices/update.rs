@@ -1,0 +1,33 @@
+//! Closing notices, and retrying a failed download.
+
+use crate::model::Model;
+use crate::msg::Msg;
+use crate::notices::{FailedDownload, NoticeMsg};
+
+/// Returns the message that waited for a failed download, if that is to be tried again.
+pub fn update(model: &mut Model, msg: NoticeMsg) -> Option<Box<Msg>> {
+    match msg {
+        NoticeMsg::ProblemClosed => model.notices.problem = None,
+        NoticeMsg::BannerClosed => model.notices.banner = None,
+        NoticeMsg::FetchFailed { then } => fetch_failed(model, then),
+        NoticeMsg::FetchedAgain => return model.notices.failed_download.take()?.then,
+        NoticeMsg::FetchGivenUp => give_up_fetching(model),
+    }
+    None
+}
+
+/// A chunk could not be loaded. What a person asked for is not forgotten over what was merely
+/// fetched ahead.
+fn fetch_failed(model: &mut Model, then: Option<Box<Msg>>) {
+    let earlier =
+        model.notices.failed_download.take().and_then(|failed_download| failed_download.then);
+    model.notices.failed_download = Some(FailedDownload { then: then.or(earlier) });
+    model.gallery.awaits_search = false;
+}
+
+fn give_up_fetching(model: &mut Model) {
+    model.notices.failed_download = None;
+    model.dialog = None;
+    model.selection.menu = None;
+    model.notices.problem = None;
+}
