@@ -2,10 +2,10 @@
 //! the same are not drawn again.
 
 mod frame;
-pub mod full_page;
-pub mod modal;
-pub mod panels;
-pub mod pictures;
+pub(crate) mod full_page;
+pub(crate) mod modal;
+pub(crate) mod panels;
+pub(crate) mod pictures;
 
 use std::rc::Rc;
 

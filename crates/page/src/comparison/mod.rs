@@ -1,10 +1,10 @@
 //! Several runs of one scenario, side by side or as rows.
 
-pub mod dialog;
-pub mod side_rows;
-pub mod sides;
-pub mod strings;
-pub mod update;
+pub(crate) mod dialog;
+pub(crate) mod side_rows;
+pub(crate) mod sides;
+mod strings;
+pub(crate) mod update;
 
 /// Messages about the sides of a comparison.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,8 +1,8 @@
 //! Components that know nothing of runs.
 
-pub mod asked_for;
-pub mod dialog;
-pub mod icon;
-pub mod reveal;
-pub mod sentence;
-pub mod switch;
+pub(crate) mod asked_for;
+pub(crate) mod dialog;
+pub(crate) mod icon;
+pub(crate) mod reveal;
+pub(crate) mod sentence;
+pub(crate) mod switch;

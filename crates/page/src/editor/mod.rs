@@ -1,17 +1,17 @@
 //! The editor for protocols of one's own. The scenario holds the script that runs; what is typed is
 //! a draft until it can run. Here is what the first download needs to know of it.
 
-pub mod code;
-pub mod column;
-pub mod exercise;
-pub mod exercises_begun;
-pub mod lines;
-pub mod pointed_line;
-pub mod scripts;
-pub mod search;
-pub mod strings;
+mod code;
+pub(crate) mod column;
+pub(crate) mod exercise;
+mod exercises_begun;
+mod lines;
+mod pointed_line;
+mod scripts;
+mod search;
+pub(crate) mod strings;
 pub mod typing;
-pub mod update;
+pub(crate) mod update;
 
 use std::rc::Rc;
 

@@ -1,13 +1,13 @@
 //! Edits of the scenario, with undo, redo and branches, and the panels for rules and setup.
 
-pub mod branches;
-pub mod changes;
-pub mod rules;
-pub mod run_length;
-pub mod setup;
-pub mod strings;
-pub mod undo;
-pub mod update;
+pub(crate) mod branches;
+mod changes;
+pub(crate) mod rules;
+pub(crate) mod run_length;
+pub(crate) mod setup;
+mod strings;
+pub(crate) mod undo;
+pub(crate) mod update;
 
 use splitbrain_presentation::player::{LocalizedText, Moment};
 use splitbrain_scenario::validate::ValidScenario;

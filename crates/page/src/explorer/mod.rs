@@ -1,9 +1,9 @@
 //! The state of the explorer: the search to start next, the task at work, and its results.
 
-pub mod dialog;
+pub(crate) mod dialog;
 pub mod engine;
 pub mod strings;
-pub mod update;
+pub(crate) mod update;
 
 use std::rc::Rc;
 
@@ -120,10 +120,6 @@ impl Explorer {
     pub fn has_opened(&self) -> bool {
         let is_found = |task: &Task| task.has_found() && task.report.payload.is_some();
         self.draft.is_of_script() && self.task.as_ref().is_some_and(is_found)
-    }
-
-    pub fn is_working(&self) -> bool {
-        self.task.as_ref().is_some_and(|task| !task.report.outcome.is_over())
     }
 }
 

@@ -1,13 +1,13 @@
 //! The faults and client requests of a scenario: their list, and the forms that change them.
 
-pub mod draft;
-pub mod fault_form;
-pub mod fault_sentence;
-pub mod panel;
-pub mod request_form;
-pub mod request_sentence;
-pub mod strings;
-pub mod update;
+mod draft;
+pub(crate) mod fault_form;
+mod fault_sentence;
+pub(crate) mod panel;
+pub(crate) mod request_form;
+mod request_sentence;
+mod strings;
+pub(crate) mod update;
 
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::{Fault, TimedFault};

@@ -1,18 +1,18 @@
 //! The front door and the gallery. Both tell of every story without the chunk of any protocol.
 
-pub mod details;
-pub mod icons;
-pub mod index;
+mod details;
+mod icons;
+pub(crate) mod index;
 pub mod progress;
 mod results;
-pub mod search;
-pub mod search_box;
-pub mod small_picture;
+mod search;
+pub(crate) mod search_box;
+mod small_picture;
 pub mod start;
 pub mod stories;
-pub mod strings;
-pub mod top;
-pub mod update;
+pub(crate) mod strings;
+mod top;
+pub(crate) mod update;
 
 #[derive(Debug, Default)]
 pub struct GalleryState {

@@ -10,7 +10,6 @@ words! {
     CLICK_TO_CRASH: "Press a node to crash it.", "点一下节点，就能让它崩溃。";
     WORKBENCH: "Open it large", "放大打开";
     DOORS: "Or begin with your question", "或者从你的问题开始";
-    GO_ON: "Go on with your path", "继续你的学习路线";
     HAPPENED: "It happened", "真实发生过";
     CLIENT: "client", "客户端";
     CHALLENGES: "Can you break it?", "你能破坏它吗？";

@@ -1,17 +1,17 @@
 //! The page of imported histories: what clients of a real system asked and were told, with a
 //! verdict on it. Here is what the first download needs to know of it. All else is in a chunk.
 
-pub mod close_up;
-pub mod details;
-pub mod examples;
-pub mod import;
+mod close_up;
+mod details;
+mod examples;
+mod import;
 pub mod open;
-pub mod opened;
-pub mod overview;
-pub mod page;
-pub mod search;
-pub mod strings;
-pub mod verdict;
+mod opened;
+mod overview;
+pub(crate) mod page;
+mod search;
+mod strings;
+mod verdict;
 
 use std::any::Any;
 use std::cell::RefCell;

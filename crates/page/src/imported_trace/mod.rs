@@ -1,12 +1,12 @@
 //! The state of an imported trace: the trace itself and what is shown of it. Reading and drawing
 //! are in a chunk of their own.
 
-pub mod controls;
-pub mod open;
-pub mod panel;
-pub mod reading;
-pub mod strings;
-pub mod update;
+mod controls;
+pub(crate) mod open;
+pub(crate) mod panel;
+mod reading;
+pub(crate) mod strings;
+mod update;
 
 use std::rc::Rc;
 

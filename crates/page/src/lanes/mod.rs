@@ -1,12 +1,12 @@
 //! What clients saw: bars for their operations on the lanes of the diagram, and the verdict on
 //! their answers above it. It comes with the protocols that have such clients.
 
-pub mod derived;
-pub mod next_break;
+pub(crate) mod derived;
+mod next_break;
 mod statements;
-pub mod strings;
-pub mod update;
-pub mod verdicts;
+mod strings;
+pub(crate) mod update;
+pub(crate) mod verdicts;
 
 use splitbrain_presentation::lanes::verdict::Promise;
 

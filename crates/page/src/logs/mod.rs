@@ -2,8 +2,8 @@
 //! what is committed; the bar under a row is what its server takes for committed.
 
 mod clients;
-pub mod derived;
-pub mod strings;
+pub(crate) mod derived;
+mod strings;
 
 use std::cell::RefCell;
 use std::rc::Rc;

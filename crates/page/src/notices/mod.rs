@@ -1,10 +1,10 @@
 //! What the page reports: problems, banners, failed downloads, and text for screen readers.
 
-pub mod banner;
-pub mod problem;
-pub mod problems;
-pub mod strings;
-pub mod update;
+pub(crate) mod banner;
+pub(crate) mod problem;
+pub(crate) mod problems;
+mod strings;
+pub(crate) mod update;
 
 use splitbrain_presentation::player::LocalizedText;
 

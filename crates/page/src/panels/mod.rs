@@ -1,13 +1,13 @@
 //! The header, and the panels that only read a run: state, events, properties and costs.
 
-pub mod costs;
-pub mod header;
-pub mod inspector;
-pub mod log;
-pub mod properties;
-pub mod strings;
-pub mod update;
-pub mod violations;
+pub(crate) mod costs;
+pub(crate) mod header;
+pub(crate) mod inspector;
+pub(crate) mod log;
+pub(crate) mod properties;
+mod strings;
+pub(crate) mod update;
+pub(crate) mod violations;
 
 /// Which panels are open, and what they highlight.
 #[derive(Debug, Default)]

@@ -1,7 +1,7 @@
 //! Playback: the playhead, its speed, and the transport that moves it.
 
-pub mod strings;
-pub mod transport;
+mod strings;
+pub(crate) mod transport;
 pub mod update;
 
 use splitbrain_sim::time::Time;

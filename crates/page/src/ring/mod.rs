@@ -1,13 +1,13 @@
 //! The hash ring: its view options, and requests to its members.
 
-pub mod comparison;
-pub mod derived;
-pub mod load;
-pub mod place;
-pub mod ring_tools;
-pub mod strings;
-pub mod update;
-pub mod views;
+mod comparison;
+pub(crate) mod derived;
+mod load;
+pub(crate) mod place;
+pub(crate) mod ring_tools;
+pub(crate) mod strings;
+pub(crate) mod update;
+pub(crate) mod views;
 
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};

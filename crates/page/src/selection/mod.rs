@@ -1,9 +1,9 @@
 //! The selected node, message or event, its menu, and the tool that a click applies.
 
-pub mod menu;
-pub mod stage;
-pub mod strings;
-pub mod update;
+pub(crate) mod menu;
+pub(crate) mod stage;
+mod strings;
+pub(crate) mod update;
 
 use splitbrain_sim::protocol::NodeId;
 

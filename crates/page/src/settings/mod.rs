@@ -1,9 +1,9 @@
 //! Language, theme, keys and size, which no link carries, and the dialogs for them.
 
-pub mod help;
-pub mod more;
-pub mod strings;
-pub mod update;
+pub(crate) mod help;
+pub(crate) mod more;
+mod strings;
+pub(crate) mod update;
 
 use splitbrain_base::lang::Lang;
 

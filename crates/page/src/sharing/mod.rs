@@ -1,11 +1,11 @@
 //! Links, files, pictures, embedded figures and print: how a run leaves the page and comes back.
 
-pub mod dialog;
-pub mod embed_code;
-pub mod embeds;
+pub(crate) mod dialog;
+mod embed_code;
+mod embeds;
 pub mod import_export;
 pub mod paper;
-pub mod strings;
+mod strings;
 
 use splitbrain_draw::figure::FigureKind;
 use splitbrain_presentation::export::Format;

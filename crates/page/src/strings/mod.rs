@@ -1,7 +1,7 @@
 //! Texts that several features share. Each feature has its own in a file `strings.rs`.
 
-pub mod faults;
-pub mod rounds;
+pub(crate) mod faults;
+pub(crate) mod rounds;
 pub mod sentences;
 
 /// Declares texts: `NAME: "English", "Chinese";`, or `NAME: "English";` for one that awaits its

@@ -2,7 +2,7 @@
 //! browser. Those called here belong to the first download; [`editing`] calls those in a chunk.
 
 pub mod editing;
-pub mod open;
+pub(crate) mod open;
 #[cfg(test)]
 mod tests;
 

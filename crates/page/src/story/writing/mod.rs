@@ -1,4 +1,4 @@
 //! Writing a story: its title, summary and notes.
 
-pub mod forms;
-pub mod update;
+pub(crate) mod forms;
+pub(crate) mod update;
