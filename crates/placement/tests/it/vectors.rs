@@ -1,4 +1,5 @@
-//! Published vectors of every placement algorithm. The longer ones are in tests/vectors.
+//! Every placement algorithm against published values, and against those that other
+//! implementations computed for `tests/vectors`.
 
 use splitbrain_placement::algorithm::Algorithm;
 use splitbrain_placement::anchor::Anchor;
@@ -14,27 +15,6 @@ use crate::ring::member;
 
 const KETAMA: &str = include_str!("../../../../tests/vectors/ketama.txt");
 const JUMP: &str = include_str!("../../../../tests/vectors/jump.txt");
-
-const SERVERS: &str = "\
-10.0.1.1:11211 600
-10.0.1.2:11211 300
-10.0.1.3:11211 200
-10.0.1.4:11211 350
-10.0.1.5:11211 1000
-10.0.1.6:11211 800
-10.0.1.7:11211 950
-10.0.1.8:11211 100
-";
-
-fn section(name: &str) -> Vec<&'static str> {
-    let after = KETAMA.split_once(&format!("== {name}")).expect("a section").1;
-    after.lines().skip(1).take_while(|line| !line.starts_with("== ")).collect()
-}
-
-fn servers(list: &str, label: &str) -> Vec<Member> {
-    let nodes = node_list::parse(list).expect("a list");
-    node_list::members(&nodes, Some(label), 160).expect("members")
-}
 
 #[test]
 fn hashes() {
@@ -62,56 +42,42 @@ fn hashes() {
     }
 }
 
-/// libmemcached's weighted ketama, with labels of the host alone and of its spy mode.
-#[test]
-fn libmemcached() {
-    let labels = ["{host}", "/{host}:{port}"];
-    for label in labels {
-        let members = servers(SERVERS, label);
-        let points: Vec<u32> = members.iter().map(|member| member.points).collect();
-        assert_eq!(points, [176, 88, 56, 104, 296, 236, 280, 28], "{label}");
-        let ring = Ring::new(&members, HashKind::Md5).expect("a ring");
-        assert_eq!(ring.points().len(), 1264, "{label}");
-        let mut placer = Algorithm::Ring { hash: HashKind::Md5 }.build(&members).expect("a placer");
-        let rows = section(&format!("libmemcached weighted, label {label}:"));
-        assert_eq!(rows.len(), 99, "{label}");
-        for row in rows {
-            let columns: Vec<&str> = row.split(' ').collect();
-            let number = |index: usize| columns[index].parse::<u32>().expect(row);
-            let placed = placer.place(columns[0].as_bytes());
-            assert_eq!(placed.hash, u64::from(number(1)), "{row}");
-            assert_eq!(placed.point, Some(number(2)), "{row}");
-            assert_eq!(u32::from(placed.node) + 1, number(3), "{row}");
-        }
-    }
-    let ring = Ring::new(&servers(SERVERS, "{host}"), HashKind::Md5).expect("a ring");
-    let ends = [&ring.points()[0], &ring.points()[1263]];
-    assert_eq!(
-        ends.map(|point| (point.position, point.owner)),
-        [(2_148_620, 2), (4_294_696_831, 6)]
-    );
-    // Past the last point, so to the first.
-    let wrapping = HashKind::Md5.key(b"VDEAAAAA");
-    assert_eq!((wrapping, ring.point(wrapping)), (4_294_758_837, ring.points()[0]));
+/// The servers of a section of `ketama.txt`, from its heading: a label, a port and the weights.
+fn servers(heading: &str) -> Vec<Member> {
+    let words: Vec<&str> = heading.split(' ').collect();
+    let [label, port, weights @ ..] = &words[..] else { panic!("{heading}") };
+    let lines = weights.iter().zip(1..).map(|(weight, n)| format!("192.0.2.{n}:{port} {weight}\n"));
+    let nodes = node_list::parse(&lines.collect::<String>()).expect("a list");
+    node_list::members(&nodes, Some(label), 160).expect("members")
 }
 
-/// spymemcached's testLibKetamaCompat: 3,241 keys over eight servers without weights.
+/// Weighted, weighted in its spymemcached mode, and with equal weights on another port.
 #[test]
-fn spymemcached() {
-    let list: String = (1..=8).map(|i| format!("10.0.1.{i}:11211\n")).collect();
-    let members = servers(&list, "{host}:{port}");
-    let ring = Ring::new(&members, HashKind::Md5).expect("a ring");
-    assert_eq!(ring.points().len(), 1280);
-    let mut keys = 0;
-    for row in section("spymemcached") {
-        let (server, row_keys) = row.split_once(' ').expect(row);
-        for key in row_keys.split(' ') {
-            let owner = ring.owner(HashKind::Md5.key(key.as_bytes()));
-            assert_eq!(server, (owner + 1).to_string(), "{key}");
-            keys += 1;
+fn ketama_places_keys_as_libmemcached_does() {
+    let sections: Vec<&str> = KETAMA.split("\n== ").skip(1).collect();
+    assert_eq!(sections.len(), 3);
+    for section in sections {
+        let lines: Vec<&str> = section.lines().collect();
+        let [heading, points, rows @ ..] = &lines[..] else { panic!("{section}") };
+        let members = servers(heading);
+        let found: Vec<u32> = members.iter().map(|member| member.points).collect();
+        assert_eq!(found, numbers(points), "{heading}");
+        let mut placer = Algorithm::Ring { hash: HashKind::Md5 }.build(&members).expect("a placer");
+        assert_eq!(rows.len(), 100, "{heading}");
+        for row in rows {
+            let (key, expected) = row.split_once(' ').expect(row);
+            let [hash, point, server] = numbers(expected)[..] else { panic!("{row}") };
+            let placed = placer.place(key.as_bytes());
+            let found = (placed.hash, placed.point, u32::from(placed.node) + 1);
+            assert_eq!(found, (u64::from(hash), Some(point), server), "{heading}: {row}");
         }
+        let ring = Ring::new(&members, HashKind::Md5).expect("a ring");
+        assert_eq!(ring.points().len() as u32, found.iter().sum::<u32>(), "{heading}");
+        let (last_key, _) = rows[99].split_once(' ').expect("a row");
+        let wrapping = HashKind::Md5.key(last_key.as_bytes());
+        assert!(ring.points().iter().all(|point| point.position < wrapping), "{heading}");
+        assert_eq!(ring.point(wrapping), ring.points()[0], "{heading}");
     }
-    assert_eq!(keys, 3241);
 }
 
 #[test]
