@@ -125,9 +125,9 @@ export default [
     async run(tab) {
       await tab.goto(`${BASE}#paxos.peace`);
       await tab.until("a run", () => window.splitbrain?.getState()?.finished);
-      await hand(tab, example("etcd.log"), "etcd.log");
+      await hand(tab, example("raft.log"), "raft.log");
       await shown(tab, "Not linearizable");
-      assert.match(await text(tab, ".proof-words"), /process 4 was told 2 \(line 61\), but only 4 can be explained/);
+      assert.match(await text(tab, ".proof-words"), /process 0 was told 3 \(line 69\), but only 2 or 1 can be explained/);
       // One answer alone proves nothing.
       assert.doesNotMatch(await text(tab, ".history-details"), /suffice/);
       assert.equal(await tab.evaluate(() => location.hash), "#history");

@@ -25,7 +25,7 @@ fn judged(text: &str) -> ImportedHistory {
 #[test]
 fn a_history_that_is_read_in_parts_is_the_same() {
     let lines = example("history.edn");
-    for text in [format!("[{lines}]"), lines, example("etcd.log")] {
+    for text in [format!("[{lines}]"), lines, example("raft.log")] {
         let mut reading = Reading::new(&text);
         let mut parts = 1;
         while reading.read_on(&text, None, 1_000).expect("a part") {
@@ -38,7 +38,7 @@ fn a_history_that_is_read_in_parts_is_the_same() {
 
 #[test]
 fn histories_are_told_from_other_files() {
-    assert!(is_history(&example("history.edn")) && is_history(&example("etcd.log")));
+    assert!(is_history(&example("history.edn")) && is_history(&example("raft.log")));
     assert!(is_history("{\"process\": 0, \"type\": \"invoke\", \"f\": \"read\"}"));
     for other in ["", "ask\nc {\"c\":1}\n", "{\"scenario\": \"paxos.first\"}", "{\"states\": []}"] {
         assert!(!is_history(other), "{other}");
@@ -69,7 +69,7 @@ fn levels_are_the_same_when_a_worker_judges_them() {
     for (text, choices) in [
         (example("history.edn"), Choices::default()),
         (example("history.edn"), initial),
-        (example("etcd.log"), Choices::default()),
+        (example("raft.log"), Choices::default()),
         (BACKWARDS.to_string(), Choices::default()),
     ] {
         let reply = request::reply(&request::request(&text, &choices)).expect("a history");

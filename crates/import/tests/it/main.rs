@@ -2,6 +2,7 @@
 
 mod everyday_logs;
 mod history_derived;
+mod history_example;
 mod history_formats;
 mod history_view;
 mod trace;

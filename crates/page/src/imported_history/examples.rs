@@ -20,12 +20,12 @@ pub const EXAMPLES: [Example; 2] = [
         text: include_str!("examples/history.edn"),
     },
     Example {
-        title: StaticText::new("etcd, as Jepsen tested it", "Jepsen 对 etcd 的测试"),
+        title: StaticText::new("Stale read from a deposed leader", "旧领导者返回过期的读取"),
         description: StaticText::new(
-            "A recorded run with comparisons, from the tests of Porcupine",
-            "一次真实记录的运行，含比较并交换，来自 Porcupine 的测试",
+            "Simulated: Raft with local reads and compare-and-set, in the format of Jepsen’s log",
+            "模拟运行：采用本地读取的 Raft，含比较并交换，格式同 Jepsen 日志",
         ),
-        file: "etcd.log",
-        text: include_str!("examples/etcd.log"),
+        file: "raft.log",
+        text: include_str!("examples/raft.log"),
     },
 ];
