@@ -1,6 +1,6 @@
-//! The judge on what clients of a run saw, and beside Porcupine on the same recorded runs of etcd
-//! and of a key-value store. The argument is a file with what Porcupine's own benchmarks printed;
-//! without it, only our times are told.
+//! The judge on what clients of a run saw, and beside Porcupine on the corpus's recorded runs of
+//! etcd and of a key-value store. The argument is a file with what Porcupine's own benchmarks
+//! printed; without it, only our times are told.
 
 mod clients;
 mod recorded;
@@ -8,7 +8,6 @@ mod recorded;
 use std::collections::BTreeMap;
 use std::fs;
 use std::hint::black_box;
-use std::path::Path;
 use std::time::Instant;
 
 use cpu_time::ProcessTime;
@@ -17,6 +16,7 @@ use splitbrain::judge::object::Object;
 use splitbrain::judge::operation::Operation;
 use splitbrain::judge::search;
 use splitbrain::judge::verdict::Verdict;
+use splitbrain_testkit::corpus::Corpus;
 
 /// The least of so many measurements is told, each of which takes at least so long.
 const ROUNDS: u32 = 5;
@@ -27,10 +27,10 @@ fn main() {
     for judged in clients::measure(now_ms) {
         println!("judge: {}", judged.line());
     }
+    let Some(corpus) = Corpus::open_for("the recorded runs") else { return };
     let theirs = std::env::args().nth(1).map(|path| fs::read_to_string(path).expect("a file"));
     let mut theirs = theirs.map(|text| porcupine(&text)).unwrap_or_default();
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/histories/recorded");
-    let files = fs::read_dir(folder).expect("the recorded runs");
+    let files = fs::read_dir(corpus.path("histories/recorded")).expect("the recorded runs");
     let mut ours = BTreeMap::new();
     for file in files {
         let text = fs::read_to_string(file.expect("a file").path()).expect("a text");

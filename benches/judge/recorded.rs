@@ -1,5 +1,5 @@
-//! The operations of recorded runs, as `tests/histories/recorded` has them. The judge's tests read
-//! them with this file, too.
+//! The operations of recorded runs, as `histories/recorded` of the corpus has them. The judge's
+//! tests read them with this file, too.
 
 use serde_json::Value as Json;
 use splitbrain_judge::object::{CasRegister, Text};

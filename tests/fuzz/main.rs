@@ -151,17 +151,17 @@ fn corpus(name: &str) -> Vec<Vec<u8>> {
             include_bytes!("../golden/foreign/threads.log").to_vec(),
             include_bytes!("../golden/exports/busy.log").to_vec(),
             include_bytes!("../golden/exports/busy.jsonl").to_vec(),
-            include_bytes!("../traces/akka.log").to_vec(),
-            include_bytes!("../traces/ewd998.ndjson").to_vec(),
-            include_bytes!("../traces/jaeger.json").to_vec(),
+            include_bytes!("../traces/actors.log").to_vec(),
+            include_bytes!("../traces/mutex.ndjson").to_vec(),
+            include_bytes!("../traces/upload.jaeger.json").to_vec(),
             include_bytes!("../traces/shop.otlp.json").to_vec(),
-            include_bytes!("../traces/zipkin.json").to_vec(),
+            include_bytes!("../traces/invoice.zipkin.json").to_vec(),
         ],
         "state trace" => vec![
             include_bytes!("../golden/foreign/lease.itf.json").to_vec(),
             include_bytes!("../golden/exports/busy.itf.json").to_vec(),
-            include_bytes!("../traces/ewd998.log").to_vec(),
-            include_bytes!("../traces/liveness.txt").to_vec(),
+            include_bytes!("../traces/tlc-invariant.log").to_vec(),
+            include_bytes!("../traces/tlc-liveness.txt").to_vec(),
         ],
         "trace link" => {
             let logs = corpus("log").into_iter().chain(corpus("state trace"));

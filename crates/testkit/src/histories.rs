@@ -1,4 +1,4 @@
-//! Reads the histories of `tests/histories`.
+//! Reads the histories of `tests/histories`, and those of the corpus in the same format.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,19 +14,18 @@ pub fn read(file: &str) -> Json {
     serde_json::from_str(&text).expect(file)
 }
 
-/// A published history with its verdicts.
-pub struct Published {
+/// A history with its verdicts.
+pub struct KnownHistory {
     json: Json,
 }
 
-/// The files of published histories, one history after another.
-pub fn published() -> Vec<Published> {
-    let files = ["operations.json", "operations_random.json"].map(read);
-    let histories = files.iter().flat_map(|file| file["histories"].as_array().expect("a list"));
-    histories.map(|json| Published { json: json.clone() }).collect()
+/// Returns the histories of single operations in a file.
+pub fn histories(file: &Json) -> Vec<KnownHistory> {
+    let histories = file["histories"].as_array().expect("a list").iter();
+    histories.map(|json| KnownHistory { json: json.clone() }).collect()
 }
 
-impl Published {
+impl KnownHistory {
     pub fn name(&self) -> &str {
         self.json["name"].as_str().expect("a name")
     }

@@ -2,6 +2,7 @@
 
 pub mod beacon;
 pub mod chance;
+pub mod corpus;
 #[cfg(feature = "catalog")]
 pub mod docs;
 #[cfg(feature = "catalog")]

@@ -56,8 +56,7 @@ fn a_run_that_ends_without_it_is_found_and_is_shortest() {
     assert_eq!(run_past(|at| *at > 8).expect("a run that ends lower").len(), 4);
 }
 
-/// A graph given by its paths, and the property that a run comes to an odd number: as in the tests
-/// of crate `stateright`.
+/// A graph given by its paths, and the property that a run comes to an odd number.
 #[derive(Clone)]
 struct Graph(&'static [&'static [u32]]);
 
@@ -95,21 +94,22 @@ fn never_odd(paths: &'static [&'static [u32]]) -> Option<(String, Option<usize>)
 }
 
 #[test]
-fn graphs_that_a_library_judges_right() {
-    assert_eq!(never_odd(&[&[1]]), None);
-    assert_eq!(never_odd(&[&[2, 3]]), None);
-    assert_eq!(never_odd(&[&[2, 6, 7]]), None);
-    assert_eq!(never_odd(&[&[4, 9, 10]]), None);
-    assert_eq!(never_odd(&[&[0, 1], &[0, 2]]), Some(("2".into(), None)));
-    assert_eq!(never_odd(&[&[2, 4]]), Some(("4".into(), None)));
-    assert_eq!(never_odd(&[&[2]]), Some((String::new(), None)));
+fn a_run_that_ends_without_the_condition_is_a_counterexample() {
+    // It may hold in the first state, in the last one, or only on the way.
+    assert_eq!(never_odd(&[&[5]]), None);
+    assert_eq!(never_odd(&[&[8, 12, 14, 5]]), None);
+    assert_eq!(never_odd(&[&[8, 5, 12, 14]]), None);
+    assert_eq!(never_odd(&[&[8, 12, 5], &[8, 12, 14]]), Some(("12 14".into(), None)));
+    assert_eq!(never_odd(&[&[5, 7], &[8, 12]]), Some(("12".into(), None)));
+    assert_eq!(never_odd(&[&[8]]), Some((String::new(), None)));
 }
 
-/// Its test `fixme_can_miss_counterexample_when_revisiting_a_state` says that it misses these.
+/// A search that visits each state once misses these.
 #[test]
-fn graphs_that_a_library_judges_wrong() {
-    assert_eq!(never_odd(&[&[0, 2, 4, 2]]), Some(("2 4 2".into(), Some(1))));
-    assert_eq!(never_odd(&[&[0, 2, 4], &[1, 4, 6]]), Some(("2 4 6".into(), None)));
+fn a_counterexample_may_pass_a_state_that_was_visited_before() {
+    assert_eq!(never_odd(&[&[8, 12, 14, 16, 12]]), Some(("12 14 16 12".into(), Some(1))));
+    let paths: &[&[u32]] = &[&[8, 5, 20, 22], &[8, 12, 14, 20]];
+    assert_eq!(never_odd(paths), Some(("12 14 20 22".into(), None)));
 }
 
 #[test]

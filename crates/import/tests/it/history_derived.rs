@@ -1,5 +1,5 @@
-//! Small histories written by hand from the definitions of the levels: what holds of each, which
-//! answer breaks the rest, and what is said about it in both languages.
+//! Small histories derived from the definitions of the levels: what holds of each, which answer
+//! breaks the rest, and what is said about it in both languages.
 
 use splitbrain_import::history::read::read;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Standing};
@@ -264,7 +264,7 @@ const LOCKS: [Case; 4] = [
 ];
 
 #[test]
-fn histories_written_by_hand_have_their_verdicts_and_their_sentences() {
+fn derived_histories_have_their_verdicts_and_their_sentences() {
     for case in TRANSACTIONS.iter().chain(&REGISTERS).chain(&LOCKS) {
         let keyword = |line: &str| {
             let words: Vec<&str> = line.splitn(4, ' ').collect();

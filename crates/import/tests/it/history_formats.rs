@@ -1,5 +1,5 @@
-//! Histories of real systems, in each of the formats that are read: the first answer without an
-//! explanation is the known one, at the right line of the file.
+//! Histories in each of the formats that are read: the first answer without an explanation
+//! is the known one, at the right line of the file.
 
 use std::fmt::Write;
 
@@ -7,6 +7,7 @@ use serde_json::Value as Json;
 use splitbrain_import::history::read::{End, History, read};
 use splitbrain_import::history::view::model::Model;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Standing};
+use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::histories::read as file;
 
 fn judged(text: &str) -> ImportedHistory {
@@ -25,8 +26,7 @@ fn broken_line(judged: &ImportedHistory) -> Option<u32> {
 }
 
 /// The events of a recorded run, each as `line` writes it. Returns the line of each event, too.
-fn written(name: &str, line: impl Fn(usize, &str, &Json, &Json) -> String) -> (String, Vec<u32>) {
-    let run = file(&format!("recorded/{name}.json"));
+fn written(run: &Json, line: impl Fn(usize, &str, &Json, &Json) -> String) -> (String, Vec<u32>) {
     let (mut text, mut lines, mut count) = (String::new(), Vec::new(), 0);
     let mut processes = Vec::new();
     for event in run["events"].as_array().expect("a list") {
@@ -54,11 +54,13 @@ fn written(name: &str, line: impl Fn(usize, &str, &Json, &Json) -> String) -> (S
 /// As Jepsen logs them, and Porcupine's tests read them.
 #[test]
 fn logged_runs_of_etcd_break_at_the_known_line() {
-    let culprits = file("etcd_culprits.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let culprits = corpus.json("histories/etcd_culprits.json");
     let choices = Choices { failed_cas_found_another: true, ..Choices::default() };
     for culprit in culprits["first_unexplained"].as_array().expect("a list") {
         let name = culprit["name"].as_str().expect("a name");
-        let (log, lines) = written(name, |process, kind, input, output| {
+        let run = corpus.json(&format!("histories/recorded/{name}.json"));
+        let (log, lines) = written(&run, |process, kind, input, output| {
             let function = input[0].as_str().expect("a function");
             let value = match (function, kind) {
                 (_, "info") | ("read", "fail") => ":timed-out".to_string(),
@@ -76,8 +78,10 @@ fn logged_runs_of_etcd_break_at_the_known_line() {
 
 #[test]
 fn logged_runs_of_a_key_value_store_break_at_the_known_keys() {
+    let Some(corpus) = Corpus::open() else { return };
     for name in ["kv-c01-ok", "kv-c01-bad", "kv-c10-ok", "kv-c10-bad"] {
-        let (log, _) = written(name, |process, kind, input, output| {
+        let run = corpus.json(&format!("histories/recorded/{name}.json"));
+        let (log, _) = written(&run, |process, kind, input, output| {
             let function = input[0].as_str().expect("a function");
             let value = match (function, kind) {
                 ("get", "ok") => output,
@@ -96,22 +100,25 @@ fn logged_runs_of_a_key_value_store_break_at_the_known_keys() {
             .filter_map(|key| Some(key.name.as_ref()?.to_string().trim_matches('"').to_string()))
             .collect();
         broken.sort();
-        let expected = file(&format!("recorded/{name}.json"))["bad_keys"].clone();
-        let expected = expected.as_array().into_iter().flatten();
+        let expected = run["bad_keys"].as_array().into_iter().flatten();
         let expected: Vec<&str> = expected.filter_map(Json::as_str).collect();
         assert_eq!(broken, expected, "{name}");
     }
 }
 
-#[test]
-fn published_histories_have_their_verdicts_when_read_as_files() {
-    for name in ["operations.json", "operations_random.json"] {
-        for history in file(name)["histories"].as_array().expect("a list") {
-            let judged = judged(&history.to_string());
-            let first = judged.standing().proof().map(|proof| proof.operation as u64);
-            assert_eq!(first, history["first_unexplained"]["op"].as_u64(), "{history}");
-        }
+fn histories(file: &Json) -> &[Json] {
+    file["histories"].as_array().expect("a list")
+}
+
+fn check_operations(file: &Json) {
+    for history in histories(file) {
+        let judged = judged(&history.to_string());
+        let first = judged.standing().proof().map(|proof| proof.operation as u64);
+        assert_eq!(first, history["first_unexplained"]["op"].as_u64(), "{history}");
     }
+}
+
+fn check_transactions(file: &Json) {
     let levels = [
         ("Strictly serializable", "strict_serializable"),
         ("Serializable", "strong_session_serializable"),
@@ -119,16 +126,80 @@ fn published_histories_have_their_verdicts_when_read_as_files() {
         ("Read atomic", "read_atomic"),
         ("Read committed", "read_committed"),
     ];
-    for name in ["transactions.json", "transactions_random.json"] {
-        for history in file(name)["histories"].as_array().expect("a list") {
-            let judged = judged(&history.to_string());
-            for (level, (name, key)) in judged.levels.iter().zip(levels) {
-                assert_eq!(level.name.en, name);
-                let Some(holds) = history["verdicts"][key].as_bool() else { continue };
-                assert_eq!(level.standing == Standing::Holds, holds, "{name}: {history}");
-            }
+    for history in histories(file) {
+        let judged = judged(&history.to_string());
+        for (level, (name, key)) in judged.levels.iter().zip(levels) {
+            assert_eq!(level.name.en, name);
+            let Some(holds) = history["verdicts"][key].as_bool() else { continue };
+            assert_eq!(level.standing == Standing::Holds, holds, "{name}: {history}");
         }
     }
+}
+
+#[test]
+fn histories_have_their_verdicts_when_read_as_files() {
+    check_operations(&file("operations_random.json"));
+    check_operations(&file("objects_random.json"));
+    check_transactions(&file("transactions_random.json"));
+    check_transactions(&file("anomalies.json"));
+}
+
+#[test]
+fn published_histories_have_their_verdicts_when_read_as_files() {
+    let Some(corpus) = Corpus::open() else { return };
+    check_operations(&corpus.json("histories/operations.json"));
+    check_transactions(&corpus.json("histories/transactions.json"));
+}
+
+/// Writes a line for each event of a history, and checks where the judge finds the first response
+/// without an explanation. `line` gets the type of the event and its operation.
+fn check_as_events(model: &str, choices: &Choices, line: impl Fn(&str, &Json) -> String) {
+    let file = file("objects_random.json");
+    let mut checked = 0;
+    for history in histories(&file).iter().filter(|history| history["model"] == model) {
+        let mut events = Vec::new();
+        for operation in history["ops"].as_array().expect("a list") {
+            let end = match operation["status"].as_str() {
+                Some("unknown") => "info",
+                Some("ok") if operation["r"] != false => "ok",
+                _ => "fail",
+            };
+            events.push((operation["call"].as_u64().expect("an index"), line("invoke", operation)));
+            events.push((operation["ret"].as_u64().unwrap_or(u64::MAX), line(end, operation)));
+        }
+        events.sort();
+        let log: String = events.into_iter().map(|(_, line)| line + "\n").collect();
+        let expected = history["first_unexplained"]["event"].as_u64().map(|at| at as u32 + 1);
+        assert_eq!(broken_line(&judged_by(&log, choices)), expected, "{log}");
+        checked += 1;
+    }
+    assert_eq!(checked, 16);
+}
+
+#[test]
+fn jepsen_logs_with_compare_and_set_break_at_the_known_line() {
+    let choices = Choices { failed_cas_found_another: true, ..Choices::default() };
+    check_as_events("cas-register", &choices, |kind, operation| {
+        let (function, value) = (operation["f"].as_str().expect("a function"), &operation["v"]);
+        let value = match (function, kind) {
+            (_, "info") | ("read", "fail") => ":timed-out".to_string(),
+            ("cas", _) => format!("[{} {}]", value[0], value[1]),
+            ("read", "invoke") => "nil".to_string(),
+            _ => value.to_string().replace("null", "nil"),
+        };
+        format!("INFO  jepsen.util - {}\t:{kind}\t:{function}\t{value}", operation["p"])
+    });
+}
+
+#[test]
+fn events_of_a_key_value_store_break_at_the_known_line() {
+    check_as_events("text", &Choices::default(), |kind, operation| {
+        let function = operation["f"].as_str().expect("a function");
+        let is_known = function != "get" || kind == "ok";
+        let value = if is_known { operation["v"].to_string() } else { "nil".to_string() };
+        let (process, key) = (&operation["p"], &operation["k"]);
+        format!("{{:process {process}, :type :{kind}, :f :{function}, :key {key}, :value {value}}}")
+    });
 }
 
 const STALE: &str = "{:process 0, :type :invoke, :f :write, :value 1, :time 1000000000}

@@ -6,4 +6,5 @@ mod history_example;
 mod history_formats;
 mod history_view;
 mod trace;
+mod trace_corpus;
 mod trace_formats;

@@ -1,6 +1,5 @@
-//! The formats in which engineers have traces, read from real files: `tests/traces/README.md` says
-//! where they come from. What is expected of them stands in the files themselves: who sent what to
-//! whom, and which span waited for which.
+//! The formats in which engineers have traces. The expected values follow from the files in
+//! `tests/traces`: who sent what to whom, and which span waited for which.
 
 use std::fs;
 
@@ -34,28 +33,18 @@ pub fn messages(trace: &Trace) -> Vec<String> {
 
 #[test]
 fn json_lines_with_vector_clocks_have_their_messages() {
-    let trace = read(&sample("ewd998.ndjson"));
-    assert_eq!((trace.origin, trace.events.len()), (Origin::JsonLines, 13));
-    // The first line has the number of nodes.
+    let trace = read(&sample("mutex.ndjson"));
+    assert_eq!((trace.origin, trace.events.len()), (Origin::JsonLines, 10));
+    // The first line is a header.
     assert_eq!((trace.left_out.lines, trace.left_out.events), (1, 0));
-    let field = |event: u32, name: &str| {
-        let fields = &trace.events[event as usize].fields;
-        let found = fields.iter().find(|(path, _)| path == &format!("pkt.{name}"));
-        found.map(|(_, value)| value.clone()).unwrap_or_default()
-    };
-    // Every packet comes from its sender, with what was sent.
-    let mut packets = 0;
-    for event in trace.events.iter().filter(|event| event.text.starts_with('<')) {
-        let [message] = event.received.as_slice() else { continue };
-        let message = trace.messages[*message as usize];
-        for name in ["snd", "rcv", "msg.type", "msg.q", "msg.color"] {
-            assert_eq!(field(message.from, name), field(message.to, name));
-        }
-        let sender = &trace.events[message.from as usize];
-        assert_eq!(trace.hosts[usize::from(sender.host)], field(message.to, "snd"));
-        packets += 1;
-    }
-    assert_eq!(packets, 6);
+    let line = |event: u32| trace.events[event as usize].line;
+    let mut lines: Vec<_> = trace.messages.iter().map(|by| (line(by.from), line(by.to))).collect();
+    lines.sort_unstable();
+    assert_eq!(lines, [(2, 5), (4, 8), (7, 9), (10, 3), (11, 6)]);
+    let grant = trace.events.iter().find(|event| event.line == 11).expect("an event");
+    assert_eq!(trace.hosts[usize::from(grant.host)], "0");
+    assert_eq!(grant.text, "tx src 0, dst 2, kind grant, ticket 77");
+    assert!(grant.fields.contains(&("frame.body.ticket".to_string(), "77".to_string())));
 }
 
 #[test]
@@ -77,17 +66,15 @@ fn json_lines_without_clocks_have_lanes() {
 
 #[test]
 fn spans_go_to_other_services_and_back() {
-    let trace = read(&sample("jaeger.json"));
-    assert_eq!(
-        (trace.origin, trace.hosts.clone()),
-        (Origin::Jaeger, vec!["service1".to_string(), "service2".to_string()])
-    );
+    let trace = read(&sample("upload.jaeger.json"));
+    assert_eq!(trace.origin, Origin::Jaeger);
+    assert_eq!(trace.hosts, ["thumbnails", "gateway", "blobs"]);
     assert_eq!(
         messages(&trace),
         [
-            "service1: op3 -> service2: op1",
-            "service2: op1 ends -> service1: op3 ends",
-            "service1: op4 -> service2: op3",
+            "gateway: upload -> blobs: store",
+            "blobs: announce -> thumbnails: ✗ resize",
+            "blobs: store ends -> gateway: upload ends",
         ]
     );
     let trace = read(&sample("shop.otlp.json"));
@@ -111,9 +98,17 @@ fn spans_go_to_other_services_and_back() {
 
 #[test]
 fn zipkin_s_spans_may_share_an_identifier() {
-    let trace = read(&sample("zipkin.json"));
+    let trace = read(&sample("invoice.zipkin.json"));
     assert_eq!(trace.origin, Origin::Zipkin);
-    assert_eq!(messages(&trace), ["frontend: publish -> backend: next-message"]);
+    // The producer ends after the consumer, but does not wait for it.
+    assert_eq!(
+        messages(&trace),
+        [
+            "billing: close month -> printer: render pdf",
+            "billing: emit invoice -> ledger: book invoice",
+            "printer: ✗ render pdf ends -> billing: close month ends",
+        ]
+    );
     let shared = r#"[{"traceId":"1","id":"2","kind":"CLIENT","name":"ask","timestamp":1521186011000000,"duration":900,"localEndpoint":{"serviceName":"web"}},
         {"traceId":"1","id":"2","kind":"SERVER","shared":true,"name":"answer","timestamp":1521186011000100,"duration":700,"localEndpoint":{"serviceName":"db"}}]"#;
     assert_eq!(
@@ -124,41 +119,42 @@ fn zipkin_s_spans_may_share_an_identifier() {
 
 #[test]
 fn tlc_s_counterexample_is_read_as_it_is_printed() {
-    let trace = read(&sample("liveness.txt"));
-    assert_eq!((trace.origin, trace.loops_to), (Origin::Tlc, Some(0)));
+    let trace = read(&sample("tlc-liveness.txt"));
+    assert_eq!((trace.origin, trace.loops_to), (Origin::Tlc, Some(1)));
     assert_eq!(trace.verdict, "Temporal properties were violated");
-    assert_eq!(trace.hosts, ["Resetter", "Ticker", "other"]);
+    assert_eq!(trace.hosts, ["Receiver", "Sender", "other"]);
     let last = trace.events.last().expect("an event");
-    assert_eq!((last.text.as_str(), last.line), ("loop", 10));
-    assert!(last.facts.iter().any(|fact| fact.label == "reset" && fact.changed));
+    assert_eq!((last.text.as_str(), last.line), ("send", 13));
+    assert!(last.facts.iter().any(|fact| fact.label == "inFlight" && fact.changed));
     // A specification that writes vector clocks gets its messages.
-    let trace = read(&sample("ewd998.log"));
-    assert_eq!(trace.verdict, "Invariant Inv is violated");
-    assert_eq!(messages(&trace), ["n3: SendMsg -> n2: RecvMsg"]);
-    let facts = &trace.events[4].facts;
-    assert!(facts.iter().any(|fact| fact.label == "color" && fact.value == "black"), "{facts:?}");
+    let trace = read(&sample("tlc-invariant.log"));
+    assert_eq!(trace.verdict, "Invariant OneOwner is violated");
+    assert_eq!(messages(&trace), ["east: Offer -> west: Take"]);
+    let facts = &trace.events.last().expect("an event").facts;
+    assert!(facts.iter().any(|fact| fact.label == "epoch" && fact.value == "2"), "{facts:?}");
 }
 
 #[test]
-fn quoted_clocks_are_read_by_shiviz_s_own_expression() {
+fn quoted_clocks_are_read_by_an_expression_over_several_lines() {
     let rule = Rule {
-        expression: r#"^State [0-9]+: <(?<event>\w*) .*>\n\/\\ Host = (?<host>.*)\n\/\\ Clock = "(?<clock>.*)"\n\/\\ active = (?<active>.*)"#.to_string(),
+        expression: r#"<(?<event>\w+) .*\n.*Host = (?<host>\w+)\n.*Clock = "(?<clock>.*)""#.into(),
         delimiter: "^=== (?<trace>.*) ===$".to_string(),
     };
-    let trace = read(&Source { rule: Some(rule), ..sample("ewd998.log") });
-    assert_eq!(trace.events.len(), 5);
-    assert_eq!(messages(&trace), ["n3: SendMsg -> n2: RecvMsg"]);
+    let trace = read(&Source { rule: Some(rule), ..sample("tlc-invariant.log") });
+    assert_eq!(trace.events.len(), 3);
+    assert_eq!(messages(&trace), ["east: Offer -> west: Take"]);
 }
 
 #[test]
 fn a_log_with_clocks_inside_its_lines_needs_no_expression() {
-    let trace = read(&sample("akka.log"));
-    assert_eq!(trace.hosts, ["node0", "node1", "node2"]);
+    let trace = read(&sample("actors.log"));
+    assert_eq!(trace.hosts, ["packer", "printer", "scale"]);
     assert_eq!(
         messages(&trace),
         [
-            "node0: Sending SLDeliver(DataMessage(1,Message1)) to node1 -> node1: Received SLDeliver(DataMessage(1,Message1)) from node0",
-            "node0: Sending SLDeliver(DataMessage(1,Message1)) to node2 -> node2: Received SLDeliver(DataMessage(1,Message1)) from node0",
+            "packer: tells Weigh(7) -> scale: handles Weigh(7)",
+            "scale: tells Label(7, 450 g) -> printer: handles Label(7, 450 g)",
+            "printer: tells OutOfPaper -> packer: handles OutOfPaper",
         ]
     );
     assert_eq!(trace.left_out.events + trace.left_out.lines, 0);
@@ -166,29 +162,27 @@ fn a_log_with_clocks_inside_its_lines_needs_no_expression() {
 
 #[test]
 fn a_file_per_process_makes_one_trace() {
-    let joined = Source::joined(vec![sample("slack-0.txt"), sample("slack-1.txt")]);
+    let joined = Source::joined(vec![sample("govector-cache.txt"), sample("govector-origin.txt")]);
     let trace = read(&joined);
-    assert_eq!((trace.hosts.len(), trace.events.len(), trace.left_out.hosts.len()), (2, 20, 0));
+    assert_eq!((trace.hosts.len(), trace.events.len(), trace.left_out.hosts.len()), (2, 11, 0));
     assert_eq!(
-        messages(&trace)[..2],
+        messages(&trace),
         [
-            "userName0: Sending Ping -> userName1: ReceivePing",
-            "userName1: Sending Shout -> userName0: Received Shout"
+            "cache: GET /logo.png -> origin: looks up /logo.png",
+            "origin: 200 OK -> cache: stores /logo.png",
+            "origin: PURGE /logo.png -> cache: evicts /logo.png",
         ]
     );
     // Both begin side by side, and not one after the other.
     assert_ne!(trace.events[0].host, trace.events[1].host);
-    let of_second = trace.events.iter().find(|event| event.text == "ReceivePing");
-    assert_eq!(trace.place(of_second.expect("an event").line), (Some("slack-1.txt"), 5));
+    let of_second = trace.events.iter().find(|event| event.text == "looks up /logo.png");
+    assert_eq!(trace.place(of_second.expect("an event").line), (Some("govector-origin.txt"), 5));
     // One alone is read too, and says whose events are missing.
-    let alone = read(&sample("slack-1.txt"));
-    assert_eq!(
-        (alone.events.len(), alone.left_out.hosts.clone()),
-        (9, vec!["userName0".to_string()])
-    );
-    let states = Source::joined(vec![sample("liveness.txt"), sample("liveness.txt")]);
+    let alone = read(&sample("govector-origin.txt"));
+    assert_eq!((alone.events.len(), alone.left_out.hosts.clone()), (6, vec!["cache".to_string()]));
+    let states = Source::joined(vec![sample("tlc-liveness.txt"), sample("tlc-liveness.txt")]);
     // States can't be joined, so one chooses among the files.
-    assert_eq!(read(&states).parts, ["liveness.txt", "liveness.txt (2)"]);
+    assert_eq!(read(&states).parts, ["tlc-liveness.txt", "tlc-liveness.txt (2)"]);
 }
 
 #[test]

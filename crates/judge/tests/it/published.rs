@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 use splitbrain_judge::judge;
 use splitbrain_judge::locks::judge_locks;
-use splitbrain_judge::object::{CasRegister, Lock, Object, Queue, Stack};
+use splitbrain_judge::object::{CasRegister, Lock, Object, Queue, Stack, Text};
 use splitbrain_judge::operation::{Operation, Outcome};
 use splitbrain_judge::search;
 use splitbrain_judge::verdict::{Level, Verdict};
-use splitbrain_testkit::histories::{Published, published};
+use splitbrain_testkit::corpus::Corpus;
+use splitbrain_testkit::histories::{KnownHistory, histories, read};
 
 const LEVELS: [(&str, Level); 7] = [
     ("linearizable", Level::Linearizable),
@@ -22,10 +23,29 @@ const LEVELS: [(&str, Level); 7] = [
 ];
 
 #[test]
-fn published_histories_of_registers_have_their_verdicts() {
+fn generated_histories_have_their_verdicts() {
+    let registers = histories(&read("operations_random.json"));
+    assert_eq!(check_levels(&registers), 2_100);
+    check_search(&registers);
+    let objects = histories(&read("objects_random.json"));
+    assert_eq!((objects.len(), check_levels(&objects)), (91, 32));
+    check_search(&objects);
+}
+
+#[test]
+fn published_histories_have_their_verdicts() {
+    let Some(corpus) = Corpus::open() else { return };
+    let published = histories(&corpus.json("histories/operations.json"));
+    assert_eq!(published.len(), 40);
+    assert!(check_levels(&published) > 100);
+    check_search(&published);
+}
+
+/// Checks every level of the registers' histories, and returns the number of verdicts compared.
+fn check_levels(histories: &[KnownHistory]) -> usize {
     let mut wrong = Vec::new();
     let mut judged = 0;
-    for history in published().iter().filter(|history| history.model() == "register") {
+    for history in histories.iter().filter(|history| history.model() == "register") {
         let operations = history.registers();
         let verdicts = judge(&operations, &history.initial());
         compare(history, &operations, verdicts.of(Level::Linearizable), &mut wrong);
@@ -40,27 +60,28 @@ fn published_histories_of_registers_have_their_verdicts() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    assert!(judged > 2_000, "{judged} verdicts");
+    judged
 }
 
-#[test]
-fn published_histories_of_other_objects_have_their_verdicts() {
+/// Checks the general search, which takes any object.
+fn check_search(histories: &[KnownHistory]) {
     let mut wrong = Vec::new();
-    for history in published() {
+    for history in histories {
         match history.model() {
-            "register" => search_for(&history, history.registers(), history.initial(), &mut wrong),
+            "register" => search_for(history, history.registers(), history.initial(), &mut wrong),
             "queue" => {
-                search_for(&history, history.operations(queue), BTreeMap::new(), &mut wrong);
+                search_for(history, history.operations(queue), BTreeMap::new(), &mut wrong);
             }
-            "vec" => search_for(&history, history.operations(stack), BTreeMap::new(), &mut wrong),
+            "vec" => search_for(history, history.operations(stack), BTreeMap::new(), &mut wrong),
+            "text" => search_for(history, history.operations(text), BTreeMap::new(), &mut wrong),
             "cas-register" => {
                 let operations = history.operations(cas_register);
-                search_for(&history, operations, history.initial(), &mut wrong);
+                search_for(history, operations, history.initial(), &mut wrong);
             }
             "lock" => {
                 let operations = history.operations(lock);
-                compare(&history, &operations, &judge_locks(&operations), &mut wrong);
-                search_for(&history, operations, BTreeMap::new(), &mut wrong);
+                compare(history, &operations, &judge_locks(&operations), &mut wrong);
+                search_for(history, operations, BTreeMap::new(), &mut wrong);
             }
             model => panic!("a model without a judge: {model}"),
         }
@@ -69,7 +90,7 @@ fn published_histories_of_other_objects_have_their_verdicts() {
 }
 
 fn search_for<O: Object>(
-    history: &Published,
+    history: &KnownHistory,
     operations: Vec<Operation<O>>,
     initial: BTreeMap<u32, O::State>,
     wrong: &mut Vec<String>,
@@ -83,7 +104,7 @@ fn search_for<O: Object>(
 
 /// Holds a verdict on linearizability against the file's first unexplained answer.
 fn compare<O>(
-    history: &Published,
+    history: &KnownHistory,
     operations: &[Operation<O>],
     verdict: &Verdict,
     wrong: &mut Vec<String>,
@@ -123,6 +144,15 @@ fn cas_register(function: &str, operation: &Json) -> CasRegister {
             to: value[1].as_i64(),
             succeeded: operation["r"].as_bool().expect("a result"),
         },
+    }
+}
+
+fn text(function: &str, operation: &Json) -> Text {
+    let text = operation["v"].as_str().unwrap_or_default().to_string();
+    match function {
+        "get" => Text::Get(text),
+        "put" => Text::Put(text),
+        _ => Text::Append(text),
     }
 }
 

@@ -7,7 +7,7 @@ use splitbrain_judge::object::Text;
 use splitbrain_judge::operation::{Operation, Outcome};
 use splitbrain_judge::search;
 use splitbrain_judge::verdict::Verdict;
-use splitbrain_testkit::histories::read;
+use splitbrain_testkit::corpus::Corpus;
 
 use crate::generated::broken;
 
@@ -16,12 +16,14 @@ mod recorded_runs;
 
 #[test]
 fn recorded_runs_of_etcd_break_at_the_known_answer() {
-    let culprits = read("etcd_culprits.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let culprits = corpus.json("histories/etcd_culprits.json");
     let culprits = culprits["first_unexplained"].as_array().expect("a list");
     assert_eq!(culprits.len(), 52);
     for culprit in culprits {
         let name = culprit["name"].as_str().expect("a name");
-        let operations = recorded_runs::etcd(&read(&format!("recorded/{name}.json")));
+        let operations =
+            recorded_runs::etcd(&corpus.json(&format!("histories/recorded/{name}.json")));
         let verdict = search::linearizable(&operations, &BTreeMap::new());
         let first = broken(&verdict);
         let place = first.map(|first| match operations[first].outcome {
@@ -35,8 +37,9 @@ fn recorded_runs_of_etcd_break_at_the_known_answer() {
 
 #[test]
 fn recorded_runs_of_a_key_value_store_have_their_verdicts() {
+    let Some(corpus) = Corpus::open() else { return };
     for name in ["kv-c01-ok", "kv-c01-bad", "kv-c10-ok", "kv-c10-bad"] {
-        let file = read(&format!("recorded/{name}.json"));
+        let file = corpus.json(&format!("histories/recorded/{name}.json"));
         let operations = recorded_runs::key_value(&file);
         let mut bad_keys = Vec::new();
         for key in 0..10 {

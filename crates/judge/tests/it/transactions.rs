@@ -7,7 +7,6 @@ mod generate;
 mod hermitage;
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::ops::Range;
 
 use serde_json::Value;
@@ -19,7 +18,8 @@ use splitbrain_judge::transactions::transaction::{
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Verdict, Violation};
 use splitbrain_judge::transactions::{BUDGET, first_unexplained, judge, judge_all};
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::repo_path;
+use splitbrain_testkit::corpus::Corpus;
+use splitbrain_testkit::histories::read;
 
 use crate::transactions::generate::{Plan, run};
 
@@ -90,30 +90,52 @@ fn holds(verdict: &Verdict) -> Option<bool> {
     }
 }
 
-#[test]
-fn published_and_generated_histories_have_their_verdicts_at_all_levels() {
+/// Checks the histories of a file at all levels, and returns the number of histories.
+fn check_verdicts(file: &Value) -> usize {
     let mut wrong = Vec::new();
-    let mut count = 0;
-    for file in ["transactions.json", "transactions_random.json"] {
-        let text =
-            fs::read_to_string(repo_path(format!("tests/histories/{file}"))).expect("a file");
-        let file: Value = serde_json::from_str(&text).expect("JSON");
-        for history in file["histories"].as_array().expect("histories") {
-            let transactions = read_transactions(history);
-            let all = judge_all(&transactions, VersionOrder::Unknown, BUDGET);
-            for (level, name) in &NAMES {
-                let of_all = &all[level];
-                let expected = history["verdicts"][name].as_bool();
-                let verdict = judge(&transactions, VersionOrder::Unknown, *level, BUDGET);
-                if holds(&verdict) != expected || holds(of_all) != expected {
-                    wrong.push(format!("{} {level:?}: {verdict:?}, {of_all:?}", history["name"]));
-                }
-                count += 1;
+    let histories = file["histories"].as_array().expect("histories");
+    for history in histories {
+        let transactions = read_transactions(history);
+        let all = judge_all(&transactions, VersionOrder::Unknown, BUDGET);
+        for (level, name) in &NAMES {
+            let of_all = &all[level];
+            let expected = history["verdicts"][name].as_bool();
+            let verdict = judge(&transactions, VersionOrder::Unknown, *level, BUDGET);
+            if holds(&verdict) != expected || holds(of_all) != expected {
+                wrong.push(format!("{} {level:?}: {verdict:?}, {of_all:?}", history["name"]));
             }
         }
     }
-    assert_eq!(count, 2_960);
-    assert!(wrong.is_empty(), "{} of {count}:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    histories.len()
+}
+
+#[test]
+fn generated_histories_have_their_verdicts_at_all_levels() {
+    assert_eq!(check_verdicts(&read("transactions_random.json")), 250);
+}
+
+#[test]
+fn published_histories_have_their_verdicts_at_all_levels() {
+    let Some(corpus) = Corpus::open() else { return };
+    assert_eq!(check_verdicts(&corpus.json("histories/transactions.json")), 46);
+}
+
+#[test]
+fn each_anomaly_violates_the_levels_that_forbid_it() {
+    let file = read("anomalies.json");
+    assert_eq!(check_verdicts(&file), 22);
+    for history in file["histories"].as_array().expect("histories") {
+        let (name, transactions) = (&history["name"], read_transactions(history));
+        for (level, key) in NAMES {
+            let expected = definition::holds(&transactions, VersionOrder::Unknown, level);
+            assert_eq!(history["verdicts"][key], expected, "{name}: {key}");
+        }
+        let verdict = judge(&transactions, VersionOrder::Unknown, Level::Serializable, BUDGET);
+        let violation = verdict.broken().map(|violation| format!("{violation:?}"));
+        let variant = violation.as_ref().and_then(|text| text.split([' ', '(']).next());
+        assert_eq!(variant, history["violation"].as_str(), "{name}");
+    }
 }
 
 /// Small runs of a database that breaks its promises now and then.

@@ -23,6 +23,7 @@ mod raft_etcd;
 mod raft_leases;
 mod raft_members;
 mod raft_quiz;
+mod raft_scenarios;
 mod raft_situations;
 mod raft_steps;
 mod raft_toydb;

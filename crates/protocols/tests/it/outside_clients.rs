@@ -2,8 +2,6 @@
 //! their paper, the ring is as good as one copy while nothing happens to it, and each broken rule
 //! shows in a run with a name.
 
-use std::fs;
-
 use splitbrain_base::lang::Lang;
 use splitbrain_import::history::read as imported_history;
 use splitbrain_import::history::view::{Choices, ImportedHistory, Standing as Verdict};
@@ -21,8 +19,9 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
-use splitbrain_testkit::repo_path;
+use splitbrain_testkit::histories;
 use splitbrain_testkit::runs::{finished, info, link_of, number, open, set};
 
 use crate::two_phase::transaction;
@@ -220,13 +219,22 @@ fn lost_and_stale_answers_of_the_ring_are_told() {
     }
 }
 
-/// Oracle: published histories of the same phenomena, with their verdicts at every level.
+#[test]
+fn what_transactions_find_wrongly_has_the_verdicts_of_its_anomaly() {
+    let names = ["circular-information-flow", "read-skew", "aborted-read"];
+    check_anomalies(&histories::read("anomalies.json"), names);
+}
+
 #[test]
 fn what_transactions_find_wrongly_has_the_verdicts_of_published_histories() {
-    let text =
-        fs::read_to_string(repo_path("tests/histories/transactions.json")).expect("the histories");
-    let file: serde_json::Value = serde_json::from_str(&text).expect("JSON");
-    let published = file["histories"].as_array().expect("a list");
+    let Some(corpus) = Corpus::open() else { return };
+    let names = ["hermitage-g1c", "hermitage-g-single", "bank-fork"];
+    check_anomalies(&corpus.json("histories/transactions.json"), names);
+}
+
+/// Compares three runs at every level with the file's histories of G1c, G-single and G1a.
+fn check_anomalies(file: &serde_json::Value, [g1c, g_single, g1a]: [&str; 3]) {
+    let histories = file["histories"].as_array().expect("a list");
     let levels = [
         "strict_serializable",
         "strong_session_serializable",
@@ -236,13 +244,13 @@ fn what_transactions_find_wrongly_has_the_verdicts_of_published_histories() {
     ];
     for (payload, name) in [
         // Each finds a change of the other one.
-        ("commit.deadlock?strict=early&until=80", "hermitage-g1c"),
+        ("commit.deadlock?strict=early&until=80", g1c),
         // One account is from before a transfer, the other one from after it.
-        (SUM_DURING_A_TRANSFER, "hermitage-g-single"),
+        (SUM_DURING_A_TRANSFER, g_single),
         // A change is found that is undone later.
-        ("commit?n=2&coord=2&strict=early&until=100&q=5-0-t2a1a150.12-1-r1a", "bank-fork"),
+        ("commit?n=2&coord=2&strict=early&until=100&q=5-0-t2a1a150.12-1-r1a", g1a),
     ] {
-        let history = published.iter().find(|history| history["name"] == name).expect(name);
+        let history = histories.iter().find(|history| history["name"] == name).expect(name);
         let player = finished(&open(payload));
         let (judged, broken) = (judged(&*player), broken(&*player));
         for (promise, level) in judged.promises().into_iter().zip(levels) {

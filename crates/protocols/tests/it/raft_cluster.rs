@@ -1,6 +1,6 @@
 //! A cluster of Raft servers whose timers fire only when they are told to. Servers are counted from 1.
 
-use splitbrain_judge::operation::Action as Does;
+use splitbrain_judge::operation::{Action as Does, Value};
 use splitbrain_judge::session::Access;
 use splitbrain_protocols::raft::{
     ClientMessage, Message, Raft, ReplicatedLog, Request, Role, Server, ServerId, State, Timer,
@@ -15,6 +15,8 @@ const CLIENT: NodeId = NodeId(0);
 pub struct Cluster {
     watched: Watched<Raft>,
     written: u16,
+    /// The values in the replies that have reached the client.
+    pub replies: Vec<Value>,
     /// Messages with entries, and heartbeats, are lost.
     pub loses_entries: bool,
 }
@@ -38,7 +40,8 @@ impl Cluster {
 
     pub fn of(raft: Raft) -> Cluster {
         let watched = Watched::new(raft, &[], FaultBudget::NO_FAULTS);
-        let mut cluster = Cluster { watched, written: 0, loses_entries: false };
+        let mut cluster =
+            Cluster { watched, written: 0, replies: Vec::new(), loses_entries: false };
         cluster.deliver_all();
         cluster
     }
@@ -67,6 +70,11 @@ impl Cluster {
 
     /// No run may break a promise.
     fn act(&mut self, action: Action<Raft>) {
+        if let Action::Deliver(Envelope { message: Message::Client(message), .. }) = &action
+            && let ClientMessage::Answer { access, .. } = message
+        {
+            self.replies.push(access.action.value());
+        }
         let broken = violated(&self.watched.act(action));
         assert!(broken.is_empty(), "{broken:?}");
     }
@@ -100,6 +108,13 @@ impl Cluster {
     pub fn write(&mut self, server: u16) {
         let value = i64::from(self.written + 1);
         self.ask(server, Does::Write(Some(value)));
+    }
+
+    /// Crashes a server and starts it from its disk.
+    pub fn restart(&mut self, server: u16) {
+        let node = self.node(server);
+        self.act(Action::Crash { node, torn: false });
+        self.act(Action::Restart { node, disk_lost: false });
     }
 
     /// Cuts or heals all links between the servers of both sides.

@@ -10,10 +10,10 @@ use splitbrain_judge::operation::Action;
 use splitbrain_protocols::raft::{
     Change, Content, Members, Raft, Request, Role, Server, ServerId, Servers,
 };
+use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::walk::configured;
 
 use crate::raft_cluster::{Cluster, role};
-use crate::raft_steps::read;
 
 /// Where ours does something else: scripts with their steps, and the reason.
 const OTHERWISE: &[(&str, &[usize], &str)] = &[
@@ -188,7 +188,8 @@ impl Script {
 
 #[test]
 fn recorded_scripts_of_etcd_end_as_they_did_there() {
-    let file = read("etcd_runs.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let file = corpus.json("raft/etcd_runs.json");
     let (mut compared, mut wrong) = (0, Vec::new());
     for (name, run) in file["runs"].as_object().expect("runs") {
         let steps = run["steps"].as_array().expect("steps");

@@ -1,11 +1,12 @@
-//! Who can elect and commit while members change, held against the tables of etcd-io/raft, and what
+//! Who can elect and commit while members change, held against tables, and what
 //! becomes of a cluster whose members change or whose leader hands over.
 
 use serde_json::Value as Json;
 use splitbrain_protocols::raft::{Change, Leader, Members, Obstacle, Request, ServerId, Servers};
+use splitbrain_testkit::corpus::Corpus;
 
 use crate::raft_cluster::{Cluster, role};
-use crate::raft_steps::read;
+use crate::raft_steps::{list, read};
 
 /// The tables count servers from 1.
 fn server(number: &str) -> ServerId {
@@ -26,15 +27,28 @@ fn members(case: &Json) -> Members {
     }
 }
 
-fn cases<'a>(file: &'a Json, tables: [&str; 2]) -> Vec<&'a Json> {
-    tables.iter().flat_map(|table| file[*table].as_array().expect("cases")).collect()
+#[test]
+fn a_leader_commits_what_both_groups_have() {
+    assert_eq!(check_commits(list(&read("quorums.json"), "commit")), 60);
 }
 
 #[test]
-fn a_leader_commits_what_both_groups_have() {
-    let file = read("quorums.json");
+fn a_candidate_wins_when_both_groups_vote_for_it() {
+    check_votes(list(&read("quorums.json"), "vote"));
+}
+
+#[test]
+fn both_groups_decide_as_in_etcd() {
+    let Some(corpus) = Corpus::open() else { return };
+    let file = corpus.json("raft/quorums.json");
+    assert!(check_commits(list(&file, "joint_commit")) > 40);
+    check_votes(list(&file, "joint_vote"));
+}
+
+/// Returns the number of cases compared.
+fn check_commits(cases: &[Json]) -> usize {
     let mut compared = 0;
-    for case in cases(&file, ["joint_commit", "more_commit"]) {
+    for case in cases {
         let Some(commit) = case["commit"].as_u64() else { continue };
         // The leader itself is no member, and has nothing.
         let mut leader = Leader::new(ServerId(15), members(case).all(), 0);
@@ -46,13 +60,11 @@ fn a_leader_commits_what_both_groups_have() {
         assert_eq!(u64::from(found), commit, "{case}");
         compared += 1;
     }
-    assert!(compared > 60, "only {compared} cases");
+    compared
 }
 
-#[test]
-fn a_candidate_wins_when_both_groups_vote_for_it() {
-    let file = read("quorums.json");
-    for case in cases(&file, ["joint_vote", "more_vote"]) {
+fn check_votes(cases: &[Json]) {
+    for case in cases {
         let votes = case["votes"].as_object().expect("votes");
         let who = |wanted: bool| -> Servers {
             let voters = votes.iter().filter(|(_, vote)| vote.as_bool() == Some(wanted));
@@ -98,7 +110,8 @@ fn obstacle(text: &str) -> Obstacle {
 
 #[test]
 fn configurations_follow_each_other_as_in_etcd() {
-    let file = read("quorums.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let file = corpus.json("raft/quorums.json");
     let sequences = file["sequences"].as_object().expect("sequences");
     assert_eq!(sequences.len(), 6);
     for (name, steps) in sequences {
@@ -124,6 +137,47 @@ fn configurations_follow_each_other_as_in_etcd() {
             assert_eq!(found, expected, "{name}: {step}");
         }
     }
+}
+
+fn group(numbers: &[u16]) -> Servers {
+    numbers.iter().map(|number| ServerId(number - 1)).collect()
+}
+
+#[test]
+fn a_simple_change_adds_or_removes_one_voter_at_most() {
+    let before = Members { learners: group(&[6]), ..Members::new(group(&[2, 4])) };
+    let after = |change: Change| before.simple(change.of(before)).map(|it| it.to_string());
+    let [s2, s5, s6] = [1, 4, 5].map(ServerId);
+    for (change, expected) in [
+        (Change::Add(s5), Ok("{S2 S4 S5} + S6")),
+        (Change::Add(s6), Ok("{S2 S4 S6}")),
+        (Change::Add(s2), Ok("{S2 S4} + S6")),
+        (Change::Learn(s5), Ok("{S2 S4} + S5 S6")),
+        (Change::Learn(s2), Ok("{S4} + S2 S6")),
+        (Change::Remove(s2), Ok("{S4} + S6")),
+        (Change::Remove(s6), Ok("{S2 S4}")),
+        (Change::Remove(s5), Ok("{S2 S4} + S6")),
+        (Change::Set(group(&[2, 5])), Err(Obstacle::SeveralVoters)),
+        (Change::Set(group(&[2, 4, 5, 6])), Err(Obstacle::SeveralVoters)),
+        (Change::Set(Servers::NONE), Err(Obstacle::NoVoters)),
+    ] {
+        assert_eq!(after(change), expected.map(String::from), "{change}");
+    }
+}
+
+#[test]
+fn a_joint_configuration_is_left_before_the_next_change() {
+    let old = Members::new(group(&[2, 4, 6]));
+    let new = Members { learners: group(&[2]), ..Members::new(group(&[5, 6, 7])) };
+    let joint = old.joint(new).expect("a joint configuration");
+    assert_eq!(joint.to_string(), "{S2 S4 S6} and {S5 S6 S7} + S2");
+    // S2 votes until it is released.
+    assert!(joint.decide(group(&[2, 5, 6])) && !joint.decide(group(&[5, 6, 7])));
+    assert_eq!(joint.released(), Ok(new));
+    assert_eq!([joint.simple(new), joint.joint(old)], [Err(Obstacle::IsJoint); 2]);
+    assert_eq!(new.released(), Err(Obstacle::IsNotJoint));
+    let nobody = Members::default();
+    assert_eq!([old.joint(nobody), nobody.joint(old)], [Err(Obstacle::NoVoters); 2]);
 }
 
 /// Asks a server for something, and delivers all messages.
@@ -193,8 +247,6 @@ fn voters_become_learners_when_both_groups_have_agreed() {
     let mut cluster = Cluster::with(5, &[], &[("members", "3")]);
     cluster.campaign(1);
     cluster.deliver_all();
-    let group =
-        |numbers: &[u16]| -> Servers { numbers.iter().map(|it| ServerId(it - 1)).collect() };
     let after = Members { learners: group(&[1, 2]), ..Members::new(group(&[3, 4, 5])) };
     cluster.request(1, change(Change::Arrange(after)));
     cluster.settle();

@@ -1,4 +1,4 @@
-//! Raft message by message, held against published tables: one state, one message, the state after.
+//! Raft message by message, held against tables: one state, one message, the state after.
 
 use std::fs;
 
@@ -8,6 +8,7 @@ use splitbrain_protocols::raft::{
     Raft, Record, ReplicatedLog, Role, Server, ServerId, Snapshot, State, Timer,
 };
 use splitbrain_sim::protocol::{Effect, Effects, NodeId, Protocol};
+use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::walk::configured;
 
@@ -167,9 +168,17 @@ fn votes_are_given_as_the_tables_say() {
 
 #[test]
 fn leaders_commit_as_the_tables_say() {
-    let steps = read("steps.json");
-    let published = &steps["published"]["leader_commit"];
-    for case in list(&steps, "commit").iter().chain(list(published, "cases")) {
+    check_commits(list(&read("steps.json"), "commit"));
+}
+
+#[test]
+fn leaders_commit_as_those_of_etcd() {
+    let Some(corpus) = Corpus::open() else { return };
+    check_commits(list(&corpus.json("raft/steps.json")["published"]["leader_commit"], "cases"));
+}
+
+fn check_commits(cases: &[Json]) {
+    for case in cases {
         let matched = terms(&case["match"]);
         let log = terms(&case["log"]);
         let mut leader = Alone::new(matched.len(), 0, &log, number(&case["term"]), None);
@@ -187,7 +196,8 @@ fn leaders_commit_as_the_tables_say() {
 /// Tables of etcd's own tests.
 #[test]
 fn etcd_says_the_same_of_logs() {
-    let steps = read("steps.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let steps = corpus.json("raft/steps.json");
     let published = &steps["published"];
     for case in list(&published["first_conflict"], "cases") {
         let log = terms(&published["first_conflict"]["log"]);
@@ -240,7 +250,8 @@ fn etcd_says_the_same_of_logs() {
 
 #[test]
 fn etcd_says_the_same_of_votes_in_a_common_term() {
-    let steps = read("steps.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let steps = corpus.json("raft/steps.json");
     let table = &steps["published"]["vote"];
     for case in list(table, "cases") {
         let mut voter = Alone::new(3, 0, &terms(&table["log"]), 3, server_id(&case["voted_for"]));
@@ -255,7 +266,8 @@ fn etcd_says_the_same_of_votes_in_a_common_term() {
 /// A follower refuses, says where the logs may agree, and the leader goes on from there.
 #[test]
 fn leaders_go_back_as_fast_as_those_of_etcd() {
-    let steps = read("steps.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let steps = corpus.json("raft/steps.json");
     let cases = list(&steps["published"]["fast_backing_up"], "cases").iter();
     for case in cases.filter(|case| case.get("compacted_up_to").is_none()) {
         let (leaders, followers) = (terms(&case["leader"]), terms(&case["follower"]));
@@ -296,4 +308,116 @@ fn an_old_snapshot_leaves_the_log_as_it_is() {
         let server = follower.server();
         assert_eq!((terms_of(&server.log), server.commit), (vec![1, 1, 1], index));
     }
+}
+
+/// All logs of up to four entries with terms up to 3.
+fn small_logs() -> Vec<Vec<u32>> {
+    let mut logs = vec![Vec::new()];
+    for length in 0..4 {
+        for log in logs.clone().into_iter().filter(|log| log.len() == length) {
+            let terms = log.last().copied().unwrap_or(1)..=3;
+            logs.extend(terms.map(|term| [&log[..], &[term]].concat()));
+        }
+    }
+    assert_eq!(logs.len(), 35);
+    logs
+}
+
+/// By definition: the last entry whose index and term are both within the limit.
+fn last_within(log: &[u32], limit: Position) -> Position {
+    let positions = log.iter().zip(1..).map(|(term, index)| Position { term: *term, index });
+    let within = positions.filter(|at| at.index <= limit.index && at.term <= limit.term);
+    within.last().unwrap_or(Position { term: 0, index: 0 })
+}
+
+#[test]
+fn a_hint_skips_later_terms_and_stops_before_the_snapshot() {
+    let terms = [2, 2, 3, 5, 5, 6];
+    for covered in 0..=terms.len() {
+        let mut log: Log = entries(&terms).into_iter().collect();
+        if covered > 0 {
+            let end = Position { term: terms[covered - 1], index: covered as u32 };
+            log.compact(Snapshot { end, machine: Machine::default() });
+        }
+        for (term, index) in (1..=7).flat_map(|term| (0..=7).map(move |index| (term, index))) {
+            let limit = Position { term, index };
+            let expected = match last_within(&terms, limit) {
+                at if at.index as usize >= covered => at,
+                // The terms of compacted entries are unknown.
+                _ => Position { term: 0, index: covered as u32 - 1 },
+            };
+            assert_eq!(log.last_not_above(limit), expected, "{limit} with {covered} compacted");
+        }
+    }
+}
+
+/// Sends a heartbeat and then whatever the leader answers to refusals. Returns the follower's log.
+fn repaired(leaders: &[u32], followers: &[u32]) -> Vec<u32> {
+    let mut leader = Alone::new(3, 1, leaders, 9, None);
+    leader.lead(&[]);
+    let mut follower = Alone::new(3, 0, followers, 9, None);
+    let previous = leader.server().log.end();
+    let mut append = AppendEntries { term: 9, previous, entries: Vec::new(), commit: 0, round: 0 };
+    // Each refusal rules out at least one of the three terms.
+    for _ in 0..=3 {
+        let previous = append.previous;
+        let answer = follower.hear(1, &Message::AppendEntries(append)).remove(0);
+        let Message::Appended { result: AppendResult::Refused { hint, .. }, .. } = answer else {
+            return terms_of(&follower.server().log);
+        };
+        assert_eq!(hint, last_within(followers, previous), "{leaders:?} {followers:?}");
+        let next = leader.hear(0, &answer).remove(0);
+        let Message::AppendEntries(next) = next else { panic!("{next:?}") };
+        assert_eq!(next.previous, last_within(leaders, hint), "{leaders:?} {followers:?}");
+        assert_eq!(leader.hear(0, &answer), [], "a duplicate of the refusal tells nothing new");
+        append = next;
+    }
+    panic!("{leaders:?} {followers:?}: too many refusals");
+}
+
+#[test]
+fn a_leader_repairs_any_log_by_skipping_whole_terms() {
+    let logs = small_logs();
+    for (leaders, followers) in logs.iter().flat_map(|a| logs.iter().map(move |b| (a, b))) {
+        // Log Matching: once two logs differ, they never agree again.
+        let agree = leaders.iter().zip(followers).map(|(a, b)| a == b);
+        if agree.is_sorted_by(|earlier, later| earlier >= later) {
+            // Only a conflict removes entries.
+            let expected = if followers.starts_with(leaders) { followers } else { leaders };
+            assert_eq!(repaired(leaders, followers), *expected, "{leaders:?} {followers:?}");
+        }
+    }
+}
+
+#[test]
+fn a_late_refusal_does_not_take_a_leader_back() {
+    let mut leader = Alone::new(3, 0, &[1, 4, 4, 4], 4, None);
+    leader.lead(&[3, 0]);
+    let result = AppendResult::Refused { previous: 2, hint: Position { term: 1, index: 1 } };
+    assert_eq!(leader.hear(1, &Message::Appended { term: 4, round: 0, result }), []);
+    let Role::Leader(state) = &leader.server().role else { panic!("it leads no more") };
+    assert_eq!((state.followers[0].matched, state.followers[0].next), (3, 5));
+}
+
+#[test]
+fn a_vote_needs_a_log_that_is_at_least_as_up_to_date() {
+    let logs = small_logs();
+    let end = |log: &[u32]| (log.last().copied().unwrap_or(0), log.len() as u32);
+    for (voters, candidates) in logs.iter().flat_map(|a| logs.iter().map(move |b| (a, b))) {
+        let (term, index) = end(candidates);
+        let mut voter = Alone::new(3, 0, voters, 3, None);
+        let is_granted = voter.votes(ServerId(2), 4, Position { term, index });
+        assert_eq!(is_granted, end(candidates) >= end(voters), "{voters:?} {candidates:?}");
+    }
+}
+
+#[test]
+fn a_leader_votes_for_a_rival_only_in_a_later_term() {
+    let mut leader = Alone::new(3, 0, &[1, 5], 5, Some(ServerId(0)));
+    leader.lead(&[]);
+    let end = Position { term: 5, index: 8 };
+    assert!(!leader.votes(ServerId(2), 5, end));
+    assert!(matches!(leader.server().role, Role::Leader(_)));
+    assert!(leader.votes(ServerId(2), 6, end));
+    assert_eq!(leader.server().role, Role::Follower);
 }

@@ -6,9 +6,9 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value as Json, json};
+use splitbrain_testkit::corpus::Corpus;
 
 use crate::raft_cluster::role;
-use crate::raft_steps::read;
 use crate::toydb_cluster::{ToyCluster, value_of};
 
 /// Where toyDB leaves the paper: the script, its steps, and all that is different here after them.
@@ -127,7 +127,8 @@ impl Comparison {
 
 #[test]
 fn scripts_of_toydb_lead_to_the_same_states() {
-    let file = read("toydb_runs.json");
+    let Some(corpus) = Corpus::open() else { return };
+    let file = corpus.json("raft/toydb_runs.json");
     let runs = file["runs"].as_object().expect("runs");
     let (mut wrong, mut played, mut different, mut compared) = (Vec::new(), 0, 0, 0);
     for (name, steps) in runs {

@@ -1,9 +1,9 @@
 //! The judge against Hermitage's table of the anomalies that real databases prevent.
 
-use serde_json::Value;
 use splitbrain_judge::transactions::level::Level;
 use splitbrain_judge::transactions::transaction::VersionOrder;
 use splitbrain_judge::transactions::{BUDGET, judge};
+use splitbrain_testkit::corpus::Corpus;
 
 use crate::transactions::{holds, read_transactions};
 
@@ -22,11 +22,9 @@ const ANOMALIES: [(&str, &str); 9] = [
 
 #[test]
 fn levels_forbid_the_anomalies_that_databases_prevent() {
-    let [table, file]: [Value; 2] = [
-        include_str!("../../../../../tests/histories/hermitage.json"),
-        include_str!("../../../../../tests/histories/transactions.json"),
-    ]
-    .map(|text| serde_json::from_str(text).expect("JSON"));
+    let Some(corpus) = Corpus::open() else { return };
+    let table = corpus.json("histories/hermitage.json");
+    let file = corpus.json("histories/transactions.json");
     let histories = file["histories"].as_array().expect("histories");
     let mut compared = 0;
     for row in table["levels"].as_array().expect("levels") {
