@@ -1,11 +1,18 @@
 #!/usr/bin/env bash
-# Speed of the core natively and in Chromium, seeking in a run of a million events and its memory,
-# frame times of the page, and sizes. Placement, the explorer, the judge and the reading of logs are
-# measured beside what others use for the same; whatever of theirs can't be had here is left out.
+# Measures speed, memory and size. Arguments choose some of the parts, in any order:
+#
+#     tools/bench.sh run place explore judge logs wasm size frames scripts
+#
+# Peers come from crates.io, Debian (SPIN) and Go's module proxy (Porcupine). One that is not
+# available is reported as left out. These variables add comparisons:
+#
+#     SPLITBRAIN_CORPUS   the recorded runs for the judge and Porcupine (see tests/README.md)
+#     SHIVIZ              the folder of an installed ShiViz, with its index.html
 . "$(dirname "$0")/env.sh"
 . "$ROOT/tools/browsers.sh"
 
-PEERS=$TOOLS/../peers
+PARTS="run place explore judge logs wasm size frames scripts"
+PORCUPINE=github.com/anishathalye/porcupine@v1.3.0
 
 bench() {
     local name=$1
@@ -13,45 +20,54 @@ bench() {
     cargo run --release --locked --quiet --manifest-path benches/Cargo.toml --bin "bench-$name" -- "$@"
 }
 
-# Prints the folder of a copy of the repository OWNER/NAME on GitHub, which it makes once; nothing if
-# that fails.
-peer() {
-    local folder=$PEERS/${1#*/}
-    if [ ! -d "$folder" ]; then
-        GIT_TERMINAL_PROMPT=0 git clone --quiet --depth 1 "https://github.com/$1" "$folder" >&2 ||
-            return 0
-    fi
-    echo "$folder"
+# Arguments: a program and its Debian package. Fails if the program is still missing afterwards.
+need_peer() {
+    have "$1" || (apt_install "$1 is missing, and so is apt-get" "$2") || true
+    have "$1"
 }
 
-need_peers_programs() {
-    if have spin && have go; then return; fi
-    (apt_install "SPIN or Go is missing, and so is apt-get" spin golang-go) || true
+part_run() { bench run; }
+
+part_place() { bench place; }
+
+part_explore() {
+    # The bench says so itself if SPIN is missing.
+    need_peer spin spin || true
+    bench explore
 }
 
-# Porcupine has benchmarks of its own for the histories that the judge is measured with.
-bench_judge() {
-    local porcupine times=
-    porcupine=$(peer anishathalye/porcupine)
-    if [ -n "$porcupine" ] && have go; then
-        times=$PEERS/porcupine.txt
-        (cd "$porcupine" && go test -run '^$' -bench 'Jepsen|Kv1' -benchtime 20ms -count 3) >"$times" ||
-            say "Porcupine's own benchmarks have failed"
+# Porcupine's module has benchmarks for the same histories as the corpus.
+porcupine_times() {
+    local folder
+    go mod download "$PORCUPINE" || return
+    folder=$(go env GOMODCACHE)/$PORCUPINE
+    (cd "$folder" && go test -run '^$' -bench 'Jepsen|Kv1' -benchtime 20ms -count 3)
+}
+
+part_judge() {
+    local times=$ROOT/target/porcupine.txt
+    mkdir -p "$ROOT/target"
+    if [ -z "${SPLITBRAIN_CORPUS:-}" ]; then
+        say "Porcupine is left out: SPLITBRAIN_CORPUS is not set"
+        bench judge
+    elif need_peer go golang-go && porcupine_times >"$times"; then
+        bench judge "$times"
     else
-        say "Porcupine is left out: it needs Go and its repository on GitHub"
+        say "Porcupine is left out: Go could not get $PORCUPINE or run its benchmarks"
+        bench judge
     fi
-    bench judge ${times:+"$times"}
 }
 
-bench_logs() {
-    local shiviz
-    shiviz=$(peer DistributedClocks/shiviz)
-    [ -n "$shiviz" ] || say "ShiViz is left out: its repository on GitHub can't be reached"
-    bench logs ${shiviz:+"$shiviz"}
+part_logs() {
+    if [ -z "${SHIVIZ:-}" ]; then
+        say "ShiViz is left out: SHIVIZ is not set"
+    elif [ ! -f "$SHIVIZ/index.html" ]; then
+        fail "SHIVIZ=$SHIVIZ: there is no index.html in that folder"
+    fi
+    bench logs ${SHIVIZ:+"$SHIVIZ"}
 }
 
 # The browser's measurements are among the WebAssembly tests; of their output only the lines count.
-# What a run takes is measured alone, in memory that nothing else has used.
 bench_wasm() {
     local output
     output=$(CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
@@ -60,18 +76,43 @@ bench_wasm() {
     printf '%s\n' "$output" | grep -o 'wasm: .*'
 }
 
-tools/install.sh
-need_browsers
-need_chromedriver
-need_node_packages
-need_peers_programs
-bench run
-bench place
-bench explore
-bench_judge
-bench_logs
-bench_wasm a_run_of_a_million_events
-bench_wasm --skip a_run_of_a_million_events
-tools/build.sh
-node tests/browser/frames.mjs
-node tests/browser/script-costs.mjs
+part_wasm() {
+    tools/install.sh
+    need_browsers
+    need_chromedriver
+    # What a run takes is measured alone, in memory that nothing else has used.
+    bench_wasm a_run_of_a_million_events
+    bench_wasm --skip a_run_of_a_million_events
+}
+
+is_page_built=
+need_page() {
+    [ -z "$is_page_built" ] || return 0
+    tools/install.sh
+    tools/build.sh
+    is_page_built=yes
+}
+
+# The build prints the sizes.
+part_size() { need_page; }
+
+in_browser() {
+    need_page
+    need_browsers
+    need_node_packages
+    node "tests/browser/$1"
+}
+
+part_frames() { in_browser frames.mjs; }
+
+part_scripts() { in_browser script-costs.mjs; }
+
+parts=("$@")
+[ $# != 0 ] || read -ra parts <<<"$PARTS"
+for part in "${parts[@]}"; do
+    declare -F "part_$part" >/dev/null || fail "there is no part '$part': choose among $PARTS"
+done
+for part in "${parts[@]}"; do
+    say "$part"
+    "part_$part"
+done

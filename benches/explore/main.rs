@@ -3,22 +3,17 @@
 //! long TLC took.
 
 mod measured;
+mod peer;
 mod played;
 mod spin;
-mod stateright_paxos;
-mod stateright_two_phase;
 
 use std::thread;
 
 use cpu_time::ProcessTime;
 use measured::Measured;
-use splitbrain::explorer::reference_specs;
+use splitbrain::explorer::reference_specs::{self, Entry, paxos_clients, register, two_phase};
 use splitbrain::explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain::sim::params::Params;
-use stateright::actor::Network;
-use stateright::{Checker, Model};
-use stateright_paxos::PaxosModelCfg;
-use stateright_two_phase::TwoPhaseSys;
 
 /// From `tlc-results/2021-08-30_1630349455_MCMongoLoglessDynamicRaft.out` in the repository
 /// will62794/logless-reconfig.
@@ -40,7 +35,8 @@ fn main() {
         let what = format!("2pc n={managers}");
         let ours = ours(&what, 1);
         ours.print(&what, 1);
-        let stateright = stateright(TwoPhaseSys { rms: 0..managers });
+        let stateright = peer::stateright(two_phase::from_params(&parse(&what).1));
+        assert_eq!(stateright.states, ours.states, "{what}");
         let spin = spin::WAYS.into_iter().filter_map(|way| spin::two_phase(managers, way));
         for other in [stateright].into_iter().chain(spin) {
             other.print(&what, 1);
@@ -51,9 +47,9 @@ fn main() {
         let what = format!("paxos-clients clients={client_count}");
         let ours = ours(&what, 1);
         ours.print(&what, 1);
-        let network = Network::new_unordered_nonduplicating([]);
-        let model = PaxosModelCfg { client_count, server_count: 3, network };
-        let other = stateright(model.into_model());
+        let servers = |count| paxos_clients::PaxosServers { majority: usize::from(count) / 2 + 1 };
+        let other = peer::stateright(register::from_params(&parse(&what).1, servers));
+        assert_eq!(other.states, ours.states, "{what}");
         other.print(&what, 1);
         ours.print_beside(&what, &other);
     }
@@ -68,7 +64,8 @@ fn main() {
     println!("explore: {PUBLISHED_BY_TLC}");
 }
 
-fn ours(what: &str, threads: usize) -> Measured {
+/// Reads a model's name, its sizes and perhaps `--symmetry`.
+fn parse(what: &str) -> (&'static Entry, Params, Settings) {
     let (name, sizes) = what.split_once(' ').expect("a model and its sizes");
     let entry = reference_specs::find(name).expect("a model");
     let mut params = Params::default();
@@ -79,23 +76,16 @@ fn ours(what: &str, threads: usize) -> Measured {
             None => settings.symmetry = word == "--symmetry",
         }
     }
+    (entry, params, settings)
+}
+
+fn ours(what: &str, threads: usize) -> Measured {
+    let (entry, params, settings) = parse(what);
     Measured::of("splitbrain", || {
         let mut exploration = (entry.explore)(&params, settings).expect("a model");
         while exploration.status() == SearchStatus::Running {
             exploration.advance(BLOCK, threads);
         }
         exploration.counts().distinct
-    })
-}
-
-fn stateright<M>(model: M) -> Measured
-where
-    M: Model + Send + Sync + 'static,
-    M::State: Clone + PartialEq + std::hash::Hash + Send + Sync + 'static,
-    M::Action: Clone + PartialEq,
-{
-    Measured::of("stateright", || {
-        let checker = model.checker().threads(1).spawn_bfs().join();
-        checker.unique_state_count() as u64
     })
 }

@@ -1,4 +1,4 @@
-/* Two-phase commit as in Lamport's TwoPhase.tla and Stateright's examples/2pc.rs, for SPIN: the same
+/* Two-phase commit as in Lamport's TwoPhase.tla, for SPIN: the same
    states and steps as the model `2pc` of the explorer. Each set of managers is a bit mask. */
 #ifndef N
 #define N 7

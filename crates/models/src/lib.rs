@@ -3,6 +3,7 @@
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
+// The hidden modules are public for `benches/explore`, which gives them to another checker.
 mod abd;
 mod abstract_raft;
 mod acp;
@@ -20,7 +21,8 @@ mod multi_paxos;
 #[cfg(test)]
 mod orbits;
 mod paxos;
-mod paxos_clients;
+#[doc(hidden)]
+pub mod paxos_clients;
 mod paxos_commit;
 mod ping_pong;
 mod primary_backup;
@@ -32,13 +34,15 @@ mod raft_reconfig;
 mod raft_server;
 mod raft_snapshot;
 mod redlock;
-mod register;
+#[doc(hidden)]
+pub mod register;
 mod sequence;
 mod single_copy;
 mod sloppy_quorum;
 mod tcommit;
 mod three_phase;
-mod two_phase;
+#[doc(hidden)]
+pub mod two_phase;
 mod two_phase_backup;
 mod two_phase_block;
 mod viewstamped;
