@@ -1,6 +1,8 @@
 //! A replicated register: Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing
 //! Systems" (1995), for several writers. The first phase asks a majority for the latest write. The
 //! second makes a majority store the value written or read.
+//!
+//! The states and steps are those of Stateright's example `linearizable-register`.
 
 use std::fmt;
 

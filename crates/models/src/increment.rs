@@ -1,4 +1,5 @@
 //! Threads that each increment a shared number by reading and writing it, with or without a lock.
+//! The states and steps are those of Stateright's examples `increment` and `increment_lock`.
 
 use std::fmt;
 

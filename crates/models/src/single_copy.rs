@@ -1,4 +1,5 @@
 //! A register with an independent copy at each server. It is linearizable with one server only.
+//! The states and steps are those of Stateright's example `single-copy-register`.
 
 use std::convert::Infallible;
 
