@@ -1,7 +1,5 @@
 //! The page's example `raft.log` is a simulated run, written in the format of Jepsen's log.
 
-use std::fs;
-
 use splitbrain_import::history::read::read;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
 use splitbrain_presentation::history::client_history;
@@ -12,6 +10,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::runs::{finished, open};
+use splitbrain_testkit::snapshot::assert_snapshot;
 use splitbrain_testkit::walk::word;
 
 const EXAMPLE: &str = "crates/page/src/imported_history/examples/raft.log";
@@ -46,7 +45,7 @@ fn the_example_is_a_simulated_run_with_a_stale_read() {
         format!("INFO  jepsen.util - {process}\t:{kind}\t:{}\t{}\n", event.f, event.value)
     });
     let log: String = lines.collect();
-    assert_eq!(log, fs::read_to_string(repo_path(EXAMPLE)).expect("the example"));
+    assert_snapshot(repo_path(EXAMPLE), &log);
 
     let history = read(&log, None).expect("a history");
     let judged = ImportedHistory::new(history, &Choices::default()).expect("a model");
