@@ -1,5 +1,10 @@
 //! Imports what real systems recorded: [traces](trace) of their nodes and [histories](history) of
 //! their clients.
 
+mod detect;
+mod encoding;
 pub mod history;
 pub mod trace;
+
+pub use crate::detect::{Detected, SCRIPT_EXTENSION, detect};
+pub use crate::encoding::{decode_text, has_cr_line_ends, is_utf16};

@@ -35,6 +35,14 @@ pub fn is_script(text: &str) -> bool {
     })
 }
 
+/// Whether the first word of a text, after any comments, begins a declaration.
+pub fn begins_with_declaration(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim_start);
+    let first = lines.find(|line| !line.is_empty() && !line.starts_with("//"));
+    let word = first.and_then(|line| line.split(|c: char| !c.is_ascii_alphabetic()).next());
+    word.is_some_and(|word| parser::DECLARATIONS.contains(&word))
+}
+
 /// Computes what is known before a script runs, such as a `const`: [`interpreter::constant`].
 pub type Compute = fn(&Program, &Formula, &mut u32) -> Result<Value, ScriptError>;
 

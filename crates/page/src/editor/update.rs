@@ -8,7 +8,6 @@ use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_presentation::search_job::Budget;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
-use splitbrain_script as script;
 use splitbrain_script::error::ScriptError;
 
 use crate::editor::scripts::{SCRIPTS, Scripts};
@@ -24,22 +23,14 @@ use crate::update::{fetch, open};
 /// A text runs when nothing was written for so long.
 const REST_MS: i32 = 300;
 
-/// Files with scripts are called `paxos.sb`.
-const FILE_ENDING: &str = ".sb";
-
 /// Opens a file with a script, or one that was pasted. If it has a mistake, the protocol as it
 /// comes runs meanwhile.
-pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
-    let Msg::FileRead { name, bytes } = msg else { return None };
-    let is_pasted = || name.is_empty() && str::from_utf8(bytes).is_ok_and(script::is_script);
-    if !name.ends_with(FILE_ENDING) && !is_pasted() {
-        return None;
-    }
+pub fn open(model: &mut Model, text: &str, msg: &Msg) -> Option<Vec<Cmd>> {
     let Some(scripts) = SCRIPTS.get() else { return Some(fetch(SCRIPTS.file, msg.clone())) };
     if !MISTAKES.file.is_here() {
         return Some(fetch(MISTAKES.file, msg.clone()));
     }
-    let text = String::from_utf8_lossy(bytes).replace('\r', "");
+    let text = text.replace('\r', "");
     let (read, error) = match (scripts.scenario)(&text) {
         Ok(scenario) => (catalog::validate(scenario).ok(), None),
         Err(error) => (None, Some(error)),

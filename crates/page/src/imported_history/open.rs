@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_base::chunk;
-use splitbrain_import::history::read::is_history;
+use splitbrain_import::Detected;
+use splitbrain_import::history::read::HISTORY_BYTES_MAX;
 use splitbrain_import::history::view::request;
-use splitbrain_scenario::image_metadata::{self, Kind};
 
 use crate::figure::LANES_FILE;
 use crate::imported_history::opened::Opened;
@@ -44,12 +44,10 @@ pub fn is_address(payload: &str) -> bool {
 }
 
 /// Opens the page if the message asks for it or brings a history; `None` if not.
-pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
+pub fn open(model: &mut Model, msg: &Msg, file: Option<&Detected>) -> Option<Vec<Cmd>> {
     let file = match msg {
         Msg::LinkArrived { payload } if is_address(payload) => None,
-        Msg::FileRead { name, bytes } if is_for_judge(model, bytes) => {
-            Some((name.as_str(), bytes.as_slice()))
-        }
+        Msg::FileRead { name, bytes } => Some((name.as_str(), to_judge(model, bytes, file?)?)),
         _ => return None,
     };
     let Some(begin) = HISTORY.get() else { return Some(fetch(HISTORY.file, msg.clone())) };
@@ -67,15 +65,19 @@ pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
     Some(cmds)
 }
 
-/// On the page of histories any text is taken for one, unless it is a scenario: so people learn
-/// what is wrong with it.
-fn is_for_judge(model: &Model, bytes: &[u8]) -> bool {
-    if image_metadata::kind(bytes) != Kind::Other {
-        return false;
-    }
-    let Ok(text) = std::str::from_utf8(bytes) else { return model.place == Place::History };
-    let is_scenario = text.trim_start().starts_with('{') && text.contains("\"scenario\"");
-    is_history(text) || (model.place == Place::History && !is_scenario)
+/// Returns the bytes to judge. The page of histories takes any file but a scenario, a script or a
+/// link, so that people learn what is wrong with it.
+fn to_judge<'a>(model: &Model, bytes: &'a [u8], file: &'a Detected) -> Option<&'a [u8]> {
+    let takes_any = model.place == Place::History;
+    let text: &str = match file {
+        Detected::History(text) => text,
+        Detected::Scenario(text) if takes_any && !text.contains("\"scenario\"") => text,
+        Detected::Trace(source) if takes_any => &source.text,
+        Detected::Binary if takes_any => return Some(bytes),
+        _ => return None,
+    };
+    // A file that was cut at the limit must not look complete once it is decoded.
+    Some(if bytes.len() > HISTORY_BYTES_MAX { bytes } else { text.as_bytes() })
 }
 
 pub fn update(model: &mut Model, msg: HistoryMsg) -> Vec<Cmd> {

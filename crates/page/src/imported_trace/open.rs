@@ -2,9 +2,9 @@
 
 use splitbrain_base::chunk;
 use splitbrain_base::chunk::File;
+use splitbrain_import::Detected;
 use splitbrain_import::trace::read::{self as imported_trace, Source, TraceLink};
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_scenario::image_metadata::{self, Kind};
 use splitbrain_scenario::link::error::LinkError;
 
 use crate::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, update};
@@ -32,21 +32,18 @@ struct ImportedTraceFunctions {
     run: fn(&TraceLink) -> Result<Replay, String>,
 }
 
-/// The trace in a link, picture or file, or the reason why its link is damaged, together with that
+/// The trace in a link or file, or the reason why its link is damaged, together with that
 /// link. `None` if the message brings a scenario.
-fn arrived(msg: &Msg) -> Option<(Result<TraceLink, LinkError>, String)> {
+fn arrived(msg: &Msg, file: Option<&Detected>) -> Option<(Result<TraceLink, LinkError>, String)> {
     let linked = |link: &str| {
         imported_trace::is_linked(link).then(|| (imported_trace::decode(link), link.to_string()))
     };
     match msg {
         Msg::LinkArrived { payload } => linked(payload),
         Msg::LinkPasted { text } => linked(text),
-        Msg::FileRead { bytes, .. } if image_metadata::kind(bytes) != Kind::Other => {
-            linked(&image_metadata::payload(bytes)?)
-        }
-        Msg::FileRead { name, bytes } => {
-            let source = Source::of(name, bytes)?;
-            Some((Ok(TraceLink { source, ..TraceLink::default() }), String::new()))
+        Msg::FileRead { .. } => {
+            let Detected::Trace(source) = file? else { return None };
+            Some((Ok(TraceLink { source: source.clone(), ..TraceLink::default() }), String::new()))
         }
         Msg::FilesRead { files } => {
             let sources = files.iter().map(|(name, bytes)| Source::of(name, bytes));
@@ -58,8 +55,8 @@ fn arrived(msg: &Msg) -> Option<(Result<TraceLink, LinkError>, String)> {
 }
 
 /// Opens the trace that the message brings; `None` if it brings none.
-pub fn open(model: &mut Model, msg: &Msg) -> Option<Vec<Cmd>> {
-    let (linked, payload) = arrived(msg)?;
+pub fn open(model: &mut Model, msg: &Msg, file: Option<&Detected>) -> Option<Vec<Cmd>> {
+    let (linked, payload) = arrived(msg, file)?;
     let linked = match linked {
         Ok(linked) => linked,
         Err(error) => {

@@ -4,17 +4,16 @@ use splitbrain_base::chunk::File;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_draw::figure::{Figure, FigureKind, WIDTH};
 use splitbrain_import::trace::read::is_linked;
+use splitbrain_import::{Detected, detect};
 use splitbrain_presentation::comparison;
 use splitbrain_presentation::export::{self, Format};
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file;
-use splitbrain_scenario::image_metadata::{self, Kind};
+use splitbrain_scenario::file::error::FileError;
 use splitbrain_scenario::link;
-use splitbrain_scenario::link::repair::sealed_link_in;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_script::is_script;
 use splitbrain_sim::time::Time;
 
 use crate::editor;
@@ -36,24 +35,36 @@ const EVENTS_AT_ONCE: u32 = 10_000;
 
 /// Opens a link that holds more than a name, or a file, once the chunks it needs have loaded.
 pub fn open(model: &mut Model, msg: Msg) -> Vec<Cmd> {
-    if let Some(cmds) = editor::update::open(model, &msg) {
+    let file = match &msg {
+        Msg::FileRead { name, bytes } => Some(detect(name, bytes)),
+        _ => None,
+    };
+    if let Some(cmds) = imported_history::open::open(model, &msg, file.as_ref()) {
         return cmds;
     }
-    let msg = with_link_found(msg);
-    if let Some(cmds) = imported_history::open::open(model, &msg) {
+    if let Some(cmds) = imported_trace::open::open(model, &msg, file.as_ref()) {
         return cmds;
     }
-    if let Some(cmds) = imported_trace::open::open(model, &msg) {
-        return cmds;
-    }
-    let opened = match &msg {
-        Msg::LinkArrived { payload } => open_payload(model, payload),
-        Msg::LinkPasted { text } => open_payload(model, text).map(|cmds| show_address(model, cmds)),
-        Msg::FileRead { bytes, .. } => {
-            open_file(model, bytes).map(|cmds| show_address(model, cmds))
+    let opened = match (&msg, file) {
+        (Msg::LinkArrived { payload }, _) => open_payload(model, payload),
+        (Msg::LinkPasted { text }, _) => {
+            open_payload(model, text).map(|cmds| show_address(model, cmds))
+        }
+        (_, Some(Detected::Link(text))) => {
+            return open(model, Msg::LinkPasted { text: text.into_owned() });
+        }
+        (_, Some(Detected::Script(text))) => {
+            return editor::update::open(model, &text, &msg).unwrap_or_default();
+        }
+        (_, Some(Detected::Scenario(text))) => {
+            open_scenario(model, &text).map(|cmds| show_address(model, cmds))
+        }
+        (_, Some(Detected::Picture)) => Ok(fail(model, problems::no_run_in_picture(), None, "")),
+        (_, Some(Detected::Binary)) => {
+            Ok(fail(model, problems::sentence(&FileError::NotAnObject.message()), None, ""))
         }
         // Files that can't be joined are opened one by one: here the first.
-        Msg::FilesRead { files } => {
+        (Msg::FilesRead { files }, _) => {
             let first = files.first().cloned();
             let first = first.map(|(name, bytes)| Msg::FileRead { name, bytes });
             return first.map_or_else(Vec::new, |first| open(model, first));
@@ -71,25 +82,6 @@ pub fn open_scenario_link(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> 
         return Err(msg);
     }
     Ok(open_payload(model, payload).unwrap_or_else(|NeedsChunk(file)| fetch(file, msg)))
-}
-
-/// Text that was pasted is a file or holds a link, perhaps among other words.
-fn with_link_found(msg: Msg) -> Msg {
-    let pasted = match &msg {
-        Msg::FileRead { name, bytes } if name.is_empty() => str::from_utf8(bytes).ok(),
-        _ => None,
-    };
-    let Some(text) = pasted.filter(|text| !is_script(text)) else { return msg };
-    // The notes in a scenario file may have links of their own.
-    let is_json = text.starts_with('{') && !text.starts_with("{{");
-    // Logs with vector clocks have braces and several lines, Jepsen's have keywords, and TLC's
-    // counterexamples have states.
-    let is_log =
-        text.contains('\n') && ["{", " :", "State 1: "].iter().any(|sign| text.contains(sign));
-    if is_json || is_log && sealed_link_in(text).is_none() {
-        return msg;
-    }
-    Msg::LinkPasted { text: text.to_string() }
 }
 
 /// A link or a file can be opened once this chunk has been loaded.
@@ -122,14 +114,8 @@ fn open_payload(model: &mut Model, payload: &str) -> Result<Vec<Cmd>, NeedsChunk
     })
 }
 
-fn open_file(model: &mut Model, bytes: &[u8]) -> Result<Vec<Cmd>, NeedsChunk> {
-    if image_metadata::kind(bytes) != Kind::Other {
-        return match image_metadata::payload(bytes).filter(|payload| !payload.is_empty()) {
-            Some(payload) => open_payload(model, &payload),
-            None => Ok(fail(model, problems::no_run_in_picture(), None, "")),
-        };
-    }
-    Ok(match catalog::decode_file(&String::from_utf8_lossy(bytes)) {
+fn open_scenario(model: &mut Model, text: &str) -> Result<Vec<Cmd>, NeedsChunk> {
+    Ok(match catalog::decode_file(text) {
         Ok(Decoding::Done(decoded)) => {
             model.story.mode = mode_of(model, &decoded.scenario, true);
             let cmds = open_fresh(model, decoded.scenario, decoded.provenance);

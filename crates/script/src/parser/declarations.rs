@@ -8,7 +8,7 @@ use crate::tree::{
     Reaction, Span, Storage, Timer, Translated,
 };
 
-const DECLARATIONS: &[&str] = &[
+pub(crate) const DECLARATIONS: &[&str] = &[
     "node",
     "const",
     "fn",

@@ -30,6 +30,7 @@ const RESERVED: &[&str] = &[
     "either", "none", "true", "false", "me",
 ];
 
+pub(crate) use declarations::DECLARATIONS;
 pub use habits::{foreign_math, foreign_name, foreign_part};
 
 /// Parses a whole script.

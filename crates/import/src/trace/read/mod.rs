@@ -9,7 +9,6 @@ pub mod axis;
 mod beside;
 mod clock_text;
 mod clocks;
-mod encoding;
 mod formats;
 mod left_out;
 mod limits;
@@ -32,6 +31,7 @@ mod value;
 mod view;
 
 pub use crate::trace::read::formats::Rule;
+pub(crate) use crate::trace::read::formats::is_list;
 pub use crate::trace::read::left_out::LeftOut;
 pub use crate::trace::read::limits::{
     EACH, EVENTS_MAX, EVENTS_SHOWN_MAX, HOSTS_MAX, TRACE_BYTES_MAX,

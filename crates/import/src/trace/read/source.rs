@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_scenario::file;
 
-use crate::trace::read::encoding::decoded;
+use crate::encoding::decoded;
 use crate::trace::read::formats::{self, Input, Rule};
 use crate::trace::read::limits::TRACE_BYTES_MAX;
 use crate::trace::read::order::Placing;
@@ -46,7 +46,7 @@ impl Source {
         let content = text.trim_start_matches('\u{feff}').trim();
         let is_json = content.starts_with(['{', '[']);
         // A link has a single line.
-        let is_text = content.contains('\n');
+        let is_text = content.contains(['\n', '\r']);
         let may_be = if is_json { !file::is_scenario(content) } else { is_text };
         let source = || Source {
             name: name.to_string(),

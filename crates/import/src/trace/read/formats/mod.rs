@@ -85,7 +85,7 @@ pub fn read(input: &Input, origin: Option<Origin>) -> Result<Trace, TraceError> 
 
 /// Whether a text begins as a JSON list of objects or texts does. The lines of many logs begin with
 /// a bracket, too.
-fn is_list(text: &str) -> bool {
+pub fn is_list(text: &str) -> bool {
     let inside = text.trim_start_matches(|c: char| c == '[' || c.is_whitespace());
     text.trim_start().starts_with('[') && (inside.is_empty() || inside.starts_with(['{', '"']))
 }

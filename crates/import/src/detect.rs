@@ -1,0 +1,107 @@
+//! Tells what a file or a pasted text holds, for the command line and the page alike.
+
+use std::borrow::Cow;
+
+use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::file::{self, FILE_BYTES_MAX};
+use splitbrain_scenario::image_metadata::{self, Kind};
+use splitbrain_scenario::link::repair::sealed_link_in;
+
+use crate::encoding::{BYTE_ORDER_MARK, decode_text, decode_with_mark};
+use crate::history::read::is_history;
+use crate::trace::read::{Source, is_list};
+
+/// The extension of scripts.
+pub const SCRIPT_EXTENSION: &str = ".sb";
+/// What logs have and prose rarely has: vector clocks, Jepsen's keywords, TLC's states, and
+/// ShiViz's regular expressions.
+const LOG_MARKERS: [&str; 6] = ["{", " :", "State 1: ", "@!@!@", "(?<", "(?P<"];
+
+/// The kind of an input, with its decoded text. The text has not been parsed and may have errors.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Detected<'a> {
+    /// A link to a run or a trace, perhaps among other words or taken from a saved picture.
+    Link(Cow<'a, str>),
+    /// A scenario file.
+    Scenario(Cow<'a, str>),
+    /// A protocol in the script language.
+    Script(Cow<'a, str>),
+    /// The invocations and responses of a real system's clients.
+    History(Cow<'a, str>),
+    /// The log, spans or states of a real system.
+    Trace(Source),
+    /// An SVG or PNG file that holds no link.
+    Picture,
+    /// Neither text nor a picture.
+    Binary,
+}
+
+/// Detects the kind of an input. `name` is the name of its file, or empty if it was pasted, piped
+/// or given as an argument.
+pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
+    // Links hold a script's exact text, so it keeps its byte order mark.
+    if let Some(text) = decode_with_mark(bytes).filter(|text| is_script(name, text)) {
+        return Detected::Script(text);
+    }
+    if let Some(payload) = image_metadata::payload(bytes).filter(|payload| !payload.is_empty()) {
+        return Detected::Link(payload.into());
+    }
+    let picture = image_metadata::kind(bytes);
+    if picture == Kind::Png {
+        return Detected::Picture;
+    }
+    let Some(text) = decode_text(bytes) else { return Detected::Binary };
+    let content = text.trim();
+    // Hugo's shortcodes begin with two braces.
+    let is_object = content.starts_with('{') && !content.starts_with("{{");
+    // A scenario's notes and a recorded file may mention links without being one.
+    let may_be_link = !is_object && (name.is_empty() || !is_recording(content));
+    if may_be_link && sealed_link_in(content).is_some() {
+        return Detected::Link(text);
+    }
+    if picture == Kind::Svg && content.contains("<svg") {
+        return Detected::Picture;
+    }
+    if is_history(content) {
+        return Detected::History(text);
+    }
+    if is_object && file::is_scenario(content) {
+        return Detected::Scenario(text);
+    }
+    if !is_object && has_typed_link(name, content) {
+        return Detected::Link(text);
+    }
+    Source::of(name, bytes).map_or(Detected::Link(text), Detected::Trace)
+}
+
+/// A log can have a line such as `node A {`, too, so a file must also begin as a script does.
+fn is_script(name: &str, text: &str) -> bool {
+    let text = text.trim_start_matches(BYTE_ORDER_MARK);
+    name.ends_with(SCRIPT_EXTENSION)
+        || ((name.is_empty() || splitbrain_script::begins_with_declaration(text))
+            && splitbrain_script::is_script(text))
+}
+
+/// Whether a program wrote the text: a history, a JSON list, or a log with vector clocks.
+fn is_recording(text: &str) -> bool {
+    const LINES_LOOKED_AT: usize = 100;
+    let lines = || text.lines().take(LINES_LOOKED_AT);
+    // An event takes one or two lines, and ShiViz's header two more.
+    let has_clocks = lines().filter(|line| line.contains("{\"")).count() * 3 >= lines().count();
+    is_history(text) || is_list(text) || (has_clocks && text.contains('\n'))
+}
+
+/// Whether a text holds a link without a checksum. In a file, it has to be the only line.
+fn has_typed_link(name: &str, text: &str) -> bool {
+    if text.len() > FILE_BYTES_MAX || is_list(text) {
+        return false;
+    }
+    let has_marker = LOG_MARKERS.iter().any(|marker| text.contains(marker));
+    let may_be_log = if text.contains('\n') {
+        has_marker || !name.is_empty()
+    } else {
+        has_marker && text.starts_with('[') && !name.is_empty()
+    };
+    let payload = payload_of(text);
+    !may_be_log && !payload.is_empty() && !payload.contains(char::is_whitespace)
+}

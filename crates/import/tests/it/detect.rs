@@ -1,0 +1,103 @@
+//! Telling the kind of an input, whether it is a file or was pasted.
+
+use splitbrain_import::{Detected, decode_text, detect};
+
+const SEALED: &str = "https://x.org/#paxos.duel?c=N.05Q1I4I&e=1.2d66757b";
+const SCRIPT: &str = "// A lock.\nconst n = 2\nnode A { }\n";
+const LOG: &str = "ask\nc {\"c\":1}\nhear\ns {\"c\":1,\"s\":1}\n";
+const HISTORY: &str = "{:process 0, :type :invoke, :f :read}\n";
+const SCENARIO: &str = "{\n  \"scenario\": \"paxos\"\n}\n";
+
+fn kind(name: &str, bytes: impl AsRef<[u8]>) -> &'static str {
+    match detect(name, bytes.as_ref()) {
+        Detected::Link(_) => "link",
+        Detected::Scenario(_) => "scenario",
+        Detected::Script(_) => "script",
+        Detected::History(_) => "history",
+        Detected::Trace(_) => "trace",
+        Detected::Picture => "picture",
+        Detected::Binary => "binary",
+    }
+}
+
+fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    format!("\u{feff}{text}").encode_utf16().flat_map(bytes).collect()
+}
+
+#[test]
+fn the_kind_depends_neither_on_a_name_nor_on_the_encoding() {
+    let mail = format!("Hi,\n\n> see {SEALED}\nA {{ and a }}.\n");
+    let noted = format!("{{\"scenario\": \"paxos\", \"title\": \"like {SEALED}\"}}");
+    for (text, expected) in [
+        ("paxos.duel?n=5\n", "link"),
+        ("See [a duel](https://x.org/p/#paxos.duel).", "link"),
+        ("[a duel](https://x.org/p/#paxos.duel)", "link"),
+        ("<split-brain run=\"paxos.duel\">", "link"),
+        ("{{< splitbrain run=\"paxos.duel\" >}}", "link"),
+        (&mail, "link"),
+        (SCENARIO, "scenario"),
+        (&noted, "scenario"),
+        (SCRIPT, "script"),
+        (HISTORY, "history"),
+        ("[{:process 0, :type :invoke, :f :read}]", "history"),
+        ("0 :invoke :read nil\n0 :ok :read 1\n", "history"),
+        (LOG, "trace"),
+        ("[{\"traceId\": \"a\", \"id\": \"b\"}]", "trace"),
+        ("<34>ask\n<34>c {\"c\":1}\n", "trace"),
+        ("(?<host>\\w+)> (?<event>.*)\n\nweb> order #12\n", "trace"),
+        ("web> asks\ndb> hears\n", "trace"),
+    ] {
+        for name in ["", "a.txt"] {
+            let encodings = [
+                text.as_bytes().to_vec(),
+                format!("\u{feff}{}", text.replace('\n', "\r\n")).into_bytes(),
+                utf16(text, u16::to_le_bytes),
+                utf16(text, u16::to_be_bytes),
+            ];
+            for (number, bytes) in encodings.iter().enumerate() {
+                assert_eq!(kind(name, bytes), expected, "{name:?}, encoding {number}: {text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_file_that_only_mentions_a_link_or_a_node_keeps_its_kind() {
+    assert_eq!(kind("a.log", format!("{LOG}open {SEALED}\nc {{\"c\":2}}\n")), "trace");
+    assert_eq!(kind("a.json", format!("[{{\"name\": \"{SEALED}\"}}]")), "trace");
+    assert_eq!(kind("a.txt", format!("; {SEALED}\n0 :invoke :read nil\n")), "history");
+    assert_eq!(kind("a.log", format!("started\nnode A {{\n{LOG}")), "trace");
+    let prose = "GET\nhttps://x.org/#paxos.duel\n";
+    assert_eq!((kind("a.log", prose), kind("", prose)), ("trace", "link"));
+    // The saved output of `explore`.
+    assert_eq!(kind("found.log", format!("budget crash=1\nlink {SEALED}\n")), "link");
+}
+
+#[test]
+fn a_script_with_errors_is_still_a_script() {
+    assert_eq!(kind("a.sb", "nothing"), "script");
+    assert_eq!(kind("", "cnost n = 2\nnode A { }"), "script");
+}
+
+#[test]
+fn a_picture_stands_for_its_link() {
+    let svg = b"<svg><metadata id=\"splitbrain\">paxos?n=3&amp;p=1</metadata></svg>";
+    assert_eq!(detect("a.svg", svg), Detected::Link("paxos?n=3&p=1".into()));
+    assert_eq!(kind("a.svg", "<svg>\n</svg>"), "picture");
+    assert_eq!(kind("a.png", b"\x89PNG\r\n\x1a\n"), "picture");
+    assert_eq!(kind("a.bin", (0..=255).collect::<Vec<u8>>()), "binary");
+}
+
+#[test]
+fn text_is_decoded_without_its_byte_order_mark() {
+    let bytes: [&[u8]; 4] = [
+        b"\xef\xbb\xbfcaf\xc3\xa9",
+        b"caf\xe9",
+        b"\xef\xbb\xbfcaf\xe9",
+        b"\xff\xfec\0a\0f\0\xe9\0",
+    ];
+    for bytes in bytes {
+        assert_eq!(decode_text(bytes).as_deref(), Some("café"), "{bytes:?}");
+    }
+    assert_eq!(decode_text(b"key\0a").as_deref(), Some("key\0a"));
+}
