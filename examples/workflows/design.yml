@@ -9,5 +9,5 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
-      - run: cargo install --locked --git https://example.org/splitbrain.git --bin splitbrain splitbrain
+      - run: cargo install --locked --git https://example.org/splitbrain.git splitbrain
       - run: splitbrain check docs/design/*.sb

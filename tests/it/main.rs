@@ -5,14 +5,19 @@ mod cli {
     mod check;
     mod check_links;
     pub mod commands;
+    mod encodings;
     mod explore;
     mod export;
     mod judge;
+    mod open;
     mod place;
+    #[cfg(unix)]
+    mod progress;
     mod render;
     mod scripts;
     mod sides;
     mod traces;
+    mod usage;
 }
 
 mod docs {

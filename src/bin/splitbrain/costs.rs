@@ -2,9 +2,9 @@
 
 use std::io::{self, Write};
 
+use serde::{Serialize, Serializer};
 use splitbrain::presentation::costs::{Costs, Path, Writes};
 use splitbrain::presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain::scenario::json::Json;
 use splitbrain::sim::time::Time;
 
 /// The costs of the whole run.
@@ -48,42 +48,73 @@ fn forced_and_lazy(writes: Writes) -> String {
     format!("{} forced, {} lazy", writes.forced, writes.lazy)
 }
 
-pub fn json(cluster: &ClusterInfo, costs: &Costs) -> Json {
-    let number = |number: u32| Json::Whole(number.into());
-    let kinds = cluster.message_kinds.iter().zip(&costs.messages);
-    let kinds = kinds.map(|(kind, count)| (kind.name, number(*count)));
-    let nodes = cluster.nodes.iter().zip(&costs.nodes).map(|(node, spent)| {
-        let mut fields = vec![("node", Json::text(&node.name)), ("role", Json::text(node.role.en))];
-        fields.push(("sent", number(spent.sent)));
-        fields.extend(write_fields(spent.writes));
-        Json::object(fields)
-    });
-    let path = |path: Option<Path>| {
-        path.map_or(Json::Null, |path| {
-            Json::object(vec![
-                ("message_delays", number(path.message_delays)),
-                ("write_delays", number(path.write_delays)),
-            ])
-        })
-    };
-    let works = costs.works.iter().map(|work| {
-        let mut fields =
-            vec![("name", Json::text(&work.name)), ("messages", number(work.messages))];
-        fields.extend(write_fields(work.writes));
-        fields.push(("to_answer", path(work.to_answer)));
-        fields.push(("to_end", path(work.to_end)));
-        fields.push(("locked_us", Json::Whole(work.locked_us)));
-        Json::object(fields)
-    });
-    Json::object(vec![
-        ("messages", Json::object(kinds.collect())),
-        ("nodes", Json::List(nodes.collect())),
-        ("locked_us", Json::Whole(costs.locked_us)),
-        ("works", Json::List(works.collect())),
-    ])
+/// The field `costs` of `run --json`.
+#[derive(Serialize)]
+pub struct CostsJson<'a> {
+    #[serde(serialize_with = "as_object")]
+    messages: Vec<(&'a str, u32)>,
+    nodes: Vec<NodeJson<'a>>,
+    locked_us: u64,
+    works: Vec<WorkJson<'a>>,
 }
 
-fn write_fields(writes: Writes) -> [(&'static str, Json); 2] {
-    let number = |number: u32| Json::Whole(number.into());
-    [("forced_writes", number(writes.forced)), ("lazy_writes", number(writes.lazy))]
+#[derive(Serialize)]
+struct NodeJson<'a> {
+    node: &'a str,
+    role: &'a str,
+    sent: u32,
+    forced_writes: u32,
+    lazy_writes: u32,
+}
+
+#[derive(Serialize)]
+struct WorkJson<'a> {
+    name: &'a str,
+    messages: u32,
+    forced_writes: u32,
+    lazy_writes: u32,
+    to_answer: Option<PathJson>,
+    to_end: Option<PathJson>,
+    locked_us: u64,
+}
+
+#[derive(Serialize)]
+struct PathJson {
+    message_delays: u32,
+    write_delays: u32,
+}
+
+impl<'a> CostsJson<'a> {
+    pub fn new(cluster: &'a ClusterInfo, costs: &'a Costs) -> CostsJson<'a> {
+        let kinds = cluster.message_kinds.iter().zip(&costs.messages);
+        let nodes = cluster.nodes.iter().zip(&costs.nodes).map(|(node, spent)| NodeJson {
+            node: &node.name,
+            role: node.role.en,
+            sent: spent.sent,
+            forced_writes: spent.writes.forced,
+            lazy_writes: spent.writes.lazy,
+        });
+        let path =
+            |Path { message_delays, write_delays, .. }| PathJson { message_delays, write_delays };
+        let works = costs.works.iter().map(|work| WorkJson {
+            name: &work.name,
+            messages: work.messages,
+            forced_writes: work.writes.forced,
+            lazy_writes: work.writes.lazy,
+            to_answer: work.to_answer.map(path),
+            to_end: work.to_end.map(path),
+            locked_us: work.locked_us,
+        });
+        CostsJson {
+            messages: kinds.map(|(kind, count)| (kind.name, *count)).collect(),
+            nodes: nodes.collect(),
+            locked_us: costs.locked_us,
+            works: works.collect(),
+        }
+    }
+}
+
+/// Keeps the protocol's order of message kinds, which a map would lose.
+fn as_object<S: Serializer>(counts: &[(&str, u32)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(counts.iter().copied())
 }

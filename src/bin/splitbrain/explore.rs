@@ -5,13 +5,16 @@ use std::io::Write;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use clap::builder::RangedI64ValueParser;
+use clap::{Args, value_parser};
+use indicatif::{HumanBytes, HumanCount};
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::exploration::{Exploration, Finding};
 use splitbrain::explorer::model::Expectation;
 use splitbrain::explorer::reference_specs::{self, Entry, MODELS};
 use splitbrain::explorer::settings::WalkSettings;
-use splitbrain::explorer::settings::{BLOCK, Order, Reductions, SearchStatus, Settings};
+use splitbrain::explorer::settings::{BLOCK, Counts, Order, Reductions, SearchStatus, Settings};
 use splitbrain::explorer::timed_search::TIMED_RUNS;
 use splitbrain::presentation::comparison;
 use splitbrain::presentation::violation_search::{SearchScope, TimedFind, ViolationSearch};
@@ -20,14 +23,14 @@ use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::sim::params::{ParamKind, Params};
 use splitbrain::sim::time::Time;
 
-use super::{Stop, finish, read_scenario, said};
+use crate::error::{CliError, Outcome, invalid};
+use crate::input::read_scenario;
+use crate::output::warn;
+use crate::progress::Progress;
+use crate::simulation::simulate;
 
-/// The default memory limit for states.
-const MEGABYTES: u64 = 2048;
 /// The number of events simulated at a time.
 const EVENTS_AT_ONCE: u32 = 1 << 12;
-/// The default length of a random walk.
-const STEPS: u32 = 200;
 /// The default time for runs with running clocks.
 const TIMED_SEARCH: Duration = Duration::from_secs(10);
 /// What is said of a search in a protocol that reads clocks.
@@ -40,39 +43,107 @@ const NO_TIMED_RUN: &str = "no run at the pace of the timers was found that take
 pub const BROKEN_AT_ONCE: &str = "broken in the first state of the search";
 const NO_TIMER_ENDED: &str = "no timer ended in the search: allow that with, for instance, timer=2";
 
-/// The options of the command.
-struct Options<'a> {
-    /// Arguments that are not options: a model and its settings.
-    words: Vec<&'a str>,
-    settings: Settings,
-    threads: usize,
-    time: Option<Duration>,
-    /// The faults that may happen in a scenario.
-    budget: Option<&'a str>,
-    /// The start of the search, in ms of the scenario's own run.
-    from: u64,
-    /// The property to violate.
-    property: Option<&'a str>,
-    /// In a scenario, every state is explored, even if it differs by nothing that matters.
+const EXAMPLES: &str = "\
+The output ends with `distinct N generated G depth D`, and `violated PROPERTY in S steps` for each
+violation.
+
+Exit status with --check:
+  0 no violation in any state, 1 a violation, 2 bad input, 3 stopped at a limit without one
+
+Examples:
+  splitbrain explore paxos.forget --budget crash=1
+  splitbrain explore commit.dare --budget timer=1 --property atomicity --from 20
+  splitbrain explore lease.sb --check
+  splitbrain explore 2pc n=7 --symmetry
+  splitbrain explore";
+
+/// Search every schedule of a scenario or a reference model for a violation
+///
+/// The search is breadth first, so a counterexample is a shortest one. For a scenario it is printed
+/// as a link.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct ExploreArgs {
+    /// A scenario, a link, a script (.sb) or a reference model; without one, lists the models
+    #[arg(value_name = "SCENARIO|MODEL")]
+    target: Option<String>,
+    /// Settings of a reference model
+    #[arg(value_name = "KEY=VALUE")]
+    params: Vec<String>,
+    /// Exit with 1 if a violation is found, and with 3 if the search is incomplete
+    #[arg(long, requires = "target")]
+    pub check: bool,
+
+    /// How often each fault may happen, as in crash=1,lose=2: lose, duplicate, crash, torn,
+    /// restart, disk, pause, cut, timer [default: a script's `search` line]
+    #[arg(long, value_name = "LIST", help_heading = "Scenarios")]
+    budget: Option<String>,
+    /// Look for a violation of the property whose name begins with this
+    #[arg(long, value_name = "NAME", help_heading = "Scenarios")]
+    property: Option<String>,
+    /// Start after this many milliseconds of the scenario's own run
+    #[arg(long, value_name = "MS", value_parser = positive(), help_heading = "Scenarios")]
+    from: Option<u32>,
+    /// Turn off symmetry reduction, and keep messages that no longer matter
+    #[arg(long, help_heading = "Scenarios")]
     every_state: bool,
+
+    /// Count states that differ only by the names of members as one
+    #[arg(long, help_heading = "Reference models")]
+    symmetry: bool,
+    /// Stop at the first violation
+    #[arg(long, help_heading = "Reference models")]
+    first: bool,
+
+    /// Search depth first, which reaches deep states sooner
+    #[arg(long, help_heading = "Strategy")]
+    depth_first: bool,
+    /// Take this many random walks instead
+    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    walks: Option<u32>,
+    /// The length of each random walk
+    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(default_value_t = 200)]
+    steps: u32,
+    /// The seed of the random walks
+    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(default_value_t = 1)]
+    seed: u32,
+    /// The number of threads; the result does not depend on it [default: all cores]
+    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    threads: Option<u32>,
+
+    /// Stop after this many states
+    #[arg(long, value_name = "STATES", value_parser = positive(), help_heading = "Limits")]
+    limit: Option<u32>,
+    /// Stop when the states take this much memory; the process takes about a fifth more
+    #[arg(long, value_name = "MB", value_parser = positive(), help_heading = "Limits")]
+    #[arg(default_value_t = 2048)]
+    memory: u32,
+    /// Stop after this time
+    #[arg(long, value_name = "SECONDS", value_parser = positive(), help_heading = "Limits")]
+    time: Option<u32>,
 }
 
-pub fn explore(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let options = Options::read(arguments)?;
-    match &options.words[..] {
-        [] => list(out),
-        // A reference model. With a budget it is the protocol of the same name.
-        [name, settings @ ..]
-            if options.budget.is_none() && reference_specs::find(name).is_some() =>
-        {
-            explore_model(name, settings, &options, out)
+fn positive() -> RangedI64ValueParser<u32> {
+    value_parser!(u32).range(1..)
+}
+
+pub fn explore(args: &ExploreArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
+    let Some(target) = &args.target else { return list(out).map(|()| Outcome::Success) };
+    // With a budget, a model's name means the protocol of the same name.
+    let outcome = match reference_specs::find(target).filter(|_| args.budget.is_none()) {
+        Some(model) => explore_model(model, args, out)?,
+        None if args.params.is_empty() && may_be_scenario(target) => {
+            explore_scenario(target, args, out)?
         }
-        [input] if may_be_scenario(input) => explore_scenario(input, &options, out),
-        [name, ..] => {
+        None => {
             let names: Vec<&str> = MODELS.iter().map(|entry| entry.name).collect();
-            Err(said(format!("there is no model \"{name}\" (there are {})", names.join(", "))))
+            let names = names.join(", ");
+            return Err(invalid(format!("there is no model \"{target}\" (there are {names})")));
         }
-    }
+    };
+    Ok(if args.check { outcome } else { Outcome::Success })
 }
 
 /// Whether the argument could be a link or a file.
@@ -82,51 +153,64 @@ fn may_be_scenario(input: &str) -> bool {
 }
 
 fn explore_model(
-    name: &str,
-    settings: &[&str],
-    options: &Options<'_>,
+    model: &Entry,
+    args: &ExploreArgs,
     out: &mut impl Write,
-) -> Result<(), Stop> {
-    let Some(entry) = reference_specs::find(name) else { return Ok(()) };
-    if options.settings.symmetry && !entry.symmetric {
-        return Err(said(format!("{name} has no interchangeable members")));
+) -> Result<Outcome, CliError> {
+    let settings = args.settings();
+    if settings.symmetry && !model.symmetric {
+        return Err(invalid(format!("{} has no interchangeable members", model.name)));
     }
     let mut params = Params::default();
-    for setting in settings {
+    for setting in &args.params {
         let (key, value) = setting
             .split_once('=')
-            .ok_or_else(|| said(format!("\"{setting}\" is not a setting such as n=3")))?;
-        params.set(entry.params, key, value).map_err(said)?;
+            .ok_or_else(|| invalid(format!("\"{setting}\" is not a setting such as n=3")))?;
+        params.set(model.params, key, value).map_err(invalid)?;
     }
-    let mut exploration = (entry.explore)(&params, options.settings).map_err(said)?;
-    let took = options.carry_on(&mut *exploration);
-    report(&*exploration, took, out)
+    let mut exploration = (model.explore)(&params, settings).map_err(invalid)?;
+    let took = args.search(&mut *exploration);
+    let outcome = report(&*exploration, took, out)?;
+    if args.check && args.depth_first && outcome == Outcome::Success {
+        // Only the breadth-first search has findings for liveness properties.
+        let breadth_first =
+            (model.explore)(&params, Settings { order: Order::Breadth, ..settings });
+        if breadth_first.map_err(invalid)?.findings().len() > exploration.findings().len() {
+            warn(Some("--depth-first does not check liveness properties"), out)?;
+            return Ok(Outcome::Undecided);
+        }
+    }
+    Ok(outcome)
 }
 
-fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) -> Result<(), Stop> {
-    let (scenario, _) = read_scenario(input)?;
+fn explore_scenario(
+    input: &str,
+    args: &ExploreArgs,
+    out: &mut impl Write,
+) -> Result<Outcome, CliError> {
+    let scenario = read_scenario(input)?.scenario;
     let script = own_scripts::script_of(&scenario);
     let asked = script.and_then(own_scripts::budget);
-    let budget =
-        Budget::parse(options.budget.or(asked.as_deref()).unwrap_or_default()).map_err(said)?;
+    let budget = Budget::parse(args.budget.as_deref().or(asked.as_deref()).unwrap_or_default())
+        .map_err(invalid)?;
     let settings = Settings {
-        symmetry: !options.every_state,
-        relevant_only: !options.every_state,
+        symmetry: !args.every_state,
+        relevant_only: !args.every_state,
         stop_at_violation: true,
-        ..options.settings
+        ..args.settings()
     };
-    let ground = options.ground(&scenario, budget)?;
-    let mut hunt = catalog::search_violation(&scenario, ground, settings).map_err(said)?;
-    let took = options.carry_on(&mut *hunt);
+    let scope = args.scope(&scenario, budget)?;
+    let mut search = catalog::search_violation(&scenario, scope, settings).map_err(invalid)?;
+    let took = args.search(&mut *search);
     writeln!(out, "budget {}", budget.text())?;
-    let found = hunt.counterexample();
+    let found = search.counterexample();
     if let Some(found) = &found {
         print_run(found, out)?;
-    } else if let Some(finding) = hunt.findings().iter().find(|finding| finding.is_violation()) {
+    } else if let Some(finding) = search.findings().iter().find(|finding| finding.is_violation()) {
         let has_steps = finding.run.as_ref().is_some_and(|steps| !steps.is_empty());
         writeln!(out, "{}", if has_steps { NO_TIMED_RUN } else { BROKEN_AT_ONCE })?;
     }
-    let Reductions { interchangeable, relevant_only } = hunt.reductions();
+    let Reductions { interchangeable, relevant_only } = search.reductions();
     if let [others @ .., last] = &interchangeable[..] {
         let names = others.join(", ");
         writeln!(out, "states that differ only by an exchange of {names} and {last} count as one")?;
@@ -136,18 +220,19 @@ fn explore_scenario(input: &str, options: &Options<'_>, out: &mut impl Write) ->
     }
     match script {
         Some(text) => untested(text, budget).try_for_each(|remark| writeln!(out, "{remark}"))?,
-        None if hunt.reads_clock() => writeln!(out, "{CLOCKS_STOOD_STILL}")?,
+        None if search.reads_clock() => writeln!(out, "{CLOCKS_STOOD_STILL}")?,
         None => {}
     }
-    if found.is_none() && hunt.reads_clock() {
+    if found.is_none() && search.reads_clock() {
         out.flush()?;
-        let time = options.time.map_or(TIMED_SEARCH, |time| time.saturating_sub(took));
-        if let Some(TimedFind { property: (_, name), scenario }) = try_timed(&*hunt, time, out)? {
+        let time = args.time_limit().map_or(TIMED_SEARCH, |time| time.saturating_sub(took));
+        if let Some(TimedFind { property: (_, name), scenario }) = try_timed(&*search, time, out)? {
             print_run(&scenario, out)?;
-            return Ok(writeln!(out, "violated {name} in a random run with running clocks")?);
+            writeln!(out, "violated {name} in a random run with running clocks")?;
+            return Ok(Outcome::Failure);
         }
     }
-    report(&*hunt, took, out)
+    report(&*search, took, out)
 }
 
 /// What a search with this budget leaves out of a script, as remarks for its author.
@@ -162,25 +247,28 @@ fn try_timed(
     search: &dyn ViolationSearch,
     time: Duration,
     out: &mut impl Write,
-) -> Result<Option<TimedFind>, Stop> {
+) -> Result<Option<TimedFind>, CliError> {
+    let progress = Progress::start("Trying random runs with running clocks");
     let (began, mut runs) = (Instant::now(), 0);
     while runs < TIMED_RUNS && began.elapsed() < time {
         if let Some(found) = search.try_timed_run(runs) {
             return Ok(Some(found));
         }
         runs += 1;
+        progress.set(|| format!("{runs} of {TIMED_RUNS}"));
     }
+    drop(progress);
     writeln!(out, "nothing found in {runs} random runs with running clocks")?;
     Ok(None)
 }
 
 /// Prints the links of a counterexample, and its story.
-fn print_run(found: &Scenario, out: &mut impl Write) -> Result<(), Stop> {
-    let found = catalog::validate(found.clone()).map_err(said)?;
-    let hash = comparison::trace_hash(&finish(&found)?);
+fn print_run(found: &Scenario, out: &mut impl Write) -> Result<(), CliError> {
+    let found = catalog::validate(found.clone()).map_err(invalid)?;
+    let hash = comparison::trace_hash(&simulate(&found, &Progress::hidden())?);
     let bare = Scenario { base: None, story: Story::default(), ..found.to_scenario() };
-    let bare = catalog::validate(bare).map_err(said)?;
-    let link = |scenario| link::encode(scenario, Some(hash), PROTOCOLS).map_err(said);
+    let bare = catalog::validate(bare).map_err(invalid)?;
+    let link = |scenario| link::encode(scenario, Some(hash), PROTOCOLS).map_err(invalid);
     writeln!(out, "link {}", link(&bare)?)?;
     writeln!(out, "with its story {}", link(&found)?)?;
     for note in &found.story.notes {
@@ -189,94 +277,83 @@ fn print_run(found: &Scenario, out: &mut impl Write) -> Result<(), Stop> {
     Ok(())
 }
 
-impl<'a> Options<'a> {
-    /// Explores until the search ends or reaches a limit; returns the duration.
-    fn carry_on(&self, exploration: &mut dyn Exploration) -> Duration {
-        let began = Instant::now();
-        let in_time = || self.time.is_none_or(|time| began.elapsed() < time);
+/// Advances a search by `block` states at a time until it ends or `time` is up. Returns how long
+/// that took.
+pub fn run_search(
+    search: &mut dyn Exploration,
+    block: usize,
+    threads: usize,
+    time: Option<Duration>,
+) -> Duration {
+    let progress = Progress::start("Exploring");
+    let began = Instant::now();
+    while search.status() == SearchStatus::Running && time.is_none_or(|time| began.elapsed() < time)
+    {
+        search.advance(block, threads);
+        progress.set(|| {
+            let Counts { distinct, waiting, depth, bytes, .. } = search.counts();
+            let (distinct, waiting) = (HumanCount(distinct), HumanCount(waiting));
+            format!("{distinct} states, {waiting} queued, depth {depth}, {}", HumanBytes(bytes))
+        });
+    }
+    began.elapsed()
+}
+
+pub fn all_threads() -> usize {
+    thread::available_parallelism().map_or(1, usize::from)
+}
+
+impl ExploreArgs {
+    fn search(&self, exploration: &mut dyn Exploration) -> Duration {
         // A small limit is checked more often, so that it isn't exceeded by much.
-        let block = (self.settings.states_max / 16).clamp(1, BLOCK as u64) as usize;
-        while exploration.status() == SearchStatus::Running && in_time() {
-            exploration.advance(block, self.threads);
-        }
-        began.elapsed()
+        let block = (self.settings().states_max / 16).clamp(1, BLOCK as u64) as usize;
+        let threads = self.threads.map_or_else(all_threads, |threads| threads as usize);
+        run_search(exploration, block, threads, self.time_limit())
+    }
+
+    fn time_limit(&self) -> Option<Duration> {
+        self.time.map(|seconds| Duration::from_secs(seconds.into()))
     }
 
     /// The start and the limits of a search in a scenario.
-    fn ground(&self, scenario: &Scenario, budget: Budget) -> Result<SearchScope, Stop> {
-        let mut player = catalog::open(scenario).map_err(said)?;
+    fn scope(&self, scenario: &Scenario, budget: Budget) -> Result<SearchScope, CliError> {
+        let mut player = catalog::open(scenario).map_err(invalid)?;
         while !player.advance(EVENTS_AT_ONCE).finished {}
         let names =
             player.cluster().properties.iter().map(|name| name.text.en.to_ascii_lowercase());
-        let wanted = self.property.map(|property| {
+        let wanted = self.property.as_ref().map(|property| {
             let wanted = property.to_ascii_lowercase();
             let index = names.clone().position(|name| name.starts_with(&wanted));
-            index.ok_or_else(|| said(format!("there is no property \"{property}\"")))
+            index.ok_or_else(|| invalid(format!("there is no property \"{property}\"")))
         });
-        let events = if self.from == 0 { 0 } else { player.events_until(Time::from_ms(self.from)) };
+        let events = self.from.map_or(0, |ms| player.events_until(Time::from_ms(ms.into())));
         Ok(SearchScope { events, budget, wanted: wanted.transpose()? })
     }
 
-    fn read(arguments: &[&'a str]) -> Result<Options<'a>, Stop> {
-        let settings = Settings { bytes_max: MEGABYTES << 20, ..Settings::default() };
-        let threads = thread::available_parallelism().map_or(1, usize::from);
-        let mut options = Options {
-            words: Vec::new(),
-            settings,
-            threads,
-            time: None,
-            budget: None,
-            from: 0,
-            property: None,
-            every_state: false,
+    fn settings(&self) -> Settings {
+        let order = match self.walks {
+            Some(walks) => Order::Walks(WalkSettings {
+                walks: walks.into(),
+                steps: self.steps,
+                seed: self.seed.into(),
+            }),
+            None if self.depth_first => Order::Depth,
+            None => Order::Breadth,
         };
-        let mut walking = WalkSettings { walks: 0, steps: STEPS, seed: 1 };
-        let mut arguments = arguments.iter();
-        while let Some(argument) = arguments.next() {
-            let mut number = || {
-                let text =
-                    arguments.next().ok_or_else(|| said(format!("{argument} wants a number")))?;
-                let number = text.parse::<u32>().ok().filter(|number| *number > 0);
-                number.map(u64::from).ok_or_else(|| {
-                    said(format!("{argument} is \"{text}\", expected a number from 1"))
-                })
-            };
-            match *argument {
-                "--budget" => {
-                    let text = arguments.next().ok_or_else(|| said("--budget wants a list"))?;
-                    options.budget = Some(text);
-                }
-                "--property" => {
-                    let text = arguments.next().ok_or_else(|| said("--property wants a name"))?;
-                    options.property = Some(text);
-                }
-                "--from" => options.from = number()?,
-                "--first" => options.settings.stop_at_violation = true,
-                "--depth-first" => options.settings.order = Order::Depth,
-                "--walks" => walking.walks = number()?,
-                "--steps" => walking.steps = number()? as u32,
-                "--seed" => walking.seed = number()?,
-                "--symmetry" => options.settings.symmetry = true,
-                "--every-state" => options.every_state = true,
-                "--threads" => options.threads = number()? as usize,
-                "--limit" => options.settings.states_max = number()?,
-                "--memory" => options.settings.bytes_max = number()? << 20,
-                "--time" => options.time = Some(Duration::from_secs(number()?)),
-                option if option.starts_with("--") => {
-                    return Err(said(format!("explore has no option \"{option}\"")));
-                }
-                word => options.words.push(word),
-            }
+        let defaults = Settings::default();
+        Settings {
+            order,
+            symmetry: self.symmetry,
+            stop_at_violation: self.first,
+            states_max: self.limit.map_or(defaults.states_max, u64::from),
+            bytes_max: u64::from(self.memory) << 20,
+            ..defaults
         }
-        if walking.walks > 0 {
-            options.settings.order = Order::Walks(walking);
-        }
-        Ok(options)
     }
 }
 
 /// Prints the models and their settings.
-fn list(out: &mut impl Write) -> Result<(), Stop> {
+fn list(out: &mut impl Write) -> Result<(), CliError> {
     for Entry { name, params, .. } in MODELS {
         write!(out, "{name}")?;
         for spec in *params {
@@ -291,11 +368,15 @@ fn list(out: &mut impl Write) -> Result<(), Stop> {
     Ok(())
 }
 
-fn report(exploration: &dyn Exploration, took: Duration, out: &mut impl Write) -> Result<(), Stop> {
+fn report(
+    exploration: &dyn Exploration,
+    took: Duration,
+    out: &mut impl Write,
+) -> Result<Outcome, CliError> {
     let (status, counts) = (exploration.status(), exploration.counts());
     let findings = exploration.findings();
     for finding in &findings {
-        tell(finding, status, out)?;
+        print_finding(finding, status, out)?;
     }
     let per_second = u128::from(counts.distinct) * 1000 / took.as_millis().max(1);
     let (milliseconds, bytes) = (took.as_millis(), counts.bytes / counts.distinct.max(1));
@@ -321,11 +402,19 @@ fn report(exploration: &dyn Exploration, took: Duration, out: &mut impl Write) -
         let steps = finding.run.as_ref().map_or(0, Vec::len);
         writeln!(out, "violated {} in {steps} steps", finding.property)?;
     }
-    Ok(())
+    Ok(match stopped {
+        _ if findings.iter().any(Finding::is_violation) => Outcome::Failure,
+        Some(_) => Outcome::Undecided,
+        None => Outcome::Success,
+    })
 }
 
 /// Prints the result for one property, with the whole run of a violation.
-fn tell(finding: &Finding, status: SearchStatus, out: &mut impl Write) -> Result<(), Stop> {
+fn print_finding(
+    finding: &Finding,
+    status: SearchStatus,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
     let name = finding.property;
     let Some(run) = &finding.run else {
         if status == SearchStatus::Exhausted {

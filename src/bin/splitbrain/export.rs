@@ -2,53 +2,82 @@
 
 use std::io::Write;
 
+use clap::Args;
 use splitbrain::presentation::export::{self, Format};
 use splitbrain::presentation::player::Player;
 use splitbrain::sim::time::Time;
 
-use super::foreign::{self, Input};
-use super::{Order, Stop, order, played, said, warn};
+use crate::choice::one_of;
+use crate::error::{CliError, invalid};
+use crate::input::{self, Input};
+use crate::output::warn;
+use crate::simulation::Simulation;
+use crate::time::{check_range, parse_time};
+use crate::trace;
 
-/// Exports a run; of several compared runs, the first.
-pub fn export(format: &str, options: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let found = Format::ALL.into_iter().find(|known| known.name() == format);
-    let format = found.ok_or_else(|| {
-        let known: Vec<&str> = Format::ALL.iter().map(|known| known.name()).collect();
-        said(format!("there is no format \"{format}\" (known: {})", known.join(", ")))
-    })?;
-    let order = order("export", options)?;
-    let input = foreign::input(order.input)?;
-    if let Input::Trace(linked) = &input {
-        return foreign::export(format, linked, &order, out);
-    }
-    let (sides, warning) = played(&order, input)?;
-    if let Some(side) = sides.first() {
-        write(format, &*side.player, &order, out)?;
-    }
-    warn(warning, out)
-}
+const EXAMPLES: &str = "\
+Formats:
+  mermaid  a sequence diagram
+  shiviz   a log with vector clocks
+  itf      the state after each event, in the Informal Trace Format
+  events   one JSON object per event
+  history  the clients' history in EDN, for Jepsen's checkers
 
-/// Refuses a part of a run that ends before it begins.
-pub fn check_part(from: Time, to: Time) -> Result<(), Stop> {
-    if from <= to {
-        return Ok(());
-    }
-    Err(said(format!("the part from {from} ms to {to} ms ends before it begins")))
-}
+Examples:
+  splitbrain export mermaid commit.transfer --from 20 --to 60
+  splitbrain export history commit.transfer > history.edn";
 
-/// Writes the part of a run that is asked for, with a warning if the other tool won't take it.
-pub fn write(
+/// Print a run in the format of another tool
+///
+/// Of runs that are compared side by side it prints the first. A trace of a real system can be
+/// exported as mermaid or events.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct ExportArgs {
+    /// The format to print
+    #[arg(value_parser = one_of(Format::ALL, Format::name))]
     format: Format,
-    player: &dyn Player,
-    order: &Order,
-    out: &mut impl Write,
-) -> Result<(), Stop> {
-    if format == Format::History && order.from.is_some() {
-        return Err(said("a history begins with its run: leave --from out"));
+    #[arg(help = input::HELP)]
+    scenario: String,
+    /// Start at this time: 400 (milliseconds), 1500us, 20ms or 3s
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    from: Option<Time>,
+    /// Stop at this time
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    to: Option<Time>,
+    /// End the run itself at this time
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    until: Option<Time>,
+}
+
+pub fn export(args: &ExportArgs, out: &mut impl Write) -> Result<(), CliError> {
+    match Input::read(&args.scenario)? {
+        Input::Scenario(decoded) => {
+            let Simulation { sides, warning, .. } = Simulation::run(*decoded, args.until)?;
+            if let Some(side) = sides.first() {
+                write(&*side.player, args, out)?;
+            }
+            warn(warning, out)
+        }
+        Input::Trace(linked) => {
+            if !args.format.is_of_traces() {
+                let name = args.format.name();
+                return Err(invalid(format!("an imported trace can't be exported as {name}")));
+            }
+            trace::reject_until(args.until)?;
+            write(&trace::read(&linked)?, args, out)
+        }
     }
-    let (from, to) = (order.from.unwrap_or(Time::ZERO), order.to.unwrap_or(Time(u64::MAX)));
-    check_part(from, to)?;
-    let text = format.write(player, export::part(player, from, to));
+}
+
+/// Writes the requested part of a run, with a warning if the other tool will not accept it.
+fn write(player: &dyn Player, args: &ExportArgs, out: &mut impl Write) -> Result<(), CliError> {
+    if args.format == Format::History && args.from.is_some() {
+        return Err(invalid("a history begins with its run: leave --from out"));
+    }
+    let (from, to) = (args.from.unwrap_or(Time::ZERO), args.to.unwrap_or(Time(u64::MAX)));
+    check_range(from, to)?;
+    let text = args.format.write(player, export::part(player, from, to));
     out.write_all(text.as_bytes())?;
-    warn(format.warning(&text).map(|warning| warning.en), out)
+    warn(args.format.warning(&text).map(|warning| warning.en), out)
 }

@@ -2,44 +2,51 @@
 
 use std::io::Write;
 
+use serde::Serialize;
 use splitbrain::presentation::comparison::Played;
 use splitbrain::presentation::export::{event_log, events};
+use splitbrain::presentation::player::Player;
 use splitbrain::scenario::json::Json;
 
-use super::{Stop, costs};
+use crate::costs::{self, CostsJson};
+use crate::error::CliError;
+use crate::output::json_line;
 
-/// Prints all events and, at the end of each run, its hash, violations and costs. If there are
-/// several runs, each line has the number of its run, from 1.
-pub fn print(sides: &[Played], out: &mut impl Write) -> Result<(), Stop> {
-    for (index, side) in sides.iter().enumerate() {
-        let whose = (sides.len() > 1).then_some(index as u64 + 1);
-        print_side(side, whose, out)?;
+#[derive(Serialize)]
+struct Line<'a> {
+    /// The number of the run, from 1, if there are several.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    side: Option<usize>,
+    /// The fields that `export events` has, too.
+    #[serde(flatten)]
+    fields: Json,
+    /// Only in the last line of a run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    costs: Option<CostsJson<'a>>,
+}
+
+/// Prints all events and, at the end of each run, its hash, violations and costs.
+pub fn print_runs(sides: &[Played], out: &mut impl Write) -> Result<(), CliError> {
+    for (index, Played { player, part, .. }) in sides.iter().enumerate() {
+        let side = (sides.len() > 1).then_some(index + 1);
+        for event in events(&**player, 0..u32::MAX) {
+            // The index among all faults of the scenario, even if this run leaves some out.
+            let fault = event.view.fault.and_then(|fault| part.mapping.faults.get(fault as usize));
+            let fields = event_log::fields(&**player, &event, fault.map(|fault| *fault as u32));
+            json_line(&Line { side, fields: Json::object(fields), costs: None }, out)?;
+        }
+        let costs = costs::of(&**player);
+        let fields = Json::object(event_log::end(&**player, 0..u32::MAX));
+        let costs = Some(CostsJson::new(player.cluster(), &costs));
+        json_line(&Line { side, fields, costs }, out)?;
     }
     Ok(())
 }
 
-fn print_side(side: &Played, whose: Option<u64>, out: &mut impl Write) -> Result<(), Stop> {
-    for event in events(&*side.player, 0..u32::MAX) {
-        // The index in the whole script, even if this run leaves some of it out.
-        let fault = event
-            .view
-            .fault
-            .and_then(|fault| side.part.mapping.faults.get(fault as usize).copied());
-        let fault = fault.map(|fault| fault as u32);
-        print_line(event_log::fields(&*side.player, &event, fault), whose, out)?;
+/// Prints the events of an imported trace, which has no faults and no costs.
+pub fn print_trace(player: &dyn Player, out: &mut impl Write) -> Result<(), CliError> {
+    for event in events(player, 0..u32::MAX) {
+        json_line(&Json::object(event_log::fields(player, &event, None)), out)?;
     }
-    let mut end = event_log::end(&*side.player, 0..u32::MAX);
-    end.push(("costs", costs::json(side.player.cluster(), &costs::of(&*side.player))));
-    print_line(end, whose, out)
-}
-
-pub fn print_line(
-    mut fields: Vec<(&'static str, Json)>,
-    whose: Option<u64>,
-    out: &mut impl Write,
-) -> Result<(), Stop> {
-    if let Some(side) = whose {
-        fields.insert(0, ("side", Json::Whole(side)));
-    }
-    Ok(writeln!(out, "{}", Json::object(fields))?)
+    json_line(&Json::object(event_log::end(player, 0..u32::MAX)), out)
 }

@@ -1,127 +1,144 @@
-//! `judge`: says whether one order explains what clients of a real system were told.
+//! The command `judge`: checks the history of a real system against a consistency model.
 
-use std::fs::File;
-use std::io::{self, Write};
+use std::io::Write;
 
+use clap::Args;
+use indicatif::HumanCount;
+use serde::Serialize;
+use splitbrain::presentation::imported_history::judging::Judging;
 use splitbrain::presentation::imported_history::model::Model;
 use splitbrain::presentation::imported_history::proof::{Proof, describe, when};
-use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Key, Standing};
-use splitbrain::scenario::imported_history::{self, Form, HISTORY_BYTES_MAX};
-use splitbrain::scenario::json::Json;
+use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Standing};
+use splitbrain::scenario::imported_history::{
+    self, Form, HISTORY_BYTES_MAX, HistoryError, Reading,
+};
 
-use super::{Stop, foreign, said};
+use crate::choice::one_of;
+use crate::error::{CliError, Outcome, invalid};
+use crate::input;
+use crate::output::json_line;
+use crate::progress::Progress;
 
-/// The exit status if some answer has no explanation, and if there were too many orders to tell.
-const UNEXPLAINED: u8 = 1;
-const NOT_DECIDED: u8 = 3;
+/// How much is parsed between two updates of the progress line.
+const BYTES_AT_ONCE: usize = 1 << 20;
 
-/// What is asked for.
-#[derive(Default)]
-struct Order<'a> {
-    input: Option<&'a str>,
-    choices: Choices,
-    /// One of several histories in a file.
-    name: Option<&'a str>,
-    /// The level that has to hold, if not the strongest.
-    level: Option<&'a str>,
+const EXAMPLES: &str = r#"Exit status:
+  0 the history holds, 1 it does not, 2 bad input, 3 too many possible orders to decide
+
+Examples:
+  splitbrain judge history.edn
+  splitbrain judge history.edn --level causal
+  splitbrain judge history.jsonl --model register --initial 0 --json
+
+A line of history.jsonl, whose type is invoke, ok, fail or info:
+  {"process": 1, "type": "invoke", "f": "write", "value": 1}"#;
+
+/// Check whether the history of a real system is linearizable
+///
+/// If it is not, prints the first response that no order of the operations explains, with the lines
+/// that prove it. Registers and transactions are also checked against weaker levels.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct JudgeArgs {
+    /// A history of Jepsen, Knossos or Porcupine, or JSON lines; - reads standard input
+    #[arg(value_name = "HISTORY")]
+    file: String,
+    /// Print the verdict as JSON
+    #[arg(long)]
     json: bool,
+    /// The level that has to hold, such as causal [default: the strongest]
+    #[arg(long, value_name = "NAME")]
+    level: Option<String>,
+    /// The data type; operations that it lacks are left out [default: guessed from the functions]
+    #[arg(long, value_name = "NAME", value_parser = one_of(Model::ALL, Model::name))]
+    model: Option<Model>,
+    /// What registers hold at first, in EDN or JSON [default: nil]
+    #[arg(long, value_name = "VALUE")]
+    initial: Option<String>,
+    /// Take a failed compare-and-set as proof that the register held another value
+    #[arg(long)]
+    cas_tells: bool,
+    /// The history to check, if the file has several
+    #[arg(long, value_name = "NAME")]
+    history: Option<String>,
 }
 
-pub fn judge(options: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let judged = order(options).and_then(|order| Ok((judged(&order)?, order)));
-    // An exit status of 1 speaks of the history alone.
-    let (judged, order) = judged.map_err(|stop| match stop {
-        Stop::Said(sentence) => Stop::BadInput(sentence),
-        stop => stop,
+pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
+    let initial = args.initial.as_deref().map(Form::parse).transpose();
+    let initial = initial.map_err(|error| invalid(format!("--initial: {error}")))?;
+    let choices = Choices {
+        model: args.model,
+        initial: initial.unwrap_or(Form::Nil),
+        failed_cas_found_another: args.cas_tells,
+    };
+    let text = input::read_text(&args.file, HISTORY_BYTES_MAX)?;
+    let judged = check(&text, args.history.as_deref(), &choices).map_err(|error| {
+        let is_history = imported_history::is_history(&text);
+        let hint =
+            if is_history { "" } else { " (a log of other events opens with splitbrain run)" };
+        invalid(format!("{}: {error}{hint}", input::label(&args.file)))
     })?;
-    let standing = match order.level {
+    let standing = match &args.level {
         Some(level) => standing_at(&judged, level)?,
         None => judged.standing(),
     };
-    if order.json {
-        writeln!(out, "{}", json(&judged, standing))?;
+    if args.json {
+        json_line(&Report::new(&judged, standing), out)?;
     } else {
-        print(&judged, &order, standing, out)?;
+        print(&judged, args.level.as_deref(), standing, out)?;
     }
-    match standing {
-        Standing::Holds => Ok(()),
-        Standing::NotDecided => Err(Stop::Ended(NOT_DECIDED)),
-        Standing::Broken(_) => Err(Stop::Ended(UNEXPLAINED)),
-    }
+    Ok(match standing {
+        Standing::Holds => Outcome::Success,
+        Standing::NotDecided => Outcome::Undecided,
+        Standing::Broken(_) => Outcome::Failure,
+    })
 }
 
-fn order<'a>(options: &[&'a str]) -> Result<Order<'a>, Stop> {
-    let mut order = Order::default();
-    let mut options = options.iter();
-    while let Some(option) = options.next() {
-        let mut value = || {
-            options
-                .next()
-                .copied()
-                .ok_or_else(|| said(format!("{option} wants something behind it")))
-        };
-        match *option {
-            "--json" => order.json = true,
-            "--cas-tells" => order.choices.failed_cas_found_another = true,
-            "--history" => order.name = Some(value()?),
-            "--level" => order.level = Some(value()?),
-            "--initial" => order.choices.initial = Form::parse(value()?).map_err(said)?,
-            "--model" => {
-                let name = value()?;
-                let model = Model::ALL.into_iter().find(|model| model.name() == name);
-                let known = || Model::ALL.map(Model::name).join(", ");
-                let unknown = || said(format!("there is no model \"{name}\" (known: {})", known()));
-                order.choices.model = Some(model.ok_or_else(unknown)?);
-            }
-            option if option.starts_with("--") => {
-                return Err(said(format!("judge has no option \"{option}\"")));
-            }
-            input if order.input.is_none() => order.input = Some(input),
-            input => return Err(said(format!("judge takes one file, \"{input}\" is a second"))),
+/// Parses and checks a history in steps, to show the progress.
+fn check(
+    text: &str,
+    name: Option<&str>,
+    choices: &Choices,
+) -> Result<ImportedHistory, HistoryError> {
+    let progress = Progress::start("Judging");
+    let mut reading = Reading::new(text);
+    while reading.read_on(text, name, BYTES_AT_ONCE)? {
+        progress.set(|| format!("{} of {} MB read", reading.bytes_read() >> 20, text.len() >> 20));
+    }
+    let mut judging = Judging::new(reading.history(text)?, choices)?;
+    let operations = HumanCount(judging.operations() as u64);
+    let mut keys = 0;
+    loop {
+        progress.set(|| format!("{operations} operations, {} keys checked", HumanCount(keys)));
+        if !judging.judge_next_key() {
+            break;
         }
+        keys += 1;
     }
-    Ok(order)
-}
-
-fn judged(order: &Order) -> Result<ImportedHistory, Stop> {
-    let input = order.input.ok_or_else(|| said("judge wants a file (see splitbrain --help)"))?;
-    let (name, bytes) = if input == "-" {
-        let name = "standard input";
-        (name, foreign::read(io::stdin().lock(), name, HISTORY_BYTES_MAX)?)
-    } else {
-        let file = File::open(input).map_err(|error| said(format!("{input}: {error}")))?;
-        (input, foreign::read(file, input, HISTORY_BYTES_MAX)?)
-    };
-    if bytes.len() > HISTORY_BYTES_MAX {
-        let megabytes = HISTORY_BYTES_MAX >> 20;
-        return Err(said(format!("{name} is longer than {megabytes} MB, which is the limit")));
-    }
-    let text = String::from_utf8(bytes).map_err(|_| said(format!("{name} is not text")))?;
-    let history = imported_history::read(&text, order.name);
-    let judged = history.and_then(|history| ImportedHistory::new(history, &order.choices));
-    let is_history = imported_history::is_history(&text);
-    let hint = if is_history { "" } else { " (a log of other events opens with splitbrain run)" };
-    judged.map_err(|error| said(format!("{name}: {error}{hint}")))
+    progress.set(|| format!("{operations} operations, weaker levels"));
+    let mut judged = judging.finish();
+    judged.levels = judged.judge_levels(choices);
+    Ok(judged)
 }
 
 /// Levels are named as they are printed, with a dash for each space.
-fn standing_at<'a>(judged: &'a ImportedHistory, level: &str) -> Result<&'a Standing, Stop> {
+fn standing_at<'a>(judged: &'a ImportedHistory, level: &str) -> Result<&'a Standing, CliError> {
     let name = |name: &str| name.to_lowercase().replace(' ', "-");
     let found = judged.levels.iter().find(|known| name(known.name.en) == level);
     found.map(|found| &found.standing).ok_or_else(|| {
         let known: Vec<String> = judged.levels.iter().map(|known| name(known.name.en)).collect();
         let known = if known.is_empty() { "none".into() } else { known.join(", ") };
-        Stop::BadInput(format!("this history is not judged by \"{level}\" (by these: {known})"))
+        invalid(format!("this history is not judged by \"{level}\" (by these: {known})"))
     })
 }
 
 fn print(
     judged: &ImportedHistory,
-    order: &Order,
+    level: Option<&str>,
     standing: &Standing,
     out: &mut impl Write,
-) -> Result<(), Stop> {
-    match (order.level, standing) {
+) -> Result<(), CliError> {
+    match (level, standing) {
         (None, _) => writeln!(out, "{}", judged.headline().en)?,
         (Some(level), Standing::Holds) => writeln!(out, "{level}: all answers have it.")?,
         (Some(level), Standing::NotDecided) => writeln!(out, "{level}: not decided.")?,
@@ -130,7 +147,7 @@ fn print(
             print_proof(proof, out)?;
         }
     }
-    let broken = judged.keys.iter().filter(|_| order.level.is_none());
+    let broken = judged.keys.iter().filter(|_| level.is_none());
     for (key, proof) in broken.filter_map(|key| Some((key, key.standing.proof()?))) {
         let until = judged.holds_until(key).map(when).unwrap_or_default();
         match &key.name {
@@ -153,55 +170,91 @@ fn print(
     Ok(())
 }
 
-fn print_proof(proof: &Proof, out: &mut impl Write) -> Result<(), Stop> {
+fn print_proof(proof: &Proof, out: &mut impl Write) -> Result<(), CliError> {
     for sentence in &proof.sentences {
         writeln!(out, "  {}", sentence.en)?;
     }
     Ok(())
 }
 
-fn json(judged: &ImportedHistory, standing: &Standing) -> Json {
-    let name = |standing: &Standing| {
-        Json::text(match standing {
-            Standing::Holds => "holds",
-            Standing::NotDecided => "not decided",
-            Standing::Broken(_) => "broken",
-        })
-    };
-    let levels = judged.levels.iter().map(|level| {
-        let mut fields = vec![("level", Json::text(level.name.en))];
-        fields.push(("verdict", name(&level.standing)));
-        fields.extend(level.standing.proof().into_iter().flat_map(|proof| because(judged, proof)));
-        Json::object(fields)
-    });
-    let keys = judged.keys.iter().map(|key: &Key| {
-        let named = key.name.as_ref().map_or(Json::Null, |name| Json::text(&name.to_string()));
-        let mut fields = vec![("key", named), ("verdict", name(&key.standing))];
-        fields.push(("operations", Json::Whole(key.operations.len() as u64)));
-        fields.extend(key.standing.proof().into_iter().flat_map(|proof| because(judged, proof)));
-        Json::object(fields)
-    });
-    Json::object(vec![
-        ("verdict", name(standing)),
-        ("model", Json::text(judged.model.name())),
-        ("operations", Json::Whole(judged.history.operations.len() as u64)),
-        ("keys", Json::List(keys.collect())),
-        ("levels", Json::List(levels.collect())),
-    ])
+/// The output of `--json`.
+#[derive(Serialize)]
+struct Report<'a> {
+    verdict: &'static str,
+    model: &'static str,
+    operations: usize,
+    keys: Vec<KeyReport<'a>>,
+    levels: Vec<LevelReport<'a>>,
 }
 
-/// The answer without an explanation, and the lines and sentences that prove it.
-fn because(judged: &ImportedHistory, proof: &Proof) -> Vec<(&'static str, Json)> {
-    let operations = &judged.history.operations;
-    let line = |at: &usize| Json::Whole(operations[*at].asked.line.into());
-    let answered = judged.answered(proof);
-    let time = answered.and_then(|place| place.time_ns).map_or(Json::Null, Json::Whole);
-    let sentences = proof.sentences.iter().map(|sentence| Json::text(&sentence.en));
-    vec![
-        ("line", answered.map_or(Json::Null, |place| Json::Whole(place.line.into()))),
-        ("time_ns", time),
-        ("process", Json::text(&operations[proof.operation].process)),
-        ("asked_in_lines", Json::List(proof.operations.iter().map(line).collect())),
-        ("because", Json::List(sentences.collect())),
-    ]
+#[derive(Serialize)]
+struct KeyReport<'a> {
+    key: Option<String>,
+    verdict: &'static str,
+    operations: usize,
+    #[serde(flatten)]
+    violation: Option<Violation<'a>>,
+}
+
+#[derive(Serialize)]
+struct LevelReport<'a> {
+    level: &'a str,
+    verdict: &'static str,
+    #[serde(flatten)]
+    violation: Option<Violation<'a>>,
+}
+
+/// The response that no order explains, and the lines and sentences that prove it.
+#[derive(Serialize)]
+struct Violation<'a> {
+    line: Option<u32>,
+    time_ns: Option<u64>,
+    process: &'a str,
+    asked_in_lines: Vec<u32>,
+    because: Vec<&'a str>,
+}
+
+impl<'a> Report<'a> {
+    fn new(judged: &'a ImportedHistory, standing: &Standing) -> Report<'a> {
+        let keys = judged.keys.iter().map(|key| KeyReport {
+            key: key.name.as_ref().map(Form::to_string),
+            verdict: verdict(&key.standing),
+            operations: key.operations.len(),
+            violation: key.standing.proof().map(|proof| Violation::new(judged, proof)),
+        });
+        let levels = judged.levels.iter().map(|level| LevelReport {
+            level: level.name.en,
+            verdict: verdict(&level.standing),
+            violation: level.standing.proof().map(|proof| Violation::new(judged, proof)),
+        });
+        Report {
+            verdict: verdict(standing),
+            model: judged.model.name(),
+            operations: judged.history.operations.len(),
+            keys: keys.collect(),
+            levels: levels.collect(),
+        }
+    }
+}
+
+impl<'a> Violation<'a> {
+    fn new(judged: &'a ImportedHistory, proof: &'a Proof) -> Violation<'a> {
+        let operations = &judged.history.operations;
+        let response = judged.answered(proof);
+        Violation {
+            line: response.map(|response| response.line),
+            time_ns: response.and_then(|response| response.time_ns),
+            process: &operations[proof.operation].process,
+            asked_in_lines: proof.operations.iter().map(|at| operations[*at].asked.line).collect(),
+            because: proof.sentences.iter().map(|sentence| sentence.en.as_str()).collect(),
+        }
+    }
+}
+
+fn verdict(standing: &Standing) -> &'static str {
+    match standing {
+        Standing::Holds => "holds",
+        Standing::NotDecided => "not decided",
+        Standing::Broken(_) => "broken",
+    }
 }

@@ -1,33 +1,30 @@
 //! Keys from a file or from standard input, one per line, read line by line.
 
-use std::fs::File;
-use std::io::{self, BufRead, BufReader, Read};
+use std::io::{BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
-use super::{Stop, said};
+use splitbrain_import::{decode_text, has_cr_line_ends, is_utf16};
+
+use crate::error::{CliError, file_error, invalid};
+use crate::input;
 
 /// Longer lines are considered a mistake.
 const KEY_BYTES_MAX: usize = 1 << 16;
 const BUFFER_BYTES: usize = 1 << 16;
+const UTF8_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Calls `use_key` with every key and its line number, from 1. Empty lines are skipped.
 pub fn each(
     path: &str,
-    mut use_key: impl FnMut(u64, &[u8]) -> Result<(), Stop>,
-) -> Result<(), Stop> {
-    let mut source: Box<dyn BufRead> = if path == "-" {
-        Box::new(io::stdin().lock())
-    } else {
-        let file = File::open(path).map_err(|error| said(format!("{path}: {error}")))?;
-        Box::new(BufReader::with_capacity(BUFFER_BYTES, file))
-    };
+    mut use_key: impl FnMut(u64, &[u8]) -> Result<(), CliError>,
+) -> Result<(), CliError> {
+    let mut source = open(path)?;
     let (mut key, mut line) = (Vec::new(), 0);
     loop {
         key.clear();
         line += 1;
         let mut limited = source.by_ref().take(KEY_BYTES_MAX as u64 + 2);
-        let read = limited.read_until(b'\n', &mut key);
-        if read.map_err(|error| said(format!("{path}: {error}")))? == 0 {
+        if limited.read_until(b'\n', &mut key).map_err(file_error(path))? == 0 {
             return Ok(());
         }
         if key.ends_with(b"\n") {
@@ -37,7 +34,7 @@ pub fn each(
             key.pop();
         }
         if key.len() > KEY_BYTES_MAX {
-            return Err(said(format!(
+            return Err(invalid(format!(
                 "{path}: line {line} is longer than {KEY_BYTES_MAX} bytes, which no key should be"
             )));
         }
@@ -47,10 +44,26 @@ pub fn each(
     }
 }
 
+/// Keys are hashed as the bytes that they are, unless the file has to be decoded.
+fn open(path: &str) -> Result<Box<dyn BufRead>, CliError> {
+    let mut source = BufReader::with_capacity(BUFFER_BYTES, input::open(path)?);
+    let start = source.fill_buf().map_err(file_error(path))?;
+    if is_utf16(start) || has_cr_line_ends(start) {
+        let mut bytes = Vec::new();
+        source.read_to_end(&mut bytes).map_err(file_error(path))?;
+        let text = decode_text(&bytes).ok_or_else(|| input::not_text(path))?;
+        return Ok(Box::new(Cursor::new(text.into_owned())));
+    }
+    if start.starts_with(UTF8_MARK) {
+        source.consume(UTF8_MARK.len());
+    }
+    Ok(Box::new(source))
+}
+
 /// Counts the keys, for algorithms that need their number beforehand.
-pub fn count(path: &str) -> Result<u64, Stop> {
+pub fn count(path: &str) -> Result<u64, CliError> {
     if path == "-" || Path::new(path).exists() && !Path::new(path).is_file() {
-        return Err(said("bounded has to know how many keys there are: give them in a file"));
+        return Err(invalid("bounded has to know how many keys there are: give them in a file"));
     }
     let mut count = 0;
     each(path, |_, _| {

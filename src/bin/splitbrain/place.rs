@@ -1,8 +1,10 @@
 //! The commands `place` and `moved`, which map keys to nodes.
 
-use std::fs::File;
-use std::io::{self, Write};
+use std::io::{self, IsTerminal, Write};
 
+use clap::builder::PossibleValuesParser;
+use clap::{Args, value_parser};
+use indicatif::HumanCount;
 use splitbrain::placement::algorithm::{Algorithm, anchor_capacity};
 use splitbrain::placement::compare::{Comparison, Row, least_moved};
 use splitbrain::placement::hash::HashKind;
@@ -10,27 +12,95 @@ use splitbrain::placement::ketama;
 use splitbrain::placement::node_list::{self, ListedNode};
 use splitbrain::placement::ring::Member;
 
-use super::{Stop, keys, read, said};
+use crate::error::{CliError, invalid};
+use crate::output::note;
+use crate::progress::Progress;
+use crate::{input, keys};
 
 /// The number of generated keys for `moved` without a file.
 const KEYS_MADE_UP: u64 = 100_000;
+/// The number of lines between two updates of the progress line.
+const LINES_AT_ONCE: u64 = 1 << 12;
+/// The value of `--hash` for keys that are decimal numbers and serve as their own hashes.
+const NUMBER: &str = "number";
 
-/// The options of both commands.
-#[derive(Default)]
-struct Options<'a> {
-    /// Arguments that are not options, in order.
-    words: Vec<&'a str>,
-    nodes: Option<&'a str>,
-    keys: Option<&'a str>,
-    label: Option<&'a str>,
-    hash: Option<HashKind>,
-    /// Keys are decimal numbers and serve as their own hashes.
-    numbers: bool,
+const PLACE_EXAMPLES: &str = "\
+Examples:
+  splitbrain place ring --nodes nodes.txt --keys keys.txt --label '{host}'
+  seq 100 | splitbrain place jump --hash number --nodes nodes.txt --keys -";
+
+const MOVED_EXAMPLES: &str = "\
+Examples:
+  splitbrain moved before.txt after.txt
+  splitbrain moved before.txt after.txt maglev --size 251 --keys keys.txt";
+
+/// Print the node that stores each key
+///
+/// Each line has the key, its hash, its point on the ring and its node, separated by tabs.
+#[derive(Args)]
+#[command(after_help = PLACE_EXAMPLES)]
+pub struct PlaceArgs {
+    /// ring, bounded, rendezvous, jump, maglev, anchor or modulo
+    algorithm: String,
+    /// One node per line, as `host[:port] [weight] [rack]`; # begins a comment
+    #[arg(long, value_name = "FILE")]
+    nodes: String,
+    /// One key per line; - reads standard input
+    #[arg(long, value_name = "FILE")]
+    keys: String,
+    #[command(flatten)]
+    options: AlgorithmArgs,
+}
+
+/// Count the keys that move when the list of nodes changes
+///
+/// Each line has an algorithm, the keys that move, all keys and their ratio, separated by tabs. The
+/// last line has the lowest possible ratio.
+#[derive(Args)]
+#[command(after_help = MOVED_EXAMPLES)]
+pub struct MovedArgs {
+    /// The file with the nodes before the change, as for `place --nodes`
+    before: String,
+    /// The file with the nodes after the change
+    after: String,
+    /// ring, bounded, rendezvous, jump, maglev, anchor or modulo [default: all]
+    algorithm: Option<String>,
+    /// One key per line; - reads standard input [default: key-0 to key-99999]
+    #[arg(long, value_name = "FILE")]
+    keys: Option<String>,
+    #[command(flatten)]
+    options: AlgorithmArgs,
+}
+
+#[derive(Args)]
+#[command(next_help_heading = "Algorithm options")]
+struct AlgorithmArgs {
+    /// What a node's points are hashed from, such as '{host}' or '/{host}:{port}' [default: the
+    /// node as written]
+    #[arg(long, value_name = "FORM")]
+    label: Option<String>,
+    /// The hash function; number takes each key as its own hash, and can be given as well
+    #[arg(long, value_parser = hashes())]
+    hash: Vec<String>,
+    /// ring, bounded: the points of a node of average weight [default: 160, as in ketama]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..))]
     points: Option<u32>,
+    /// bounded: how far a load may be above the mean [default: 0.25]
+    #[arg(long = "epsilon", value_name = "E", value_parser = permille)]
     epsilon_permille: Option<u32>,
+    /// maglev: the size of the table, a prime number [default: 65537]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..))]
     size: Option<u32>,
+    /// anchor: the most nodes that it can hold [default: twice as many as there are]
+    #[arg(long, value_name = "N", value_parser = value_parser!(u32).range(1..))]
     capacity: Option<u32>,
+    /// rendezvous: the seed of murmur3 [default: 0]
+    #[arg(long, value_name = "N")]
     seed: Option<u32>,
+}
+
+fn hashes() -> PossibleValuesParser {
+    PossibleValuesParser::new(HashKind::ALL.map(HashKind::name).into_iter().chain([NUMBER]))
 }
 
 /// A key as bytes, or as a known hash.
@@ -39,20 +109,13 @@ enum Key<'a> {
     Hash(u64),
 }
 
-pub fn place(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let options = Options::read(arguments)?;
-    let name = match options.words[..] {
-        [name] => name,
-        [] => return Err(said("place wants an algorithm (see splitbrain --help)")),
-        [_, more, ..] => return Err(said(format!("place takes no \"{more}\""))),
-    };
-    let keys = options.keys.ok_or_else(|| said("place wants --keys and a file"))?;
-    let nodes = options.nodes.ok_or_else(|| said("place wants --nodes and a file"))?;
+pub fn place(args: &PlaceArgs, out: &mut impl Write) -> Result<(), CliError> {
+    let PlaceArgs { algorithm: name, nodes, keys, options } = args;
     let (listed, members) = options.members(nodes)?;
     let key_count = if name == "bounded" { keys::count(keys)? } else { 0 };
     let algorithm = options.algorithm(name, members.len(), key_count, true)?;
-    warn_of_weights(&algorithm, &members)?;
-    let mut placer = algorithm.build(&members).map_err(said)?;
+    warn_of_weights(&algorithm, &members);
+    let mut placer = algorithm.build(&members).map_err(invalid)?;
     keys::each(keys, |line, key| {
         let placed = match options.key(line, key)? {
             Key::Bytes(key) => placer.place(key),
@@ -68,34 +131,32 @@ pub fn place(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
     })
 }
 
-pub fn moved(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let options = Options::read(arguments)?;
-    let (before, after, names) = match options.words[..] {
-        [before, after] => (before, after, Algorithm::NAMES.to_vec()),
-        [before, after, name] => (before, after, vec![name]),
-        [_, _, _, more, ..] => return Err(said(format!("moved takes no \"{more}\""))),
-        _ => return Err(said("moved wants two lists of nodes (see splitbrain --help)")),
-    };
-    if options.nodes.is_some() {
-        return Err(said("moved takes its two lists without --nodes"));
-    }
+pub fn moved(args: &MovedArgs, out: &mut impl Write) -> Result<(), CliError> {
+    let MovedArgs { before, after, algorithm, keys, options } = args;
+    let names = algorithm.as_deref().map_or(Algorithm::NAMES.to_vec(), |name| vec![name]);
     let (listed, before) = options.members(before)?;
     let (listed_after, mut after) = options.members(after)?;
-    node_list::renumber(&mut after, &listed_after, &listed).map_err(said)?;
+    node_list::renumber(&mut after, &listed_after, &listed).map_err(invalid)?;
     let nodes = before.len().max(after.len());
-    let key_count = match options.keys {
+    let key_count = match keys {
         Some(keys) if names.contains(&"bounded") => keys::count(keys)?,
         _ => KEYS_MADE_UP,
     };
     let is_alone = names.len() == 1;
     let algorithms = names.iter().map(|name| options.algorithm(name, nodes, key_count, is_alone));
-    let algorithms = algorithms.collect::<Result<Vec<Algorithm>, Stop>>()?;
+    let algorithms = algorithms.collect::<Result<Vec<Algorithm>, CliError>>()?;
     if let [algorithm] = &algorithms[..] {
-        warn_of_weights(algorithm, &before)?;
+        warn_of_weights(algorithm, &before);
     }
-    let mut comparison = Comparison::new(&algorithms, &before, &after).map_err(said)?;
-    match options.keys {
+    // Keys may be typed on the same terminal.
+    let is_typed = keys.as_deref() == Some("-") && io::stdin().is_terminal();
+    let progress = if is_typed { Progress::hidden() } else { Progress::start("Placing keys") };
+    let mut comparison = Comparison::new(&algorithms, &before, &after).map_err(invalid)?;
+    match keys {
         Some(keys) => keys::each(keys, |line, key| {
+            if line.is_multiple_of(LINES_AT_ONCE) {
+                progress.set(|| HumanCount(line).to_string());
+            }
             match options.key(line, key)? {
                 Key::Bytes(key) => comparison.add(key),
                 Key::Hash(hash) => comparison.add_hash(hash),
@@ -104,6 +165,7 @@ pub fn moved(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
         })?,
         None => (0..KEYS_MADE_UP).for_each(|n| comparison.add(format!("key-{n}").as_bytes())),
     }
+    drop(progress);
     for Row { algorithm, moved, keys, .. } in comparison.rows() {
         let share = percent(u128::from(moved), u128::from(keys));
         writeln!(out, "{}\t{moved}\t{keys}\t{share}", algorithm.name())?;
@@ -112,60 +174,17 @@ pub fn moved(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
     Ok(writeln!(out, "least\t\t\t{}", percent(least, of))?)
 }
 
-impl<'a> Options<'a> {
-    fn read(arguments: &[&'a str]) -> Result<Options<'a>, Stop> {
-        let mut options = Options::default();
-        let mut rest = arguments.iter();
-        while let Some(argument) = rest.next() {
-            if !argument.starts_with("--") {
-                options.words.push(argument);
-                continue;
-            }
-            let (option, value) = match argument.split_once('=') {
-                Some((option, value)) => (option, Some(value)),
-                None => (*argument, rest.next().copied()),
-            };
-            let value = value.ok_or_else(|| said(format!("{option} wants a value")))?;
-            options.set(option, value)?;
-        }
-        Ok(options)
+impl AlgorithmArgs {
+    fn keys_are_numbers(&self) -> bool {
+        self.hash.iter().any(|hash| hash == NUMBER)
     }
 
-    fn set(&mut self, option: &str, value: &'a str) -> Result<(), Stop> {
-        match option {
-            "--nodes" => self.nodes = Some(value),
-            "--keys" => self.keys = Some(value),
-            "--label" => self.label = Some(value),
-            "--hash" if value == "number" => self.numbers = true,
-            "--hash" => {
-                let hash = HashKind::from_name(value).ok_or_else(|| {
-                    said(format!(
-                        "\"{value}\" is no hash: there are md5, sha1, xxh64, murmur3, poor, number"
-                    ))
-                })?;
-                self.hash = Some(hash);
-            }
-            "--points" => self.points = Some(positive(option, value)?),
-            "--size" => self.size = Some(positive(option, value)?),
-            "--capacity" => self.capacity = Some(positive(option, value)?),
-            "--seed" => self.seed = Some(number(option, value)?),
-            "--epsilon" => self.epsilon_permille = Some(permille(option, value)?),
-            _ => return Err(said(format!("there is no option \"{option}\""))),
-        }
-        Ok(())
-    }
-
-    fn members(&self, path: &str) -> Result<(Vec<ListedNode>, Vec<Member>), Stop> {
-        let text = if path == "-" {
-            read(io::stdin().lock(), "standard input", node_list::BYTES_MAX)?
-        } else {
-            let file = File::open(path).map_err(|error| said(format!("{path}: {error}")))?;
-            read(file, path, node_list::BYTES_MAX)?
-        };
-        let wrong = |error| said(format!("{path}: {error}"));
+    fn members(&self, path: &str) -> Result<(Vec<ListedNode>, Vec<Member>), CliError> {
+        let text = input::read_text(path, node_list::BYTES_MAX)?;
+        let wrong = |error| invalid(format!("{path}: {error}"));
         let listed = node_list::parse(&text).map_err(wrong)?;
         let points = self.points.unwrap_or(ketama::POINTS);
-        let members = node_list::members(&listed, self.label, points).map_err(wrong)?;
+        let members = node_list::members(&listed, self.label.as_deref(), points).map_err(wrong)?;
         Ok((listed, members))
     }
 
@@ -177,11 +196,15 @@ impl<'a> Options<'a> {
         nodes: usize,
         keys: u64,
         is_alone: bool,
-    ) -> Result<Algorithm, Stop> {
+    ) -> Result<Algorithm, CliError> {
         let usual = Algorithm::usual(name, nodes, keys).ok_or_else(|| {
-            said(format!("\"{name}\" is no algorithm: there are {}", Algorithm::NAMES.join(", ")))
+            invalid(format!(
+                "\"{name}\" is no algorithm: there are {}",
+                Algorithm::NAMES.join(", ")
+            ))
         })?;
-        let mut algorithm = self.hash.map_or(usual, |hash| usual.with_hash(hash));
+        let hash = self.hash.iter().rev().find_map(|name| HashKind::from_name(name));
+        let mut algorithm = hash.map_or(usual, |hash| usual.with_hash(hash));
         let mut used = algorithm.has_points().then_some("--points").into_iter().collect::<Vec<_>>();
         match &mut algorithm {
             Algorithm::Bounded { epsilon_permille, .. } => {
@@ -211,50 +234,37 @@ impl<'a> Options<'a> {
         ];
         match given.iter().find(|(option, given)| *given && !used.contains(option)) {
             Some((option, _)) if is_alone => {
-                Err(said(format!("{option} is not for {}", algorithm.name())))
+                Err(invalid(format!("{option} is not for {}", algorithm.name())))
             }
-            _ if self.numbers && algorithm.name() == "rendezvous" => {
-                Err(said("--hash number is not for rendezvous, which hashes node and key together"))
-            }
+            _ if self.keys_are_numbers() && algorithm.name() == "rendezvous" => Err(invalid(
+                "--hash number is not for rendezvous, which hashes node and key together",
+            )),
             _ => Ok(algorithm),
         }
     }
 
-    fn key<'k>(&self, line: u64, key: &'k [u8]) -> Result<Key<'k>, Stop> {
-        if !self.numbers {
+    fn key<'k>(&self, line: u64, key: &'k [u8]) -> Result<Key<'k>, CliError> {
+        if !self.keys_are_numbers() {
             return Ok(Key::Bytes(key));
         }
         let text = std::str::from_utf8(key).unwrap_or("?");
         let hash = text.parse().map_err(|_| {
-            said(format!("line {line} of the keys, \"{text}\", is not a number below 2^64"))
+            invalid(format!("line {line} of the keys, \"{text}\", is not a number below 2^64"))
         })?;
         Ok(Key::Hash(hash))
     }
 }
 
 /// Warns about weights in the list if the algorithm ignores them.
-fn warn_of_weights(algorithm: &Algorithm, members: &[Member]) -> Result<(), Stop> {
+fn warn_of_weights(algorithm: &Algorithm, members: &[Member]) {
     let differ = members.windows(2).any(|pair| pair[0].weight != pair[1].weight);
     if differ && !algorithm.has_weights() {
-        let name = algorithm.name();
-        writeln!(io::stderr(), "splitbrain: {name} knows no weights: all nodes count the same")?;
-    }
-    Ok(())
-}
-
-fn number(option: &str, text: &str) -> Result<u32, Stop> {
-    text.parse().map_err(|_| said(format!("{option} wants a whole number, not \"{text}\"")))
-}
-
-fn positive(option: &str, text: &str) -> Result<u32, Stop> {
-    match text.parse() {
-        Ok(number) if number > 0 => Ok(number),
-        _ => Err(said(format!("{option} wants a whole number from 1 on, not \"{text}\""))),
+        note(format!("{} knows no weights: all nodes count the same", algorithm.name()));
     }
 }
 
 /// Parses a decimal number with at most three decimals, in thousandths.
-fn permille(option: &str, text: &str) -> Result<u32, Stop> {
+fn permille(text: &str) -> Result<u32, &'static str> {
     let (whole, places) = text.split_once('.').unwrap_or((text, "0"));
     let is_number = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
     let digits = if places.len() <= 3 && is_number(whole) && is_number(places) {
@@ -262,7 +272,7 @@ fn permille(option: &str, text: &str) -> Result<u32, Stop> {
     } else {
         None
     };
-    digits.ok_or_else(|| said(format!("{option} wants a number such as 0.25, not \"{text}\"")))
+    digits.ok_or("expected a number such as 0.25, with at most three decimals")
 }
 
 /// A percentage, rounded to three decimals.

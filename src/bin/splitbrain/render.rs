@@ -2,141 +2,153 @@
 
 use std::fs;
 use std::io::Write;
-use std::ops::RangeInclusive;
+use std::path::{Path, PathBuf};
 
+use clap::builder::PossibleValuesParser;
+use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::comparison;
 use splitbrain::presentation::player::{Moment, Player};
-use splitbrain::scenario::imported_trace::TraceLink;
-use splitbrain::scenario::link;
+use splitbrain::scenario::{imported_trace, link};
 use splitbrain::sim::time::Time;
 use splitbrain_draw::figure::{Figure, FigureKind, THEMES, WIDTH};
 
-use super::export::check_part;
-use super::foreign::{self, Input};
-use super::{Stop, decoded, finish, made_warning, parse_until, said, warn};
+use crate::choice::one_of;
+use crate::error::{CliError, file_error, invalid};
+use crate::input::{self, Input};
+use crate::output::warn;
+use crate::simulation::Simulation;
+use crate::time::{check_range, parse_time};
+use crate::trace;
 
-/// The widths that a picture may have, in px.
-const WIDTHS: RangeInclusive<u32> = 200..=20_000;
+/// The value of `--theme` that draws the two posters of a figure.
+const BOTH: &str = "both";
 
-#[derive(Default)]
-struct Options<'a> {
-    input: Option<&'a str>,
-    of: Option<FigureKind>,
+const EXAMPLES: &str = "\
+Examples:
+  splitbrain render paxos.crash --view cluster --at 110 -o crash.svg
+  splitbrain render paxos.crash --from 100 --to 150 --width 1200 -o part.svg
+  splitbrain render paxos.crash --theme both -o poster.svg";
+
+/// Draw a run as an SVG picture
+///
+/// The picture looks as it does in the page and holds the run's link, so it can be opened again. Of
+/// runs that are compared side by side it draws the first.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct RenderArgs {
+    #[arg(help = input::HELP)]
+    scenario: String,
+    /// What to draw [default: ring if the run has one, otherwise spacetime]
+    #[arg(long, value_parser = one_of(FigureKind::ALL, FigureKind::name))]
+    view: Option<FigureKind>,
+    /// The moment to draw: 400 (milliseconds), 1500us, 20ms or 3s [default: the end]
+    #[arg(long, visible_alias = "to", value_name = "TIME", value_parser = parse_time)]
     at: Option<Time>,
+    /// Where the space-time diagram starts
+    #[arg(long, value_name = "TIME", value_parser = parse_time, default_value = "0")]
     from: Time,
-    width: Option<f64>,
-    theme: Option<&'static str>,
+    /// The width of the picture
+    #[arg(long, value_name = "PIXELS", default_value_t = WIDTH as u32)]
+    #[arg(value_parser = value_parser!(u32).range(200..=20_000))]
+    width: u32,
+    /// The colours; both writes FILE.svg and FILE-dark.svg, the posters of a figure
+    #[arg(long, default_value = THEMES[0])]
+    #[arg(value_parser = PossibleValuesParser::new(THEMES.into_iter().chain([BOTH])))]
+    theme: String,
+    /// The language of the labels
+    #[arg(long, default_value = "en", value_parser = one_of([Lang::En, Lang::Zh], tag))]
     lang: Lang,
-    file: Option<&'a str>,
+    /// Write to this file instead of standard output
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
 }
 
-/// Draws a run; of several compared runs, the first.
-pub fn render(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let options = Options::read(arguments)?;
-    let input =
-        options.input.ok_or_else(|| said("render wants a scenario (see splitbrain --help)"))?;
-    let input = foreign::input(input)?;
-    if let Input::Trace(linked) = &input {
-        return render_trace(&options, linked, out);
-    }
-    let (scenario, made) = decoded(input)?;
-    let played = finish(&scenario)?;
-    let hash = comparison::trace_hash(&played);
-    let payload = link::encode(&scenario, Some(hash), PROTOCOLS).map_err(said)?;
-    let Some(side) = played.first() else { return Ok(()) };
-    let player = &*side.player;
-    let time = options.at.unwrap_or(scenario.until).min(scenario.until);
-    let at = Moment { applied: player.events_until(time), time };
-    let title = &scenario.story.title;
-    let title = match options.lang {
-        Lang::En => &title.en,
-        Lang::Zh => &title.zh,
-    };
-    let protocol = player.cluster().protocol.get(options.lang);
-    let has_ring = player.ring(None, at).is_some();
-    let figure = Figure {
-        of: options.of.unwrap_or(if has_ring { FigureKind::Ring } else { FigureKind::Spacetime }),
-        player,
-        at,
-        from: options.from,
-        width: options.width.unwrap_or(WIDTH),
-        lang: options.lang,
-        theme: options.theme.unwrap_or(THEMES[0]),
-        title: if title.is_empty() { protocol } else { title },
-        payload: &payload,
-    };
-    let svg = figure.svg().ok_or_else(|| said("this run has no ring to render"))?;
-    write(&svg, &options, out)?;
-    warn(made.and_then(|made| made_warning(made, hash)), out)
+/// A run or a trace to draw.
+struct Subject<'a> {
+    /// "run" or "trace".
+    noun: &'static str,
+    player: &'a dyn Player,
+    end: Time,
+    /// May be empty.
+    title: &'a str,
+    payload: &'a str,
 }
 
-/// Draws an imported trace. `--at` is a number of events.
-fn render_trace(options: &Options, linked: &TraceLink, out: &mut impl Write) -> Result<(), Stop> {
-    let player = foreign::open(linked)?;
-    let end = foreign::end(&player);
-    let time = options.at.unwrap_or(end).min(end);
-    // The picture is drawn even if the trace is too long for a link.
-    let payload = splitbrain::scenario::imported_trace::encode(linked).unwrap_or_default();
-    let name = linked.source.name.as_str();
-    let figure = Figure {
-        of: options.of.unwrap_or(FigureKind::Spacetime),
-        player: &player,
-        at: Moment { applied: player.events_until(time), time },
-        from: options.from,
-        width: options.width.unwrap_or(WIDTH),
-        lang: options.lang,
-        theme: options.theme.unwrap_or(THEMES[0]),
-        title: if name.is_empty() { player.cluster().protocol.get(options.lang) } else { name },
-        payload: &payload,
-    };
-    let svg = figure.svg().ok_or_else(|| said("this trace has no ring to render"))?;
-    write(&svg, options, out)
-}
+/// A theme, and the file for its picture; `None` is standard output.
+type Target = (&'static str, Option<PathBuf>);
 
-fn write(svg: &str, options: &Options, out: &mut impl Write) -> Result<(), Stop> {
-    match options.file {
-        Some(file) => fs::write(file, svg).map_err(|error| said(format!("{file}: {error}"))),
-        None => Ok(out.write_all(svg.as_bytes())?),
-    }
-}
-
-impl<'a> Options<'a> {
-    fn read(arguments: &[&'a str]) -> Result<Options<'a>, Stop> {
-        let mut options = Options::default();
-        let mut arguments = arguments.iter().copied();
-        while let Some(argument) = arguments.next() {
-            let mut value =
-                || arguments.next().ok_or_else(|| said(format!("{argument} wants a value")));
-            match argument {
-                "--view" => options.of = Some(one_of(value()?, FigureKind::ALL, FigureKind::name)?),
-                "--at" | "--to" => options.at = Some(parse_until(value()?)?),
-                "--from" => options.from = parse_until(value()?)?,
-                "--width" => options.width = Some(width(value()?)?),
-                "--theme" => options.theme = Some(one_of(value()?, THEMES, |theme| theme)?),
-                "--lang" => options.lang = one_of(value()?, [Lang::En, Lang::Zh], tag)?,
-                "-o" => options.file = Some(value()?),
-                other if other.starts_with('-') && other.len() > 1 => {
-                    return Err(said(format!("render has no option \"{other}\"")));
-                }
-                input if options.input.is_none() => options.input = Some(input),
-                more => {
-                    return Err(said(format!("render takes one scenario, \"{more}\" is a second")));
-                }
-            }
+pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
+    check_range(args.from, args.at.unwrap_or(args.from))?;
+    let targets = targets(args)?;
+    match Input::read(&args.scenario)? {
+        Input::Scenario(decoded) => {
+            let Simulation { scenario, sides, trace_hash, warning } =
+                Simulation::run(*decoded, None)?;
+            let payload = &link::encode(&scenario, Some(trace_hash), PROTOCOLS).map_err(invalid)?;
+            let Some(side) = sides.first() else { return Ok(()) };
+            let title = match args.lang {
+                Lang::En => &scenario.story.title.en,
+                Lang::Zh => &scenario.story.title.zh,
+            };
+            let (player, end) = (&*side.player, scenario.until);
+            draw(&Subject { noun: "run", player, end, title, payload }, args, &targets, out)?;
+            warn(warning, out)
         }
-        check_part(options.from, options.at.unwrap_or(options.from))?;
-        Ok(options)
+        Input::Trace(linked) => {
+            let player = &trace::read(&linked)?;
+            let end = player.progress().simulated.max(Time::from_ms(1));
+            // The picture is drawn even if the trace is too long for a link.
+            let payload = &imported_trace::encode(&linked).unwrap_or_default();
+            let title = &linked.source.name;
+            draw(&Subject { noun: "trace", player, end, title, payload }, args, &targets, out)
+        }
     }
 }
 
-fn width(text: &str) -> Result<f64, Stop> {
-    let width = text.parse().ok().filter(|width| WIDTHS.contains(width));
-    width.map(f64::from).ok_or_else(|| {
-        let (min, max) = WIDTHS.into_inner();
-        said(format!("\"{text}\" is not a width from {min} to {max} pixels"))
-    })
+fn targets(args: &RenderArgs) -> Result<Vec<Target>, CliError> {
+    if let Some(theme) = THEMES.into_iter().find(|theme| *theme == args.theme) {
+        return Ok(vec![(theme, args.output.clone())]);
+    }
+    let stem = args.output.as_deref().and_then(Path::to_str).and_then(|it| it.strip_suffix(".svg"));
+    let stem = stem.ok_or_else(|| invalid("--theme both needs -o and a name that ends in .svg"))?;
+    Ok(vec![("light", args.output.clone()), ("dark", Some(format!("{stem}-dark.svg").into()))])
+}
+
+fn draw(
+    subject: &Subject,
+    args: &RenderArgs,
+    targets: &[Target],
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    let Subject { noun, player, end, title, payload } = *subject;
+    let time = args.at.unwrap_or(end).min(end);
+    let at = Moment { applied: player.events_until(time), time };
+    let has_ring = player.ring(None, at).is_some();
+    for (theme, file) in targets {
+        let figure = Figure {
+            of: args.view.unwrap_or(if has_ring {
+                FigureKind::Ring
+            } else {
+                FigureKind::Spacetime
+            }),
+            player,
+            at,
+            from: args.from,
+            width: args.width.into(),
+            lang: args.lang,
+            theme,
+            title: if title.is_empty() { player.cluster().protocol.get(args.lang) } else { title },
+            payload,
+        };
+        let svg = figure.svg();
+        let svg = svg.ok_or_else(|| invalid(format!("this {noun} has no ring to render")))?;
+        match file {
+            Some(file) => fs::write(file, svg).map_err(file_error(file))?,
+            None => out.write_all(svg.as_bytes())?,
+        }
+    }
+    Ok(())
 }
 
 fn tag(lang: Lang) -> &'static str {
@@ -144,16 +156,4 @@ fn tag(lang: Lang) -> &'static str {
         Lang::En => "en",
         Lang::Zh => "zh",
     }
-}
-
-/// Finds the value with this name.
-fn one_of<T: Copy, const N: usize>(
-    text: &str,
-    known: [T; N],
-    name: fn(T) -> &'static str,
-) -> Result<T, Stop> {
-    known.into_iter().find(|one| name(*one) == text).ok_or_else(|| {
-        let names: Vec<&str> = known.into_iter().map(name).collect();
-        said(format!("\"{text}\" is none of {}", names.join(", ")))
-    })
 }

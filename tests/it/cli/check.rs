@@ -126,18 +126,10 @@ fn a_report_has_a_suite_for_each_file() {
 }
 
 #[test]
-fn bad_arguments_have_a_status_of_their_own() {
-    for (arguments, sentence) in [
-        (&[][..], "check wants a file that lists runs"),
-        (&["nothing.txt"], "nothing.txt: "),
-        (&["--junit"], "--junit wants a file"),
-        (&["--quick", "a.txt"], "check has no option \"--quick\""),
-    ] {
-        let output = Command::new(PROGRAM).arg("check").args(arguments).output().expect("an end");
-        assert_eq!(output.status.code(), Some(2), "{arguments:?}");
-        let said = String::from_utf8(output.stderr).expect("text");
-        assert!(said.starts_with(&format!("splitbrain: {sentence}")), "{said}");
-    }
+fn a_missing_file_has_a_status_of_its_own() {
+    let output = Command::new(PROGRAM).args(["check", "nothing.txt"]).output().expect("an end");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(output.stderr.starts_with(b"splitbrain: nothing.txt: "), "{output:?}");
 }
 
 /// The lock of the gallery, whose holder writes too late in some schedule (see

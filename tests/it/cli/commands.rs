@@ -13,15 +13,18 @@ pub const PROGRAM: &str = env!("CARGO_BIN_EXE_splitbrain");
 const DUEL: &str = "paxos?seed=7&q=0-0-blue.1-1-green&f=40c2.90r2";
 
 pub fn splitbrain(arguments: &[&str], input: &str) -> Output {
-    let mut child = Command::new(PROGRAM)
-        .args(arguments)
+    output_of(Command::new(PROGRAM).args(arguments), input.as_bytes())
+}
+
+pub fn output_of(command: &mut Command, input: &[u8]) -> Output {
+    let mut child = command
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
         .expect("the program starts");
     // A program that does not read its input may be gone by now.
-    let _ = child.stdin.take().expect("a pipe").write_all(input.as_bytes());
+    let _ = child.stdin.take().expect("a pipe").write_all(input);
     child.wait_with_output().expect("the program ends")
 }
 
@@ -174,36 +177,8 @@ fn another_engines_link_runs_with_a_warning() {
 }
 
 #[test]
-fn help_names_every_command() {
-    for arguments in [&["--help"][..], &["-h"], &["help"], &["run", "--help"]] {
-        let help = printed(arguments, "");
-        for command in
-            ["run", "gallery", "link encode", "link decode", "--until", "--json", "place", "moved"]
-        {
-            assert!(help.contains(command), "{command}");
-        }
-    }
-    assert!(printed(&["--version"], "").starts_with("splitbrain "));
-}
-
-#[test]
 fn bad_input_is_one_clear_line() {
-    let cases: [(&[&str], &str, &str); 16] = [
-        (
-            &[],
-            "",
-            "a command is missing: run, check, export, render, judge, check-links, gallery, link, explore, place or moved (see splitbrain --help)",
-        ),
-        (&["dance"], "", "there is no command \"dance\" (see splitbrain --help)"),
-        (&["run"], "", "run wants a scenario (see splitbrain --help)"),
-        (&["run", "--fast", "paxos"], "", "run has no option \"--fast\""),
-        (&["run", "paxos", "paxos"], "", "run takes one scenario, \"paxos\" is a second"),
-        (&["run", "paxos", "--until"], "", "--until wants a time"),
-        (
-            &["run", "paxos", "--until", "5h"],
-            "",
-            "\"5h\" is not a time such as 400, 1500us, 20ms or 3s",
-        ),
+    let cases: [(&[&str], &str, &str); 8] = [
         (
             &["run", "paxos", "--until", "0"],
             "",
@@ -219,15 +194,13 @@ fn bad_input_is_one_clear_line() {
         (&["run", "-"], "{\"sead\":\n1}", "this JSON (with sead) has none of the known forms: "),
         (&["run", "no-such.json"], "", "no-such.json: "),
         (&["run", "/dev/null/x.json"], "", "/dev/null/x.json: "),
-        (&["gallery", "paxos"], "", "gallery takes no \"paxos\""),
-        (&["link", "paxos"], "", "there is no command \"paxos\" (see splitbrain --help)"),
+        (&["run", "logs/none"], "", "logs/none: there is no such file, and it is not a link"),
     ];
     for (arguments, input, sentence) in cases {
         let said = refused(arguments, input);
         assert!(said.starts_with(sentence), "{arguments:?}: {said}");
     }
     refused(&["link", "decode", "paxos?c=I.0000000&e=1.00000000"], "");
-    refused(&["link", "encode"], "");
     refused(&["run", &"x".repeat(100_000)], "");
 }
 
@@ -246,4 +219,23 @@ fn a_closed_pipe_is_no_accident() {
     let output = child.wait_with_output().expect("the program ends");
     assert!(output.status.success());
     assert_eq!(String::from_utf8_lossy(&output.stderr), "");
+}
+
+#[test]
+fn a_closed_pipe_does_not_turn_a_violation_into_a_pass() {
+    for arguments in [
+        &["run", "paxos.crash?adopt=ignore", "--json", "--check"][..],
+        &["explore", "2pc", "mutant=unprepare", "--check"],
+    ] {
+        let (reader, writer) = std::io::pipe().expect("a pipe");
+        drop(reader);
+        let output = Command::new(PROGRAM).args(arguments).stdout(writer).output();
+        assert_eq!(output.expect("the program ends").status.code(), Some(1), "{arguments:?}");
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn a_pipe_is_read_like_a_file() {
+    assert_eq!(printed(&["run", "/dev/stdin"], DUEL), printed(&["run", DUEL], ""));
 }

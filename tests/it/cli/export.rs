@@ -99,16 +99,3 @@ fn an_export_is_of_what_has_happened_so_far() {
     let whole = printed(&["export", "mermaid", BUSY], "");
     assert!(whole.starts_with(&early) && early.len() < whole.len() / 2, "{early}");
 }
-
-#[test]
-fn export_refuses_what_it_does_not_know() {
-    let known = "(known: mermaid, shiviz, itf, events, history)";
-    assert_eq!(
-        refused(&["export", "svg", BUSY], ""),
-        format!("there is no format \"svg\" {known}")
-    );
-    assert!(refused(&["export"], "").starts_with("export wants a format and a scenario"));
-    assert!(refused(&["export", "mermaid"], "").starts_with("export wants a scenario"));
-    let option = refused(&["export", "mermaid", BUSY, "--json"], "");
-    assert_eq!(option, "export has no option \"--json\"");
-}

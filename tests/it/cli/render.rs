@@ -24,13 +24,6 @@ fn the_command_renders_what_can_be_opened_again() {
     // Messages that were sent before it begins are cut off.
     assert!(elements(&part).contains("clipPath"), "{part}");
     assert!(refused(&["render", "paxos.duel", "--view", "ring"], "").contains("no ring"));
-    assert!(
-        refused(&["render", "paxos.duel", "--view", "tree"], "")
-            .contains("cluster, spacetime, ring")
-    );
-    assert!(refused(&["render", "paxos.duel", "--at"], "").contains("--at wants a value"));
-    assert!(refused(&["render"], "").contains("wants a scenario"));
-    assert!(refused(&["render", "a", "b"], "").contains("second"));
 }
 
 #[test]
@@ -45,4 +38,11 @@ fn one_command_renders_the_posters_of_both_themes() {
         assert_eq!(fs::read_to_string(file).expect("a poster"), alone, "{theme}");
     }
     assert!(refused(&["render", "paxos.duel", "--theme", "both"], "").contains("-o"));
+}
+
+#[test]
+fn a_picture_is_run_like_its_link() {
+    let svg = printed(&["render", "paxos.crash?adopt=ignore"], "");
+    assert_eq!(printed(&["run", "-"], &svg), printed(&["run", "paxos.crash?adopt=ignore"], ""));
+    assert_eq!(refused(&["run", "-"], "<svg/>"), "standard input is a picture without a link");
 }

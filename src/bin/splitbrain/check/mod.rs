@@ -16,16 +16,57 @@ mod script;
 
 use std::fs;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use clap::{Args, value_parser};
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::Played;
 use splitbrain::presentation::player::ViolationView;
 use splitbrain::sim::time::Time;
+use splitbrain_import::SCRIPT_EXTENSION;
 
 use self::report::{Checked, Problem, annotation, junit};
-use super::foreign::SCRIPT_ENDING;
-use super::{Stop, finish, parse_until, read_scenario, said};
+use crate::error::{CliError, Outcome, file_error};
+use crate::input::{read_scenario, read_text};
+use crate::progress::Progress;
+use crate::simulation::simulate;
+use crate::time::parse_time;
+
+const FILE_BYTES_MAX: usize = 256 << 20;
+
+const EXAMPLES: &str = "\
+Each line of a list has a run, and then `holds` or `breaks PROPERTY [by TIME]`:
+  paxos.crash               holds
+  paxos.crash?adopt=ignore  breaks agreement by 140ms
+
+Exit status:
+  0 all is as expected, 1 something is not, 2 bad input
+
+Examples:
+  splitbrain check runs.txt
+  splitbrain check runs.txt lease.sb --junit report.xml";
+
+/// Check runs and scripts against what is expected of them, as in a test suite
+///
+/// Every property of a script has to hold in its run, and in every schedule that its `search` line
+/// allows.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckArgs {
+    /// Lists of runs, scenario files or scripts (.sb)
+    #[arg(value_name = "FILE", required = true)]
+    files: Vec<String>,
+    /// Write a JUnit report to this file
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// Print annotations for GitHub, as it does by itself in GitHub Actions
+    #[arg(long)]
+    github: bool,
+    /// Give up the search of a script after this many states
+    #[arg(long, value_name = "STATES", default_value_t = script::STATES_MAX)]
+    #[arg(value_parser = value_parser!(u32).range(1..))]
+    limit: u32,
+}
 
 /// What a run is to show.
 #[derive(Debug, PartialEq)]
@@ -34,12 +75,8 @@ enum Expectation {
     Breaks { property: String, by: Option<Time> },
 }
 
-pub fn check(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    // An exit status of 1 speaks of the runs alone.
-    let checked = checked(arguments, out).map_err(|stop| match stop {
-        Stop::Said(sentence) => Stop::BadInput(sentence),
-        stop => stop,
-    })?;
+pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
+    let checked = check_files(args, out)?;
     let differ = checked.iter().filter(|run| run.problem.is_some()).count();
     let properties = checked.iter().filter(|run| run.is_property).count();
     let runs = checked.len() - properties;
@@ -55,45 +92,22 @@ pub fn check(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
         counts.push(counted(properties, "property", "properties"));
     }
     writeln!(out, "{}, {differ} not as expected", counts.join(" and "))?;
-    if differ == 0 { Ok(()) } else { Err(Stop::Ended(1)) }
+    Ok(if differ == 0 { Outcome::Success } else { Outcome::Failure })
 }
 
-fn checked(arguments: &[&str], out: &mut impl Write) -> Result<Vec<Checked>, Stop> {
-    let (mut files, mut report) = (Vec::new(), None);
-    let mut annotates = std::env::var("GITHUB_ACTIONS").is_ok_and(|value| value == "true");
-    let mut states_max = script::STATES_MAX;
-    let mut arguments = arguments.iter();
-    while let Some(argument) = arguments.next() {
-        match *argument {
-            "--junit" => {
-                report = Some(*arguments.next().ok_or_else(|| said("--junit wants a file"))?);
-            }
-            "--limit" => {
-                let number = arguments.next().and_then(|text| text.parse::<u32>().ok());
-                let number = number.filter(|number| *number > 0).map(u64::from);
-                states_max = number.ok_or_else(|| said("--limit wants a number from 1"))?;
-            }
-            "--github" => annotates = true,
-            option if option.starts_with("--") => {
-                return Err(said(format!("check has no option \"{option}\"")));
-            }
-            file => files.push(file),
-        }
-    }
-    if files.is_empty() {
-        return Err(said("check wants a file that lists runs (see splitbrain --help)"));
-    }
+fn check_files(args: &CheckArgs, out: &mut impl Write) -> Result<Vec<Checked>, CliError> {
+    let annotates = args.github || std::env::var("GITHUB_ACTIONS").is_ok_and(|on| on == "true");
     let mut checked = Vec::new();
-    for file in files {
-        let text = fs::read_to_string(file).map_err(|error| said(format!("{file}: {error}")))?;
-        let runs = match file.ends_with(SCRIPT_ENDING) {
-            true => {
-                for remark in script::untested(&text) {
-                    writeln!(out, "{file}: {remark}")?;
-                }
-                script::check(file, &text, states_max)
+    for file in &args.files {
+        let text = read_text(file, FILE_BYTES_MAX)?;
+        let runs = if file.ends_with(SCRIPT_EXTENSION) {
+            for remark in script::untested(&text) {
+                writeln!(out, "{file}: {remark}")?;
             }
-            false => listed(&text).map(|(line, text)| check_line(file, line, text)).collect(),
+            out.flush()?;
+            script::check(file, &text, args.limit.into())
+        } else {
+            check_list(file, &text)
         };
         for run in runs {
             let line = run.line;
@@ -105,11 +119,21 @@ fn checked(arguments: &[&str], out: &mut impl Write) -> Result<Vec<Checked>, Sto
             }
             checked.push(run);
         }
+        out.flush()?;
     }
-    if let Some(file) = report {
-        fs::write(file, junit(&checked)).map_err(|error| said(format!("{file}: {error}")))?;
+    if let Some(file) = &args.junit {
+        fs::write(file, junit(&checked)).map_err(file_error(file))?;
     }
     Ok(checked)
+}
+
+fn check_list(file: &str, text: &str) -> Vec<Checked> {
+    let progress = Progress::start("Checking");
+    let runs = listed(text).map(|(line, text)| {
+        progress.set(|| format!("{file}:{line}"));
+        check_line(file, line, text)
+    });
+    runs.collect()
 }
 
 /// The lines with runs and their numbers, from 1. A scenario file counts as a single line without
@@ -155,22 +179,17 @@ fn expectation(text: &str) -> Result<Expectation, String> {
     }
     let broken = text.strip_prefix("breaks ").ok_or_else(wanted)?.trim();
     let (property, by) = match broken.rsplit_once(" by ") {
-        Some((property, by)) => (property.trim(), Some(parse_until(by.trim()).map_err(sentence)?)),
+        Some((property, by)) => {
+            (property.trim(), Some(parse_time(by.trim()).map_err(|error| error.to_string())?))
+        }
         None => (broken, None),
     };
     Ok(Expectation::Breaks { property: property.to_string(), by })
 }
 
 fn sides(input: &str) -> Result<Vec<Played>, String> {
-    let (scenario, _) = read_scenario(input).map_err(sentence)?;
-    finish(&scenario).map_err(sentence)
-}
-
-fn sentence(stop: Stop) -> String {
-    match stop {
-        Stop::Said(sentence) | Stop::BadInput(sentence) => sentence,
-        Stop::Ended(_) | Stop::Unread => String::new(),
-    }
+    let sides = read_scenario(input).and_then(|read| simulate(&read.scenario, &Progress::hidden()));
+    sides.map_err(|error| error.to_string())
 }
 
 /// How the runs differ from what is expected of them; `None` if they don't. Of runs side by side,

@@ -1,8 +1,6 @@
 //! Checks a protocol of one's own: each of its properties has to hold in its run, and in every
 //! schedule if the script says `search`.
 
-use std::thread;
-
 use splitbrain::catalog::own_scripts::{self, PropertyLines};
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::explorer::budget::Budget;
@@ -15,12 +13,13 @@ use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
 
-use super::super::{explore, finish};
 use super::report::{Checked, Problem};
-use super::sentence;
+use crate::explore::{self, all_threads, run_search};
+use crate::progress::Progress;
+use crate::simulation::simulate;
 
 /// The limits of a search. Within them its result is the same on every machine.
-pub const STATES_MAX: u64 = 1_000_000;
+pub const STATES_MAX: u32 = 1_000_000;
 const BYTES_MAX: u64 = 2048 << 20;
 
 /// What has come of a search of every schedule.
@@ -58,7 +57,8 @@ pub fn check(file: &str, text: &str, states_max: u64) -> Vec<Checked> {
         let found = own_scripts::budget(text)
             .map(|budget| search(&scenario, &budget, states_max))
             .transpose()?;
-        Ok((finish(&scenario).map_err(sentence)?, found, scenario.until))
+        let sides = simulate(&scenario, &Progress::start("Simulating"));
+        Ok((sides.map_err(|error| error.to_string())?, found, scenario.until))
     });
     let (sides, found, until) = match judged {
         Ok(judged) => judged,
@@ -130,10 +130,7 @@ fn search(scenario: &ValidScenario, budget: &str, states_max: u64) -> Result<Sea
     };
     let mut search =
         catalog::search_violation(scenario, scope, settings).map_err(|error| error.to_string())?;
-    let threads = thread::available_parallelism().map_or(1, usize::from);
-    while search.status() == SearchStatus::Running {
-        search.advance(BLOCK, threads);
-    }
+    run_search(&mut *search, BLOCK, all_threads(), None);
     let Some(finding) = search.findings().into_iter().find(Finding::is_violation) else {
         if let Some(TimedFind { property: (_, property), scenario }) = search.timed_counterexample()
         {

@@ -5,12 +5,17 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
+use clap::Args;
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::presentation::comparison;
 use splitbrain::scenario::imported_trace;
 use splitbrain::scenario::link;
+use splitbrain_import::decode_text;
 
-use super::{Stop, finish, made_warning, said};
+use crate::error::{CliError, Outcome, file_error, invalid};
+use crate::output::warn;
+use crate::progress::Progress;
+use crate::simulation::{mismatch, simulate};
 
 /// Extensions of the files to read in a folder. A file given by name is always read.
 const EXTENSIONS: [&str; 12] =
@@ -22,58 +27,66 @@ const ENDS: &[char] = &['"', '\'', '<', '>', '`', '(', ')', '[', ']', '{', '}', 
 /// The beginnings of blocks with a language, in Markdown and reStructuredText.
 const BLOCKS: [&str; 3] = ["```", "~~~", ".. code-block::"];
 
+const EXAMPLES: &str = "\
+Examples:
+  splitbrain check-links docs/ README.md
+  splitbrain check-links docs/ --base https://example.org/splitbrain/";
+
+/// Check that the links in documentation still show the same runs
+///
+/// Lists the links that no longer open or that show another run than the one they were made from,
+/// and exits with 1 if there are any.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct CheckLinksArgs {
+    /// Files and folders of documentation
+    #[arg(value_name = "PATH", required = true)]
+    paths: Vec<PathBuf>,
+    /// Check every link that begins with this address, and no other
+    #[arg(long, value_name = "ADDRESS")]
+    base: Option<String>,
+}
+
 /// A link and its position.
 struct Found {
     place: String,
     payload: String,
 }
 
-pub fn check_links(arguments: &[&str], out: &mut impl Write) -> Result<(), Stop> {
-    let (mut base, mut paths) = (None, Vec::new());
-    let mut arguments = arguments.iter();
-    while let Some(argument) = arguments.next() {
-        match *argument {
-            "--base" => {
-                base = Some(*arguments.next().ok_or_else(|| said("--base wants an address"))?);
-            }
-            option if option.starts_with("--") => {
-                return Err(said(format!("check-links has no option \"{option}\"")));
-            }
-            path => paths.push(PathBuf::from(path)),
-        }
-    }
-    if paths.is_empty() {
-        return Err(said("check-links wants files or folders (see splitbrain --help)"));
-    }
+pub fn check_links(args: &CheckLinksArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
+    let progress = Progress::start("Checking links");
     let mut found = Vec::new();
-    for path in &paths {
-        look_into(path, true, base, &mut found)?;
+    for path in &args.paths {
+        collect_links(path, true, args.base.as_deref(), &mut found)?;
     }
-    let mut broken = 0;
-    for link in &found {
-        if let Err(why) = check(&link.payload) {
-            broken += 1;
-            writeln!(out, "{}: {}\n    {why}", link.place, link.payload)?;
-        }
+    let total = found.len();
+    let mut broken = Vec::new();
+    for (index, link) in found.iter().enumerate() {
+        progress.set(|| format!("{} of {total}: {}", index + 1, link.place));
+        broken.extend(check(&link.payload).err().map(|error| (link, error)));
     }
-    writeln!(out, "{} links, {broken} broken", found.len())?;
-    match broken {
-        0 => Ok(()),
-        _ => Err(said(format!("{broken} of {} links are broken", found.len()))),
+    drop(progress);
+    for (link, error) in &broken {
+        writeln!(out, "{}: {}\n    {error}", link.place, link.payload)?;
     }
+    writeln!(out, "{total} links, {} broken", broken.len())?;
+    if broken.is_empty() {
+        return Ok(Outcome::Success);
+    }
+    warn(Some(format!("{} of {total} links are broken", broken.len())), out)?;
+    Ok(Outcome::Failure)
 }
 
 /// Reads files and folders in the order of their names, so that the report is the same everywhere.
-fn look_into(
+fn collect_links(
     path: &Path,
     named: bool,
     base: Option<&str>,
     found: &mut Vec<Found>,
-) -> Result<(), Stop> {
-    let complaint = |error| said(format!("{}: {error}", path.display()));
-    let about = fs::metadata(path).map_err(complaint)?;
-    if about.is_dir() {
-        let entries = fs::read_dir(path).map_err(complaint)?;
+) -> Result<(), CliError> {
+    let metadata = fs::metadata(path).map_err(file_error(path))?;
+    if metadata.is_dir() {
+        let entries = fs::read_dir(path).map_err(file_error(path))?;
         let mut inside: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
         inside.sort();
         let hidden = |path: &PathBuf| {
@@ -81,17 +94,18 @@ fn look_into(
         };
         // Symbolic links are skipped, because they could lead back here.
         for path in inside.iter().filter(|path| !hidden(path) && !path.is_symlink()) {
-            look_into(path, false, base, found)?;
+            collect_links(path, false, base, found)?;
         }
         return Ok(());
     }
     let extension = path.extension().and_then(|extension| extension.to_str()).unwrap_or_default();
-    if !named && (!EXTENSIONS.contains(&extension) || about.len() > FILE_BYTES_MAX) {
+    if !named && (!EXTENSIONS.contains(&extension) || metadata.len() > FILE_BYTES_MAX) {
         return Ok(());
     }
-    let bytes = fs::read(path).map_err(complaint)?;
+    let bytes = fs::read(path).map_err(file_error(path))?;
+    let text = decode_text(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes));
     let mut before = "";
-    for (index, line) in String::from_utf8_lossy(&bytes).lines().enumerate() {
+    for (index, line) in text.lines().enumerate() {
         let place = format!("{}:{}", path.display(), index + 1);
         let links = links(line, base).chain(runs(line)).chain(fenced(before, line));
         found.extend(links.map(|payload| Found { place: place.clone(), payload }));
@@ -147,17 +161,13 @@ fn is_named(payload: &str) -> bool {
     packed || (!rest.is_empty() && PROTOCOLS.iter().any(|protocol| protocol.id == id))
 }
 
-fn check(payload: &str) -> Result<(), String> {
+fn check(payload: &str) -> Result<(), CliError> {
     if imported_trace::is_linked(payload) {
-        let linked = imported_trace::decode(payload).map_err(|error| error.to_string())?;
-        return linked.source.read().map(|_| ()).map_err(|error| error.to_string());
+        let linked = imported_trace::decode(payload).map_err(invalid)?;
+        return linked.source.read().map(|_| ()).map_err(invalid);
     }
-    let decoded = link::decode(payload, PROTOCOLS).map_err(|error| error.to_string())?;
-    let sides = match finish(&decoded.scenario) {
-        Ok(sides) => sides,
-        Err(Stop::Said(why) | Stop::BadInput(why)) => return Err(why),
-        Err(Stop::Unread | Stop::Ended(_)) => return Ok(()),
-    };
-    let hash = comparison::trace_hash(&sides);
-    decoded.provenance.and_then(|made| made_warning(made, hash)).map_or(Ok(()), Err)
+    let decoded = link::decode(payload, PROTOCOLS).map_err(invalid)?;
+    let hash = comparison::trace_hash(&simulate(&decoded.scenario, &Progress::hidden())?);
+    let warning = decoded.provenance.and_then(|provenance| mismatch(provenance, hash));
+    warning.map_or(Ok(()), |warning| Err(invalid(warning)))
 }

@@ -1,0 +1,178 @@
+//! Reads what an argument stands for: a link, a file or standard input.
+
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::Path;
+
+use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::scenario::file;
+use splitbrain::scenario::imported_trace::{self, TRACE_BYTES_MAX, TraceLink};
+use splitbrain::scenario::link::{self, Decoded};
+use splitbrain_import::{Detected, SCRIPT_EXTENSION, decode_text, detect, is_utf16};
+
+use crate::error::{CliError, file_error, invalid};
+use crate::output::note;
+
+/// The help of an argument that is read as an [`Input`].
+pub const HELP: &str = "A scenario such as 'paxos.duel?n=5', a link in quotes, a scenario file, \
+    a script (.sb), a saved picture or a trace of a real system; - reads standard input";
+const STDIN: &str = "standard input";
+/// An argument with one of these that is no link was probably meant as a file.
+const EXTENSIONS: [&str; 8] = ["log", "txt", "edn", "jsonl", "ndjson", "out", "svg", "png"];
+
+/// What can be run or drawn.
+pub enum Input {
+    Scenario(Box<Decoded>),
+    Trace(Box<TraceLink>),
+}
+
+impl Input {
+    pub fn read(argument: &str) -> Result<Input, CliError> {
+        let raw = RawInput::read(argument, TRACE_BYTES_MAX)?;
+        raw.parse(raw.detect())
+    }
+}
+
+/// Reads an argument that has to be a scenario.
+pub fn read_scenario(argument: &str) -> Result<Decoded, CliError> {
+    match Input::read(argument)? {
+        Input::Scenario(decoded) => Ok(*decoded),
+        Input::Trace(_) => Err(invalid("this is a trace, and a scenario is wanted")),
+    }
+}
+
+/// The bytes that an argument stands for.
+pub struct RawInput<'a> {
+    argument: &'a str,
+    /// The name of the file without its folder; empty if there is no file.
+    pub name: String,
+    pub bytes: Vec<u8>,
+}
+
+impl<'a> RawInput<'a> {
+    /// Reads a file or standard input; any other argument is its own content.
+    pub fn read(argument: &'a str, bytes_max: usize) -> Result<RawInput<'a>, CliError> {
+        // A named pipe counts as a file, for `<(command)`.
+        let is_file = fs::metadata(argument).is_ok_and(|metadata| !metadata.is_dir())
+            || argument.ends_with(".json")
+            || argument.ends_with(SCRIPT_EXTENSION);
+        let (name, bytes) = if argument == "-" {
+            (None, read_bytes(argument, bytes_max)?)
+        } else if is_file {
+            (Path::new(argument).file_name(), read_bytes(argument, bytes_max)?)
+        } else {
+            (None, argument.as_bytes().to_vec())
+        };
+        let name = name.unwrap_or_default().to_string_lossy().into_owned();
+        Ok(RawInput { argument, name, bytes })
+    }
+
+    pub fn detect(&self) -> Detected<'_> {
+        let detected = detect(&self.name, &self.bytes);
+        if !matches!(detected, Detected::Link(_) | Detected::Picture | Detected::Binary) {
+            note_encoding(self.label(), &self.bytes);
+        }
+        detected
+    }
+
+    /// What error messages call the input.
+    pub fn label(&self) -> &str {
+        if self.name.is_empty() { STDIN } else { self.argument }
+    }
+
+    pub fn parse(&self, detected: Detected) -> Result<Input, CliError> {
+        let label = self.label();
+        let decoded = match detected {
+            Detected::Trace(source) => {
+                return Ok(Input::Trace(Box::new(TraceLink { source, ..TraceLink::default() })));
+            }
+            Detected::Link(text) if text.trim().is_empty() && !self.name.is_empty() => {
+                Err(invalid(format!("{label} is empty")))
+            }
+            Detected::Link(text) if imported_trace::is_linked(&text) => {
+                return Ok(Input::Trace(Box::new(imported_trace::decode(&text).map_err(invalid)?)));
+            }
+            Detected::Link(text) => link::decode(&text, PROTOCOLS).map_err(|error| {
+                if self.looks_like_missing_file() {
+                    invalid(format!(
+                        "{}: there is no such file, and it is not a link",
+                        self.argument
+                    ))
+                } else {
+                    invalid(error)
+                }
+            }),
+            Detected::Scenario(text) => file::from_json(&text, PROTOCOLS).map_err(invalid),
+            Detected::Script(text) => {
+                let scenario = own_scripts::scenario(&text).map_err(|error| {
+                    let [message, _] = error.with_place(&text);
+                    invalid(format!("{label}:{message}"))
+                })?;
+                let scenario = catalog::validate(scenario).map_err(invalid)?;
+                Ok(Decoded { scenario, provenance: None })
+            }
+            Detected::History(_) => Err(invalid(format!(
+                "this is what clients saw, and no trace; try splitbrain judge {}",
+                self.argument
+            ))),
+            Detected::Picture => Err(invalid(format!("{label} is a picture without a link"))),
+            Detected::Binary => Err(not_text(label)),
+        };
+        Ok(Input::Scenario(Box::new(decoded?)))
+    }
+
+    fn looks_like_missing_file(&self) -> bool {
+        let extension = Path::new(self.argument).extension().unwrap_or_default();
+        let is_path = self.argument.contains('/') || EXTENSIONS.iter().any(|it| extension == *it);
+        self.name.is_empty() && is_path && !self.argument.contains(['#', '?'])
+    }
+}
+
+/// What error messages call a file, or standard input for `-`.
+pub fn label(path: &str) -> &str {
+    if path == "-" { STDIN } else { path }
+}
+
+/// Reads a text file, or standard input for `-`.
+pub fn read_text(path: &str, bytes_max: usize) -> Result<String, CliError> {
+    let bytes = read_bytes(path, bytes_max)?;
+    check_length(label(path), &bytes, bytes_max)?;
+    let text = decode_text(&bytes).ok_or_else(|| not_text(label(path)))?;
+    note_encoding(label(path), &bytes);
+    Ok(text.into_owned())
+}
+
+pub fn check_length(label: &str, bytes: &[u8], bytes_max: usize) -> Result<(), CliError> {
+    if bytes.len() <= bytes_max {
+        return Ok(());
+    }
+    let megabytes = bytes_max >> 20;
+    Err(invalid(format!("{label} is longer than {megabytes} MB, which is the limit")))
+}
+
+/// Reads at most one byte more than allowed, which is enough to notice that the input is too long.
+fn read_bytes(path: &str, bytes_max: usize) -> Result<Vec<u8>, CliError> {
+    let mut bytes = Vec::new();
+    let source = open(path)?;
+    source.take(bytes_max as u64 + 1).read_to_end(&mut bytes).map_err(file_error(label(path)))?;
+    Ok(bytes)
+}
+
+/// Opens a file, or standard input for `-`.
+pub fn open(path: &str) -> Result<Box<dyn Read>, CliError> {
+    if path == "-" {
+        return Ok(Box::new(io::stdin().lock()));
+    }
+    Ok(Box::new(File::open(path).map_err(file_error(path))?))
+}
+
+/// Says that the encoding was guessed.
+fn note_encoding(label: &str, bytes: &[u8]) {
+    if !is_utf16(bytes) && str::from_utf8(bytes).is_err() {
+        note(format!("{label} is not valid UTF-8: the invalid bytes were read as Latin-1"));
+    }
+}
+
+pub fn not_text(label: &str) -> CliError {
+    invalid(format!("{label} is not text"))
+}

@@ -1,0 +1,67 @@
+//! The command `link`: converts between links and files.
+
+use std::io::Write;
+
+use clap::Subcommand;
+use splitbrain::catalog::PROTOCOLS;
+use splitbrain::scenario::{file, imported_trace, link};
+
+use crate::error::{CliError, invalid};
+use crate::input::{self, Input};
+use crate::simulation::Simulation;
+use crate::trace;
+
+const EXAMPLES: &str = "\
+Examples:
+  splitbrain link encode 'paxos.crash?adopt=ignore'
+  splitbrain link encode system.log
+  splitbrain link decode 'paxos.crash?adopt=ignore' > crash.json";
+
+/// Convert between links and scenario files
+#[derive(Subcommand)]
+#[command(after_help = EXAMPLES)]
+pub enum LinkCommand {
+    /// Print the payload of a link, the part after the #, with its checksum and trace hash
+    #[command(after_help = EXAMPLES)]
+    Encode {
+        #[arg(help = input::HELP)]
+        scenario: String,
+    },
+    /// Print a link as a scenario file, or the text of the trace that it holds
+    #[command(after_help = EXAMPLES)]
+    Decode {
+        #[arg(help = input::HELP)]
+        scenario: String,
+    },
+}
+
+pub fn link(command: &LinkCommand, out: &mut impl Write) -> Result<(), CliError> {
+    let text = match command {
+        LinkCommand::Encode { scenario } => encode(Input::read(scenario)?)? + "\n",
+        LinkCommand::Decode { scenario } => decode(Input::read(scenario)?)?,
+    };
+    Ok(out.write_all(text.as_bytes())?)
+}
+
+fn encode(input: Input) -> Result<String, CliError> {
+    match input {
+        Input::Scenario(decoded) => {
+            let Simulation { scenario, trace_hash, .. } = Simulation::run(*decoded, None)?;
+            link::encode(&scenario, Some(trace_hash), PROTOCOLS).map_err(invalid)
+        }
+        Input::Trace(linked) => {
+            trace::read(&linked)?;
+            imported_trace::encode(&linked).map_err(invalid)
+        }
+    }
+}
+
+fn decode(input: Input) -> Result<String, CliError> {
+    match input {
+        Input::Scenario(decoded) => {
+            let Simulation { scenario, trace_hash, .. } = Simulation::run(*decoded, None)?;
+            Ok(file::to_json(&scenario, Some(trace_hash), PROTOCOLS).map_err(invalid)? + "\n")
+        }
+        Input::Trace(linked) => Ok(linked.source.text.to_string()),
+    }
+}

@@ -1,0 +1,112 @@
+//! The command `open`: shows a run, a script, a trace or a history in the browser, offline.
+
+mod browser;
+mod page;
+
+use std::fs;
+use std::io::Write;
+use std::path::{self, PathBuf};
+
+use clap::Args;
+use splitbrain::scenario::address::payload_of;
+use splitbrain::scenario::imported_history::HISTORY_BYTES_MAX;
+use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
+use splitbrain_import::Detected;
+
+use self::page::Content;
+use crate::error::{CliError, file_error};
+use crate::input::{RawInput, check_length};
+use crate::output::note;
+
+/// The page's views that need no run: the gallery, and the judge of histories.
+const GALLERY: &str = "gallery";
+const HISTORY: &str = "history";
+
+const EXAMPLES: &str = "\
+Environment:
+  BROWSER          browser commands to try, separated as in PATH; %s stands for the address
+  SPLITBRAIN_PAGE  a single-file page (splitbrain.html) to use instead of the embedded one
+
+Examples:
+  splitbrain open 'paxos.crash?adopt=ignore'
+  splitbrain open lease.sb
+  splitbrain open system.log
+  splitbrain open history.edn --no-browser -o history.html";
+
+/// Show a run, a script, a trace or a history in the browser
+///
+/// Writes the page and the input into one HTML file, prints its address and opens it. Nothing is
+/// sent over the network.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct OpenArgs {
+    /// A link, or a file with a scenario, a script, a trace, a history or a saved picture; - reads
+    /// standard input [default: the gallery]
+    #[arg(value_name = "LINK|FILE")]
+    input: Option<String>,
+    /// Write the HTML file here instead of the temporary folder
+    #[arg(short, long, value_name = "FILE")]
+    output: Option<PathBuf>,
+    /// Only print the address
+    #[arg(long)]
+    no_browser: bool,
+}
+
+pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
+    let page = page::load()?;
+    let content = match &args.input {
+        Some(argument) => content(&RawInput::read(argument, HISTORY_BYTES_MAX)?)?,
+        None => Content::link("", GALLERY),
+    };
+    let html = page::with_content(&page, &content)?;
+    let path = match &args.output {
+        Some(path) => fs::write(path, html).map(|()| path.clone()).map_err(file_error(path))?,
+        None => write_temporary(&html).map_err(file_error(std::env::temp_dir()))?,
+    };
+    let path = path::absolute(&path).map_err(file_error(&path))?;
+    writeln!(out, "{}", browser::file_url(&path))?;
+    out.flush()?;
+    if !args.no_browser && !browser::launch(&path) {
+        note("no browser was started: open the address above in one, or set BROWSER");
+    }
+    Ok(())
+}
+
+/// Links and scenario files are checked here. Errors in other files are left to the page, where
+/// one can edit the script, write a regular expression for the log, or choose a model.
+fn content(raw: &RawInput) -> Result<Content, CliError> {
+    let detected = raw.detect();
+    let is_history = matches!(detected, Detected::History(_));
+    let bytes_max = if is_history { HISTORY_BYTES_MAX } else { TRACE_BYTES_MAX };
+    check_length(raw.label(), &raw.bytes, bytes_max)?;
+    match &detected {
+        Detected::Link(text) => {
+            let payload = payload_of(text);
+            if payload != GALLERY && payload != HISTORY {
+                raw.parse(detected.clone())?;
+            }
+            return Ok(Content::link(query_of(text), &payload));
+        }
+        Detected::Scenario(_) | Detected::Picture | Detected::Binary => {
+            raw.parse(detected)?;
+        }
+        Detected::Script(_) | Detected::Trace(_) | Detected::History(_) => {}
+    }
+    // These views are there at once. The start page would load a run that could replace the file.
+    Ok(Content::file(if is_history { HISTORY } else { GALLERY }, &raw.name, &raw.bytes))
+}
+
+/// The query of an address with its `?`. It holds view options such as `t=140`.
+fn query_of(link: &str) -> &str {
+    let address = link.trim().split('#').next().unwrap_or_default();
+    let is_address = address.contains("://") && !address.contains(char::is_whitespace);
+    address.find('?').filter(|_| is_address).map_or("", |at| &address[at..])
+}
+
+/// The file has a random name and only its owner can read it. It outlives the program, because
+/// there is no telling when the browser has read it.
+fn write_temporary(html: &str) -> std::io::Result<PathBuf> {
+    let mut file = tempfile::Builder::new().prefix("splitbrain-").suffix(".html").tempfile()?;
+    file.write_all(html.as_bytes())?;
+    Ok(file.into_temp_path().keep()?)
+}

@@ -1,0 +1,73 @@
+//! The single-file page, and how an input gets into it.
+//!
+//! The input travels inside the HTML file and not in its address: addresses have a length limit,
+//! and some launchers drop the fragment of a `file:` URL.
+
+use std::borrow::Cow;
+use std::{env, fs};
+
+use base64ct::{Base64, Encoding};
+use serde::Serialize;
+
+use crate::error::{CliError, invalid};
+
+/// Empty unless `SPLITBRAIN_PAGE` was set at build time; see `build.rs`.
+const EMBEDDED: &str = include_str!(concat!(env!("OUT_DIR"), "/page.html"));
+const LOADER: &str = include_str!("loader.js");
+const MISSING: &str = "this binary was built without the page. Use a release binary or run `make \
+    install` in a checkout, or set SPLITBRAIN_PAGE to the splitbrain.html of a release or of \
+    `make offline`";
+
+/// What `loader.js` opens.
+#[derive(Serialize)]
+pub struct Content {
+    query: String,
+    fragment: String,
+    file: Option<File>,
+}
+
+#[derive(Serialize)]
+struct File {
+    name: String,
+    base64: String,
+}
+
+impl Content {
+    pub fn link(query: &str, payload: &str) -> Content {
+        Content { query: query.to_string(), fragment: format!("#{payload}"), file: None }
+    }
+
+    /// A file that is opened once the page shows `view`.
+    pub fn file(view: &str, name: &str, bytes: &[u8]) -> Content {
+        let file = File { name: name.to_string(), base64: Base64::encode_string(bytes) };
+        Content { file: Some(file), ..Content::link("", view) }
+    }
+}
+
+/// Returns the page that `SPLITBRAIN_PAGE` names, or else the embedded one.
+pub fn load() -> Result<Cow<'static, str>, CliError> {
+    match env::var_os("SPLITBRAIN_PAGE").filter(|path| !path.is_empty()) {
+        Some(path) => fs::read_to_string(&path)
+            .map(Cow::Owned)
+            .map_err(|error| invalid(format!("SPLITBRAIN_PAGE: {}: {error}", path.display()))),
+        None if EMBEDDED.is_empty() => Err(invalid(MISSING)),
+        None => Ok(Cow::Borrowed(EMBEDDED)),
+    }
+}
+
+/// Adds the content and its loader to the page. They go before the content security policy, which
+/// applies to what follows it and allows only the page's own script.
+pub fn with_content(page: &str, content: &Content) -> Result<String, CliError> {
+    // `dist/index.html` has a policy too, but needs the files beside it.
+    let is_single_file = page.contains("data:application/wasm");
+    let policy = page.find("Content-Security-Policy").and_then(|at| page[..at].rfind("<meta"));
+    let Some(at) = policy.filter(|_| is_single_file) else {
+        return Err(invalid("SPLITBRAIN_PAGE is not the single-file page, splitbrain.html"));
+    };
+    // Without a `<`, no text can end the element that holds it.
+    let json = serde_json::to_string(content).map_err(invalid)?.replace('<', "\\u003c");
+    let (before, after) = page.split_at(at);
+    let data = "<script type=\"application/json\" id=\"splitbrain-content\">";
+    // The byte order mark declares the encoding however far back the page's own declaration moves.
+    Ok(format!("\u{feff}{before}{data}{json}</script><script>{LOADER}</script>{after}"))
+}

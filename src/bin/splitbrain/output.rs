@@ -1,0 +1,63 @@
+//! Standard output for results, and standard error for messages.
+
+use std::fmt::Display;
+use std::io::{self, BufWriter, ErrorKind, StdoutLock, Write};
+
+use serde::Serialize;
+
+use crate::error::CliError;
+
+/// Buffered standard output.
+pub struct Output {
+    stdout: BufWriter<StdoutLock<'static>>,
+    outlives_reader: bool,
+}
+
+impl Output {
+    /// With `outlives_reader`, writes to a closed pipe are dropped and succeed. A check piped into
+    /// `head` then still ends with its verdict.
+    pub fn new(outlives_reader: bool) -> Output {
+        Output { stdout: BufWriter::new(io::stdout().lock()), outlives_reader }
+    }
+
+    fn or_dropped<T>(&self, result: io::Result<T>, dropped: T) -> io::Result<T> {
+        match result {
+            Err(error) if self.outlives_reader && error.kind() == ErrorKind::BrokenPipe => {
+                Ok(dropped)
+            }
+            result => result,
+        }
+    }
+}
+
+impl Write for Output {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let result = self.stdout.write(bytes);
+        self.or_dropped(result, bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        let result = self.stdout.flush();
+        self.or_dropped(result, ())
+    }
+}
+
+/// Prints a value as one line of JSON.
+pub fn json_line(value: &impl Serialize, out: &mut impl Write) -> Result<(), CliError> {
+    serde_json::to_writer(&mut *out, value).map_err(io::Error::from)?;
+    Ok(writeln!(out)?)
+}
+
+/// Prints a message on standard error. If that is closed, there is nowhere to report it.
+pub fn note(message: impl Display) {
+    let _ = writeln!(io::stderr(), "splitbrain: {message}");
+}
+
+/// Prints a warning, if there is one, after the output so far.
+pub fn warn(warning: Option<impl Display>, out: &mut impl Write) -> Result<(), CliError> {
+    out.flush()?;
+    if let Some(warning) = warning {
+        note(warning);
+    }
+    Ok(())
+}

@@ -1,0 +1,98 @@
+//! The command `run`: prints the events of a run or a trace.
+
+use std::io::Write;
+
+use clap::Args;
+use splitbrain::lang::Lang;
+use splitbrain::presentation::comparison::{self, Played};
+use splitbrain::presentation::player::Player;
+use splitbrain::scenario::imported_trace::TraceLink;
+use splitbrain::sim::time::Time;
+
+use crate::error::{CliError, Outcome, invalid};
+use crate::input::{self, Input};
+use crate::output::{note, warn};
+use crate::simulation::Simulation;
+use crate::time::parse_time;
+use crate::{costs, json_lines, trace};
+
+const EXAMPLES: &str = "\
+Examples:
+  splitbrain run 'paxos.crash?adopt=ignore'
+  splitbrain run paxos.duel --until=100 --json
+  splitbrain run commit.transfer --costs
+  splitbrain run lease.sb --check";
+
+/// Run a scenario and print its timeline
+///
+/// Prints each event, and at the end `trace HASH`. For runs that are compared side by side it
+/// prints every timeline, and `all traces HASH`.
+#[derive(Args)]
+#[command(after_help = EXAMPLES)]
+pub struct RunArgs {
+    #[arg(help = input::HELP)]
+    scenario: String,
+    /// End the run at this time: 400 (milliseconds), 1500us, 20ms or 3s
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    until: Option<Time>,
+    /// Print one JSON object per event
+    #[arg(long)]
+    json: bool,
+    /// Also print the messages, delays, writes and lock time that the run took
+    #[arg(long)]
+    costs: bool,
+    /// Exit with 1 if a property is violated or progress stalls
+    #[arg(long)]
+    pub check: bool,
+}
+
+pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
+    let decoded = match Input::read(&args.scenario)? {
+        Input::Scenario(decoded) => *decoded,
+        Input::Trace(linked) => return print_trace(&linked, args, out).map(|()| Outcome::Success),
+    };
+    let Simulation { sides, warning, .. } = Simulation::run(decoded, args.until)?;
+    if args.json {
+        json_lines::print_runs(&sides, out)?;
+    } else {
+        out.write_all(comparison::timeline(&sides).as_bytes())?;
+    }
+    for (index, side) in sides.iter().enumerate().filter(|_| args.costs && !args.json) {
+        let of_side = if sides.len() > 1 { format!(" of side {}", index + 1) } else { "".into() };
+        writeln!(out, "costs{of_side}")?;
+        costs::print(side.player.cluster(), &costs::of(&*side.player), out)?;
+    }
+    warn(warning, out)?;
+    Ok(if args.check { check(&sides) } else { Outcome::Success })
+}
+
+/// Names the violated properties on standard error.
+fn check(sides: &[Played]) -> Outcome {
+    let mut violated = Vec::new();
+    for side in sides {
+        let properties = &side.player.cluster().properties;
+        let violations = side.player.violations(Lang::En).into_iter();
+        violated.extend(violations.map(|violation| properties[violation.property].text.en));
+    }
+    if violated.is_empty() {
+        return Outcome::Success;
+    }
+    note(format!("violated: {}", violated.join("; ")));
+    Outcome::Failure
+}
+
+fn print_trace(linked: &TraceLink, args: &RunArgs, out: &mut impl Write) -> Result<(), CliError> {
+    trace::reject_until(args.until)?;
+    if args.costs {
+        return Err(invalid("costs are known of runs, not of imported traces"));
+    }
+    if args.check {
+        return Err(invalid("an imported trace has no properties to check"));
+    }
+    let player = trace::read(linked)?;
+    if args.json {
+        json_lines::print_trace(&player, out)
+    } else {
+        Ok(out.write_all(player.timeline().as_bytes())?)
+    }
+}

@@ -1,0 +1,66 @@
+//! Simulates a scenario to its end, and compares the run with the one that its link recorded.
+
+use splitbrain::catalog;
+use splitbrain::presentation::comparison::{self, Played};
+use splitbrain::scenario::link::{Comparison, Decoded, Provenance};
+use splitbrain::scenario::scenario::{ENGINE_EPOCH, Scenario};
+use splitbrain::scenario::validate::ValidScenario;
+use splitbrain::sim::time::Time;
+
+use crate::error::{CliError, invalid};
+use crate::progress::Progress;
+
+/// The number of events simulated between two updates of the progress line.
+const EVENTS_AT_ONCE: u32 = 1 << 16;
+
+/// A scenario with its finished runs.
+pub struct Simulation {
+    pub scenario: ValidScenario,
+    /// One run, or several that are compared side by side.
+    pub sides: Vec<Played>,
+    pub trace_hash: u64,
+    /// Set if the runs may differ from those that the link was made from.
+    pub warning: Option<String>,
+}
+
+impl Simulation {
+    /// Simulates up to `until` or to the scenario's own end, and shows the progress.
+    pub fn run(decoded: Decoded, until: Option<Time>) -> Result<Simulation, CliError> {
+        let Decoded { mut scenario, mut provenance } = decoded;
+        if let Some(until) = until {
+            let changed = Scenario { until, ..scenario.to_scenario() };
+            (scenario, provenance) = (catalog::validate(changed).map_err(invalid)?, None);
+        }
+        let sides = simulate(&scenario, &Progress::start("Simulating"))?;
+        let trace_hash = comparison::trace_hash(&sides);
+        let warning = provenance.and_then(|provenance| mismatch(provenance, trace_hash));
+        Ok(Simulation { scenario, sides, trace_hash, warning })
+    }
+}
+
+/// Returns the finished runs of a scenario.
+pub fn simulate(scenario: &ValidScenario, progress: &Progress) -> Result<Vec<Played>, CliError> {
+    let mut sides = catalog::open_sides(scenario).map_err(invalid)?;
+    for side in &mut sides {
+        while !side.player.progress().finished {
+            let now = side.player.advance(EVENTS_AT_ONCE).simulated;
+            progress.set(|| format!("{now} of {} ms", scenario.until));
+        }
+    }
+    Ok(sides)
+}
+
+/// Says why a run may differ from the one that its link was made from.
+pub fn mismatch(provenance: Provenance, trace_hash: u64) -> Option<String> {
+    let epoch = provenance.epoch;
+    match provenance.compare(trace_hash) {
+        Comparison::Same | Comparison::Unsaid => None,
+        Comparison::Differs => Some("not the run that was shared: edited since, or a bug".into()),
+        Comparison::OlderEngine => Some(format!(
+            "the link was made with engine {epoch}, this is {ENGINE_EPOCH}: the run may differ"
+        )),
+        Comparison::NewerEngine => Some(format!(
+            "the link was made with engine {epoch}, newer than {ENGINE_EPOCH}: the run may differ"
+        )),
+    }
+}

@@ -1,0 +1,131 @@
+//! `splitbrain open`, with stand-ins for the page and the browser. The real ones are in
+//! `tests/browser/tests/open.mjs`.
+
+use std::fs;
+use std::path::PathBuf;
+use std::process::{Command, Output};
+
+use base64ct::{Base64, Encoding};
+use serde_json::{Value, json};
+use tempfile::TempDir;
+
+use crate::cli::commands::{PROGRAM, output_of};
+
+const PAGE: &str = "<head><meta http-equiv=Content-Security-Policy content=\"default-src 'none'\">\
+                    <link href=\"data:application/wasm;base64,\"></head>";
+
+/// A working folder with the page, which is also the temporary folder.
+struct Folder(TempDir);
+
+impl Folder {
+    fn new() -> Folder {
+        let folder = Folder(tempfile::tempdir().expect("a folder"));
+        fs::write(folder.path("page.html"), PAGE).expect("a page");
+        folder
+    }
+
+    fn path(&self, name: &str) -> PathBuf {
+        self.0.path().join(name)
+    }
+
+    fn open(&self, arguments: &[&str]) -> Command {
+        let mut command = Command::new(PROGRAM);
+        command.arg("open").args(arguments).current_dir(&self.0).env("TMPDIR", self.0.path());
+        command.env("SPLITBRAIN_PAGE", "page.html").env("BROWSER", "./no-such-browser");
+        command
+    }
+
+    /// The HTML file for an input, and what its loader is given.
+    fn written(&self, input: &str, stdin: &str) -> (String, Value) {
+        let mut command = self.open(&[input, "--no-browser", "-o", "out.html"]);
+        let output = output_of(&mut command, stdin.as_bytes());
+        assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
+        let html = fs::read_to_string(self.path("out.html")).expect("the file");
+        let data = html.split("id=\"splitbrain-content\">").nth(1).expect("the content");
+        let content = serde_json::from_str(data.split('<').next().expect("text")).expect("JSON");
+        (html, content)
+    }
+}
+
+fn stderr(output: &Output) -> String {
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
+#[test]
+fn a_link_is_in_the_file_with_its_view_options() {
+    let (_, content) = Folder::new().written("https://x.org/p/?t=140&lang=zh#paxos?n=5", "");
+    assert_eq!(content, json!({"query": "?t=140&lang=zh", "fragment": "#paxos?n=5", "file": null}));
+}
+
+#[test]
+fn a_file_of_any_length_arrives_whole_and_stays_text() {
+    let folder = Folder::new();
+    let markup = "</script><script>alert(1)</script><!--";
+    let log = format!("{markup}\nc {{\"c\":1}}\n").repeat(10_000);
+    let (html, content) = folder.written("-", &log);
+    let bytes = Base64::decode_vec(content["file"]["base64"].as_str().expect("text"));
+    assert_eq!(bytes.expect("Base64"), log.as_bytes());
+    assert!(!html.contains(markup));
+    let (html, content) =
+        folder.written(&format!("https://x.org/?{markup}#paxos.duel?c=N.05Q1I4I&e=1.2d66757b"), "");
+    assert_eq!(content["query"], format!("?{markup}"));
+    assert!(!html.contains(markup));
+}
+
+#[test]
+fn bad_input_writes_no_file() {
+    let folder = Folder::new();
+    for (input, page, cause) in [
+        ("pasta", "page.html", "there is no scenario called \"pasta\""),
+        ("none.log", "page.html", "none.log: there is no such file"),
+        ("paxos", "none.html", "SPLITBRAIN_PAGE: none.html: "),
+        ("paxos", concat!(env!("CARGO_MANIFEST_DIR"), "/index.html"), "not the single-file page"),
+    ] {
+        let output = output_of(folder.open(&[input]).env("SPLITBRAIN_PAGE", page), b"");
+        assert!(output.status.code() == Some(1) && stderr(&output).contains(cause), "{output:?}");
+    }
+    assert_eq!(fs::read_dir(&folder.0).expect("the folder").count(), 1);
+}
+
+#[test]
+fn a_binary_has_the_page_or_says_how_to_get_one() {
+    let output = output_of(Folder::new().open(&[]).env_remove("SPLITBRAIN_PAGE"), b"");
+    let is_embedded = option_env!("SPLITBRAIN_PAGE").is_some_and(|path| !path.is_empty());
+    assert_eq!(output.status.success(), is_embedded, "{output:?}");
+    assert_eq!(stderr(&output).contains("`make install`"), !is_embedded, "{output:?}");
+}
+
+#[test]
+#[cfg(unix)]
+fn without_a_browser_the_address_of_a_private_file_is_printed() {
+    use std::os::unix::fs::PermissionsExt;
+
+    let folder = Folder::new();
+    for browser in ["./no-such-browser", "false"] {
+        let output = output_of(folder.open(&["paxos"]).env("BROWSER", browser), b"");
+        assert!(output.status.success() && stderr(&output).contains("no browser"), "{output:?}");
+        let address = String::from_utf8(output.stdout).expect("text");
+        let name = address.trim_end().rsplit('/').next().expect("a name");
+        assert!(address.starts_with("file:///") && name.ends_with(".html"), "{address}");
+        let mode = fs::metadata(folder.path(name)).expect("the file").permissions().mode();
+        assert_eq!(mode & 0o777, 0o600);
+    }
+}
+
+#[test]
+#[cfg(unix)]
+fn the_first_command_in_browser_that_works_gets_the_address() {
+    let folder = Folder::new();
+    fs::write(folder.path("my browser"), "echo \"$@\" > arguments").expect("a script");
+    for (browser, before) in
+        [("false:./none:sh 'my browser'", ""), ("sh 'my browser' --app=%s:false", "--app=")]
+    {
+        let mut command = folder.open(&["paxos", "-o", "a b#é.html"]);
+        let output = output_of(command.env("BROWSER", browser), b"");
+        assert_eq!(stderr(&output), "");
+        let address = String::from_utf8(output.stdout).expect("text");
+        assert!(address.ends_with("/a%20b%23%C3%A9.html\n"), "{address}");
+        let arguments = fs::read_to_string(folder.path("arguments")).expect("the browser ran");
+        assert_eq!(arguments, format!("{before}{address}"));
+    }
+}
