@@ -13,6 +13,7 @@ mod cli {
     mod place;
     #[cfg(unix)]
     mod progress;
+    mod released;
     mod render;
     mod scripts;
     mod sides;

@@ -1,0 +1,100 @@
+//! Replays calls that were recorded from the released program, commit 7313a8df.
+//!
+//! Each line of `tests/compat/cli.jsonl` is a [`Call`], run in a copy of `tests/compat/cli/`. To add
+//! one, write a line with its `args` and record the file again from a build of that commit:
+//!
+//! ```text
+//! RECORD_FROM=/path/to/old/splitbrain cargo test --test it cli::released
+//! ```
+
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::process::Command;
+use std::{env, fs};
+
+use serde::{Deserialize, Serialize};
+use sha1::{Digest, Sha1};
+
+use crate::cli::commands::{PROGRAM, output_of};
+
+const CALLS: &str = "tests/compat/cli.jsonl";
+const FILES: &str = "tests/compat/cli";
+/// Longer output is recorded as its length and hash.
+const TEXT_BYTES_MAX: usize = 400;
+
+#[derive(Clone, Debug, Default, PartialEq, Deserialize, Serialize)]
+#[serde(default, deny_unknown_fields)]
+struct Call {
+    args: Vec<String>,
+    /// The name of the file that is standard input.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    stdin: Option<String>,
+    /// For help and the version, whose text may change.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    status_only: bool,
+    status: Option<i32>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    stdout: String,
+    /// The files that the call creates.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    writes: BTreeMap<String, String>,
+}
+
+/// Returns the call with the results that `program` gives. New files in `folder` are removed.
+fn replay(call: &Call, program: &str, folder: &Path) -> Call {
+    let stdin = call.stdin.as_ref().map(|name| fs::read(folder.join(name)).expect(name));
+    let mut command = Command::new(program);
+    command.args(&call.args).current_dir(folder).env_remove("GITHUB_ACTIONS");
+    let output = output_of(&mut command, &stdin.unwrap_or_default());
+    let stdout = if call.status_only { Vec::new() } else { output.stdout };
+    let mut writes = BTreeMap::new();
+    for name in names(folder).filter(|name| !Path::new(FILES).join(name).exists()) {
+        let path = folder.join(&name);
+        writes.insert(name, summary(fs::read(&path).expect("a written file")));
+        fs::remove_file(path).expect("a written file");
+    }
+    Call { status: output.status.code(), stdout: summary(stdout), writes, ..call.clone() }
+}
+
+fn names(folder: &Path) -> impl Iterator<Item = String> {
+    let entries = fs::read_dir(folder).expect("a folder");
+    entries.map(|entry| entry.expect("a file").file_name().into_string().expect("a name"))
+}
+
+/// The text without the measurements of `explore`, or the hash of that.
+fn summary(bytes: Vec<u8>) -> String {
+    let text = String::from_utf8(bytes).expect("text");
+    let lines = text.split_inclusive('\n').map(|line| {
+        let is_measured = line.ends_with(" bytes a state\n");
+        line.chars().filter(move |c| !(is_measured && c.is_ascii_digit()))
+    });
+    let text: String = lines.flatten().collect();
+    if text.len() <= TEXT_BYTES_MAX {
+        return text;
+    }
+    let hash: String = Sha1::digest(&text)[..8].iter().map(|byte| format!("{byte:02x}")).collect();
+    format!("{} bytes, sha1 {hash}", text.len())
+}
+
+#[test]
+fn recorded_calls_give_the_same_output_and_status() {
+    let folder = tempfile::tempdir().expect("a folder");
+    for name in names(Path::new(FILES)) {
+        fs::copy(Path::new(FILES).join(&name), folder.path().join(&name)).expect("a copy");
+    }
+    let text = fs::read_to_string(CALLS).expect("the calls");
+    let mut calls: Vec<Call> =
+        text.lines().map(|line| serde_json::from_str(line).expect(line)).collect();
+    if let Ok(released) = env::var("RECORD_FROM") {
+        calls = calls.iter().map(|call| replay(call, &released, folder.path())).collect();
+        let lines = calls.iter().map(|call| serde_json::to_string(call).expect("JSON") + "\n");
+        fs::write(CALLS, lines.collect::<String>()).expect("the calls are written");
+    }
+    assert!(!calls.is_empty());
+    let changed = calls.iter().filter_map(|call| {
+        let now = replay(call, PROGRAM, folder.path());
+        (now != *call).then(|| format!("released: {call:?}\n     now: {now:?}\n"))
+    });
+    let changed: String = changed.collect();
+    assert!(changed.is_empty(), "{changed}");
+}
