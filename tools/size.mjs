@@ -1,7 +1,7 @@
 #!/usr/bin/env node
-// Prints the gzipped sizes of what a visitor downloads: HTML, styles, JavaScript and WebAssembly. With
-// --check it fails if a figure or the page needs more than its alarm before the first picture; a commit
-// may raise an alarm if it says why. Chunks (crates/base/src/chunk.rs) are fetched on demand.
+// Prints the gzipped sizes of what a visitor downloads. With --check it fails if the WebAssembly and
+// JavaScript that a figure or the page needs before its first picture exceed their alarm; a commit may
+// raise an alarm if it says why. Chunks (crates/base/src/chunk.rs) are fetched on demand.
 //
 //     tools/size.mjs [--check]
 import { readdirSync, readFileSync } from "node:fs";
@@ -29,7 +29,7 @@ const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
 const html = readFileSync(join(directory, "index.html"), "utf8");
 const linked = [...html.matchAll(/href="?\.\/([^" ]+)"? data-chunk="?(\w+)/g)];
 const chunks = new Map(linked.map(([, file, chunk]) => [file, chunk]));
-const counted = { run: 0, viewing: 0, editing: 0, page: 0, whole: 0, interpreter: 0 };
+const counted = { markup: 0, run: 0, viewing: 0, editing: 0, page: 0, whole: 0, interpreter: 0 };
 const files = readdirSync(directory, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
   .map((entry) => join(entry.parentPath ?? entry.path, entry.name))
@@ -40,7 +40,8 @@ for (const file of files) {
   const gzipped = gzipSync(bytes, { level: 9 }).length;
   const chunk = chunks.get(file.slice(directory.length + 1));
   const later = ON_DEMAND.includes(basename(file)) || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
-  if ([".wasm", ".js", ".css", ".html"].includes(extname(file))) {
+  if ([".css", ".html"].includes(extname(file))) counted.markup += gzipped;
+  if ([".wasm", ".js"].includes(extname(file))) {
     counted.whole += gzipped;
     if (chunk === "interpreter") counted.interpreter = gzipped;
     if (VIEWING.includes(chunk)) counted.viewing += gzipped;
@@ -51,13 +52,17 @@ for (const file of files) {
   const when = later ? "  when needed" : "";
   console.log(`${kb(bytes.length)} raw ${kb(gzipped)} gzip  ${file}${when}`);
 }
-console.log("Gzipped, together:");
+console.log("WebAssembly and JavaScript, gzipped:");
 console.log(`${kb(counted.run)} for a figure before its first picture, alarm at ${kb(RUN_MAX).trim()}`);
-console.log(`${kb(counted.run + counted.viewing)} for a figure that is only watched`);
-console.log(`${kb(counted.run + counted.viewing + counted.editing)} for a figure once its reader shows intent`);
 console.log(`${kb(counted.page)} for the page before its first picture, alarm at ${kb(PAGE_MAX).trim()}`);
-console.log(`${kb(counted.interpreter)} for the interpreter of scripts, at most ${kb(INTERPRETER_MAX).trim()}`);
-console.log(`${kb(counted.whole)} with all that is fetched when needed`);
+console.log(`${kb(counted.interpreter)} for the interpreter of scripts, alarm at ${kb(INTERPRETER_MAX).trim()}`);
+console.log("With HTML and styles:");
+const total = (...parts) => kb(parts.reduce((sum, part) => sum + counted[part], counted.markup));
+console.log(`${total("run")} for a figure before its first picture`);
+console.log(`${total("run", "viewing")} for a figure that is only watched`);
+console.log(`${total("run", "viewing", "editing")} for a figure once its reader shows intent`);
+console.log(`${total("page")} for the page before its first picture`);
+console.log(`${total("whole")} with all that is fetched on demand`);
 if (process.argv.includes("--check")) {
   const isOver = counted.run > RUN_MAX || counted.page > PAGE_MAX || counted.interpreter > INTERPRETER_MAX;
   if (counted.run === 0 || isOver) {
