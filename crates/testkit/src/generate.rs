@@ -132,8 +132,8 @@ fn value(chance: &mut Chance, spec: &ParamSpec) -> String {
     }
 }
 
-/// Whom clients may ask, and what, as the page offers it for these parameters. Of a protocol that is
-/// not in the catalog, all that its nodes take.
+/// Whom clients may ask, and what, as the page offers it for these parameters. Of a protocol that
+/// is not in the catalog, all that its nodes take.
 fn offers(info: &ProtocolInfo, scenario: &Scenario, nodes: u16) -> (Vec<NodeId>, Vec<RequestText>) {
     let word = |text: &&str| RequestText::new(text).expect("a word");
     let check = (info.accepts)(&scenario.params);

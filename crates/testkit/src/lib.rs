@@ -21,7 +21,7 @@ pub mod walk;
 
 use std::path::{Path, PathBuf};
 
-/// Returns a path below the root of the repository. Cargo runs each crate's tests in its own folder.
+/// Returns a path below the root of the repository. Cargo runs tests in their crate's folder.
 pub fn repo_path(path: impl AsRef<Path>) -> PathBuf {
     let crate_folder = Path::new(env!("CARGO_MANIFEST_DIR"));
     crate_folder.ancestors().nth(2).expect("the crate is in crates/").join(path)

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 /// An event as ShiViz reads it: what happened, its host, its clock.
 pub type Logged = (String, String, BTreeMap<String, u32>);
 
-/// ShiViz's default expression is `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. It is used if the first
-/// two lines of the file, for an expression and a delimiter, are empty.
+/// ShiViz's default expression is `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`. It is used if the
+/// first two lines of the file, for an expression and a delimiter, are empty.
 pub fn read_by_shiviz(log: &str) -> Vec<Logged> {
     let log = log.strip_prefix("\n\n").expect("two empty lines");
     let lines: Vec<&str> = log.lines().collect();
