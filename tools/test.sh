@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Every check and every test. Arguments choose some of the steps, in any order:
 #
-#     tools/test.sh format lint native browser docs wasm size
+#     tools/test.sh format lint native tools browser docs wasm size
 . "$(dirname "$0")/env.sh"
 
 . "$ROOT/tools/browsers.sh"
@@ -16,10 +16,16 @@ step_lint() {
     # What only browsers compile.
     cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-page --features split -- -D warnings
     cargo clippy --locked --target "$WASM_TARGET" --no-default-features --test wasm -- -D warnings
+    cargo clippy --locked --manifest-path benches/Cargo.toml --target-dir target -- -D warnings
+    tools/lint.sh
 }
 
 step_native() {
     cargo test --locked --workspace
+}
+
+step_tools() {
+    tools/test-tools.sh
 }
 
 # The core alone in a browser. The page's tests compare whole runs with the native program, so this
@@ -61,7 +67,7 @@ step_size() {
 tools/install.sh
 steps=("$@")
 if [ $# = 0 ]; then
-    steps=(format lint native browser docs size)
+    steps=(format lint native tools browser docs size)
     if [ -n "${SLOW_TESTS:-}" ]; then steps+=(wasm); fi
     # Incremental builds take longer the first time, and their tests run slower.
     export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
