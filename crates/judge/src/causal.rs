@@ -4,7 +4,7 @@
 //!
 //! Who sees what follows from the rules of the level. A read finds the newest version that it sees,
 //! so all others that it sees are older. A history is explained if these precedences, and those
-//! within sessions, form no circle (Bouajjani et al., 2017: causal convergence).
+//! within sessions, form no cycle (Bouajjani et al., 2017: causal convergence).
 
 use std::cmp::Reverse;
 
@@ -25,35 +25,35 @@ impl<'a> Precedences<'a> {
     pub fn new(history: &'a History, level: Level) -> Option<Precedences<'a>> {
         let seen = Seen::new(history, level)?;
         let mut edges = edges_within_sessions(history, level);
-        for read in history.answered.iter().copied() {
+        for read in history.responded.iter().copied() {
             let access = history.accesses[read as usize];
             if access.is_write {
                 continue;
             }
             for older in seen.versions(read).filter(|version| history.write(*version).is_some()) {
-                edges.push(Edge { from: older, to: access.version, since: access.answered });
+                edges.push(Edge { from: older, to: access.version, since: access.responded });
             }
         }
         let graph = Graph::new(history.versions() + history.accesses.len(), &edges);
         Some(Precedences { history, seen, graph })
     }
 
-    /// The first answer that can't be explained.
+    /// The first response that has no legal order.
     pub fn first_break(&self) -> Option<Break> {
-        let place = self.graph.first_circle()?;
-        let operation = self.history.operation_at(place)?;
-        let reason = self.reason(operation, place).unwrap_or(Reason::NoOrder);
+        let index = self.graph.first_cycle()?;
+        let operation = self.history.operation_at(index)?;
+        let reason = self.reason(operation, index).unwrap_or(Reason::NoOrder);
         Some(Break { operation: operation as usize, reason })
     }
 
-    /// Why the answer at this place closes a circle: what the session found was older than
+    /// Why the response at this index closes a cycle: what the session found was older than
     /// something that it must have seen.
-    fn reason(&self, read: u32, place: u32) -> Option<Reason> {
+    fn reason(&self, read: u32, index: u32) -> Option<Reason> {
         let found = Some(self.history.accesses[read as usize].version);
         let found = found.filter(|version| *version != NONE)?;
         let mut newest: Vec<u32> = self.seen.versions(read).collect();
         newest.sort_unstable_by_key(|version| Reverse(*version));
-        let path = self.graph.path(found, &newest, place);
+        let path = self.graph.path(found, &newest, index);
         let newer = path.last()?.to;
         let mut shown_by: Vec<usize> = path
             .iter()
@@ -75,7 +75,7 @@ fn edges_within_sessions(history: &History, level: Level) -> Vec<Edge> {
             edges.push(Edge { from, to, since });
         }
     };
-    // By key: the last session with an answer, and its last answered operation.
+    // By key: the last session with a response, and its last completed operation.
     let mut last_on_key = vec![(NONE, NONE); history.keys as usize];
     for (operations, session) in history.sessions.iter().zip(0..) {
         let (mut last_write, mut last_read) = (NONE, NONE);
@@ -83,29 +83,29 @@ fn edges_within_sessions(history: &History, level: Level) -> Vec<Edge> {
             let access = history.accesses[operation as usize];
             let last_on_key = &mut last_on_key[access.key as usize];
             if access.is_write {
-                add(history.initial_version(access.key), operation, access.asked);
+                add(history.initial_version(access.key), operation, access.invoked);
             } else {
-                add(access.version, operation, access.answered);
+                add(access.version, operation, access.responded);
             }
             if level == Level::Causal {
-                add(access.previous, operation, access.asked);
+                add(access.previous, operation, access.invoked);
             } else if last_on_key.0 == session {
-                add(last_on_key.1, operation, access.asked);
+                add(last_on_key.1, operation, access.invoked);
             }
-            if level == Level::WritesInOrder && access.is_write {
-                add(last_write, operation, access.asked);
+            if level == Level::MonotonicWrites && access.is_write {
+                add(last_write, operation, access.invoked);
             }
             if level == Level::WritesFollowReads {
                 // A second node for each read leads to the writes of all keys.
                 let second = history.versions() as u32 + operation;
                 let to = if access.is_write { operation } else { second };
-                add(last_read, to, access.asked);
+                add(last_read, to, access.invoked);
                 if !access.is_write {
-                    add(access.version, second, access.answered);
+                    add(access.version, second, access.responded);
                     last_read = second;
                 }
             }
-            if access.answered != NONE {
+            if access.responded != NONE {
                 *last_on_key = (session, operation);
                 last_write = if access.is_write { operation } else { last_write };
             }

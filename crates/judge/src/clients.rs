@@ -1,5 +1,5 @@
-//! Watches clients that are nodes of their own and judges each answer as it comes, without a clock,
-//! so that the explorer can do it in every schedule.
+//! Watches clients that are nodes of their own and judges each response as it comes, without a
+//! clock, so that the explorer can do it in every schedule.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,7 @@ pub struct WatchedClients {
     registers: Vec<(u8, WatchedRegister)>,
 }
 
-/// A register's history, for both of the promises that are judged.
+/// A register's history, for both of the properties that are judged.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct WatchedRegister {
     history: History,
@@ -40,7 +40,7 @@ enum History {
     Register(UntimedRegister),
     /// A value was written twice, or changed.
     Number(UntimedNumber),
-    /// An answer could not be explained, or there were too many orders to look at.
+    /// A response could not be explained, or there were too many orders to look at.
     NotJudged,
 }
 
@@ -54,9 +54,9 @@ struct OpenOperation {
     since: Vec<Value>,
 }
 
-/// An answer that breaks a promise.
+/// A response that breaks a guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct BrokenAnswer {
+pub struct IllegalResponse {
     pub client: u16,
     pub access: Access,
     pub why: Broken,
@@ -64,15 +64,19 @@ pub struct BrokenAnswer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Broken {
-    /// No single order explains this answer and all earlier ones.
+    /// No single order explains this response and all earlier ones.
     NoOrder(Contradiction),
-    /// The value had been replaced before the client asked.
+    /// The value had been replaced before the client invoked.
     Replaced,
 }
 
+/// The former name of [`IllegalResponse`].
+#[deprecated(note = "renamed to `IllegalResponse`")]
+pub type BrokenAnswer = IllegalResponse;
+
 impl WatchedClients {
-    /// Looks at a client after a step; `None` while it is down. Returns what its answer breaks.
-    pub fn look(&mut self, client: u16, now: Option<&Session>) -> Vec<BrokenAnswer> {
+    /// Looks at a client after a step; `None` while it is down. Returns what its response breaks.
+    pub fn look(&mut self, client: u16, now: Option<&Session>) -> Vec<IllegalResponse> {
         let index = usize::from(client);
         if self.sessions.len() <= index {
             self.sessions.resize(index + 1, None);
@@ -86,10 +90,10 @@ impl WatchedClients {
         let mut broken = Vec::new();
         for step in steps {
             match step {
-                SessionStep::Begun(access) => self.register(access.key).begun(client, access),
+                SessionStep::Begun(access) => self.register(access.key).invoke(client, access),
                 SessionStep::Answered(access) => {
-                    let found = self.register(access.key).answered(client, access);
-                    broken.extend(found.into_iter().map(|why| BrokenAnswer {
+                    let found = self.register(access.key).respond(client, access);
+                    broken.extend(found.into_iter().map(|why| IllegalResponse {
                         client,
                         access,
                         why,
@@ -110,18 +114,18 @@ impl WatchedClients {
         self.sessions.get(usize::from(client))?.as_ref()
     }
 
-    /// Whether any running client waits for an answer.
+    /// Whether any running client waits for a response.
     pub fn is_waiting(&self) -> bool {
         self.sessions.iter().flatten().any(|session| session.open.is_some())
     }
 
     fn register(&mut self, key: u8) -> &mut WatchedRegister {
         let found = self.registers.binary_search_by_key(&key, |(known, _)| *known);
-        let place = found.unwrap_or_else(|place| {
-            self.registers.insert(place, (key, WatchedRegister::new()));
-            place
+        let index = found.unwrap_or_else(|index| {
+            self.registers.insert(index, (key, WatchedRegister::new()));
+            index
         });
-        &mut self.registers[place].1
+        &mut self.registers[index].1
     }
 }
 
@@ -137,15 +141,15 @@ impl WatchedRegister {
         }
     }
 
-    fn begun(&mut self, client: u16, Access { action, .. }: Access) {
+    fn invoke(&mut self, client: u16, Access { action, .. }: Access) {
         match action {
             Action::Read(_) => {}
             Action::Write(value) => {
                 if self.written.contains(&value) || self.unfinished.contains(&value) {
                     self.judge_as_number();
                 }
-                let place = self.unfinished.partition_point(|other| *other < value);
-                self.unfinished.insert(place, value);
+                let index = self.unfinished.partition_point(|other| *other < value);
+                self.unfinished.insert(index, value);
             }
             Action::Update(..) => {
                 self.has_updates = true;
@@ -156,9 +160,9 @@ impl WatchedRegister {
         insert(&mut self.open, OpenOperation { client, action, current, since });
         let session = u32::from(client);
         match (&mut self.history, action) {
-            (History::Register(it), Action::Write(value)) => it.write_asked(session, value),
-            (History::Register(register), _) => register.read_asked(session),
-            (History::Number(number), _) => number.asked(session, action),
+            (History::Register(it), Action::Write(value)) => it.invoke_write(session, value),
+            (History::Register(register), _) => register.invoke_read(session),
+            (History::Number(number), _) => number.invoke(session, action),
             (History::NotJudged, _) => {}
         }
     }
@@ -171,7 +175,7 @@ impl WatchedRegister {
         }
     }
 
-    fn answered(&mut self, client: u16, access: Access) -> Vec<Broken> {
+    fn respond(&mut self, client: u16, access: Access) -> Vec<Broken> {
         let open = self.open.iter().position(|open| open.client == client);
         let Some(at) = open else { return Vec::new() };
         let OpenOperation { current, since, .. } = self.open.remove(at);
@@ -184,8 +188,8 @@ impl WatchedRegister {
                 broken.extend(was_replaced.then_some(Broken::Replaced));
             }
             Action::Write(value) => {
-                if let Ok(place) = self.unfinished.binary_search(&value) {
-                    self.unfinished.remove(place);
+                if let Ok(index) = self.unfinished.binary_search(&value) {
+                    self.unfinished.remove(index);
                 }
                 self.written.insert(value);
                 self.current.retain(|other| since.binary_search(other).is_ok());
@@ -194,7 +198,7 @@ impl WatchedRegister {
             }
             Action::Read(_) | Action::Update(..) => {}
         }
-        let contradiction = self.history.answered(u32::from(client), access.action.value());
+        let contradiction = self.history.respond(u32::from(client), access.action.value());
         broken.extend(contradiction.map(Broken::NoOrder));
         broken
     }
@@ -210,11 +214,11 @@ impl WatchedRegister {
 }
 
 impl History {
-    /// Takes an answer, and returns why no order explains it, if that is so.
-    fn answered(&mut self, session: u32, value: Value) -> Option<Contradiction> {
+    /// Takes a response, and returns why no order explains it, if that is so.
+    fn respond(&mut self, session: u32, value: Value) -> Option<Contradiction> {
         let contradiction = match self {
-            History::Register(register) => Some(register.answered(session, value).err()?),
-            History::Number(number) => match number.answered(session, value) {
+            History::Register(register) => Some(register.respond(session, value).err()?),
+            History::Number(number) => match number.respond(session, value) {
                 Some(true) => return None,
                 Some(false) => Some(Contradiction::NoWay),
                 None => None,

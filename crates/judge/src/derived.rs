@@ -1,8 +1,8 @@
 //! What must come before what in every single order that explains a history and keeps the order of
-//! each session. A circle proves that there is none, in nearly all cases without a search.
+//! each session. A cycle proves that there is none, in nearly all cases without a search.
 //!
 //! Reads-from and the order of sessions are given. The rest is derived until nothing new comes up:
-//! when a read finds a value, other writes of the key stand before that value's write or behind the
+//! when a read finds a value, other writes of the key stand before that value's write or after the
 //! read (Gibbons and Korach, "Testing Shared Memories", 1997).
 
 use std::collections::BTreeMap;
@@ -14,11 +14,11 @@ use crate::reads_from::{History, NONE};
 const ENTRIES_MAX: usize = 1 << 20;
 
 /// Operations in lanes that each keep their order: one a session, and one for each write that was
-/// found without having an answer, as its session may have gone on before that happened.
+/// found without having a response, as its session may have gone on before that happened.
 struct Lanes<'a> {
     history: &'a History,
-    /// By operation: its lane and its place there. `NONE` for writes that nobody has heard of.
-    places: Vec<(u32, u32)>,
+    /// By operation: its lane and its index there. `NONE` for writes that nobody has heard of.
+    indices: Vec<(u32, u32)>,
     count: usize,
     /// By key: the writes of each lane.
     writes: Vec<BTreeMap<u32, Vec<u32>>>,
@@ -58,7 +58,7 @@ impl<'a> Derived<'a> {
         Derived { lanes, edges, graph, rounds_left }
     }
 
-    /// Derives more; returns whether there may be still more. The graph must have no circle.
+    /// Derives more; returns whether there may be still more. The graph must have no cycle.
     pub fn derive(&mut self) -> bool {
         if self.rounds_left == 0 {
             return false;
@@ -67,7 +67,7 @@ impl<'a> Derived<'a> {
         let known = self.edges.len();
         let pasts = self.lanes.pasts(&self.graph, &self.graph.order(0));
         self.lanes.derive(&pasts, &mut self.edges);
-        self.graph = Graph::new(self.lanes.places.len(), &self.edges);
+        self.graph = Graph::new(self.lanes.indices.len(), &self.edges);
         self.edges.len() > known
     }
 }
@@ -75,12 +75,12 @@ impl<'a> Derived<'a> {
 impl<'a> Lanes<'a> {
     fn new(history: &'a History) -> Lanes<'a> {
         let mut is_found = vec![false; history.versions()];
-        for operation in &history.answered {
+        for operation in &history.responded {
             is_found[history.accesses[*operation as usize].version as usize] = true;
         }
         let mut lanes = Lanes {
             history,
-            places: vec![(NONE, NONE); history.accesses.len()],
+            indices: vec![(NONE, NONE); history.accesses.len()],
             count: history.sessions.len(),
             writes: vec![BTreeMap::new(); history.keys as usize],
         };
@@ -91,12 +91,12 @@ impl<'a> Lanes<'a> {
                 continue;
             }
             let mut lane = access.session;
-            if access.answered == NONE {
+            if access.responded == NONE {
                 lane = lengths.len() as u32;
                 lengths.push(0);
             }
             let length = &mut lengths[lane as usize];
-            lanes.places[operation as usize] = (lane, *length);
+            lanes.indices[operation as usize] = (lane, *length);
             *length += 1;
             if access.is_write {
                 lanes.writes[access.key as usize].entry(lane).or_default().push(operation);
@@ -109,15 +109,15 @@ impl<'a> Lanes<'a> {
     /// A row an operation, a column a lane: how many of its operations come before this one or are
     /// this one.
     fn pasts(&self, graph: &Graph, order: &[u32]) -> Vec<u32> {
-        let mut pasts = vec![0; self.places.len() * self.count];
+        let mut pasts = vec![0; self.indices.len() * self.count];
         let mut past = Vec::with_capacity(self.count);
         for operation in order {
-            let (lane, place) = self.places[*operation as usize];
+            let (lane, index) = self.indices[*operation as usize];
             if lane == NONE {
                 continue;
             }
             let row = *operation as usize * self.count;
-            pasts[row + lane as usize] = place + 1;
+            pasts[row + lane as usize] = index + 1;
             past.clear();
             past.extend_from_slice(&pasts[row..row + self.count]);
             for next in graph.next(*operation, 0) {
@@ -133,11 +133,11 @@ impl<'a> Lanes<'a> {
     /// Adds what follows from each read and is not known yet.
     fn derive(&self, pasts: &[u32], edges: &mut Vec<Edge>) {
         let is_before = |one: u32, other: u32| {
-            let (lane, place) = self.places[one as usize];
-            one != other && pasts[other as usize * self.count + lane as usize] > place
+            let (lane, index) = self.indices[one as usize];
+            one != other && pasts[other as usize * self.count + lane as usize] > index
         };
         let mut add = |from, to| edges.push(Edge { from, to, since: 0 });
-        for read in self.history.answered.iter().copied() {
+        for read in self.history.responded.iter().copied() {
             let access = self.history.accesses[read as usize];
             if access.is_write {
                 continue;

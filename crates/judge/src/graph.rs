@@ -1,7 +1,7 @@
-//! A graph of what must come before what, which grows as a history goes on. A circle in it means
+//! A graph of what must come before what, which grows as a history goes on. A cycle in it means
 //! that no order explains the history.
 
-/// `from` must come before `to`, since the event at the place `since`.
+/// `from` must come before `to`, since the event at the index `since`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Edge {
     pub from: u32,
@@ -28,9 +28,9 @@ impl Graph {
         let mut next = starts.clone();
         let mut sorted = edges.to_vec();
         for edge in edges {
-            let place = &mut next[edge.from as usize];
-            sorted[*place as usize] = *edge;
-            *place += 1;
+            let index = &mut next[edge.from as usize];
+            sorted[*index as usize] = *edge;
+            *index += 1;
         }
         Graph { edges: sorted, starts }
     }
@@ -40,12 +40,12 @@ impl Graph {
         &self.edges[self.starts[node] as usize..self.starts[node + 1] as usize]
     }
 
-    /// The ends of a node's edges up to the place `until`.
+    /// The ends of a node's edges up to the index `until`.
     pub fn next(&self, node: u32, until: u32) -> impl Iterator<Item = u32> {
         self.edges_of(node).iter().filter(move |edge| edge.since <= until).map(|edge| edge.to)
     }
 
-    /// How many edges up to the place `until` end at each node.
+    /// How many edges up to the index `until` end at each node.
     pub fn waits_for(&self, until: u32) -> Vec<u32> {
         let mut waits_for = vec![0; self.starts.len() - 1];
         for edge in self.edges.iter().filter(|edge| edge.since <= until) {
@@ -54,8 +54,8 @@ impl Graph {
         waits_for
     }
 
-    /// The nodes in an order that keeps all edges up to the place `until` (Kahn, 1962). Nodes on a
-    /// circle and behind it are missing.
+    /// The nodes in an order that keeps all edges up to the index `until` (Kahn, 1962). Nodes on a
+    /// cycle and after it are missing.
     pub fn order(&self, until: u32) -> Vec<u32> {
         let mut waits_for = self.waits_for(until);
         let mut order = Vec::with_capacity(waits_for.len());
@@ -73,17 +73,17 @@ impl Graph {
         order
     }
 
-    pub fn has_circle(&self, until: u32) -> bool {
+    pub fn has_cycle(&self, until: u32) -> bool {
         self.order(until).len() + 1 < self.starts.len()
     }
 
-    /// The place of the event that closes the first circle.
-    pub fn first_circle(&self) -> Option<u32> {
-        let circles = self.circles();
-        let (mut start, mut end) = (0, circles.edges.iter().map(|edge| edge.since).max()?);
+    /// The index of the event that closes the first cycle.
+    pub fn first_cycle(&self) -> Option<u32> {
+        let cycles = self.cycles();
+        let (mut start, mut end) = (0, cycles.edges.iter().map(|edge| edge.since).max()?);
         while start < end {
             let middle = start.midpoint(end);
-            if circles.has_circle(middle) {
+            if cycles.has_cycle(middle) {
                 end = middle;
             } else {
                 start = middle + 1;
@@ -92,11 +92,11 @@ impl Graph {
         Some(end)
     }
 
-    /// The part of the graph that lies on circles and between them, with other numbers.
-    fn circles(&self) -> Graph {
+    /// The part of the graph that lies on cycles and between them, with other numbers.
+    fn cycles(&self) -> Graph {
         let nodes = self.starts.len() - 1;
         let mut edges = self.edges.clone();
-        // What no circle leads to is taken away, and then the same against the direction of edges.
+        // What no cycle leads to is taken away, and then the same against the direction of edges.
         for _ in 0..2 {
             let mut is_left = vec![true; nodes];
             for node in Graph::new(nodes, &edges).order(u32::MAX) {
@@ -118,7 +118,7 @@ impl Graph {
     }
 
     /// The shortest path from a node to the first of the goals that can be reached, along edges
-    /// from before the place `until`. A node can be its own goal. Empty if there is none.
+    /// from before the index `until`. A node can be its own goal. Empty if there is none.
     pub fn path(&self, from: u32, goals: &[u32], until: u32) -> Vec<Edge> {
         let mut reached_by: Vec<Option<Edge>> = vec![None; self.starts.len() - 1];
         let mut reached = vec![from];

@@ -9,13 +9,13 @@ use crate::reads_from::History;
 use crate::sequential;
 use crate::verdict::{Level, Verdict, Verdicts};
 
-/// How many answers are looked at first.
-const ANSWERS_MIN: usize = 200;
+/// How many responses are looked at first.
+const RESPONSES_MIN: usize = 200;
 
-/// An answer: its place, and its operation.
-pub(super) type Answer = (u32, usize);
+/// A response: its index, and its operation.
+pub(super) type Response = (u32, usize);
 
-/// Judges all levels but the strongest, which broke at the answer to the operation `first`.
+/// Judges all levels but the strongest, which broke at the response to the operation `first`.
 pub(super) fn judge(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
@@ -23,20 +23,20 @@ pub(super) fn judge(
     first: usize,
     verdicts: &mut Verdicts,
 ) {
-    let place = |operation: usize| history.accesses[operation].answered;
-    let operations_answered = history.answered.iter().map(|operation| *operation as usize);
-    let answers: Vec<Answer> =
-        operations_answered.map(|operation| (place(operation), operation)).collect();
-    let mut start = answers.partition_point(|answer| *answer < (place(first), first));
-    // Whether the whole history tells no more than it did at the last of these answers.
+    let index = |operation: usize| history.accesses[operation].responded;
+    let completed = history.responded.iter().map(|operation| *operation as usize);
+    let responses: Vec<Response> =
+        completed.map(|operation| (index(operation), operation)).collect();
+    let mut start = responses.partition_point(|response| *response < (index(first), first));
+    // Whether the whole history tells no more than it did at the last of these responses.
     let ends_there = history.unwritten.is_none() && !history.has_foresight;
-    while start < answers.len() {
-        let end = if history.has_foresight { usize::MAX } else { ANSWERS_MIN.max(4 * start) };
-        let end = end.min(answers.len());
-        let part = (!ends_there || end < answers.len())
-            .then(|| History::new(&history_until(operations, answers[end - 1].0), initial));
+    while start < responses.len() {
+        let end = if history.has_foresight { usize::MAX } else { RESPONSES_MIN.max(4 * start) };
+        let end = end.min(responses.len());
+        let part = (!ends_there || end < responses.len())
+            .then(|| History::new(&history_until(operations, responses[end - 1].0), initial));
         let part = part.as_ref().unwrap_or(history);
-        judge_part(operations, initial, part, &answers[start..end], verdicts);
+        judge_part(operations, initial, part, &responses[start..end], verdicts);
         start = end;
     }
     // What the weaker level refuses, the stronger one does, too.
@@ -47,12 +47,12 @@ pub(super) fn judge(
     }
 }
 
-/// Judges the levels that have held so far on the next answers, with which `history` ends.
+/// Judges the levels that have held so far on the next responses, with which `history` ends.
 fn judge_part(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
     history: &History,
-    answers: &[Answer],
+    responses: &[Response],
     verdicts: &mut Verdicts,
 ) {
     let holds = |level: &Level| *verdicts.of(*level) == Verdict::Holds;
@@ -74,9 +74,9 @@ fn judge_part(
             return causal.clone();
         }
         let broken = causal.broken().map(|broken| broken.operation);
-        let explained = answers.iter().position(|(_, operation)| Some(*operation) == broken);
-        let answers = &answers[..explained.unwrap_or(answers.len())];
-        match sequential::judge(operations, initial, answers) {
+        let explained = responses.iter().position(|(_, operation)| Some(*operation) == broken);
+        let responses = &responses[..explained.unwrap_or(responses.len())];
+        match sequential::judge(operations, initial, responses) {
             Verdict::Holds => causal.clone(),
             verdict => verdict,
         }

@@ -1,5 +1,5 @@
-//! Judges what clients saw: does one copy of the data explain every answer, and if not, which is
-//! the first answer that nothing explains? Plain data in, plain data out: this layer imports no
+//! Judges what clients saw: does one copy of the data explain every response, and if not, which is
+//! the first response that nothing explains? Plain data in, plain data out: this layer imports no
 //! other.
 //!
 //! The levels and algorithms are of Herlihy and Wing, "Linearizability", 1990; Gibbons and Korach,
@@ -37,7 +37,7 @@ pub mod verdict;
 /// hold nothing.
 ///
 /// No level turns from broken to holding as a history grows. So one judgement of a whole run tells
-/// what holds at each moment of it: a level that broke does so from that answer on.
+/// what holds at each moment of it: a level that broke does so from that response on.
 pub fn judge(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> Verdicts {
     let history = History::new(operations, initial);
     if history.is_ambiguous {
@@ -66,7 +66,7 @@ pub fn judge_linearizable(operations: &[Operation], initial: &BTreeMap<u32, Valu
     linearizable::first_break(&history).or_else(|| unwritten(operations, &history)).into()
 }
 
-/// The first answer with a value that nobody writes at any time.
+/// The first response with a value that nobody writes at any time.
 fn unwritten(operations: &[Operation], history: &History) -> Option<Break> {
     let operation = history.unwritten? as usize;
     let Operation { key, action, .. } = operations[operation];
@@ -93,36 +93,50 @@ fn judge_by_search(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> 
     verdicts
 }
 
-/// The moment at which an operation can have happened: right after the event at a place.
+/// The moment at which an operation can have happened: right after the event at an index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Moment {
+pub struct LinearizationPoint {
     pub operation: usize,
     pub after: u32,
 }
 
-/// An order that explains all answers before the place `until`: when each operation can have
+/// An order that explains all responses before the index `until`: when each operation can have
 /// happened, if the history is linearizable up to there. Writes that nobody has found or heard of
 /// are left out.
-pub fn explain(
+pub fn linearization(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
     until: u32,
-) -> Vec<Moment> {
+) -> Vec<LinearizationPoint> {
     let history = History::new(operations, initial);
     let order = if history.is_ambiguous {
         search::order(&history_until(operations, until.saturating_sub(1)), initial)
     } else {
         linearizable::order(&history, until)
     };
-    // Each operation comes as soon as those before it, of the same key, and its question allow.
+    // Each operation comes as soon as those before it, of the same key, and its invocation allow.
     let mut latest: BTreeMap<u32, u32> = BTreeMap::new();
-    let mut moments: Vec<Moment> = Vec::with_capacity(order.len());
+    let mut points: Vec<LinearizationPoint> = Vec::with_capacity(order.len());
     for operation in order {
-        let Operation { key, asked, .. } = operations[operation];
+        let Operation { key, asked: invoked, .. } = operations[operation];
         let latest = latest.entry(key).or_default();
-        *latest = asked.max(*latest);
-        moments.push(Moment { operation, after: *latest });
+        *latest = invoked.max(*latest);
+        points.push(LinearizationPoint { operation, after: *latest });
     }
-    moments.sort_by_key(|moment| moment.after);
-    moments
+    points.sort_by_key(|point| point.after);
+    points
+}
+
+/// The former name of [`LinearizationPoint`].
+#[deprecated(note = "renamed to `LinearizationPoint`")]
+pub type Moment = LinearizationPoint;
+
+/// The former name of [`linearization`].
+#[deprecated(note = "renamed to `linearization`")]
+pub fn explain(
+    operations: &[Operation],
+    initial: &BTreeMap<u32, Value>,
+    until: u32,
+) -> Vec<LinearizationPoint> {
+    linearization(operations, initial, until)
 }

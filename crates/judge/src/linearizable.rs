@@ -1,29 +1,29 @@
 //! Linearizability of registers in O(n log n), after Gibbons and Korach's zones, "Testing Shared
 //! Memories", 1997. It is judged key by key, as Herlihy and Wing's first theorem allows.
 //!
-//! A value was there before another if an operation with the one was answered before an operation
-//! with the other was asked. A history is linearizable if no two values of a key are before each
-//! other and no answer has a value that nobody had begun to write.
+//! A value was there before another if an operation with the one completed before an operation with
+//! the other was invoked. A history is linearizable if no two values of a key are before each other
+//! and no response has a value that nobody had begun to write.
 
 use crate::reads_from::{History, NONE};
 use crate::verdict::{Break, Precedence, Reason};
 
-/// The first answer that no order explains.
+/// The first response that no order explains.
 pub(super) fn first_break(history: &History) -> Option<Break> {
     let mut registers = Registers::new(history);
-    history.answered.iter().find_map(|operation| {
-        let reason = registers.answer(*operation)?;
+    history.responded.iter().find_map(|operation| {
+        let reason = registers.respond(*operation)?;
         Some(Break { operation: *operation as usize, reason })
     })
 }
 
 struct Registers<'a> {
     history: &'a History,
-    /// By key: its versions in the order of their first answers, beginning with what was there at
+    /// By key: its versions in the order of their first responses, beginning with what was there at
     /// first.
     ranked: Vec<Vec<u32>>,
-    /// By key and rank: when the version was last asked for.
-    last_asked: Vec<Maxima>,
+    /// By key and rank: when the version was last invoked.
+    last_invocation: Vec<Maxima>,
     versions: Vec<Version>,
 }
 
@@ -31,9 +31,9 @@ struct Registers<'a> {
 #[derive(Clone, Copy)]
 struct Version {
     rank: usize,
-    /// The operation that was answered first with this version. `NONE` for an initial value.
+    /// The operation that completed first with this version. `NONE` for an initial value.
     first: u32,
-    /// Of the answered operations with this version and its write, the one that was asked last.
+    /// Of the completed operations with this version and its write, the one that was invoked last.
     last: u32,
 }
 
@@ -46,17 +46,17 @@ impl<'a> Registers<'a> {
         Registers {
             history,
             ranked: (0..history.keys).map(|key| vec![history.initial_version(key)]).collect(),
-            last_asked: sizes.into_iter().map(Maxima::new).collect(),
+            last_invocation: sizes.into_iter().map(Maxima::new).collect(),
             versions: vec![Version { rank: 0, first: NONE, last: NONE }; history.versions()],
         }
     }
 
-    /// Takes the next answer; returns why nothing explains it.
-    fn answer(&mut self, operation: u32) -> Option<Reason> {
+    /// Takes the next response; returns why nothing explains it.
+    fn respond(&mut self, operation: u32) -> Option<Reason> {
         let access = self.history.accesses[operation as usize];
         let (key, version) = (access.key as usize, access.version);
         let write = self.history.write(version);
-        if write.is_some_and(|write| write.asked > access.answered) {
+        if write.is_some_and(|write| write.invoked > access.responded) {
             return Some(Reason::NeverWritten);
         }
         let ranked = &mut self.ranked[key];
@@ -65,17 +65,17 @@ impl<'a> Registers<'a> {
             *seen = Version { rank: ranked.len(), first: operation, last: version };
             ranked.push(version);
         }
-        if seen.last == NONE || self.history.accesses[seen.last as usize].asked < access.asked {
+        if seen.last == NONE || self.history.accesses[seen.last as usize].invoked < access.invoked {
             seen.last = operation;
         }
         let seen = *seen;
-        let last_asked = self.history.accesses[seen.last as usize].asked;
-        self.last_asked[key].set(seen.rank, last_asked);
-        let before = |other: &u32| self.first_answered(*other) < Some(last_asked);
+        let last_invocation = self.history.accesses[seen.last as usize].invoked;
+        self.last_invocation[key].set(seen.rank, last_invocation);
+        let before = |other: &u32| self.first_response(*other) < Some(last_invocation);
         let before = self.ranked[key].partition_point(before);
-        let (asked, rank) = self.last_asked[key].largest_but(seen.rank, before)?;
+        let (invoked, rank) = self.last_invocation[key].largest_but(seen.rank, before)?;
         let other = self.versions[self.ranked[key][rank] as usize];
-        (Some(asked) > self.first_answered(version)).then(|| {
+        (Some(invoked) > self.first_response(version)).then(|| {
             let mut steps =
                 [Precedence::new(other.first, seen.last), Precedence::new(seen.first, other.last)];
             steps.sort_by_key(|step| step.asked);
@@ -84,34 +84,36 @@ impl<'a> Registers<'a> {
     }
 
     /// `None`, which is before any time, for what was there at first.
-    fn first_answered(&self, version: u32) -> Option<u32> {
+    fn first_response(&self, version: u32) -> Option<u32> {
         let first = self.versions[version as usize].first;
-        self.history.accesses.get(first as usize).map(|access| access.answered)
+        self.history.accesses.get(first as usize).map(|access| access.responded)
     }
 }
 
-/// An order that explains all answers before the place `until`, if there is one: the operations of
-/// each key in turn. A value that was there before another has the smaller sum of the times when it
-/// was first answered and last asked for.
+/// An order that explains all responses before the index `until`, if there is one: the operations
+/// of each key in turn. A value that was there before another has the smaller sum of the times when
+/// it was first returned and last invoked.
 pub(super) fn order(history: &History, until: u32) -> Vec<usize> {
     let mut registers = Registers::new(history);
-    let time = |operation: &u32| history.accesses[*operation as usize].answered;
-    let answered = history.answered.iter().copied().take_while(|operation| time(operation) < until);
-    let mut order: Vec<u32> = answered.collect();
+    let time = |operation: &u32| history.accesses[*operation as usize].responded;
+    let responded =
+        history.responded.iter().copied().take_while(|operation| time(operation) < until);
+    let mut order: Vec<u32> = responded.collect();
     for operation in &order {
-        registers.answer(*operation);
+        registers.respond(*operation);
     }
-    // Writes that were found before they were answered have happened, too.
+    // Writes that were found before they completed have happened, too.
     let found = registers.ranked.iter().flat_map(|versions| &versions[1..]).copied();
     order.retain(|operation| !history.accesses[*operation as usize].is_write);
     order.extend(found);
     order.sort_by_cached_key(|operation| {
         let access = history.accesses[*operation as usize];
         let seen = registers.versions[access.version as usize];
-        let last_asked = history.accesses.get(seen.last as usize).map_or(0, |last| last.asked);
-        let first_answered = registers.first_answered(access.version).map_or(-1, i64::from);
-        let sum = first_answered + i64::from(last_asked);
-        (access.key, sum, access.version, !access.is_write, access.asked)
+        let last_invocation =
+            history.accesses.get(seen.last as usize).map_or(0, |last| last.invoked);
+        let first_response = registers.first_response(access.version).map_or(-1, i64::from);
+        let sum = first_response + i64::from(last_invocation);
+        (access.key, sum, access.version, !access.is_write, access.invoked)
     });
     order.into_iter().map(|operation| operation as usize).collect()
 }

@@ -1,5 +1,5 @@
-//! Locks are judged without a search: a lock is held at least from the answer to its holder until
-//! the holder asks to release it, and no two such spans may overlap.
+//! Locks are judged without a search: a lock is held at least from the response to its holder until
+//! the holder invokes the release, and no two such spans may overlap.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,7 @@ pub fn judge_locks(operations: &[Operation<Lock>]) -> Verdict {
     let mut events = Vec::new();
     for (at, operation) in operations.iter().enumerate() {
         match (operation.action, operation.outcome) {
-            (Lock::Acquire, Outcome::Ok(answered)) => events.push((answered, at)),
+            (Lock::Acquire, Outcome::Ok(responded)) => events.push((responded, at)),
             (Lock::Release, Outcome::Ok(_) | Outcome::Unknown) => {
                 events.push((operation.asked, at))
             }

@@ -1,5 +1,5 @@
-//! What later answers tell a search of the way there: a text that grew must begin as the one that
-//! somebody finds later, or be put anew before that.
+//! What later responses tell a search of the way there: a text that grew must begin as the one that
+//! somebody finds later, or be replaced before that.
 
 use crate::object::Object;
 use crate::operation::{Operation, Outcome};
@@ -9,14 +9,14 @@ const NONE: usize = usize::MAX;
 
 /// Empty for objects that do not grow.
 pub(super) struct Lookahead {
-    /// By lane and place: the next operation from there on that reads and is answered.
+    /// By lane and index: the next operation from there on that reads and completes.
     next_reads: Vec<Vec<usize>>,
-    /// By operation: lane and place of those with which what it found may begin.
+    /// By operation: lane and index of those with which what it found may begin.
     beginnings: Vec<Vec<(usize, usize)>>,
 }
 
 impl Lookahead {
-    /// Operations keep their places within a lane.
+    /// Operations keep their order within a lane.
     pub fn new<O: Object>(operations: &[Operation<O>], lanes: &[&[usize]]) -> Lookahead {
         let mut lookahead = Lookahead { next_reads: Vec::new(), beginnings: Vec::new() };
         if !O::GROWS {
@@ -35,15 +35,15 @@ impl Lookahead {
             lookahead.next_reads.push(reads);
         }
         lookahead.beginnings = vec![Vec::new(); operations.len()];
-        let places = lanes.iter().enumerate().flat_map(|(lane, operations)| {
-            operations.iter().enumerate().map(move |(place, at)| (*at, (lane, place)))
+        let indices = lanes.iter().enumerate().flat_map(|(lane, operations)| {
+            operations.iter().enumerate().map(move |(index, at)| (*at, (lane, index)))
         });
-        let places: Vec<(usize, (usize, usize))> = places.collect();
-        for (read, _) in &places {
+        let indices: Vec<(usize, (usize, usize))> = indices.collect();
+        for (read, _) in &indices {
             let action = &operations[*read].action;
             let begins =
-                places.iter().filter(|(at, _)| action.begins_with(&operations[*at].action));
-            lookahead.beginnings[*read] = begins.map(|(_, place)| *place).collect();
+                indices.iter().filter(|(at, _)| action.begins_with(&operations[*at].action));
+            lookahead.beginnings[*read] = begins.map(|(_, index)| *index).collect();
         }
         lookahead
     }
@@ -56,7 +56,7 @@ impl Lookahead {
     }
 
     /// Whether something can still be put with which begins what a read found.
-    pub fn may_begin_anew(&self, read: usize, done: &[usize]) -> bool {
-        self.beginnings[read].iter().any(|(lane, place)| done[*lane] <= *place)
+    pub fn may_be_reset(&self, read: usize, done: &[usize]) -> bool {
+        self.beginnings[read].iter().any(|(lane, index)| done[*lane] <= *index)
     }
 }

@@ -1,6 +1,6 @@
 //! Linearizability of a number that clients also change, or set to the same value twice, without
-//! any clock, for the explorer. An answer tells what the number was, and not which operation has
-//! made it so. So this keeps all that may have happened until the last answer ("just in time",
+//! any clock, for the explorer. A response tells what the number was, and not which operation has
+//! made it so. So this keeps all that may have happened until the last response ("just in time",
 //! Lowe, "Testing for Linearizability", 2017).
 
 use std::collections::BTreeSet;
@@ -22,7 +22,7 @@ pub(super) struct UntimedNumber {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Possible {
     value: Value,
-    /// Sessions whose operation has happened, although it has no answer yet, with what it found.
+    /// Sessions whose operation has happened, although it has no response yet, with what it found.
     happened: Vec<(u32, Value)>,
     /// Operations that nobody waits for any more, and that may still happen. Sorted.
     late: Vec<Action>,
@@ -30,8 +30,8 @@ struct Possible {
 
 impl UntimedNumber {
     /// Takes over from a register in which these reads and writes are open, sorted by session. Each
-    /// of them may have happened already: the register tells with which answers. `None` if there is
-    /// too much to look at.
+    /// of them may have happened already: the register tells with which responses. `None` if there
+    /// is too much to look at.
     pub fn new(register: UntimedRegister, open: Vec<(u32, Action)>) -> Option<UntimedNumber> {
         let mut ways = vec![(register, Vec::new())];
         for (session, action) in &open {
@@ -40,7 +40,7 @@ impl UntimedNumber {
                 let is_read = matches!(action, Action::Read(_));
                 for value in register.values().filter(|value| is_read || *value == action.value()) {
                     let mut next = register.clone();
-                    if next.answered(*session, value).is_ok() {
+                    if next.respond(*session, value).is_ok() {
                         ways.push((next, [&happened[..], &[(*session, value)]].concat()));
                     }
                 }
@@ -56,14 +56,14 @@ impl UntimedNumber {
         Some(UntimedNumber { open, possible })
     }
 
-    pub fn asked(&mut self, session: u32, action: Action) {
-        let place = self.open.partition_point(|(known, _)| *known < session);
-        self.open.insert(place, (session, action));
+    pub fn invoke(&mut self, session: u32, action: Action) {
+        let index = self.open.partition_point(|(known, _)| *known < session);
+        self.open.insert(index, (session, action));
     }
 
-    /// The session's operation was answered with what it found. Returns whether that is possible,
-    /// or `None` if there is too much to look at.
-    pub fn answered(&mut self, session: u32, found: Value) -> Option<bool> {
+    /// The session's operation completed with what it found. Returns whether that is possible, or
+    /// `None` if there is too much to look at.
+    pub fn respond(&mut self, session: u32, found: Value) -> Option<bool> {
         let Some(at) = self.open.iter().position(|(known, _)| *known == session) else {
             return Some(true);
         };
@@ -71,10 +71,10 @@ impl UntimedNumber {
         let (mut met, mut explained) = (self.possible.clone(), BTreeSet::new());
         let is_write = matches!(self.open[at].1, Action::Write(_));
         while let Some(mut possible) = next.pop() {
-            let place = possible.happened.iter().position(|(known, _)| *known == session);
-            if let Some(place) = place {
-                if is_write || possible.happened[place].1 == found {
-                    possible.happened.remove(place);
+            let index = possible.happened.iter().position(|(known, _)| *known == session);
+            if let Some(index) = index {
+                if is_write || possible.happened[index].1 == found {
+                    possible.happened.remove(index);
                     explained.insert(possible);
                 }
                 continue;
@@ -120,10 +120,10 @@ impl Possible {
             let has_happened = happened.iter().any(|(known, _)| known == session);
             if matches!(action, Action::Write(_)) && !has_happened {
                 // A write whose value was found has happened.
-                let Some(place) = late.iter().position(|write| write == action) else {
+                let Some(index) = late.iter().position(|write| write == action) else {
                     return Vec::new();
                 };
-                late.remove(place);
+                late.remove(index);
             }
         }
         let possible = |value| Possible { value, happened: happened.to_vec(), late: late.clone() };
@@ -140,9 +140,9 @@ impl Possible {
             happened.sort_unstable();
             Possible { value: self.after(*action), happened, late: self.late.clone() }
         });
-        let of_late = self.late.iter().enumerate().map(|(place, action)| {
+        let of_late = self.late.iter().enumerate().map(|(index, action)| {
             let mut late = self.late.clone();
-            late.remove(place);
+            late.remove(index);
             Possible { value: self.after(*action), happened: self.happened.clone(), late }
         });
         of_sessions.chain(of_late)
@@ -169,27 +169,27 @@ mod tests {
     #[test]
     fn an_addition_counts_once_whoever_is_told_of_it() {
         let mut number = number(None);
-        number.asked(1, ADD);
-        number.asked(2, ADD);
-        number.asked(3, READ);
-        assert_eq!(number.answered(3, Some(1)), Some(true));
-        assert_eq!(number.answered(1, Some(1)), Some(true));
+        number.invoke(1, ADD);
+        number.invoke(2, ADD);
+        number.invoke(3, READ);
+        assert_eq!(number.respond(3, Some(1)), Some(true));
+        assert_eq!(number.respond(1, Some(1)), Some(true));
         // The read had found one addition, and the first session has made the second one.
-        number.asked(3, READ);
-        assert_eq!(number.clone().answered(3, Some(3)), Some(false));
-        assert_eq!(number.answered(2, Some(1)), Some(false));
+        number.invoke(3, READ);
+        assert_eq!(number.clone().respond(3, Some(3)), Some(false));
+        assert_eq!(number.respond(2, Some(1)), Some(false));
     }
 
     #[test]
     fn what_nobody_waits_for_may_happen_late_and_only_once() {
         let mut number = number(Some(5));
-        number.asked(1, ADD);
+        number.invoke(1, ADD);
         number.session_ended(1);
         for found in [5, 5, 6, 6] {
-            number.asked(1, READ);
-            assert_eq!(number.answered(1, Some(found)), Some(true));
+            number.invoke(1, READ);
+            assert_eq!(number.respond(1, Some(found)), Some(true));
         }
-        number.asked(1, READ);
-        assert_eq!(number.answered(1, Some(5)), Some(false));
+        number.invoke(1, READ);
+        assert_eq!(number.respond(1, Some(5)), Some(false));
     }
 }

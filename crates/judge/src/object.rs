@@ -4,27 +4,28 @@ use std::collections::VecDeque;
 
 use crate::operation::{Action, Operation, Outcome, Value};
 
-/// An object, named by what can be asked of it. An action has its answer in it, which means nothing
-/// while there is none.
+/// An object, named by what can be invoked of it. An action has its response in it, which means
+/// nothing while there is none.
 pub trait Object: Clone + PartialEq {
     type State: Clone + Default + Ord;
 
-    /// Whether a state only grows until it is put anew as a whole, so that answers tell of the way
-    /// to them. `may_come_from` and `begins_with` say how.
+    /// Whether a state only grows until it is replaced as a whole, so that responses tell of the
+    /// way to them. `may_come_from` and `begins_with` say how.
     const GROWS: bool = false;
 
-    /// The state after the operation; `None` if the operation can't have its answer in this state.
+    /// The state after the operation; `None` if the operation can't have its response in this
+    /// state.
     fn apply(operation: &Operation<Self>, state: &Self::State) -> Option<Self::State>;
 
-    /// Whether an action with this answer leaves every state as it is.
+    /// Whether an action with this response leaves every state as it is.
     fn only_reads(&self) -> bool;
 
-    /// Whether a state can grow to what this answer found.
+    /// Whether a state can grow to what this response found.
     fn may_come_from(&self, _state: &Self::State) -> bool {
         true
     }
 
-    /// Whether what this answer found begins with what another operation put in place of all.
+    /// Whether what this response found begins with what another operation put instead of all.
     fn begins_with(&self, _other: &Self) -> bool {
         false
     }
@@ -76,7 +77,7 @@ impl Object for CasRegister {
     }
 }
 
-/// First in, first out. `None` is what an empty queue answers.
+/// First in, first out. `None` is what an empty queue responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Queue {
     Enqueue(i64),
@@ -103,7 +104,7 @@ impl Object for Queue {
     }
 }
 
-/// Last in, first out. `None` is what an empty stack answers.
+/// Last in, first out. `None` is what an empty stack responses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stack {
     Push(i64),
@@ -194,7 +195,7 @@ impl Object for Text {
     }
 }
 
-/// Whether the operation has the right answer, or none.
+/// Whether the operation has the right response, or none.
 fn fits<O>(operation: &Operation<O>, is_right: bool) -> bool {
     is_right || operation.outcome == Outcome::Unknown
 }

@@ -1,5 +1,5 @@
-//! Reads-from: which write each answer comes from. All levels are judged on this relation, so it is
-//! made once.
+//! Reads-from: which write each response comes from. All levels are judged on this relation, so it
+//! is made once.
 
 use std::collections::BTreeMap;
 
@@ -8,23 +8,23 @@ use crate::operation::{Action, Operation, Outcome, Value};
 /// Stands for "no operation" and for "at no time".
 pub(super) const NONE: u32 = u32::MAX;
 
-/// A history with the reads-from relation. Operations are named by their place in the list. Those
-/// that have not happened, and reads without an answer, are in none of the lists.
+/// A history with the reads-from relation. Operations are named by their index in the list. Those
+/// that have not happened, and reads without a response, are in none of the lists.
 pub(super) struct History {
     pub accesses: Vec<Access>,
     /// The operations of each session, in its order.
     pub sessions: Vec<Vec<u32>>,
     /// How many keys there are; `Access` numbers them from 0.
     pub keys: u32,
-    /// Answered operations in the order of their answers, up to the first with a value that nobody
-    /// writes at any time.
-    pub answered: Vec<u32>,
-    /// The operation with that answer.
+    /// Completed operations in the order of their responses, up to the first with a value that
+    /// nobody writes at any time.
+    pub responded: Vec<u32>,
+    /// The operation with that response.
     pub unwritten: Option<u32>,
-    /// Something was found before anybody asked to write it, as cannot happen in a real run.
+    /// Something was found before its write was invoked, as cannot happen in a real run.
     pub has_foresight: bool,
-    /// Some value was written twice and then read: nobody can tell which write the answer is from.
-    /// Or a value depends on the one before it.
+    /// Some value was written twice and then read: nobody can tell which write the response is
+    /// from. Or a value depends on the one before it.
     pub is_ambiguous: bool,
 }
 
@@ -32,18 +32,18 @@ pub(super) struct History {
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Access {
     pub session: u32,
-    /// The place among the operations of the session.
+    /// The index among the operations of the session.
     pub position: u32,
     pub key: u32,
     /// The write whose value the operation wrote or found. What a key held at first is a version,
     /// too: `History::initial_version`.
     pub version: u32,
     pub is_write: bool,
-    /// The last operation before this one that the session got an answer to. It says nothing of one
-    /// without an answer: that may happen later.
+    /// The last operation before this one that the session got a response to. It says nothing of
+    /// one without a response: that may happen later.
     pub previous: u32,
-    pub asked: u32,
-    pub answered: u32,
+    pub invoked: u32,
+    pub responded: u32,
 }
 
 impl History {
@@ -57,9 +57,9 @@ impl History {
             version: NONE,
             is_write: matches!(operation.action, Action::Write(_)),
             previous: NONE,
-            asked: operation.asked,
-            answered: match operation.outcome {
-                Outcome::Ok(place) => place,
+            invoked: operation.asked,
+            responded: match operation.outcome {
+                Outcome::Ok(index) => index,
                 Outcome::Failed(_) | Outcome::Unknown => NONE,
             },
         });
@@ -67,7 +67,7 @@ impl History {
             accesses: accesses.collect(),
             sessions: vec![Vec::new(); session_names.len()],
             keys: key_names.len() as u32,
-            answered: Vec::new(),
+            responded: Vec::new(),
             unwritten: None,
             has_foresight: false,
             is_ambiguous: false,
@@ -92,13 +92,13 @@ impl History {
         self.accesses.get(version as usize)
     }
 
-    /// The operation that was asked or answered at this place.
-    pub fn operation_at(&self, place: u32) -> Option<u32> {
-        let answered = |operation: &u32| self.accesses[*operation as usize].answered;
-        if let Ok(at) = self.answered.binary_search_by_key(&place, answered) {
-            return Some(self.answered[at]);
+    /// The operation that was invoked or completed at this index.
+    pub fn operation_at(&self, index: u32) -> Option<u32> {
+        let responded = |operation: &u32| self.accesses[*operation as usize].responded;
+        if let Ok(at) = self.responded.binary_search_by_key(&index, responded) {
+            return Some(self.responded[at]);
         }
-        self.accesses.binary_search_by_key(&place, |access| access.asked).ok().map(|at| at as u32)
+        self.accesses.binary_search_by_key(&index, |access| access.invoked).ok().map(|at| at as u32)
     }
 
     fn find_versions(&mut self, operations: &[Operation], initial: &BTreeMap<u32, Value>) {
@@ -137,18 +137,18 @@ impl History {
                     continue;
                 }
             };
-            let asked = self.write(version).map(|write| write.asked);
+            let invoked = self.write(version).map(|write| write.invoked);
             for (.., read) in reads {
                 let access = &mut self.accesses[*read as usize];
                 access.version = version;
-                self.has_foresight |= asked > Some(access.answered);
+                self.has_foresight |= invoked > Some(access.responded);
             }
         }
     }
 
     fn note_unwritten(&mut self, reads: impl Iterator<Item = u32>) {
-        let place = |read: &u32| self.accesses[*read as usize].answered;
-        self.unwritten = self.unwritten.into_iter().chain(reads).min_by_key(place);
+        let index = |read: &u32| self.accesses[*read as usize].responded;
+        self.unwritten = self.unwritten.into_iter().chain(reads).min_by_key(index);
     }
 
     fn list_sessions(&mut self) {
@@ -161,17 +161,17 @@ impl History {
             access.position = self.sessions[session].len() as u32;
             access.previous = previous[session];
             self.sessions[session].push(number);
-            if access.answered != NONE {
+            if access.responded != NONE {
                 previous[session] = number;
-                self.answered.push(number);
+                self.responded.push(number);
             }
         }
-        let place = |number: &u32| self.accesses[*number as usize].answered;
-        self.answered.sort_unstable_by_key(place);
+        let index = |number: &u32| self.accesses[*number as usize].responded;
+        self.responded.sort_unstable_by_key(index);
         if let Some(unwritten) = &self.unwritten {
             let explained =
-                self.answered.partition_point(|number| place(number) < place(unwritten));
-            self.answered.truncate(explained);
+                self.responded.partition_point(|number| index(number) < index(unwritten));
+            self.responded.truncate(explained);
         }
     }
 }

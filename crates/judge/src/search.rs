@@ -3,7 +3,7 @@
 //! Linearizability", 2017), key by key (Horn and Kroening, 2015). The problem is NP-complete, so
 //! the search may be given up.
 
-mod by_answers;
+mod by_responses;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,8 +17,8 @@ use crate::verdict::{Break, Reason, Verdict};
 const POINTS_MAX: usize = 100_000;
 const POINTS_PER_OPERATION: usize = 4;
 
-/// Whether one order explains all answers and keeps operations that do not overlap in place.
-/// `initial` has what keys hold at first; all others are empty.
+/// Whether one order explains all responses and respects real-time order. `initial` has what keys
+/// hold at first; all others are empty.
 pub fn linearizable<O: Object>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
@@ -30,9 +30,9 @@ pub fn linearizable<O: Object>(
             Verdict::Holds => {}
             Verdict::NotDecided => is_decided = false,
             Verdict::Broken(Break { operation, reason }) => {
-                let place = answered(&operations[operation]).unwrap_or(u32::MAX);
-                if first.as_ref().is_none_or(|(first, _)| place < *first) {
-                    first = Some((place, Break { operation: names[operation], reason }));
+                let index = responded(&operations[operation]).unwrap_or(u32::MAX);
+                if first.as_ref().is_none_or(|(first, _)| index < *first) {
+                    first = Some((index, Break { operation: names[operation], reason }));
                 }
             }
         }
@@ -44,7 +44,7 @@ pub fn linearizable<O: Object>(
     }
 }
 
-/// Whether one order explains all answers and keeps each session's operations in place.
+/// Whether one order explains all responses and respects each session's order.
 pub fn sequential<O: Object>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
@@ -52,7 +52,7 @@ pub fn sequential<O: Object>(
     judge(operations, initial, false)
 }
 
-/// An order that explains all answers, the operations of each key in turn; as much of it as was
+/// An order that explains all responses, the operations of each key in turn; as much of it as was
 /// found.
 pub(super) fn order<O: Object>(
     operations: &[Operation<O>],
@@ -68,33 +68,33 @@ pub(super) fn order<O: Object>(
 }
 
 /// Answers that would have an explanation where the given one has none.
-pub struct Answers<T> {
+pub struct Responses<T> {
     pub some: Vec<T>,
     /// Whether there are no others.
     pub are_all: bool,
 }
 
-/// What an operation can have been answered, if all other answers until then have an explanation:
+/// What an operation can have been answered, if all other responses until then have an explanation:
 /// at most `count` different ones. `answer` has what it would be told in a state. All operations
 /// are of one key.
-pub fn answers_at<O: Object, T: PartialEq>(
+pub fn responses_at<O: Object, T: PartialEq>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
     operation: usize,
     count: usize,
-    answer: impl Fn(&O::State) -> T,
-) -> Answers<T> {
-    let mut answers = Answers { some: Vec::new(), are_all: false };
-    let place = answered(&operations[operation]).unwrap_or(u32::MAX);
-    let history = history_until(operations, place);
-    while answers.some.len() < count {
+    response: impl Fn(&O::State) -> T,
+) -> Responses<T> {
+    let mut responses = Responses { some: Vec::new(), are_all: false };
+    let index = responded(&operations[operation]).unwrap_or(u32::MAX);
+    let history = history_until(operations, index);
+    while responses.some.len() < count {
         let mut search = Search::new(&history, true);
-        let is_refused = |state: &O::State| answers.some.contains(&answer(state));
+        let is_refused = |state: &O::State| responses.some.contains(&response(state));
         search.free = Some(Free { operation, is_refused: &is_refused });
         let order = match search.decide(initial) {
             Found::Order(order) => order,
             found => {
-                answers.are_all = matches!(found, Found::Nothing { .. });
+                responses.are_all = matches!(found, Found::Nothing { .. });
                 break;
             }
         };
@@ -102,12 +102,28 @@ pub fn answers_at<O: Object, T: PartialEq>(
         for earlier in order.into_iter().take_while(|earlier| *earlier != operation) {
             state = O::apply(&history[earlier], &state).unwrap_or(state);
         }
-        answers.some.push(answer(&state));
+        responses.some.push(response(&state));
     }
-    answers
+    responses
 }
 
-/// The operations of each key, with their places in the history.
+/// The former name of [`Responses`].
+#[deprecated(note = "renamed to `Responses`")]
+pub type Answers<T> = Responses<T>;
+
+/// The former name of [`responses_at`].
+#[deprecated(note = "renamed to `responses_at`")]
+pub fn answers_at<O: Object, T: PartialEq>(
+    operations: &[Operation<O>],
+    initial: &BTreeMap<u32, O::State>,
+    operation: usize,
+    count: usize,
+    response: impl Fn(&O::State) -> T,
+) -> Responses<T> {
+    responses_at(operations, initial, operation, count, response)
+}
+
+/// The operations of each key, with their indices in the history.
 fn by_key<O: Clone>(operations: &[Operation<O>]) -> Vec<(Vec<usize>, Vec<Operation<O>>)> {
     let mut by_key: BTreeMap<u32, (Vec<usize>, Vec<Operation<O>>)> = BTreeMap::new();
     for (at, operation) in operations.iter().enumerate() {
@@ -118,8 +134,8 @@ fn by_key<O: Clone>(operations: &[Operation<O>]) -> Vec<(Vec<usize>, Vec<Operati
     by_key.into_values().collect()
 }
 
-/// Finds the first answer that no order explains, by bisection. What a later answer tells of an
-/// operation that is still open counts only from that answer on.
+/// Finds the first response that no order explains, by bisection. What a later response tells of an
+/// operation that is still open counts only from that response on.
 fn judge<O: Object>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
@@ -130,18 +146,18 @@ fn judge<O: Object>(
         Found::GaveUp => return Verdict::NotDecided,
         Found::Nothing { furthest } => furthest,
     };
-    let mut answers: Vec<(u32, usize)> = Vec::new();
+    let mut responses: Vec<(u32, usize)> = Vec::new();
     for (at, operation) in operations.iter().enumerate() {
-        answers.extend(answered(operation).map(|place| (place, at)));
+        responses.extend(responded(operation).map(|index| (index, at)));
     }
-    answers.sort_unstable();
+    responses.sort_unstable();
     let is_broken = |at: usize| {
-        let history = history_until(operations, answers[at].0);
+        let history = history_until(operations, responses[at].0);
         matches!(Search::new(&history, is_timed).decide(initial), Found::Nothing { .. })
     };
     // Mostly it is the one that the search did not get past.
-    let mut start = answers.partition_point(|answer| *answer < furthest);
-    let mut end = if is_broken(start) { start } else { answers.len() - 1 };
+    let mut start = responses.partition_point(|response| *response < furthest);
+    let mut end = if is_broken(start) { start } else { responses.len() - 1 };
     while start < end {
         let middle = start.midpoint(end);
         if is_broken(middle) {
@@ -150,7 +166,7 @@ fn judge<O: Object>(
             start = middle + 1;
         }
     }
-    Verdict::Broken(Break { operation: answers[end].1, reason: Reason::NoOrder })
+    Verdict::Broken(Break { operation: responses[end].1, reason: Reason::NoOrder })
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -158,7 +174,7 @@ enum Found {
     Order(Vec<usize>),
     /// There is an order, but it was not kept.
     SomeOrder,
-    /// There is no order. None of those that keep their places in time gets past this answer.
+    /// There is no order. None of those that respect real-time order gets past this response.
     Nothing {
         furthest: (u32, usize),
     },
@@ -177,13 +193,13 @@ struct Search<'a, O: Object> {
     lanes: Vec<Lane>,
     /// The keys, sorted, as their states are.
     keys: Vec<u32>,
-    /// Whether operations that do not overlap keep their places.
+    /// Whether operations that do not overlap keep their order.
     is_timed: bool,
     lookahead: Lookahead,
     free: Option<Free<'a, O::State>>,
 }
 
-/// An operation that may have any answer, but not in these states.
+/// An operation that may have any response, but not in these states.
 struct Free<'a, S> {
     operation: usize,
     is_refused: &'a dyn Fn(&S) -> bool,
@@ -217,7 +233,7 @@ impl<'a, O: Object> Search<'a, O> {
     /// Finds out whether there is an order. In depth that is soon found if there is one.
     fn decide(&self, initial: &BTreeMap<u32, O::State>) -> Found {
         match self.run(initial) {
-            Found::GaveUp if self.is_timed => by_answers::run(self, initial),
+            Found::GaveUp if self.is_timed => by_responses::run(self, initial),
             found => found,
         }
     }
@@ -230,8 +246,8 @@ impl<'a, O: Object> Search<'a, O> {
         let mut order = Vec::new();
         // What could come first, and then after each operation of the order.
         let mut choices = Vec::new();
-        while let Some(answer) = self.next_answer(&point) {
-            furthest = if self.is_timed { answer.max(furthest) } else { furthest };
+        while let Some(response) = self.next_response(&point) {
+            furthest = if self.is_timed { response.max(furthest) } else { furthest };
             choices.push(self.next(&point));
             point = loop {
                 let Some(choice) = choices.last_mut() else { return Found::Nothing { furthest } };
@@ -254,25 +270,25 @@ impl<'a, O: Object> Search<'a, O> {
         Found::Order(order)
     }
 
-    /// The first answer that is still to come, and its operation.
-    fn next_answer(&self, point: &Point<O::State>) -> Option<(u32, usize)> {
+    /// The first response that is still to come, and its operation.
+    fn next_response(&self, point: &Point<O::State>) -> Option<(u32, usize)> {
         let next = self.lanes.iter().zip(&point.done);
         let next = next.filter_map(|(lane, done)| lane.operations.get(*done));
-        next.filter_map(|next| Some((answered(&self.operations[*next])?, *next))).min()
+        next.filter_map(|next| Some((responded(&self.operations[*next])?, *next))).min()
     }
 
     fn apply(&self, chosen: usize, state: &O::State) -> Option<O::State> {
         let operation = &self.operations[chosen];
         match &self.free {
             Some(free) if free.operation == chosen => {
-                let unanswered = Operation { outcome: Outcome::Unknown, ..operation.clone() };
-                if (free.is_refused)(state) { None } else { O::apply(&unanswered, state) }
+                let pending = Operation { outcome: Outcome::Unknown, ..operation.clone() };
+                if (free.is_refused)(state) { None } else { O::apply(&pending, state) }
             }
             _ => O::apply(operation, state),
         }
     }
 
-    /// Whether some answer that is still to come can't be found any more.
+    /// Whether some response that is still to come can't be found any more.
     fn is_lost(&self, point: &Point<O::State>) -> bool {
         let mut reads = self.lookahead.next_reads(&point.done);
         reads.any(|read| {
@@ -281,26 +297,26 @@ impl<'a, O: Object> Search<'a, O> {
             let is_free = self.free.as_ref().is_some_and(|free| free.operation == read);
             !is_free
                 && !action.may_come_from(&point.states[key])
-                && !self.lookahead.may_begin_anew(read, &point.done)
+                && !self.lookahead.may_be_reset(read, &point.done)
         })
     }
 
     /// What can be done next, and what becomes of it. An operation that only reads stands in no
-    /// other's way, so it comes at once. One without an answer need not come while it changes
+    /// other's way, so it comes at once. One without a response need not come while it changes
     /// nothing.
     fn next(&self, point: &Point<O::State>) -> Vec<(usize, Point<O::State>)> {
-        let first_answer = self.next_answer(point).filter(|_| self.is_timed);
+        let first_response = self.next_response(point).filter(|_| self.is_timed);
         let mut next: Vec<(usize, Point<O::State>)> = Vec::new();
         for (at, lane) in self.lanes.iter().enumerate() {
             let Some(chosen) = lane.operations.get(point.done[at]).copied() else { continue };
             let operation = &self.operations[chosen];
-            let is_late = first_answer.is_some_and(|(place, _)| operation.asked > place);
+            let is_late = first_response.is_some_and(|(index, _)| operation.asked > index);
             if is_late || lane.after.is_some_and(|(other, done)| point.done[other] < done) {
                 continue;
             }
             let key = self.keys.partition_point(|key| *key < operation.key);
             let Some(state) = self.apply(chosen, &point.states[key]) else { continue };
-            let is_answered = operation.outcome != Outcome::Unknown;
+            let has_response = operation.outcome != Outcome::Unknown;
             // Of several equal ones, any will do.
             let is_double = |(other, after): &(usize, Point<O::State>)| {
                 let other = &self.operations[*other];
@@ -308,13 +324,13 @@ impl<'a, O: Object> Search<'a, O> {
                     && (other.key, &other.action) == (operation.key, &operation.action)
                     && after.states[key] == state
             };
-            if !is_answered && (state == point.states[key] || next.iter().any(is_double)) {
+            if !has_response && (state == point.states[key] || next.iter().any(is_double)) {
                 continue;
             }
             let mut after = point.clone();
             after.done[at] += 1;
             after.states[key] = state;
-            if is_answered && operation.action.only_reads() {
+            if has_response && operation.action.only_reads() {
                 return vec![(chosen, after)];
             }
             if self.is_lost(&after) {
@@ -322,19 +338,19 @@ impl<'a, O: Object> Search<'a, O> {
             }
             next.push((chosen, after));
         }
-        // The last one is tried first: the one whose answer comes soonest.
-        next.sort_by_key(|(chosen, _)| answered(&self.operations[*chosen]).map(Reverse));
+        // The last one is tried first: the one whose response comes soonest.
+        next.sort_by_key(|(chosen, _)| responded(&self.operations[*chosen]).map(Reverse));
         next
     }
 }
 
-/// As few lanes as there are operations at the same time. One without an answer never ends.
+/// As few lanes as there are operations at the same time. One without a response never ends.
 fn lanes_by_time<O>(operations: &[Operation<O>]) -> Vec<Lane> {
     let mut lanes: Vec<Lane> = Vec::new();
     for (at, operation) in operations.iter().enumerate().filter(|(_, next)| can_happen(next)) {
         let has_ended = |lane: &&mut Lane| {
-            let last = lane.operations.last().and_then(|last| answered(&operations[*last]));
-            last.is_some_and(|place| place < operation.asked)
+            let last = lane.operations.last().and_then(|last| responded(&operations[*last]));
+            last.is_some_and(|index| index < operation.asked)
         };
         match lanes.iter_mut().find(has_ended) {
             Some(lane) => lane.operations.push(at),
@@ -344,8 +360,8 @@ fn lanes_by_time<O>(operations: &[Operation<O>]) -> Vec<Lane> {
     lanes
 }
 
-/// A lane for each session, and one for each operation without an answer: the session may have gone
-/// on before that happened.
+/// A lane for each session, and one for each operation without a response: the session may have
+/// gone on before that happened.
 fn lanes_by_session<O>(operations: &[Operation<O>]) -> Vec<Lane> {
     let mut lanes: Vec<Lane> = Vec::new();
     let mut by_session = BTreeMap::new();
@@ -368,9 +384,9 @@ fn can_happen<O>(operation: &Operation<O>) -> bool {
     !matches!(operation.outcome, Outcome::Failed(_))
 }
 
-fn answered<O>(operation: &Operation<O>) -> Option<u32> {
+fn responded<O>(operation: &Operation<O>) -> Option<u32> {
     match operation.outcome {
-        Outcome::Ok(place) => Some(place),
+        Outcome::Ok(index) => Some(index),
         Outcome::Failed(_) | Outcome::Unknown => None,
     }
 }

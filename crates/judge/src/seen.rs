@@ -8,18 +8,18 @@ const ENTRIES_MAX: usize = 1 << 24;
 
 /// Which operations tell that their versions have been seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Tellers {
+enum Witnesses {
     Writes,
     Reads,
     All,
 }
 
-impl Tellers {
+impl Witnesses {
     fn include(self, is_write: bool) -> bool {
         match self {
-            Tellers::Writes => is_write,
-            Tellers::Reads => !is_write,
-            Tellers::All => true,
+            Witnesses::Writes => is_write,
+            Witnesses::Reads => !is_write,
+            Witnesses::All => true,
         }
     }
 }
@@ -28,8 +28,8 @@ impl Tellers {
 pub(super) struct Seen<'a> {
     history: &'a History,
     /// What a session knows of itself, and what it knows of a session of which it has seen a part.
-    own: Option<Tellers>,
-    others: Option<Tellers>,
+    own: Option<Witnesses>,
+    others: Option<Witnesses>,
     /// A row an operation, a column a session: so many of its operations have been seen.
     rows: Vec<u32>,
     /// By key: what each session did with it.
@@ -42,7 +42,7 @@ struct Run {
     entries: Vec<Entry>,
 }
 
-/// The last answered operations of a run, up to a position in the session.
+/// The last completed operations of a run, up to a position in the session.
 #[derive(Clone, Copy, Default)]
 struct Entry {
     position: u32,
@@ -54,18 +54,18 @@ impl<'a> Seen<'a> {
     /// `None` if there are too many sessions.
     pub fn new(history: &'a History, level: Level) -> Option<Seen<'a>> {
         let (own, others) = match level {
-            Level::ReadsOwnWrites => (Some(Tellers::Writes), None),
-            Level::NeverBackwards => (Some(Tellers::Reads), None),
+            Level::ReadYourWrites => (Some(Witnesses::Writes), None),
+            Level::MonotonicReads => (Some(Witnesses::Reads), None),
             // Single reads can refute these two only together with monotonic reads.
-            Level::WritesInOrder => (Some(Tellers::Reads), Some(Tellers::Writes)),
-            Level::WritesFollowReads => (None, Some(Tellers::Reads)),
-            Level::Linearizable | Level::Sequential | Level::Causal => (None, Some(Tellers::All)),
+            Level::MonotonicWrites => (Some(Witnesses::Reads), Some(Witnesses::Writes)),
+            Level::WritesFollowReads => (None, Some(Witnesses::Reads)),
+            Level::Linearizable | Level::Sequential | Level::Causal => (None, Some(Witnesses::All)),
         };
         let entries = history.accesses.len().saturating_mul(history.sessions.len());
         let rows = match others {
             None => Vec::new(),
             Some(_) if entries > ENTRIES_MAX => return None,
-            Some(tellers) => rows(history, tellers != Tellers::Writes),
+            Some(witnesses) => rows(history, witnesses != Witnesses::Writes),
         };
         Some(Seen { history, own, others, rows, runs: runs(history) })
     }
@@ -74,20 +74,20 @@ impl<'a> Seen<'a> {
     /// each session only the newest is among them.
     pub fn versions(&self, read: u32) -> impl Iterator<Item = u32> {
         let found = self.history.accesses[read as usize].version;
-        let version = |teller: u32| self.history.accesses[teller as usize].version;
-        self.tellers(read).map(version).filter(move |version| *version != found)
+        let version = |witness: u32| self.history.accesses[witness as usize].version;
+        self.witnesses(read).map(version).filter(move |version| *version != found)
     }
 
     /// The operations that tell of these versions.
-    fn tellers(&self, read: u32) -> impl Iterator<Item = u32> {
+    fn witnesses(&self, read: u32) -> impl Iterator<Item = u32> {
         let access = self.history.accesses[read as usize];
         self.runs[access.key as usize].iter().flat_map(move |run| {
             let is_own = run.session == access.session;
             let own = self.own.filter(|_| is_own);
-            let own = own.and_then(|tellers| run.last(access.position, tellers));
-            let others = self.others.and_then(|tellers| {
+            let own = own.and_then(|witnesses| run.last(access.position, witnesses));
+            let others = self.others.and_then(|witnesses| {
                 let seen = self.seen(read, run.session);
-                run.last(if is_own { seen.min(access.position) } else { seen }, tellers)
+                run.last(if is_own { seen.min(access.position) } else { seen }, witnesses)
             });
             own.into_iter().chain(others)
         })
@@ -97,10 +97,10 @@ impl<'a> Seen<'a> {
     pub fn known_by(&self, read: u32, version: u32) -> Option<u32> {
         let reader = self.history.accesses[read as usize];
         let own = &self.history.sessions[reader.session as usize][..=reader.position as usize];
-        let answered = self.history.answered.iter();
-        let carriers = answered.map(|operation| self.history.accesses[*operation as usize]);
+        let responded = self.history.responded.iter();
+        let carriers = responded.map(|operation| self.history.accesses[*operation as usize]);
         let first = carriers.filter(|carrier| carrier.version == version).map(|carrier| {
-            let tells = |tellers: &Tellers| tellers.include(carrier.is_write);
+            let tells = |witnesses: &Witnesses| witnesses.include(carrier.is_write);
             let is_own = carrier.session == reader.session && self.own.as_ref().is_some_and(tells);
             let may_be_seen = self.others.as_ref().is_some_and(tells);
             own.partition_point(|own| {
@@ -120,13 +120,13 @@ impl<'a> Seen<'a> {
 
 impl Run {
     /// The last operation among the session's first `seen` ones.
-    fn last(&self, seen: u32, tellers: Tellers) -> Option<u32> {
+    fn last(&self, seen: u32, witnesses: Witnesses) -> Option<u32> {
         let end = self.entries.partition_point(|entry| entry.position < seen);
         let last = self.entries[..end].last()?;
-        match tellers {
-            Tellers::Writes => last.write,
-            Tellers::Reads => last.read,
-            Tellers::All => last.write.max(last.read),
+        match witnesses {
+            Witnesses::Writes => last.write,
+            Witnesses::Reads => last.read,
+            Witnesses::All => last.write.max(last.read),
         }
     }
 }
@@ -145,7 +145,7 @@ fn runs(history: &History) -> Vec<Vec<Run>> {
             entry.position = access.position;
             if !access.is_write {
                 entry.read = Some(*operation);
-            } else if access.answered != NONE {
+            } else if access.responded != NONE {
                 entry.write = Some(*operation);
             }
             entries.push(entry);
@@ -154,7 +154,7 @@ fn runs(history: &History) -> Vec<Vec<Run>> {
     by_key
 }
 
-/// How many operations of each session have been seen at the end of each operation. Who sees a
+/// How many operations of each session have been seen at the end of each operation. Whoever sees a
 /// write sees what its session had done before; if `is_transitive`, also all that it had seen.
 fn rows(history: &History, is_transitive: bool) -> Vec<u32> {
     let width = history.sessions.len();
@@ -186,8 +186,8 @@ fn rows(history: &History, is_transitive: bool) -> Vec<u32> {
     rows
 }
 
-/// The operations, each behind its session's previous one and behind the write that it found. That
-/// is the order in which they were asked, except for writes that were found while others were open.
+/// The operations, each after its session's previous one and after the write that it found. That is
+/// the order in which they were invoked, except for writes that were found while others were open.
 fn causal_order(history: &History) -> Vec<u32> {
     let mut has_begun = vec![false; history.accesses.len()];
     let mut order = Vec::with_capacity(history.accesses.len());

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::derived::{Derived, given_edges};
 use crate::graph::Graph;
-use crate::levels::Answer;
+use crate::levels::Response;
 use crate::operation::{Operation, Value, history_until};
 use crate::reads_from::{History, NONE};
 use crate::verdict::{Break, Reason, Verdict};
@@ -21,19 +21,19 @@ enum Explained {
     Perhaps,
 }
 
-/// The verdict on a part of a history, by bisection: on the answers listed, in their order. Those
+/// The verdict on a part of a history, by bisection: on the responses listed, in their order. Those
 /// before them are explained.
 ///
-/// Where a search is given up, the answer that is named is surely not explained, but an earlier one
-/// may not be, either.
+/// Where a search is given up, the response that is named is surely not explained, but an earlier
+/// one may not be, either.
 pub(super) fn judge(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
-    answers: &[Answer],
+    responses: &[Response],
 ) -> Verdict {
-    let Some(last) = answers.len().checked_sub(1) else { return Verdict::Holds };
+    let Some(last) = responses.len().checked_sub(1) else { return Verdict::Holds };
     let explain =
-        |at: usize| explain(&History::new(&history_until(operations, answers[at].0), initial));
+        |at: usize| explain(&History::new(&history_until(operations, responses[at].0), initial));
     let mut reason = match explain(last) {
         Explained::Yes => return Verdict::Holds,
         Explained::Perhaps => return Verdict::NotDecided,
@@ -47,10 +47,10 @@ pub(super) fn judge(
             Explained::Yes | Explained::Perhaps => start = middle + 1,
         }
     }
-    Verdict::Broken(Break { operation: answers[end].1, reason })
+    Verdict::Broken(Break { operation: responses[end].1, reason })
 }
 
-/// Whether an order is found that explains all answers, without deriving anything and with few
+/// Whether an order is found that explains all responses, without deriving anything and with few
 /// attempts.
 pub(super) fn is_explained_at_once(history: &History) -> bool {
     let graph = Graph::new(history.accesses.len(), &given_edges(history));
@@ -58,7 +58,7 @@ pub(super) fn is_explained_at_once(history: &History) -> bool {
         && Search::new(history, &graph).run(history.accesses.len()) == Some(true)
 }
 
-/// Whether one order explains all answers.
+/// Whether one order explains all responses.
 fn explain(history: &History) -> Explained {
     if history.unwritten.is_some() {
         return Explained::No(Reason::NeverWritten);
@@ -66,8 +66,8 @@ fn explain(history: &History) -> Explained {
     let mut derived = Derived::new(history);
     loop {
         let is_last = !derived.derive();
-        if derived.graph.has_circle(0) {
-            return Explained::No(circle(history, &derived.graph));
+        if derived.graph.has_cycle(0) {
+            return Explained::No(cycle(history, &derived.graph));
         }
         // Most orders are found at once. Where one is not, knowing more helps.
         let steps = if is_last { STEPS_MAX } else { 0 } + history.accesses.len();
@@ -75,20 +75,20 @@ fn explain(history: &History) -> Explained {
             Some(true) => return Explained::Yes,
             Some(false) if is_last => return Explained::No(Reason::NoOrder),
             None if is_last => return Explained::Perhaps,
-            // A circle will tell why.
+            // A cycle will tell why.
             Some(false) | None => {}
         }
     }
 }
 
-/// The shortest circle through the last answer, or through the write that it is from.
-fn circle(history: &History, graph: &Graph) -> Reason {
-    let last = history.answered.last().copied();
+/// The shortest cycle through the last response, or through the write that it is from.
+fn cycle(history: &History, graph: &Graph) -> Reason {
+    let last = history.responded.last().copied();
     let source = last.map(|last| history.accesses[last as usize].version);
     let nodes = last.into_iter().chain(source.filter(|source| history.write(*source).is_some()));
-    let circles = nodes.map(|node| graph.path(node, &[node], u32::MAX));
-    match circles.filter(|circle| !circle.is_empty()).min_by_key(Vec::len) {
-        Some(circle) => Reason::Circle(circle.iter().map(|edge| edge.from as usize).collect()),
+    let cycles = nodes.map(|node| graph.path(node, &[node], u32::MAX));
+    match cycles.filter(|cycle| !cycle.is_empty()).min_by_key(Vec::len) {
+        Some(cycle) => Reason::Circle(cycle.iter().map(|edge| edge.from as usize).collect()),
         None => Reason::NoOrder,
     }
 }
@@ -184,7 +184,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The writes that can come next, the one that was asked first last. A value that nobody has
+    /// The writes that can come next, the one that was invoked first last. A value that nobody has
     /// yet to find can be written at once: then there is nothing to choose.
     fn writes(&self) -> Vec<u32> {
         let key = |write: u32| self.history.accesses[write as usize].key;

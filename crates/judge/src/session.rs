@@ -1,5 +1,5 @@
 //! The operations of a client that is a node of its own: the client keeps them in its state, and
-//! whoever watches it learns from two looks what was asked and answered in between.
+//! whoever watches it learns from two looks what was invoked and completed in between.
 
 use crate::operation::{Action, Value};
 
@@ -7,7 +7,7 @@ use crate::operation::{Action, Value};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Access {
     pub key: u8,
-    /// A read has found nothing until it is answered.
+    /// A read has found nothing until it completes.
     pub action: Action,
 }
 
@@ -17,7 +17,7 @@ pub struct Session {
     /// The number of operations that were begun.
     pub begun: u16,
     pub open: Option<Access>,
-    /// The latest operation that was answered, with what it found.
+    /// The latest operation that completed, with what it found.
     pub answered: Option<Access>,
 }
 
@@ -26,21 +26,33 @@ pub struct Session {
 pub enum SessionStep {
     Answered(Access),
     Begun(Access),
-    /// The client crashed. If it had an operation open, nobody will hear its answer.
+    /// The client crashed. If it had an operation open, nobody will hear its response.
     Ended,
 }
 
 impl Session {
-    pub fn begin(&mut self, access: Access) {
+    pub fn invoke(&mut self, access: Access) {
         self.begun = self.begun.saturating_add(1);
         self.open = Some(access);
     }
 
     /// Ends the open operation, with the value that it found unless it is a write.
-    pub fn answer(&mut self, found: Value) {
+    pub fn respond(&mut self, found: Value) {
         if let Some(Access { key, action }) = self.open.take() {
             self.answered = Some(Access { key, action: action.finding(found) });
         }
+    }
+
+    /// The former name of [`Session::invoke`].
+    #[deprecated(note = "renamed to `invoke`")]
+    pub fn begin(&mut self, access: Access) {
+        self.invoke(access);
+    }
+
+    /// The former name of [`Session::respond`].
+    #[deprecated(note = "renamed to `respond`")]
+    pub fn answer(&mut self, found: Value) {
+        self.respond(found);
     }
 
     /// The part of `sessions`, how a client stood one after another, that comes after `known`.
@@ -48,8 +60,8 @@ impl Session {
         known: Option<&Session>,
         sessions: &'s [&'a Session],
     ) -> &'s [&'a Session] {
-        let place = sessions.iter().rposition(|session| Some(*session) == known);
-        &sessions[place.map_or(0, |place| place + 1)..]
+        let index = sessions.iter().rposition(|session| Some(*session) == known);
+        &sessions[index.map_or(0, |index| index + 1)..]
     }
 
     /// What happened since the session was as in `before`, in order. `None` stands for a client
@@ -61,10 +73,10 @@ impl Session {
         let was_begun = before.map_or(0, |before| before.begun);
         let was_open = before.is_some_and(|before| before.open.is_some());
         let is_next = now.begun != was_begun;
-        let answered = now.answered.filter(|_| was_open && (is_next || now.open.is_none()));
+        let responded = now.answered.filter(|_| was_open && (is_next || now.open.is_none()));
         let begun = now.open.filter(|_| is_next);
-        let answered = answered.map(SessionStep::Answered).into_iter();
-        answered.chain(begun.map(SessionStep::Begun)).collect()
+        let responded = responded.map(SessionStep::Answered).into_iter();
+        responded.chain(begun.map(SessionStep::Begun)).collect()
     }
 }
 
@@ -73,17 +85,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_looks_tell_what_was_asked_and_answered() {
+    fn two_looks_tell_what_was_invoked_and_completed() {
         let write = Access { key: 0, action: Action::Write(Some(1)) };
         let read = |found| Access { key: 0, action: Action::Read(found) };
         let idle = Session::default();
         let mut writes = idle.clone();
-        writes.begin(write);
+        writes.invoke(write);
         let mut reads = writes.clone();
-        reads.answer(None);
-        reads.begin(read(None));
+        reads.respond(None);
+        reads.invoke(read(None));
         let mut done = reads.clone();
-        done.answer(Some(1));
+        done.respond(Some(1));
         let steps = |before, now| Session::steps(Some(before), now);
         assert_eq!(steps(&idle, Some(&writes)), [SessionStep::Begun(write)]);
         let both = [SessionStep::Answered(write), SessionStep::Begun(read(None))];

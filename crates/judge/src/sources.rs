@@ -1,6 +1,6 @@
-//! Causal consistency and the guarantees of sessions where values do not tell which write an answer
-//! is from, because a value was written twice or clients change numbers. Each read may have any
-//! write of its value as its source. One choice of sources that holds is enough.
+//! Causal consistency and the guarantees of sessions where values do not tell which write a
+//! response is from, because a value was written twice or clients change numbers. Each read may
+//! have any write of its value as its source. One choice of sources that holds is enough.
 //!
 //! An update is a read and a write in one. These levels do not keep two of them from finding the
 //! same value: only one order of all operations does.
@@ -51,11 +51,11 @@ pub(super) fn judge(
     };
     for level in &Level::ALL[2..] {
         let verdict = best(operations, &parts, judged.iter().map(|verdicts| verdicts.of(*level)));
-        let end = verdict.broken().and_then(|broken| answered(&operations[broken.operation]));
-        // What an update has made is known from its answer on.
+        let end = verdict.broken().and_then(|broken| responded(&operations[broken.operation]));
+        // What an update has made is known from its response on.
         let is_known = end.is_none_or(|end| {
             let mut until = reads.iter().map(|read| read.part).filter(|read| {
-                answered(&operations[parts[*read].operation]).is_some_and(|place| place <= end)
+                responded(&operations[parts[*read].operation]).is_some_and(|index| index <= end)
             });
             !until.any(|read| may_be_from_update(operations, initial, &parts, read, end))
         });
@@ -69,8 +69,8 @@ fn judge_named(operations: &[Operation]) -> Verdicts {
     let (first, mut verdicts) = (BTreeMap::new(), Verdicts::new(|_| Verdict::Holds));
     verdicts.set(Level::Sequential, Verdict::NotDecided);
     let history = History::new(operations, &first);
-    if let Some(answered) = history.answered.first() {
-        levels::judge(operations, &first, &history, *answered as usize, &mut verdicts);
+    if let Some(responded) = history.responded.first() {
+        levels::judge(operations, &first, &history, *responded as usize, &mut verdicts);
     }
     if let Some(broken) = unwritten(operations, &history) {
         for level in &Level::ALL[2..] {
@@ -80,7 +80,7 @@ fn judge_named(operations: &[Operation]) -> Verdicts {
     verdicts
 }
 
-/// The verdict of the choice that explains the most answers.
+/// The verdict of the choice that explains the most responses.
 fn best<'a>(
     operations: &[Operation],
     parts: &[Part],
@@ -90,8 +90,8 @@ fn best<'a>(
     for verdict in verdicts {
         let Verdict::Broken(Break { operation, .. }) = verdict else { return verdict.clone() };
         let operation = parts[*operation].operation;
-        let place = |operation: usize| answered(&operations[operation]);
-        if latest.is_none_or(|latest| place(latest) < place(operation)) {
+        let index = |operation: usize| responded(&operations[operation]);
+        if latest.is_none_or(|latest| index(latest) < index(operation)) {
             latest = Some(operation);
         }
     }
@@ -101,18 +101,18 @@ fn best<'a>(
     }
 }
 
-/// What has happened or may have. What an update without an answer has made is not known.
+/// What has happened or may have. What an update without a response has made is not known.
 fn parts_of(operations: &[Operation]) -> Vec<Part> {
     let mut parts = Vec::new();
     for (operation, Operation { action, outcome, .. }) in operations.iter().enumerate() {
-        let is_answered = matches!(outcome, Outcome::Ok(_));
+        let has_response = matches!(outcome, Outcome::Ok(_));
         if matches!(outcome, Outcome::Failed(_)) {
             continue;
         }
-        if is_answered && !matches!(action, Action::Write(_)) {
+        if has_response && !matches!(action, Action::Write(_)) {
             parts.push(Part { operation, is_write: false, value: action.value() });
         }
-        if matches!(action, Action::Write(_)) || is_answered && action.changes() {
+        if matches!(action, Action::Write(_)) || has_response && action.changes() {
             parts.push(Part { operation, is_write: true, value: action.result() });
         }
     }
@@ -132,14 +132,14 @@ fn sources_of(
         is_write
             && other != operation
             && (operations[other].key, written) == (key, value)
-            && Some(operations[other].asked) < answered(&operations[operation])
+            && Some(operations[other].asked) < responded(&operations[operation])
     };
     let first = initial.get(&key).copied().flatten() == value;
     let written = (0..parts.len()).filter(is_source).map(Some);
     first.then_some(None).into_iter().chain(written).collect()
 }
 
-/// Whether an update without an answer until `end` may have made the value that was read.
+/// Whether an update without a response until `end` may have made the value that was read.
 fn may_be_from_update(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
@@ -148,12 +148,12 @@ fn may_be_from_update(
     end: u32,
 ) -> bool {
     let Part { operation, value, .. } = parts[read];
-    let (key, read_at) = (operations[operation].key, answered(&operations[operation]));
+    let (key, read_at) = (operations[operation].key, responded(&operations[operation]));
     let open: Vec<Update> = operations
         .iter()
         .enumerate()
         .filter(|(at, other)| *at != operation && other.key == key && Some(other.asked) < read_at)
-        .filter(|(_, other)| answered(other).is_none_or(|place| place > end))
+        .filter(|(_, other)| responded(other).is_none_or(|index| index > end))
         .filter_map(|(_, other)| match (other.action, other.outcome) {
             (_, Outcome::Failed(_)) => None,
             (Action::Update(update, _), _) => Some(update),
@@ -201,7 +201,7 @@ fn chosen(
             action: if part.is_write { Action::Write(value) } else { Action::Read(value) },
             asked: 2 * whole.asked + second,
             outcome: match whole.outcome {
-                Outcome::Ok(place) => Outcome::Ok(2 * place + second),
+                Outcome::Ok(index) => Outcome::Ok(2 * index + second),
                 outcome => outcome,
             },
             ..whole
@@ -210,9 +210,9 @@ fn chosen(
     named.collect()
 }
 
-fn answered(operation: &Operation) -> Option<u32> {
+fn responded(operation: &Operation) -> Option<u32> {
     match operation.outcome {
-        Outcome::Ok(place) => Some(place),
+        Outcome::Ok(index) => Some(index),
         Outcome::Failed(_) | Outcome::Unknown => None,
     }
 }

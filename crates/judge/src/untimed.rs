@@ -1,9 +1,9 @@
 //! Linearizability of a register without any clock, for the explorer: equal pasts give equal
 //! values, so "not linearizable" can be searched for in every schedule.
 //!
-//! One value was there before another if some answer had carried it when an operation asked that
-//! wrote or found the other. A history is linearizable if no two values are before each other and
-//! nothing is found that nobody had begun to write (Gibbons and Korach, 1997).
+//! One value was there before another if some response had carried it when an operation invoked
+//! that wrote or found the other. A history is linearizable if no two values are before each other
+//! and nothing is found that nobody had begun to write (Gibbons and Korach, 1997).
 
 use std::collections::BTreeMap;
 
@@ -15,12 +15,12 @@ const VALUES_MAX: usize = 32;
 /// The history of one register. No value may be written twice.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct UntimedRegister {
-    /// Values that some answer has carried, sorted.
-    answered: Vec<Value>,
-    /// Each value that somebody has begun to write and no answer has carried, with `answered` as it
-    /// was when the write was asked. Sorted.
+    /// Values that some response has carried, sorted.
+    responded: Vec<Value>,
+    /// Each value that somebody has begun to write and no response has carried, with `answered` as
+    /// it was when the write was invoked. Sorted.
     writes: Vec<(Value, Vec<Value>)>,
-    /// Each open operation by its session, with `answered` as it was when it was asked. Sorted.
+    /// Each open operation by its session, with `answered` as it was when it was invoked. Sorted.
     open: Vec<(u32, Vec<Value>)>,
     /// Pairs of values of which the first was there before the second, sorted.
     before: Vec<(Value, Value)>,
@@ -28,12 +28,12 @@ pub struct UntimedRegister {
     past: BTreeMap<Value, Value>,
 }
 
-/// Why no order explains an answer.
+/// Why no order explains a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Contradiction {
     /// The value was found, and nobody had begun to write it.
     NeverWritten,
-    /// The answer's value was there before this one, and this one before it.
+    /// The response's value was there before this one, and this one before it.
     BothBefore(Value),
     /// Clients change the value or write one twice, and no order of that leads to this one.
     NoWay,
@@ -42,7 +42,7 @@ pub enum Contradiction {
 impl UntimedRegister {
     pub fn new(initial: Value) -> UntimedRegister {
         UntimedRegister {
-            answered: vec![initial],
+            responded: vec![initial],
             writes: Vec::new(),
             open: Vec::new(),
             before: Vec::new(),
@@ -51,30 +51,30 @@ impl UntimedRegister {
     }
 
     /// A session asks to write the value.
-    pub fn write_asked(&mut self, session: u32, value: Value) {
-        let place = self.writes.partition_point(|(known, _)| *known < value);
-        self.writes.insert(place, (value, self.answered.clone()));
-        self.read_asked(session);
+    pub fn invoke_write(&mut self, session: u32, value: Value) {
+        let index = self.writes.partition_point(|(known, _)| *known < value);
+        self.writes.insert(index, (value, self.responded.clone()));
+        self.invoke_read(session);
     }
 
-    pub fn read_asked(&mut self, session: u32) {
-        let place = self.open.partition_point(|(known, _)| *known < session);
-        self.open.insert(place, (session, self.answered.clone()));
+    pub fn invoke_read(&mut self, session: u32) {
+        let index = self.open.partition_point(|(known, _)| *known < session);
+        self.open.insert(index, (session, self.responded.clone()));
     }
 
-    /// The session's operation was answered: it has written the value, or found it.
-    pub fn answered(&mut self, session: u32, value: Value) -> Result<(), Contradiction> {
+    /// The session's operation completed: it has written the value, or found it.
+    pub fn respond(&mut self, session: u32, value: Value) -> Result<(), Contradiction> {
         let open = self.open.iter().position(|(known, _)| *known == session);
         let Some(at) = open else { return Ok(()) };
         let (_, mut earlier) = self.open.remove(at);
         if let Some(later) = self.past.get(&value) {
             return Err(Contradiction::BothBefore(*later));
         }
-        if self.answered.binary_search(&value).is_err() {
+        if self.responded.binary_search(&value).is_err() {
             let write = self.writes.iter().position(|(written, _)| *written == value);
             let (_, at_write) = self.writes.remove(write.ok_or(Contradiction::NeverWritten)?);
             earlier.extend(at_write);
-            insert(&mut self.answered, value);
+            insert(&mut self.responded, value);
         }
         for other in earlier.into_iter().filter(|other| *other != value) {
             insert(&mut self.before, (other, value));
@@ -82,40 +82,58 @@ impl UntimedRegister {
                 return Err(Contradiction::BothBefore(other));
             }
         }
-        if self.answered.len() >= VALUES_MAX && self.answered.len().is_power_of_two() {
+        if self.responded.len() >= VALUES_MAX && self.responded.len().is_power_of_two() {
             self.set_aside();
         }
         Ok(())
     }
 
+    /// The former name of [`UntimedRegister::invoke_write`].
+    #[deprecated(note = "renamed to `invoke_write`")]
+    pub fn write_asked(&mut self, session: u32, value: Value) {
+        self.invoke_write(session, value);
+    }
+
+    /// The former name of [`UntimedRegister::invoke_read`].
+    #[deprecated(note = "renamed to `invoke_read`")]
+    pub fn read_asked(&mut self, session: u32) {
+        self.invoke_read(session);
+    }
+
+    /// The former name of [`UntimedRegister::respond`].
+    #[deprecated(note = "renamed to `respond`")]
+    pub fn answered(&mut self, session: u32, value: Value) -> Result<(), Contradiction> {
+        self.respond(session, value)
+    }
+
     /// The values that a read may have found.
     pub fn values(&self) -> impl Iterator<Item = Value> {
-        self.answered.iter().copied().chain(self.writes.iter().map(|(value, _)| *value))
+        self.responded.iter().copied().chain(self.writes.iter().map(|(value, _)| *value))
     }
 
     /// The values that may be there now, and those that may still be written.
     pub fn last(&self) -> (Vec<Value>, Vec<Value>) {
         let is_replaced = |value: &Value| self.before.iter().any(|(earlier, _)| earlier == value);
-        let last = self.answered.iter().copied().filter(|value| !is_replaced(value));
+        let last = self.responded.iter().copied().filter(|value| !is_replaced(value));
         (last.collect(), self.writes.iter().map(|(value, _)| *value).collect())
     }
 
-    /// Without this a long history would cost more with each answer. A value is past if another one
-    /// came after it that had been carried by an answer when each open operation was asked. It can
-    /// be set aside together with all that were there before it.
+    /// Without this a long history would cost more with each response. A value is past if another
+    /// one came after it that had been carried by a response when each open operation was invoked.
+    /// It can be set aside together with all that were there before it.
     fn set_aside(&mut self) {
         let is_before = |a: Value, b: Value| self.before.binary_search(&(a, b)).is_ok();
         let is_known = |value: &&Value| {
-            self.open.iter().all(|(_, answered)| answered.binary_search(value).is_ok())
+            self.open.iter().all(|(_, responded)| responded.binary_search(value).is_ok())
         };
-        let known: Vec<Value> = self.answered.iter().filter(is_known).copied().collect();
+        let known: Vec<Value> = self.responded.iter().filter(is_known).copied().collect();
         let replaced_by = |value: Value| known.iter().copied().find(|it| is_before(value, *it));
-        let values = self.answered.iter();
+        let values = self.responded.iter();
         let mut past: BTreeMap<Value, Value> =
             values.filter_map(|value| Some((*value, replaced_by(*value)?))).collect();
         loop {
             let stays = |value: &Value| {
-                let mut others = self.answered.iter().filter(|other| !past.contains_key(other));
+                let mut others = self.responded.iter().filter(|other| !past.contains_key(other));
                 others.any(|other| is_before(*other, *value))
             };
             let staying: Vec<Value> = past.keys().copied().filter(stays).collect();
@@ -125,15 +143,15 @@ impl UntimedRegister {
             past.retain(|value, _| staying.binary_search(value).is_err());
         }
         let is_left = |value: &Value| !past.contains_key(value);
-        self.answered.retain(is_left);
+        self.responded.retain(is_left);
         self.before.retain(|(a, b)| is_left(a) && is_left(b));
-        let writes = self.writes.iter_mut().map(|(_, answered)| answered);
-        let open = self.open.iter_mut().map(|(_, answered)| answered);
-        writes.chain(open).for_each(|answered| answered.retain(is_left));
+        let writes = self.writes.iter_mut().map(|(_, responded)| responded);
+        let open = self.open.iter_mut().map(|(_, responded)| responded);
+        writes.chain(open).for_each(|responded| responded.retain(is_left));
         self.past.extend(past);
     }
 
-    /// The session is gone, and its open operation with it: nobody will hear the answer.
+    /// The session is gone, and its open operation with it: nobody will hear the response.
     pub fn session_ended(&mut self, session: u32) {
         self.open.retain(|(known, _)| *known != session);
     }
@@ -141,7 +159,7 @@ impl UntimedRegister {
 
 /// Adds an item to a sorted list that has it at most once.
 pub(super) fn insert<T: Ord>(sorted: &mut Vec<T>, item: T) {
-    if let Err(place) = sorted.binary_search(&item) {
-        sorted.insert(place, item);
+    if let Err(index) = sorted.binary_search(&item) {
+        sorted.insert(index, item);
     }
 }

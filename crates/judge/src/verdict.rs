@@ -1,24 +1,25 @@
-//! What is said about a history: one verdict a level, and the answer at which it broke.
+//! What is said about a history: one verdict a level, and the response at which it broke.
 
 use crate::reads_from::NONE;
 
-/// A promise about what clients see, the strongest first. Each implies all weaker ones, except that
-/// the four below `Causal` do not imply each other.
+/// A guarantee about what clients see, the strongest first. Each implies all weaker ones, except
+/// that the four below `Causal` do not imply each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
-    /// One order explains all answers, and operations that did not overlap keep their places in it.
+    /// One order explains all responses, and operations that did not overlap keep their order in
+    /// it.
     Linearizable,
-    /// One order explains all answers, and each session's operations keep their places in it.
+    /// One order explains all responses, and each session's operations keep their order in it.
     Sequential,
-    /// Whoever has seen an answer has seen all that its author had seen.
+    /// Whoever has seen a response has seen all that its author had seen.
     Causal,
     /// A session finds what it wrote, or something newer.
-    ReadsOwnWrites,
+    ReadYourWrites,
     /// A session finds what it found before, or something newer: monotonic reads.
-    NeverBackwards,
+    MonotonicReads,
     /// Whoever has seen a session's write has seen its earlier ones, and does not forget it:
     /// monotonic writes and reads.
-    WritesInOrder,
+    MonotonicWrites,
     /// Whoever has seen a write has seen what its session had found before, and does not forget it.
     WritesFollowReads,
 }
@@ -28,19 +29,32 @@ impl Level {
         Level::Linearizable,
         Level::Sequential,
         Level::Causal,
-        Level::ReadsOwnWrites,
-        Level::NeverBackwards,
-        Level::WritesInOrder,
+        Level::ReadYourWrites,
+        Level::MonotonicReads,
+        Level::MonotonicWrites,
         Level::WritesFollowReads,
     ];
+
+    /// The former name of [`Level::ReadYourWrites`].
+    #[deprecated(note = "renamed to `ReadYourWrites`")]
+    #[expect(non_upper_case_globals, reason = "was a variant")]
+    pub const ReadsOwnWrites: Level = Level::ReadYourWrites;
+    /// The former name of [`Level::MonotonicReads`].
+    #[deprecated(note = "renamed to `MonotonicReads`")]
+    #[expect(non_upper_case_globals, reason = "was a variant")]
+    pub const NeverBackwards: Level = Level::MonotonicReads;
+    /// The former name of [`Level::MonotonicWrites`].
+    #[deprecated(note = "renamed to `MonotonicWrites`")]
+    #[expect(non_upper_case_globals, reason = "was a variant")]
+    pub const WritesInOrder: Level = Level::MonotonicWrites;
 }
 
 /// Whether a level holds in the whole history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Holds,
-    /// The first answer that can't be explained. An earlier one may have no explanation either if a
-    /// search was given up at `Level::Sequential`, or while clients change a number.
+    /// The first response that has no legal order. An earlier one may have no explanation either if
+    /// a search was given up at `Level::Sequential`, or while clients change a number.
     Broken(Break),
     /// There was too much to search through.
     NotDecided,
@@ -62,21 +76,21 @@ impl From<Option<Break>> for Verdict {
     }
 }
 
-/// An answer that can't be explained. Operations are named by their place in the list.
+/// A response that has no legal order. Operations are named by their index in the list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Break {
     pub operation: usize,
     pub reason: Reason,
 }
 
-/// Why no order explains an answer.
+/// Why no order explains a response.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
     /// Nobody had begun to write the value that was found.
     NeverWritten,
     /// Only this write wrote the value that was found, and it has failed.
     FailedWrite(usize),
-    /// Two values were there before each other. The earlier question comes first.
+    /// Two values were there before each other. The earlier invocation comes first.
     BothBefore([Precedence; 2]),
     /// The session had to find `newer`, or what came after it, and found something older.
     Outdated {
@@ -89,16 +103,27 @@ pub enum Reason {
         shown_by: Vec<usize>,
     },
     /// The lock was given away while it was held: this operation had acquired it, and its session
-    /// had not asked to release it.
+    /// had not invoked to release it.
     HeldBy(usize),
     /// Each of these operations had to come before the next one, and the last before the first.
+    #[doc(alias = "Cycle")]
     Circle(Vec<usize>),
-    /// All orders were tried, and each contradicts some answer.
+    /// All orders were tried, and each contradicts some response.
     NoOrder,
 }
 
-/// One value was there before another: an operation with the one had been answered when an
-/// operation with the other was asked.
+impl Reason {
+    /// Returns the operations of the cycle, if the reason is [`Reason::Circle`].
+    pub fn cycle(&self) -> Option<&[usize]> {
+        match self {
+            Reason::Circle(cycle) => Some(cycle),
+            _ => None,
+        }
+    }
+}
+
+/// One value was there before another: an operation with the one had completed when an operation
+/// with the other was invoked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Precedence {
     /// `None` if the one was there from the beginning.
@@ -107,10 +132,10 @@ pub struct Precedence {
 }
 
 impl Precedence {
-    pub(super) fn new(answered: u32, asked: u32) -> Precedence {
+    pub(super) fn new(responded: u32, invoked: u32) -> Precedence {
         Precedence {
-            answered: (answered != NONE).then_some(answered as usize),
-            asked: asked as usize,
+            answered: (responded != NONE).then_some(responded as usize),
+            asked: invoked as usize,
         }
     }
 }

@@ -29,8 +29,8 @@ struct Writes<'a> {
     versions: BTreeMap<Key, BTreeMap<usize, Vec<i64>>>,
 }
 
-/// Whether each transaction committed, and the versions of each key. A transaction without an
-/// answer has committed if somebody found what it wrote. An error is the verdict on every level.
+/// Whether each transaction committed, and the versions of each key. A transaction without a
+/// response has committed if somebody found what it wrote. An error is the verdict on every level.
 pub fn committed(
     transactions: &[Transaction],
     order: VersionOrder,
@@ -135,10 +135,10 @@ impl Writes<'_> {
     /// The writer of each version that a read found, if they were there to be found.
     fn check(&self, key: Key, read: &ExternalRead<'_>) -> Result<Vec<usize>, Violation> {
         let (reader, number) = (read.reader, key.number);
-        let writers = read.versions.iter().copied().enumerate().map(|(place, version)| {
+        let writers = read.versions.iter().copied().enumerate().map(|(index, version)| {
             let writer = self.writers.get(&(key, version)).copied();
             let writer = writer.ok_or(Violation::NeverWritten { reader, key: number, version })?;
-            if read.versions[..place].contains(&version) {
+            if read.versions[..index].contains(&version) {
                 Err(Violation::RepeatedElement { reader, key: number, element: version })
             } else if writer == reader {
                 Err(Violation::OwnWrites { reader, key: number })
@@ -166,17 +166,17 @@ impl Writes<'_> {
         }));
         let mut versions = Versions::new(key.number, key.is_list, writers, ordered.len());
         for ExternalRead { reader, versions: found } in reads {
-            let mut read = Read { reader: *reader, place: 0 };
+            let mut read = Read { reader: *reader, index: 0 };
             if let Some(version) = found.last().copied() {
                 let (reader, writer) = (*reader, self.writers[&(key, version)]);
-                read.place = versions.place_of(writer).unwrap_or(0);
-                if versions.version(read.place) != Some(version) {
+                read.index = versions.index_of(writer).unwrap_or(0);
+                if versions.version(read.index) != Some(version) {
                     let key = key.number;
                     return Err(Violation::IntermediateRead { reader, writer, key, version });
                 }
             }
             // A shorter list may have an element of its reader, too.
-            if key.is_list && versions.place_of(*reader).is_some_and(|own| own <= read.place) {
+            if key.is_list && versions.index_of(*reader).is_some_and(|own| own <= read.index) {
                 return Err(Violation::OwnWrites { reader: *reader, key: key.number });
             }
             versions.reads.push(read);

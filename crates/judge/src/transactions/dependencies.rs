@@ -7,7 +7,7 @@ use crate::transactions::level::Level;
 use crate::transactions::verdict::{Dependency, Reason, Violation};
 use crate::transactions::versions::Read;
 
-/// The kind of a dependency. Keys are places in `History::keys`.
+/// The kind of a dependency. Keys are indices in `History::keys`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
     WriteWrite { key: usize },
@@ -90,10 +90,10 @@ impl<'a> Dependencies<'a> {
         let history = self.history;
         for session in &history.sessions {
             let chain = self.graph.add_chain(session.len());
-            for (place, transaction) in session.iter().enumerate() {
-                let link = chain + place;
+            for (index, transaction) in session.iter().enumerate() {
+                let link = chain + index;
                 self.graph.add_edge(self.commit(*transaction), link, Some(Label::Session));
-                if let Some(next) = session.get(place + 1) {
+                if let Some(next) = session.get(index + 1) {
                     self.graph.add_edge(link, self.start(*next), None);
                 }
             }
@@ -102,12 +102,12 @@ impl<'a> Dependencies<'a> {
 
     fn add_real_time(&mut self) {
         let history = self.history;
-        let chain = self.graph.add_chain(history.answered.len());
-        for (place, (_, transaction)) in history.answered.iter().enumerate() {
-            self.graph.add_edge(self.commit(*transaction), chain + place, Some(Label::RealTime));
+        let chain = self.graph.add_chain(history.responded.len());
+        for (index, (_, transaction)) in history.responded.iter().enumerate() {
+            self.graph.add_edge(self.commit(*transaction), chain + index, Some(Label::RealTime));
         }
-        for (asked, transaction) in &history.asked {
-            let ended = history.answered.partition_point(|(end, _)| end < asked);
+        for (invoked, transaction) in &history.invoked {
+            let ended = history.responded.partition_point(|(end, _)| end < invoked);
             if ended > 0 {
                 self.graph.add_edge(chain + ended - 1, self.start(*transaction), None);
             }
@@ -119,12 +119,12 @@ impl<'a> Dependencies<'a> {
         for (key, versions) in history.keys.iter().enumerate() {
             let (ordered, others) = versions.writers.split_at(versions.ordered);
             let chain = self.graph.add_chain(ordered.len());
-            for (place, writer) in ordered.iter().enumerate() {
+            for (index, writer) in ordered.iter().enumerate() {
                 let (commit, label) = (self.commit(writer.transaction), Label::WriteWrite { key });
-                self.graph.add_edge(commit, chain + place, Some(label));
-                if place > 0 {
+                self.graph.add_edge(commit, chain + index, Some(label));
+                if index > 0 {
                     let overwrite = self.overwrite(writer.transaction);
-                    self.graph.add_edge(chain + place - 1, overwrite, None);
+                    self.graph.add_edge(chain + index - 1, overwrite, None);
                 }
             }
             // An element that nobody found comes after those of the longest list. But where nobody
@@ -156,14 +156,14 @@ impl<'a> Dependencies<'a> {
         for (key, versions) in history.keys.iter().enumerate() {
             let (ordered, others) = versions.writers.split_at(versions.ordered);
             let chain = self.graph.add_chain(ordered.len());
-            for (place, writer) in ordered.iter().enumerate() {
-                self.graph.add_edge(chain + place, self.commit(writer.transaction), None);
+            for (index, writer) in ordered.iter().enumerate() {
+                self.graph.add_edge(chain + index, self.commit(writer.transaction), None);
             }
             let all_others = self.graph.add_chain(1);
             for writer in others {
                 self.graph.add_edge(all_others, self.commit(writer.transaction), None);
             }
-            for read in versions.reads.iter().filter(|read| read.place <= ordered.len()) {
+            for read in versions.reads.iter().filter(|read| read.index <= ordered.len()) {
                 self.add_newer_writers(key, *read, chain, all_others);
             }
         }
@@ -175,16 +175,16 @@ impl<'a> Dependencies<'a> {
         let versions = &self.history.keys[key];
         let (ordered, others) = versions.writers.split_at(versions.ordered);
         let (start, label) = (self.start(read.reader), Some(Label::ReadWrite { key }));
-        // A transaction with one node must not reach itself. So it enters the chain behind its own
+        // A transaction with one node must not reach itself. So it enters the chain after its own
         // version; if that is not the next one, the writer of the next one is enough for a cycle.
-        let own = versions.place_of(read.reader).filter(|_| !self.level.has_snapshots());
-        let own_ordered = own.filter(|own| (read.place + 1..=ordered.len()).contains(own));
-        if own_ordered.is_some_and(|own| own > read.place + 1) {
-            self.graph.add_edge(start, self.commit(ordered[read.place].transaction), label);
+        let own = versions.index_of(read.reader).filter(|_| !self.level.has_snapshots());
+        let own_ordered = own.filter(|own| (read.index + 1..=ordered.len()).contains(own));
+        if own_ordered.is_some_and(|own| own > read.index + 1) {
+            self.graph.add_edge(start, self.commit(ordered[read.index].transaction), label);
         }
-        let place = own_ordered.unwrap_or(read.place);
-        if place < ordered.len() {
-            self.graph.add_edge(start, chain + place, label);
+        let index = own_ordered.unwrap_or(read.index);
+        if index < ordered.len() {
+            self.graph.add_edge(start, chain + index, label);
         }
         if own.is_none_or(|own| own <= ordered.len()) {
             self.graph.add_edge(start, all_others, label);

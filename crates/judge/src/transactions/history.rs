@@ -13,9 +13,9 @@ pub struct History {
     pub transactions: usize,
     /// The transactions of each session in their order.
     pub sessions: Vec<Vec<usize>>,
-    /// The places of questions and answers in the order of events, each with its transaction.
-    pub asked: Vec<(u32, usize)>,
-    pub answered: Vec<(u32, usize)>,
+    /// The indices of invocations and responses in the order of events, each with its transaction.
+    pub invoked: Vec<(u32, usize)>,
+    pub responded: Vec<(u32, usize)>,
     pub keys: Vec<Versions>,
 }
 
@@ -23,20 +23,20 @@ impl History {
     /// An error is the verdict on every level.
     pub fn new(transactions: &[Transaction], order: VersionOrder) -> Result<History, Verdict> {
         let (committed, keys) = accesses::committed(transactions, order)?;
-        let (mut asked, mut answered) = (Vec::new(), Vec::new());
+        let (mut invoked, mut responded) = (Vec::new(), Vec::new());
         for (at, transaction) in transactions.iter().enumerate().filter(|(at, _)| committed[*at]) {
-            asked.push((transaction.asked, at));
+            invoked.push((transaction.asked, at));
             if let Outcome::Ok(end) = transaction.outcome {
-                answered.push((end, at));
+                responded.push((end, at));
             }
         }
-        asked.sort();
-        answered.sort();
+        invoked.sort();
+        responded.sort();
         let mut sessions: BTreeMap<u32, Vec<usize>> = BTreeMap::new();
-        for (_, at) in &asked {
+        for (_, at) in &invoked {
             sessions.entry(transactions[*at].session).or_default().push(*at);
         }
         let sessions = sessions.into_values().collect();
-        Ok(History { transactions: transactions.len(), sessions, asked, answered, keys })
+        Ok(History { transactions: transactions.len(), sessions, invoked, responded, keys })
     }
 }

@@ -31,7 +31,7 @@ pub enum Level {
 }
 
 impl Level {
-    /// All levels, each behind those that imply it.
+    /// All levels, each after those that imply it.
     pub const ALL: [Level; 10] = [
         Level::StrictSerializable,
         Level::StrongSessionSerializable,
@@ -64,7 +64,7 @@ impl Level {
         }
     }
 
-    /// Whether a transaction sees all others up to some point of the order, and none behind it.
+    /// Whether a transaction sees all others up to some point of the order, and none after it.
     pub fn sees_a_prefix(self) -> bool {
         !matches!(self, Level::Causal | Level::ReadAtomic | Level::ReadCommitted)
     }

@@ -75,24 +75,34 @@ pub fn judge_all(
     verdicts
 }
 
-/// The first answer with which the level is broken, by its place in the order of events. Nothing
-/// may be found before its writer was asked for.
+/// The first response with which the level is broken, by its index in the order of events. Nothing
+/// may be found before its writer was invoked.
+pub fn first_illegal_response(
+    transactions: &[Transaction],
+    order: VersionOrder,
+    level: Level,
+) -> Option<u32> {
+    let responses = transactions.iter().filter_map(|transaction| match transaction.outcome {
+        Outcome::Ok(end) => Some(end),
+        Outcome::Failed(_) | Outcome::Unknown => None,
+    });
+    let mut responses: Vec<u32> = responses.collect();
+    responses.sort();
+    let is_explained = |response: &u32| {
+        let known = history_until(transactions, *response);
+        !matches!(judge(&known, order, level, BUDGET), Verdict::Broken(_))
+    };
+    responses.get(responses.partition_point(is_explained)).copied()
+}
+
+/// The former name of [`first_illegal_response`].
+#[deprecated(note = "renamed to `first_illegal_response`")]
 pub fn first_unexplained(
     transactions: &[Transaction],
     order: VersionOrder,
     level: Level,
 ) -> Option<u32> {
-    let answers = transactions.iter().filter_map(|transaction| match transaction.outcome {
-        Outcome::Ok(end) => Some(end),
-        Outcome::Failed(_) | Outcome::Unknown => None,
-    });
-    let mut answers: Vec<u32> = answers.collect();
-    answers.sort();
-    let is_explained = |answer: &u32| {
-        let known = history_until(transactions, *answer);
-        !matches!(judge(&known, order, level, BUDGET), Verdict::Broken(_))
-    };
-    answers.get(answers.partition_point(is_explained)).copied()
+    first_illegal_response(transactions, order, level)
 }
 
 fn judge_level(history: &History, level: Level, budget: usize) -> Verdict {
@@ -122,10 +132,10 @@ fn judge_level(history: &History, level: Level, budget: usize) -> Verdict {
 /// of versions but `Prefix` forbid it.
 fn lost_update(history: &History) -> Option<Violation> {
     history.keys.iter().find_map(|versions| {
-        let writes = |read: &&Read| versions.place_of(read.reader).is_some();
-        let mut by_place: BTreeMap<usize, usize> = BTreeMap::new();
+        let writes = |read: &&Read| versions.index_of(read.reader).is_some();
+        let mut by_index: BTreeMap<usize, usize> = BTreeMap::new();
         versions.reads.iter().filter(writes).find_map(|read| {
-            let other = by_place.insert(read.place, read.reader)?;
+            let other = by_index.insert(read.index, read.reader)?;
             let transactions = [other, read.reader];
             Some(Violation::LostUpdate { transactions, key: versions.key })
         })

@@ -1,6 +1,6 @@
 //! The search for an order of versions, where neither numbers nor reads tell it. Of each two
-//! versions one is older, and who found the older one precedes the writer of the newer one. Most of
-//! these choices follow from others, and the rest is tried (Tan, Zhao, Mu and Walfish, "Cobra:
+//! versions one is older, and whoever read the older one precedes the writer of the newer one. Most
+//! of these choices follow from others, and the rest is tried (Tan, Zhao, Mu and Walfish, "Cobra:
 //! Making Transactional Key-Value Stores Verifiably Serializable", 2020).
 
 use crate::transactions::dependencies::{Dependencies, Label};
@@ -21,7 +21,7 @@ pub fn has_order(
 ) -> Result<bool, OutOfBudget> {
     let readers = history.keys.iter().map(|versions| {
         let mut readers = vec![Vec::new(); versions.writers.len() + 1];
-        versions.reads.iter().for_each(|read| readers[read.place].push(read.reader));
+        versions.reads.iter().for_each(|read| readers[read.index].push(read.reader));
         readers
     });
     let mut search = Search { history, dependencies, readers: readers.collect(), budget };
@@ -34,7 +34,7 @@ pub fn has_order(
     search.solve(Closure::new(&dependencies.graph, nodes), pairs)
 }
 
-/// Two versions of a key, by their places. The first one is the older one, or they are a pair of
+/// Two versions of a key, by their indices. The first one is the older one, or they are a pair of
 /// which that is not known yet.
 #[derive(Clone, Copy)]
 struct Pair {
@@ -52,7 +52,7 @@ impl Pair {
 struct Search<'a> {
     history: &'a History,
     dependencies: &'a Dependencies<'a>,
-    /// The readers of each version, by keys and places.
+    /// The readers of each version, by keys and indices.
     readers: Vec<Vec<Vec<usize>>>,
     budget: usize,
 }
@@ -63,11 +63,11 @@ impl Search<'_> {
         Ok(())
     }
 
-    /// All pairs of which the order matters and is not known. Each is in the order of the answers,
-    /// and neighbours come first: so the first guess is often right.
+    /// All pairs of which the order matters and is not known. Each is in the order of the
+    /// responses, and neighbours come first: so the first guess is often right.
     fn pairs(&self, level: Level) -> Vec<Pair> {
         let mut ends = vec![0; self.history.transactions];
-        for (end, transaction) in self.history.asked.iter().chain(&self.history.answered) {
+        for (end, transaction) in self.history.invoked.iter().chain(&self.history.responded) {
             ends[*transaction] = *end;
         }
         // If nobody found either version, any order of their writers will do. But with snapshots
@@ -75,11 +75,11 @@ impl Search<'_> {
         let always_matters = level.has_snapshots() && level != Level::Prefix;
         let mut pairs = Vec::new();
         for (key, versions) in self.history.keys.iter().enumerate() {
-            let mut places: Vec<usize> = (versions.ordered + 1..=versions.writers.len()).collect();
-            places.sort_by_key(|place| ends[versions.writers[place - 1].transaction]);
-            let is_found = |place: usize| !self.readers[key][place].is_empty();
-            for (count, newer) in places.iter().copied().enumerate() {
-                for older in places[..count].iter().rev().copied() {
+            let mut indices: Vec<usize> = (versions.ordered + 1..=versions.writers.len()).collect();
+            indices.sort_by_key(|index| ends[versions.writers[index - 1].transaction]);
+            let is_found = |index: usize| !self.readers[key][index].is_empty();
+            for (count, newer) in indices.iter().copied().enumerate() {
+                for older in indices[..count].iter().rev().copied() {
                     if always_matters || is_found(older) || is_found(newer) {
                         pairs.push(Pair { key, older, newer });
                     }
@@ -140,16 +140,16 @@ impl Search<'_> {
         }
     }
 
-    /// Orders all pairs as they stand, or in reverse where that is impossible. Returns the place of
+    /// Orders all pairs as they stand, or in reverse where that is impossible. Returns the index of
     /// the first pair for which both are.
     fn guess(&mut self, mut closure: Closure, open: &[Pair]) -> Result<Option<usize>, OutOfBudget> {
-        for (place, pair) in open.iter().copied().enumerate() {
+        for (index, pair) in open.iter().copied().enumerate() {
             if self.is_possible(&closure, pair)? {
                 self.put(&mut closure, pair)?;
             } else if self.is_possible(&closure, pair.reversed())? {
                 self.put(&mut closure, pair.reversed())?;
             } else {
-                return Ok(Some(place));
+                return Ok(Some(index));
             }
         }
         Ok(None)

@@ -8,12 +8,24 @@ pub struct Transaction {
     /// A session asks for one transaction after another. A client that was restarted is a new
     /// session.
     pub session: u32,
-    /// What the transaction read and wrote, in this order. Without an answer its reads mean
+    /// What the transaction read and wrote, in this order. Without a response its reads mean
     /// nothing, and its writes count if somebody found one of them.
     pub accesses: Vec<Access>,
-    /// The place of the question in the one order of all events of the history.
+    /// The index of the invocation in the one order of all events of the history.
     pub asked: u32,
     pub outcome: Outcome,
+}
+
+impl Transaction {
+    /// Returns the index of the invocation among all events of the history.
+    pub fn invocation(&self) -> u32 {
+        self.asked
+    }
+
+    /// Returns the index of the response, successful or not, or `None` if there was none.
+    pub fn response(&self) -> Option<u32> {
+        self.outcome.response()
+    }
 }
 
 /// An access to a register or to a list. Registers and lists are numbered apart. No version of a
@@ -39,11 +51,11 @@ pub enum VersionOrder {
     Unknown,
 }
 
-/// The history as it was known right after an event: without later questions and answers. Only what
-/// failed later has failed from the start.
+/// The history as it was known right after an event: without later invocations and responses. Only
+/// what failed later has failed from the start.
 pub fn history_until(transactions: &[Transaction], event: u32) -> Vec<Transaction> {
-    let asked = transactions.iter().filter(|transaction| transaction.asked <= event);
-    let known = asked.map(|transaction| match transaction.outcome {
+    let invoked = transactions.iter().filter(|transaction| transaction.asked <= event);
+    let known = invoked.map(|transaction| match transaction.outcome {
         Outcome::Ok(end) if end > event => {
             Transaction { outcome: Outcome::Unknown, ..transaction.clone() }
         }

@@ -1,5 +1,5 @@
 //! Verdicts on transactions, with all that is needed to explain them in sentences. Transactions are
-//! named by their places in the history.
+//! named by their indices in the history.
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
@@ -61,9 +61,9 @@ pub enum Reason {
     WriteRead { key: u32, version: i64 },
     /// rw: it found the key without what the later one wrote. `None` is what the key held at first.
     ReadWrite { key: u32, found: Option<i64>, newer: i64 },
-    /// Their session asked for it first.
+    /// Their session invoked it first.
     Session,
-    /// It was answered before the later one was asked for.
+    /// It completed before the later one was invoked.
     RealTime,
     /// A third transaction had seen both, and found the version of the later one.
     Overwritten { reader: usize, key: u32, older: i64, newer: i64 },

@@ -22,13 +22,13 @@ pub fn violation(history: &History, level: Level) -> Option<Violation> {
         let by_session = visibility.writers_by_session(versions);
         for read in &versions.reads {
             for seen in visibility.seen_versions(versions, &by_session, read.reader) {
-                if seen > read.place && read.place <= versions.ordered {
+                if seen > read.index && read.index <= versions.ordered {
                     stale.entry(read.reader).or_default().push((key, *read));
-                } else if seen != read.place && seen > versions.ordered {
+                } else if seen != read.index && seen > versions.ordered {
                     // The order of the two is unknown, but this read tells it.
                     let label = Label::Overwritten { key, reader: read.reader };
-                    let writer = |place: usize| versions.writers[place - 1].transaction;
-                    dependencies.graph.add_edge(writer(seen), writer(read.place), Some(label));
+                    let writer = |index: usize| versions.writers[index - 1].transaction;
+                    dependencies.graph.add_edge(writer(seen), writer(read.index), Some(label));
                 }
             }
         }
@@ -51,8 +51,8 @@ pub fn violation(history: &History, level: Level) -> Option<Violation> {
 
 /// Which transactions each transaction has seen.
 struct Visibility {
-    /// The session of each transaction, and its place in it.
-    places: Vec<(usize, usize)>,
+    /// The session of each transaction, and its index in it.
+    indices: Vec<(usize, usize)>,
     /// Vector clocks: for each transaction, how many of each session it has seen. Empty at the
     /// level `ReadAtomic`, where it has seen the earlier ones of its own session only.
     clocks: Vec<Vec<usize>>,
@@ -60,17 +60,17 @@ struct Visibility {
     sources: Vec<Vec<usize>>,
 }
 
-/// The writers of a key by their sessions: each by its place in the session and that of its
+/// The writers of a key by their sessions: each by its index in the session and that of its
 /// version.
 type BySession = BTreeMap<usize, Vec<(usize, usize)>>;
 
 impl Visibility {
-    /// The order has all transactions behind those that they have seen.
+    /// The order has all transactions after those that they have seen.
     fn new(history: &History, level: Level, order: &[usize]) -> Visibility {
-        let mut places = vec![(0, 0); history.transactions];
+        let mut indices = vec![(0, 0); history.transactions];
         for (session, transactions) in history.sessions.iter().enumerate() {
-            for (place, transaction) in transactions.iter().enumerate() {
-                places[*transaction] = (session, place);
+            for (index, transaction) in transactions.iter().enumerate() {
+                indices[*transaction] = (session, index);
             }
         }
         let mut sources = vec![Vec::new(); history.transactions];
@@ -81,7 +81,7 @@ impl Visibility {
             }
         }
         let clocks = vec![Vec::new(); history.transactions];
-        let mut visibility = Visibility { places, clocks, sources };
+        let mut visibility = Visibility { indices, clocks, sources };
         if level == Level::Causal {
             for transaction in order.iter().filter(|node| **node < history.transactions) {
                 visibility.clocks[*transaction] = visibility.clock(history, *transaction);
@@ -93,14 +93,14 @@ impl Visibility {
     /// The clock of a transaction, from those of all that it has seen directly.
     fn clock(&self, history: &History, transaction: usize) -> Vec<usize> {
         let mut clock = vec![0; history.sessions.len()];
-        let (session, place) = self.places[transaction];
-        let previous = place.checked_sub(1).map(|previous| history.sessions[session][previous]);
+        let (session, index) = self.indices[transaction];
+        let previous = index.checked_sub(1).map(|previous| history.sessions[session][previous]);
         for seen in self.sources[transaction].iter().copied().chain(previous) {
             for (count, theirs) in clock.iter_mut().zip(&self.clocks[seen]) {
                 *count = (*count).max(*theirs);
             }
-            let (session, place) = self.places[seen];
-            clock[session] = clock[session].max(place + 1);
+            let (session, index) = self.indices[seen];
+            clock[session] = clock[session].max(index + 1);
         }
         clock
     }
@@ -108,13 +108,13 @@ impl Visibility {
     fn writers_by_session(&self, versions: &Versions) -> BySession {
         let mut by_session = BySession::new();
         for (writer, version) in versions.writers.iter().zip(1..) {
-            let (session, place) = self.places[writer.transaction];
-            by_session.entry(session).or_default().push((place, version));
+            let (session, index) = self.indices[writer.transaction];
+            by_session.entry(session).or_default().push((index, version));
         }
         for writers in by_session.values_mut() {
             writers.sort();
             if versions.is_list {
-                // Elements that nobody found have the last places, and they must not be forgotten.
+                // Elements that nobody found have the last indices, and they must not be forgotten.
                 let mut last = 0;
                 for (_, version) in writers {
                     last = last.max(*version);
@@ -125,23 +125,23 @@ impl Visibility {
         by_session
     }
 
-    /// The places of versions that a transaction has seen. Of each session the newest is enough.
+    /// The indices of versions that a transaction has seen. Of each session the newest is enough.
     fn seen_versions(
         &self,
         versions: &Versions,
         by_session: &BySession,
         reader: usize,
     ) -> Vec<usize> {
-        let (own_session, own_place) = self.places[reader];
+        let (own_session, own_index) = self.indices[reader];
         let newest = by_session.iter().filter_map(|(session, writers)| {
             let count = match *session == own_session {
-                true => own_place,
+                true => own_index,
                 false => self.clocks[reader].get(*session).copied().unwrap_or(0),
             };
-            let seen = writers.partition_point(|(place, _)| *place < count);
+            let seen = writers.partition_point(|(index, _)| *index < count);
             Some(writers[seen.checked_sub(1)?].1)
         });
         let sources = self.sources[reader].iter();
-        newest.chain(sources.filter_map(|source| versions.place_of(*source))).collect()
+        newest.chain(sources.filter_map(|source| versions.index_of(*source))).collect()
     }
 }

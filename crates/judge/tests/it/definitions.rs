@@ -49,7 +49,7 @@ fn is_before(operations: &[Operation], one: usize, other: usize) -> bool {
 /// Which writes each read saw at least.
 fn seen(operations: &[Operation], level: Level) -> Vec<Vec<bool>> {
     let has = |guarantee| level == guarantee || level == Level::Causal;
-    let is_monotonic = level != Level::ReadsOwnWrites;
+    let is_monotonic = level != Level::ReadYourWrites;
     let (reads, writes): (Vec<usize>, Vec<usize>) =
         (happened(operations, false).collect(), happened(operations, true).collect());
     let mut seen = vec![vec![false; operations.len()]; operations.len()];
@@ -58,7 +58,7 @@ fn seen(operations: &[Operation], level: Level) -> Vec<Vec<bool>> {
             seen[*read][source] = true;
         }
         for write in &writes {
-            if has(Level::ReadsOwnWrites) && is_before(operations, *write, *read) {
+            if has(Level::ReadYourWrites) && is_before(operations, *write, *read) {
                 seen[*read][*write] = true;
             }
         }
@@ -94,7 +94,7 @@ fn must_precede(
 ) -> bool {
     let has = |guarantee| level == guarantee || level == Level::Causal;
     let read_then_wrote = |read: usize| is_before(operations, read, other) && seen[read][one];
-    (has(Level::WritesInOrder) && is_before(operations, one, other))
+    (has(Level::MonotonicWrites) && is_before(operations, one, other))
         || (has(Level::WritesFollowReads) && happened(operations, false).any(read_then_wrote))
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use splitbrain_judge::operation::{Action, Operation, Outcome, Value, history_until};
 use splitbrain_judge::untimed::UntimedRegister;
 use splitbrain_judge::verdict::{Level, Precedence, Reason, Verdict, Verdicts};
-use splitbrain_judge::{explain, judge, search};
+use splitbrain_judge::{judge, linearization, search};
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::slow;
 
@@ -185,7 +185,7 @@ fn the_order_before_the_first_break_explains_every_answer() {
         let operations = generate(&mut Chance::new(seed), &shape);
         let until = broken(verdicts(&operations).of(Level::Linearizable));
         let until = until.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX);
-        let moments = explain(&operations, &BTreeMap::new(), until);
+        let moments = linearization(&operations, &BTreeMap::new(), until);
         let mut values: BTreeMap<u32, Value> = BTreeMap::new();
         for moment in &moments {
             let operation = operations[moment.operation];
@@ -275,10 +275,10 @@ fn the_untimed_judge_says_the_same_at_every_event() {
             let session = at as u32;
             match (operations[at].action, is_question) {
                 (_, true) if matches!(operations[at].outcome, Outcome::Failed(_)) => {}
-                (Action::Write(value), true) => register.write_asked(session, value),
-                (_, true) => register.read_asked(session),
+                (Action::Write(value), true) => register.invoke_write(session, value),
+                (_, true) => register.invoke_read(session),
                 (action, false) => {
-                    if register.answered(session, action.value()).is_err() {
+                    if register.respond(session, action.value()).is_err() {
                         found = Some(at);
                         break;
                     }
@@ -380,6 +380,6 @@ fn lists_that_are_no_histories_are_judged_too() {
             })
             .collect();
         verdicts(&operations);
-        explain(&operations, &BTreeMap::new(), u32::MAX);
+        linearization(&operations, &BTreeMap::new(), u32::MAX);
     }
 }

@@ -59,7 +59,7 @@ fn run(
         let client = &mut clients[id];
         let Some(at) = client.open else {
             let action = action(chance, operations.len());
-            client.session.begin(Access { key: KEY, action });
+            client.session.invoke(Access { key: KEY, action });
             client.open = Some(operations.len());
             client.found = chance.one_in(2).then(|| apply(&mut copy, action));
             let (session, key, asked) = (client.name, u32::from(KEY), place);
@@ -80,7 +80,7 @@ fn run(
         let found = if chance.one_in(12) { Some(1) } else { found };
         operation.action = operation.action.finding(found);
         operation.outcome = Outcome::Ok(place);
-        client.session.answer(found);
+        client.session.respond(found);
         let is_broken = !watched.look(id as u16, Some(&client.session)).is_empty();
         found_broken = found_broken.or(is_broken.then_some(at));
     }

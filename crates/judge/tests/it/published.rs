@@ -16,9 +16,9 @@ const LEVELS: [(&str, Level); 7] = [
     ("linearizable", Level::Linearizable),
     ("sequential", Level::Sequential),
     ("causal", Level::Causal),
-    ("read_your_writes", Level::ReadsOwnWrites),
-    ("monotonic_reads", Level::NeverBackwards),
-    ("monotonic_writes", Level::WritesInOrder),
+    ("read_your_writes", Level::ReadYourWrites),
+    ("monotonic_reads", Level::MonotonicReads),
+    ("monotonic_writes", Level::MonotonicWrites),
     ("writes_follow_reads", Level::WritesFollowReads),
 ];
 

@@ -16,7 +16,7 @@ use splitbrain_judge::transactions::transaction::{
     Access, Transaction, VersionOrder, history_until,
 };
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Verdict, Violation};
-use splitbrain_judge::transactions::{BUDGET, first_unexplained, judge, judge_all};
+use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge, judge_all};
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::histories::read;
@@ -253,7 +253,7 @@ fn the_first_unexplained_answer_is_found() {
                 judge(&known, VersionOrder::Numbered, level, BUDGET) != Verdict::Holds
             };
             let first = answers.filter(is_broken).min();
-            let found = first_unexplained(&transactions, VersionOrder::Numbered, level);
+            let found = first_illegal_response(&transactions, VersionOrder::Numbered, level);
             assert_eq!(found, first, "{level:?} {transactions:#?}");
         }
     }
@@ -268,7 +268,7 @@ fn one_stale_read_among_thousands_is_found() {
     let level = Level::StrictSerializable;
     let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
     assert!(matches!(verdict, Verdict::Broken(Violation::Cycle(cycle)) if cycle.len() == 2));
-    let answer = first_unexplained(&transactions, VersionOrder::Numbered, level);
+    let answer = first_illegal_response(&transactions, VersionOrder::Numbered, level);
     assert_eq!(answer.map(Outcome::Ok), Some(transactions[4_000].outcome));
 }
 

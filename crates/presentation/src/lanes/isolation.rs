@@ -8,7 +8,7 @@ use splitbrain_judge::transactions::transaction::{
     Access, Transaction, VersionOrder, history_until,
 };
 use splitbrain_judge::transactions::verdict::{Verdict, Violation};
-use splitbrain_judge::transactions::{BUDGET, first_unexplained, judge};
+use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::lanes::transaction_text::Teller;
@@ -107,7 +107,7 @@ impl IsolationVerdicts {
         }
         for (level, ..) in SHOWN.into_iter().rev() {
             let judge = |known: &[Transaction]| judge(known, VersionOrder::Numbered, level, BUDGET);
-            let Some(place) = first_unexplained(&history, VersionOrder::Numbered, level) else {
+            let Some(place) = first_illegal_response(&history, VersionOrder::Numbered, level) else {
                 let is_undecided = judge(&history) == Verdict::Undecided;
                 verdicts.undecided.extend(is_undecided.then_some(level));
                 continue;

@@ -15,6 +15,6 @@ pub fn order(judged: &JudgedLanes) -> Vec<usize> {
         Outcome::Ok(place) => place,
         Outcome::Failed(_) | Outcome::Unknown => u32::MAX,
     });
-    let moments = judge::explain(&history, &first, until);
+    let moments = judge::linearization(&history, &first, until);
     moments.into_iter().map(|moment| moment.operation).collect()
 }

@@ -19,8 +19,8 @@ pub const SHOWN: [Level; 5] = [
     Level::Linearizable,
     Level::Sequential,
     Level::Causal,
-    Level::ReadsOwnWrites,
-    Level::NeverBackwards,
+    Level::ReadYourWrites,
+    Level::MonotonicReads,
 ];
 
 /// What holds of a run's client operations.
@@ -218,21 +218,21 @@ pub fn level_text(level: Level) -> (StaticText, StaticText) {
                 "看到回答的人，也看到了问题",
             ),
         ),
-        Level::ReadsOwnWrites => (
+        Level::ReadYourWrites => (
             StaticText::new("Reads own writes", "读己之写"),
             StaticText::new(
                 "A client finds what it wrote, or something newer",
                 "客户端读到自己写入的值，或更新的值",
             ),
         ),
-        Level::NeverBackwards => (
+        Level::MonotonicReads => (
             StaticText::new("Never backwards", "单调读"),
             StaticText::new(
                 "What a client has seen once is not unseen",
                 "看到过的值不会再变回旧值",
             ),
         ),
-        Level::WritesInOrder => (
+        Level::MonotonicWrites => (
             StaticText::new("Writes in order", "单调写"),
             StaticText::new(
                 "Nobody sees a client’s later write without its earlier one",

@@ -46,10 +46,10 @@ fn culprit(judged: &JudgedLanes, level: Level, at: Moment) -> Option<usize> {
 pub fn summary(row: &SideRow, judged: &JudgedLanes, cluster: &ClusterInfo, at: Moment) -> Summary {
     let told = Told { judged, cluster };
     // These two are the worst for a client, and the easiest to understand.
-    if let Some(read) = culprit(judged, Level::ReadsOwnWrites, at) {
+    if let Some(read) = culprit(judged, Level::ReadYourWrites, at) {
         return told.forgotten(read);
     }
-    if let Some(read) = culprit(judged, Level::NeverBackwards, at) {
+    if let Some(read) = culprit(judged, Level::MonotonicReads, at) {
         return told.backwards(read);
     }
     let strongest = SHOWN.into_iter().find(|level| standing(judged, *level, at) == Standing::Holds);

@@ -73,7 +73,7 @@ impl Protocol for Echo {
         Session::default()
     }
     fn on_request(&self, _: NodeId, state: &mut Session, _: &RequestText, fx: &mut Effects<Echo>) {
-        state.begin(WRITE);
+        state.invoke(WRITE);
         fx.write_forced(7);
         fx.send(SERVER, 1);
     }
@@ -88,7 +88,7 @@ impl Protocol for Echo {
         if me == SERVER {
             return fx.send(CLIENT, 2);
         }
-        state.answer(None);
+        state.respond(None);
         fx.reply(*message);
     }
     fn on_timer(&self, _: NodeId, _: &mut Session, _: &Never, _: &mut Effects<Echo>) {}

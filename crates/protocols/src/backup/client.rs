@@ -107,7 +107,7 @@ impl Client {
     }
 
     fn finish(&mut self, backup: &PrimaryBackup, value: Value, fx: &mut Effects<PrimaryBackup>) {
-        self.workload.session.answer(value);
+        self.workload.session.respond(value);
         fx.cancel_timer(Timer::Retry);
         if let Some(answered) = self.workload.session.answered {
             let key = answered.key;

@@ -111,7 +111,7 @@ impl Client {
         value: Value,
         fx: &mut Effects<ChainReplication>,
     ) {
-        self.workload.session.answer(value);
+        self.workload.session.respond(value);
         fx.cancel_timer(Timer::Retry);
         if let Some(answered) = self.workload.session.answered {
             let key = answered.key;

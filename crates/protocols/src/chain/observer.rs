@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_judge::operation::Value;
 use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
 use splitbrain_sim::world_view::{WorldView, can_talk};
@@ -30,13 +30,13 @@ pub struct Seen {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
-    Answer(BrokenAnswer),
+    Answer(IllegalResponse),
     Lost { key: u8, value: Value, server: ServerId },
     Apart { server: ServerId, predecessor: ServerId },
 }
 
-impl From<BrokenAnswer> for Finding {
-    fn from(broken: BrokenAnswer) -> Finding {
+impl From<IllegalResponse> for Finding {
+    fn from(broken: IllegalResponse) -> Finding {
         Finding::Answer(broken)
     }
 }

@@ -58,7 +58,7 @@ impl Client {
     fn begin(&mut self, dynamo: &Dynamo, fx: &mut Fx) {
         let Some(request) = self.requests.first() else { return };
         if let Request::Register(access) = request {
-            self.session.begin(*access);
+            self.session.invoke(*access);
         }
         self.operation.number = self.operation.number.saturating_add(1);
         self.ask(dynamo, fx);
@@ -119,7 +119,7 @@ impl Client {
 
     fn finish(&mut self, dynamo: &Dynamo, data: Data, fx: &mut Fx) {
         if let Data::Register(_, value) = data {
-            self.session.answer(value);
+            self.session.respond(value);
         }
         self.requests.remove(0);
         self.phase = Phase::Getting;

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_sim::protocol::{Observation, Property};
 use splitbrain_sim::world_view::WorldView;
 
@@ -39,7 +39,7 @@ pub struct Seen {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
-    Answer(BrokenAnswer),
+    Answer(IllegalResponse),
     /// These values are chosen, each in its slot.
     Chosen(Log<Value>),
     /// A second value is chosen in the slot.
@@ -180,8 +180,8 @@ impl LogFinding for Finding {
     }
 }
 
-impl From<BrokenAnswer> for Finding {
-    fn from(broken: BrokenAnswer) -> Finding {
+impl From<IllegalResponse> for Finding {
+    fn from(broken: IllegalResponse) -> Finding {
         Finding::Answer(broken)
     }
 }

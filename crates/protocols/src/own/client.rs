@@ -48,7 +48,7 @@ impl Client {
             return;
         }
         self.passed.push(self.workload.session.clone());
-        self.workload.session.answer(match told {
+        self.workload.session.respond(match told {
             Value::Number(number) => Some(*number),
             _ => None,
         });

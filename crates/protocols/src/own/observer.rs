@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::fmt::{self, Display};
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_judge::session::Session;
 use splitbrain_script::error::ScriptError;
 use splitbrain_script::interpreter::{self, ClusterView, PROPERTY_STEPS_MAX};
@@ -60,7 +60,7 @@ pub enum Finding {
     /// A property went wrong.
     Unjudged { place: [String; 2] },
     /// What a client of a register was told breaks a promise.
-    Answer { client: Node, broken: BrokenAnswer },
+    Answer { client: Node, broken: IllegalResponse },
     /// The run ends here, before its time.
     Ends(RunLimit),
 }

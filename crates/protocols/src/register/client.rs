@@ -156,7 +156,7 @@ impl Client {
         value: Value,
         fx: &mut Effects<QuorumRegister>,
     ) {
-        self.workload.session.answer(value);
+        self.workload.session.respond(value);
         self.phase = Phase::Idle;
         fx.cancel_timer(Retry);
         if let Some(answered) = self.workload.session.answered {

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_sim::protocol::{Goal, NodeId, Observation};
 use splitbrain_sim::world_view::{WorldView, can_talk};
 
@@ -11,10 +11,10 @@ use crate::register_clients::{broken_answer, judge_answer};
 
 /// An answer that breaks a promise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Finding(pub BrokenAnswer);
+pub struct Finding(pub IllegalResponse);
 
-impl From<BrokenAnswer> for Finding {
-    fn from(broken: BrokenAnswer) -> Finding {
+impl From<IllegalResponse> for Finding {
+    fn from(broken: IllegalResponse) -> Finding {
         Finding(broken)
     }
 }

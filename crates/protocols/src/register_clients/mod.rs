@@ -9,7 +9,7 @@ pub mod workload;
 
 use std::fmt;
 
-use splitbrain_judge::clients::{Broken, BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{Broken, IllegalResponse, WatchedClients};
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
@@ -31,7 +31,7 @@ pub struct Request(pub Access);
 pub struct Answer(pub Access);
 
 /// Looks at a client after a step and judges its answer, if it got one.
-pub fn judge_answer<F: From<BrokenAnswer>>(
+pub fn judge_answer<F: From<IllegalResponse>>(
     seen: &mut WatchedClients,
     client: NodeId,
     session: Option<&Session>,
@@ -43,7 +43,7 @@ pub fn judge_answer<F: From<BrokenAnswer>>(
 }
 
 /// The property that an answer breaks.
-pub fn promise(broken: BrokenAnswer) -> Property {
+pub fn promise(broken: IllegalResponse) -> Property {
     match broken.why {
         Broken::NoOrder(_) => LINEARIZABLE,
         Broken::Replaced => FRESH,
@@ -90,13 +90,13 @@ impl fmt::Display for Answer {
 }
 
 /// What is wrong with an answer, in English. Clients are called C1, C2 and so on.
-pub fn broken_answer(broken: BrokenAnswer) -> String {
+pub fn broken_answer(broken: IllegalResponse) -> String {
     broken_answer_of(&format!("C{}", broken.client + 1), broken)
 }
 
 /// The same with the client's own name.
-pub fn broken_answer_of(client: &str, broken: BrokenAnswer) -> String {
-    let BrokenAnswer { access, why, .. } = broken;
+pub fn broken_answer_of(client: &str, broken: IllegalResponse) -> String {
+    let IllegalResponse { access, why, .. } = broken;
     let key = key_name(access.key);
     let value = value_text(access.action.result());
     let told = match access.action.changes() {

@@ -38,7 +38,7 @@ impl Workload {
         if self.session.open.is_some() || self.waiting.is_empty() {
             return None;
         }
-        self.session.begin(self.waiting.remove(0));
+        self.session.invoke(self.waiting.remove(0));
         self.session.open
     }
 

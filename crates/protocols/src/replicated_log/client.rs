@@ -97,7 +97,7 @@ impl Client {
     }
 
     fn finish<P: ReplicatedLog>(&mut self, protocol: &P, value: Value, fx: &mut Effects<P>) {
-        self.workload.session.answer(value);
+        self.workload.session.respond(value);
         self.hints = 0;
         fx.cancel_timer(P::RETRY);
         if let Some(answered) = self.workload.session.answered {

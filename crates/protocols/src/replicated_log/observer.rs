@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property, StateValue};
 use splitbrain_sim::world_view::{WorldView, can_talk, is_running};
 
@@ -17,7 +17,7 @@ pub const STATE_MACHINES: Property = Property::safety("State machines");
 pub const EXACTLY_ONCE: Property = Property::safety("Exactly once");
 
 /// What the observer of a replicated log finds.
-pub trait LogFinding: StateValue + From<BrokenAnswer> {
+pub trait LogFinding: StateValue + From<IllegalResponse> {
     /// Whether it tells nothing new besides the other.
     fn repeats(&self, other: &Self) -> bool;
 }
@@ -153,7 +153,7 @@ impl<E: LogEntry> Default for Executed<E> {
 }
 
 /// Judges what clients were told in the last step.
-pub fn judge_clients<P: ReplicatedLog, F: From<BrokenAnswer>>(
+pub fn judge_clients<P: ReplicatedLog, F: From<IllegalResponse>>(
     protocol: &P,
     clients: &mut WatchedClients,
     world: &dyn WorldView<P>,

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use splitbrain_judge::clients::{BrokenAnswer, WatchedClients};
+use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_sim::protocol::{Goal, Observation, Property};
 use splitbrain_sim::world_view::WorldView;
 
@@ -33,7 +33,7 @@ pub struct Seen {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
-    Answer(BrokenAnswer),
+    Answer(IllegalResponse),
     /// A majority has had the last of these operations in the same view.
     Committed(Log<Command>),
     Forgotten {
@@ -142,8 +142,8 @@ impl LogFinding for Finding {
     }
 }
 
-impl From<BrokenAnswer> for Finding {
-    fn from(broken: BrokenAnswer) -> Finding {
+impl From<IllegalResponse> for Finding {
+    fn from(broken: IllegalResponse) -> Finding {
         Finding::Answer(broken)
     }
 }

@@ -186,7 +186,7 @@ fn a_ring_in_peace_is_as_good_as_one_copy() {
 /// value and then the old one: that is regular and not atomic (Lamport, 1986).
 #[test]
 fn reads_from_all_replicas_find_what_their_client_wrote() {
-    let own = Promise::Consistency(Level::ReadsOwnWrites);
+    let own = Promise::Consistency(Level::ReadYourWrites);
     for seed in 0..1_000 {
         let scenario = requests_to_a_ring(seed, "spread");
         assert!(!broken(&*finished(&scenario)).contains(&own), "{}", link_of(&scenario));

@@ -27,8 +27,8 @@ use splitbrain_testkit::runs::open;
 const PROMISES: [(Level, Property); 4] = [
     (Level::Sequential, Property::safety("Sequential")),
     (Level::Causal, Property::safety("Causal")),
-    (Level::ReadsOwnWrites, Property::safety("Reads own writes")),
-    (Level::NeverBackwards, Property::safety("Never backwards")),
+    (Level::ReadYourWrites, Property::safety("Reads own writes")),
+    (Level::MonotonicReads, Property::safety("Never backwards")),
 ];
 
 /// A protocol whose clients keep their operations in their state.

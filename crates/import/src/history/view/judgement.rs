@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use splitbrain_judge::locks::judge_locks;
 use splitbrain_judge::object::{CasRegister, Object};
 use splitbrain_judge::operation::{Action, Operation, Outcome};
-use splitbrain_judge::search::Answers;
+use splitbrain_judge::search::Responses;
 use splitbrain_judge::verdict::Verdict;
 use splitbrain_judge::{judge_linearizable, search};
 
@@ -103,7 +103,7 @@ fn searched<O: Object>(
     let broken = verdict.broken().map(|broken| broken.operation);
     told(teller, verdict, || {
         let broken = broken?;
-        Some(search::answers_at(history, &initial, broken, ANSWERS_MAX, answer))
+        Some(search::responses_at(history, &initial, broken, ANSWERS_MAX, answer))
     })
 }
 
@@ -111,7 +111,7 @@ fn searched<O: Object>(
 fn told(
     teller: &Teller,
     verdict: Verdict,
-    answers: impl FnOnce() -> Option<Answers<String>>,
+    answers: impl FnOnce() -> Option<Responses<String>>,
 ) -> Standing {
     match verdict {
         Verdict::Holds => Standing::Holds,

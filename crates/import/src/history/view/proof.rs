@@ -2,7 +2,7 @@
 //! and sentences that name processes, times and lines of the file.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_judge::search::Answers;
+use splitbrain_judge::search::Responses;
 use splitbrain_judge::verdict::{Break, Reason};
 use splitbrain_presentation::lanes::explanation::{OperationText, explain};
 
@@ -43,7 +43,7 @@ pub struct Teller<'a> {
 
 impl Teller<'_> {
     /// `answers` could have been given instead of the one that has no explanation.
-    pub fn proof(&self, broken: &Break, answers: Option<Answers<String>>) -> Proof {
+    pub fn proof(&self, broken: &Break, answers: Option<Responses<String>>) -> Proof {
         let mut steps = Vec::new();
         let mut named = vec![broken.operation];
         match &broken.reason {
@@ -90,7 +90,7 @@ impl Teller<'_> {
     }
 
     /// Says what could have been answered.
-    fn instead(&self, at: usize, answers: Answers<String>) -> LocalizedText {
+    fn instead(&self, at: usize, answers: Responses<String>) -> LocalizedText {
         let operation = &self.operations[self.chosen[at]];
         let when = answer(operation).map(when).unwrap_or_default();
         let told = match (operation.function.as_str(), &operation.input) {

@@ -9,7 +9,7 @@ use splitbrain_judge::transactions::transaction::{
     Access, Transaction, VersionOrder, history_until,
 };
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Verdict, Violation};
-use splitbrain_judge::transactions::{BUDGET, first_unexplained, judge_all};
+use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge_all};
 use splitbrain_presentation::lanes::isolation::SHOWN;
 use splitbrain_presentation::lanes::transaction_text::Teller;
 
@@ -146,7 +146,7 @@ fn first_violation(transactions: &[Transaction], level: Level) -> Option<(usize,
     if transactions.len() > SEARCHED_MAX {
         return None;
     }
-    let place = first_unexplained(transactions, VersionOrder::Unknown, level)?;
+    let place = first_illegal_response(transactions, VersionOrder::Unknown, level)?;
     let known = history_until(transactions, place);
     // What breaks a weaker level says more.
     let violation = judge_all(&known, VersionOrder::Unknown, BUDGET).remove(&level)?.broken()?;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use splitbrain_judge::clients::BrokenAnswer;
+use splitbrain_judge::clients::IllegalResponse;
 use splitbrain_sim::protocol::Property;
 
 use crate::raft::{Entries, Position, ServerId};
@@ -23,7 +23,7 @@ pub const HONEST: Property = Property::safety("Honest commits");
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
-    Answer(BrokenAnswer),
+    Answer(IllegalResponse),
     /// A majority has had the last of these entries on disk in the term of its leader.
     Committed(Entries),
     TwoLeaders {
@@ -73,8 +73,8 @@ impl LogFinding for Finding {
     }
 }
 
-impl From<BrokenAnswer> for Finding {
-    fn from(broken: BrokenAnswer) -> Finding {
+impl From<IllegalResponse> for Finding {
+    fn from(broken: IllegalResponse) -> Finding {
         Finding::Answer(broken)
     }
 }

@@ -4,7 +4,7 @@
 #![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_judge::clients::{Broken, BrokenAnswer};
+use splitbrain_judge::clients::{Broken, IllegalResponse};
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
@@ -212,13 +212,13 @@ pub fn value_zh(value: Value) -> String {
 }
 
 /// What is wrong with an answer. Clients are called C1, C2 and so on.
-pub fn finding(broken: BrokenAnswer) -> LocalizedText {
+pub fn finding(broken: IllegalResponse) -> LocalizedText {
     finding_of(&format!("C{}", broken.client + 1), broken)
 }
 
 /// The same with the client's own name.
-pub fn finding_of(client: &str, broken: BrokenAnswer) -> LocalizedText {
-    let BrokenAnswer { access, why, .. } = broken;
+pub fn finding_of(client: &str, broken: IllegalResponse) -> LocalizedText {
+    let IllegalResponse { access, why, .. } = broken;
     let key = key_name(access.key);
     let value = value_zh(access.action.result());
     let told = match access.action.changes() {

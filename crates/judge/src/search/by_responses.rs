@@ -1,30 +1,30 @@
-//! A search that goes from answer to answer with all that may have happened until then ("just in
-//! time", Lowe, 2017). It never goes back, so a long history costs it no more than many short ones.
-//! But it looks at every possibility, where the search in depth is content with the first.
+//! A search that goes from response to response with all that may have happened until then ("just
+//! in time", Lowe, 2017). It never goes back, so a long history costs it no more than many short
+//! ones. But it looks at every possibility, where the search in depth is content with the first.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::object::Object;
-use crate::search::{Found, Search, answered};
+use crate::search::{Found, Search, responded};
 
-/// So many points are looked at between two answers, and for each answer on average.
+/// So many points are looked at between two responses, and for each response on average.
 const POINTS_AT_ONCE_MAX: usize = 50_000;
-const POINTS_PER_ANSWER: usize = 500;
+const POINTS_PER_RESPONSE: usize = 500;
 
-/// Whether there is an order that keeps operations in place that do not overlap.
+/// Whether there is an order that respects real-time order.
 pub(super) fn run<O: Object>(search: &Search<O>, initial: &BTreeMap<u32, O::State>) -> Found {
-    let mut answers: Vec<(u32, usize)> = Vec::new();
+    let mut responses: Vec<(u32, usize)> = Vec::new();
     for (at, operation) in search.operations.iter().enumerate() {
-        answers.extend(answered(operation).map(|place| (place, at)));
+        responses.extend(responded(operation).map(|index| (index, at)));
     }
-    answers.sort_unstable();
+    responses.sort_unstable();
     let mut points = vec![search.start(initial)];
     let mut looked_at = 0;
-    for (number, answer) in answers.into_iter().enumerate() {
+    for (number, response) in responses.into_iter().enumerate() {
         let mut explained = Vec::new();
         let mut met = BTreeSet::new();
         while let Some(point) = points.pop() {
-            if search.next_answer(&point) != Some(answer) {
+            if search.next_response(&point) != Some(response) {
                 explained.push(point);
                 continue;
             }
@@ -34,13 +34,13 @@ pub(super) fn run<O: Object>(search: &Search<O>, initial: &BTreeMap<u32, O::Stat
                 }
             }
             looked_at += 1;
-            let is_too_much = looked_at > POINTS_AT_ONCE_MAX + POINTS_PER_ANSWER * number;
+            let is_too_much = looked_at > POINTS_AT_ONCE_MAX + POINTS_PER_RESPONSE * number;
             if is_too_much || met.len() > POINTS_AT_ONCE_MAX {
                 return Found::GaveUp;
             }
         }
         if explained.is_empty() {
-            return Found::Nothing { furthest: answer };
+            return Found::Nothing { furthest: response };
         }
         points = explained;
     }
@@ -62,12 +62,12 @@ mod tests {
         };
         let mut operations: Vec<Operation<CasRegister>> = Vec::new();
         let mut open: [Option<usize>; 4] = [None; 4];
-        for place in 0..24 {
+        for index in 0..24 {
             let session = draw(4) as usize;
             if let Some(at) = open[session].take() {
                 let is_lost = draw(8) == 0;
                 operations[at].outcome =
-                    if is_lost { Outcome::Unknown } else { Outcome::Ok(place) };
+                    if is_lost { Outcome::Unknown } else { Outcome::Ok(index) };
                 continue;
             }
             let mut value = || Some(draw(3) as i64).filter(|value| *value > 0);
@@ -79,7 +79,7 @@ mod tests {
             };
             open[session] = Some(operations.len());
             let (session, outcome) = (session as u32, Outcome::Unknown);
-            operations.push(Operation { session, key: 0, action, asked: place, outcome });
+            operations.push(Operation { session, key: 0, action, asked: index, outcome });
         }
         operations
     }
