@@ -13,12 +13,18 @@ pub fn sorted<K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<usize> {
 }
 
 /// The position of each node in an order.
-pub fn places(order: &[usize]) -> Vec<usize> {
-    let mut places = vec![0; order.len()];
-    for (place, member) in order.iter().enumerate() {
-        places[*member] = place;
+pub fn positions(order: &[usize]) -> Vec<usize> {
+    let mut positions = vec![0; order.len()];
+    for (position, member) in order.iter().enumerate() {
+        positions[*member] = position;
     }
-    places
+    positions
+}
+
+/// The former name of [`positions`].
+#[deprecated(note = "renamed to `positions`")]
+pub fn places(order: &[usize]) -> Vec<usize> {
+    positions(order)
 }
 
 /// The smallest result of `make` over all orders that are sorted by key. Keys must not depend on

@@ -7,7 +7,7 @@ use std::fmt;
 
 use splitbrain_explorer::bitsets::{Row, Set};
 use splitbrain_explorer::model::{Model, Property};
-use splitbrain_explorer::symmetry::{least, places};
+use splitbrain_explorer::symmetry::{least, positions};
 use splitbrain_sim::params::{ParamSpec, Params};
 
 /// The matrix of forwarded decisions fits one [`Row`].
@@ -191,7 +191,7 @@ impl Acp {
     fn renamed(&self, order: &[usize], state: &State) -> State {
         let pairs =
             order.iter().flat_map(|from| order.iter().map(move |to| from * self.participants + to));
-        let place = places(order);
+        let place = positions(order);
         let set = |set: Set| set.renamed(|p| place[p]);
         State {
             votes: state.votes.reordered(order),

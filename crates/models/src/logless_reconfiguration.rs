@@ -6,7 +6,7 @@
 use std::fmt;
 
 use splitbrain_explorer::model::{Model, Property};
-use splitbrain_explorer::symmetry::{least, places};
+use splitbrain_explorer::symmetry::{least, positions};
 use splitbrain_sim::params::{ParamSpec, Params};
 
 const SERVERS_MAX: usize = 5;
@@ -152,7 +152,7 @@ impl LoglessReconfiguration {
 
     /// Renames the servers: `order[0]` becomes the first, and so on.
     fn renamed(&self, order: &[usize], state: &State) -> State {
-        let place = places(order);
+        let place = positions(order);
         let mut renamed = *state;
         for (to, from) in order.iter().enumerate() {
             renamed.servers[to] = state.servers[*from];

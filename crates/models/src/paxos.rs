@@ -6,7 +6,7 @@ use std::fmt;
 
 use splitbrain_explorer::bitsets::{Row, WIDE_MAX, Wide};
 use splitbrain_explorer::model::{Model, Property};
-use splitbrain_explorer::symmetry::{least, places, sorted};
+use splitbrain_explorer::symmetry::{least, positions, sorted};
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};
 
 const ACCEPTORS: ParamSpec = ParamSpec::number("acceptors", 1, 7, "3");
@@ -212,7 +212,7 @@ impl Paxos {
 
     /// Renames the values: `values[0]` becomes the first, and so on.
     fn with_values(&self, values: &[usize], state: &State) -> State {
-        let place = places(values);
+        let place = positions(values);
         let renamed = |pair: usize| pair - pair % self.values + place[pair % self.values];
         let (first_1b, first_2a) = (self.message_1b(0, 0, None), self.message_2a(0, 0));
         let sent = state.sent.renamed(|message| {
@@ -245,7 +245,7 @@ impl Paxos {
             let accepted = sent.slice(first_2b + a * len_2b, len_2b);
             (promised.get(a), voted_ballot.get(a), voted_value.get(a), reports, accepted)
         });
-        let place = places(&order);
+        let place = positions(&order);
         let moved = |at: usize, len: usize| place[at / len] * len + at % len;
         let sent = sent.renamed(|message| {
             if message >= first_2b {

@@ -6,7 +6,7 @@ use std::fmt;
 
 use splitbrain_explorer::bitsets::{ROW_MAX, Row, WIDE_MAX, Wide};
 use splitbrain_explorer::model::{Model, Property};
-use splitbrain_explorer::symmetry::{least, places, sorted};
+use splitbrain_explorer::symmetry::{least, positions, sorted};
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};
 
 use crate::paxos::quorums;
@@ -237,7 +237,7 @@ impl PaxosCommit {
             managers: state.managers,
             reached: state.reached.reordered(&order),
             votes: state.votes.reordered(&order),
-            sent: self.renamed(state.sent, self.acceptors, &places(acceptors)),
+            sent: self.renamed(state.sent, self.acceptors, &positions(acceptors)),
         }
     }
 
@@ -255,7 +255,7 @@ impl PaxosCommit {
             managers: state.managers.reordered(&order),
             reached: state.reached.reordered(&by_cell),
             votes: state.votes.reordered(&by_cell),
-            sent: self.renamed(state.sent, 1, &places(&order)),
+            sent: self.renamed(state.sent, 1, &positions(&order)),
         }
     }
 

@@ -6,7 +6,7 @@ use std::fmt;
 
 use splitbrain_explorer::bitsets::{Row, Set, WIDE_MAX, Wide};
 use splitbrain_explorer::model::{Model, Property};
-use splitbrain_explorer::symmetry::{least, places};
+use splitbrain_explorer::symmetry::{least, positions};
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};
 
 const SERVERS: ParamSpec = ParamSpec::number("servers", 1, 8, "3");
@@ -111,7 +111,7 @@ impl RaftElection {
 
     /// Renames the servers: `order[0]` becomes the first, and so on.
     fn renamed(&self, order: &[usize], state: &State) -> State {
-        let place = places(order);
+        let place = positions(order);
         let n = self.servers;
         let single = |at: usize| at / n * n + place[at % n];
         let pair = |at: usize| at / (n * n) * n * n + place[at / n % n] * n + place[at % n];

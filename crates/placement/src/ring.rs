@@ -219,22 +219,34 @@ impl Ring {
 
 impl Arc {
     /// The number of positions in it.
+    pub fn size(self) -> u64 {
+        size(self.start, self.end)
+    }
+
+    /// The former name of [`Self::size`].
+    #[deprecated(note = "renamed to `size`")]
     pub fn places(self) -> u64 {
-        places(self.start, self.end)
+        self.size()
     }
 }
 
 impl MovedArc {
     /// The number of positions in it.
+    pub fn size(self) -> u64 {
+        size(self.start, self.end)
+    }
+
+    /// The former name of [`Self::size`].
+    #[deprecated(note = "renamed to `size`")]
     pub fn places(self) -> u64 {
-        places(self.start, self.end)
+        self.size()
     }
 }
 
-fn places(start: u32, end: u32) -> u64 {
+fn size(start: u32, end: u32) -> u64 {
     match end.wrapping_sub(start) {
         0 => 1 << 32,
-        places => u64::from(places),
+        size => u64::from(size),
     }
 }
 

@@ -92,7 +92,7 @@ impl<P: Protocol> WorldView<P> for World<P> {
     }
 
     fn for_each_asked(&self, look: &mut dyn FnMut(NodeId, &P::Request)) {
-        for (node, request) in self.asked() {
+        for (node, request) in self.requests() {
             look(node, request);
         }
     }

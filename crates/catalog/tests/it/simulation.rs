@@ -360,7 +360,7 @@ fn every_moment_knows_all_requests_before_it() {
     let mut asked = 0;
     for (event, applied) in run.trace().events.iter().zip(1..) {
         asked += usize::from(event.category == EventCategory::Request);
-        assert_eq!(run.with_state_at(applied, |sim, _| sim.world().asked().count()), asked);
+        assert_eq!(run.with_state_at(applied, |sim, _| sim.world().requests().count()), asked);
     }
     assert_eq!(asked, 200);
 }

@@ -30,7 +30,7 @@ impl<P: Protocol> Surroundings<P> {
     /// The same with nodes in another order.
     pub fn moved(&self, orders: &Orders, order: usize) -> Surroundings<P> {
         let place = |node: NodeId| NodeId(orders.place(order, node.0));
-        Surroundings { world: self.world.with_places(&place), timers_left: self.timers_left }
+        Surroundings { world: self.world.permuted(&place), timers_left: self.timers_left }
     }
 
     /// What is left when a cost is paid; `None` if the budget does not allow it.

@@ -89,14 +89,14 @@ fn owners_and_arcs_follow_the_definition() {
         let mut chance = Chance::new(seed);
         let (ring, _) = random_ring(&mut chance);
         let arcs = ring.arcs();
-        assert_eq!(arcs.iter().map(|arc| arc.places()).sum::<u64>(), 1 << 32, "seed {seed}");
+        assert_eq!(arcs.iter().map(|arc| arc.size()).sum::<u64>(), 1 << 32, "seed {seed}");
         for place in places(&ring, &mut chance) {
             let owner = owner_by_definition(&ring, place);
             assert_eq!(ring.owner(place), owner, "seed {seed}, {place}");
             let inside = |start: u32, places: u64| {
                 u64::from(place.wrapping_sub(start).wrapping_sub(1)) < places
             };
-            let mut holding = arcs.iter().filter(|arc| inside(arc.start, arc.places()));
+            let mut holding = arcs.iter().filter(|arc| inside(arc.start, arc.size()));
             assert_eq!(holding.next().map(|arc| arc.owner), Some(owner), "seed {seed}, {place}");
             assert_eq!(holding.next(), None, "seed {seed}, {place}");
         }
@@ -165,9 +165,9 @@ fn only_the_changed_nodes_keys_move() {
         let left = moved_arcs(&after, &before);
         assert!(joined.iter().all(|arc| arc.to == 1 && arc.from != 1), "seed {seed}");
         assert!(left.iter().all(|arc| arc.from == 1 && arc.to != 1), "seed {seed}");
-        let gained: u64 = joined.iter().map(|arc| arc.places()).sum();
+        let gained: u64 = joined.iter().map(|arc| arc.size()).sum();
         let owned = after.arcs().into_iter().filter(|arc| arc.owner == 1);
-        assert_eq!(gained, owned.map(|arc| arc.places()).sum::<u64>(), "seed {seed}");
+        assert_eq!(gained, owned.map(|arc| arc.size()).sum::<u64>(), "seed {seed}");
         assert!(moved_arcs(&after, &after).is_empty(), "seed {seed}");
     }
 }
@@ -185,7 +185,7 @@ fn moved_arcs_are_the_places_that_move() {
         for place in looked_at {
             let (from, to) = (before.owner(place), after.owner(place));
             let mut holding = moved.iter().filter(|arc| {
-                u64::from(place.wrapping_sub(arc.start).wrapping_sub(1)) < arc.places()
+                u64::from(place.wrapping_sub(arc.start).wrapping_sub(1)) < arc.size()
             });
             let expected = (from != to).then_some((from, to));
             let found = holding.next().map(|arc| (arc.from, arc.to));

@@ -63,7 +63,7 @@ fn shares(nodes: usize, points: u32, rings: usize, hash: HashKind) -> Vec<Vec<f6
         let members: Vec<Member> = (0..nodes).map(node).collect();
         let mut shares = vec![0.0; nodes];
         for arc in Ring::new(&members, hash).expect("a ring").arcs() {
-            shares[usize::from(arc.owner)] += arc.places() as f64;
+            shares[usize::from(arc.owner)] += arc.size() as f64;
         }
         shares.iter().map(|places| places / 4_294_967_296.0 * nodes as f64).collect()
     };
@@ -149,7 +149,7 @@ fn a_new_node_takes_its_share() {
         let before = Ring::new(&members, HashKind::XxHash64).expect("a ring");
         let after = before.with(&node(4), HashKind::XxHash64).expect("a ring");
         let arcs = splitbrain_placement::ring::moved_arcs(&before, &after);
-        arcs.iter().map(|arc| arc.places()).sum::<u64>() as f64 / 4_294_967_296.0
+        arcs.iter().map(|arc| arc.size()).sum::<u64>() as f64 / 4_294_967_296.0
     };
     let mean = (0..rings).map(taken).sum::<f64>() / rings as f64;
     assert!((mean - 0.2).abs() < 0.002, "{mean}");

@@ -178,8 +178,14 @@ impl<P: Protocol> World<P> {
     }
 
     /// Every request made so far, including those that found their node down.
-    pub fn asked(&self) -> impl Iterator<Item = (NodeId, &P::Request)> {
+    pub fn requests(&self) -> impl Iterator<Item = (NodeId, &P::Request)> {
         self.asked.iter().flat_map(|block| block.keys()).map(|(node, request)| (*node, request))
+    }
+
+    /// The former name of [`World::requests`].
+    #[deprecated(note = "renamed to `requests`")]
+    pub fn asked(&self) -> impl Iterator<Item = (NodeId, &P::Request)> {
+        self.requests()
     }
 
     /// Takes an enabled action and returns its effects in order. Effects behind a forced write are

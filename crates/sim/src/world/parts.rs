@@ -45,15 +45,22 @@ impl<P: Protocol> World<P> {
     }
 
     /// The same without nodes and messages, with every other node in its new place.
-    pub fn with_places(&self, place: &dyn Fn(NodeId) -> NodeId) -> World<P> {
+    pub fn permuted(&self, rename: &dyn Fn(NodeId) -> NodeId) -> World<P> {
         let mut moved = self.without_nodes();
-        let at = |(node, request): &(NodeId, P::Request)| (place(*node), request.clone());
-        moved.cuts = self.cuts.keys().map(|(from, to)| ((place(*from), place(*to)), ())).collect();
+        let at = |(node, request): &(NodeId, P::Request)| (rename(*node), request.clone());
+        moved.cuts =
+            self.cuts.keys().map(|(from, to)| ((rename(*from), rename(*to)), ())).collect();
         for block in &mut moved.asked {
             *block = Arc::new(block.keys().map(|asked| (at(asked), ())).collect());
         }
         moved.upcoming = self.upcoming.iter().map(|(next, count)| (at(next), *count)).collect();
         moved
+    }
+
+    /// The former name of [`World::permuted`].
+    #[deprecated(note = "renamed to `permuted`")]
+    pub fn with_places(&self, rename: &dyn Fn(NodeId) -> NodeId) -> World<P> {
+        self.permuted(rename)
     }
 
     /// The messages in flight in order, each with the number of its copies.
