@@ -2,7 +2,7 @@
 //! natively and, as one of the tests in `tests/wasm`, in a browser.
 
 use splitbrain::catalog;
-use splitbrain::presentation::lanes::verdict::{JudgedLanes, Standing};
+use splitbrain::presentation::lanes::verdict::{JudgedLanes, Status};
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, TimedRequest};
 use splitbrain::sim::protocol::NodeId;
@@ -85,7 +85,7 @@ pub fn measure(now_ms: impl Fn() -> f64) -> Vec<Judged> {
         Judged {
             name,
             answers: judged.lanes.operations.iter().filter_map(|one| one.answered()).count(),
-            kept: standing.filter(|standing| *standing == Standing::Holds).count(),
+            kept: standing.filter(|standing| *standing == Status::Holds).count(),
             first_ms: took_ms[0],
             least_ms: took_ms.iter().copied().fold(f64::INFINITY, f64::min),
         }

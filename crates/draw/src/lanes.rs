@@ -6,7 +6,7 @@ use splitbrain_layout::lane_bars::{self, BarEnd, HeldBar, OperationBar, ProofLin
 use splitbrain_layout::lane_order::order_points;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::lanes::order::order;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::logs::term_class;
 use splitbrain_presentation::player::{Moment, Player};
 use yew::prelude::*;
@@ -24,7 +24,7 @@ pub fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
     }
     let judged = JudgedLanes::new(player.lanes(), player.clients());
     let is_broken =
-        |promise: &Promise| matches!(judged.at(*promise, at.applied), Standing::Broken(_));
+        |promise: &Promise| matches!(judged.at(*promise, at.applied), Status::Broken(_));
     Some(LaneLayer {
         draw: layer,
         explained: judged.promises().into_iter().find(is_broken),

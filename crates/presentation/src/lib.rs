@@ -12,13 +12,13 @@ pub mod export;
 pub mod history;
 pub mod lanes;
 pub mod logs;
-pub mod manner;
 pub mod narration;
 pub mod picture;
 pub mod playback;
 pub mod player;
 pub mod property_view;
 pub mod protocol_view;
+pub mod replication_scheme;
 pub mod request_form;
 pub mod ring_data;
 pub mod run_text;
@@ -30,3 +30,12 @@ pub mod violation_search;
 pub mod window;
 
 pub use splitbrain_base::lang;
+
+/// The former path of [`replication_scheme`].
+pub mod manner {
+    use crate::replication_scheme::ReplicationScheme;
+
+    /// The former name of [`ReplicationScheme`].
+    #[deprecated(note = "renamed to `ReplicationScheme`")]
+    pub type Manner = ReplicationScheme;
+}

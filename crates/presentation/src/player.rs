@@ -21,11 +21,11 @@ pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
 use crate::history::ClientAct;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
 pub use crate::picture::{
     Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
 };
 pub use crate::property_view::{FaultOutcome, PropertyView, Verdict, ViolationView};
+use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 pub use crate::window::{Band, BandKind, Cone, Mark, Window};
 
@@ -106,7 +106,7 @@ pub trait Player: Any {
     }
 
     /// How copies are kept, if clients read and write them.
-    fn manner(&self) -> Option<Manner> {
+    fn manner(&self) -> Option<ReplicationScheme> {
         None
     }
 

@@ -12,8 +12,8 @@ use crate::history::{Completion, Operation};
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::lanes::{Clients, Holding};
 use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
 use crate::player::{Caption, ClusterInfo, LocalizedText, NodeBadge, Outline, ParamText, RanPart};
+use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::views::{ClientView, CostView, LogView, RingView};
 
@@ -136,7 +136,7 @@ pub trait ProtocolView: Protocol {
         self.client_view().clients()
     }
     #[deprecated(note = "use `ClientView::replication_scheme`")]
-    fn manner(&self) -> Option<Manner> {
+    fn manner(&self) -> Option<ReplicationScheme> {
         self.client_view().replication_scheme()
     }
     #[deprecated(note = "use `ClientView::request_steps`")]

@@ -28,7 +28,7 @@ use crate::history::{Completion, Edn, Operation, Outcome};
 use crate::lanes::Clients;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
+use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 
 /// Attributes messages, writes and locks to units of work, such as transactions.
@@ -64,7 +64,7 @@ pub trait ClientView<P: Protocol = Self> {
         Clients::Others
     }
     /// How the protocol replicates data, if clients read and write it.
-    fn replication_scheme(&self) -> Option<Manner> {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
         None
     }
     /// What a node did in an event for clients outside of the cluster.

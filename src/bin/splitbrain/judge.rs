@@ -8,7 +8,7 @@ use serde::Serialize;
 use splitbrain::presentation::imported_history::judging::Judging;
 use splitbrain::presentation::imported_history::model::Model;
 use splitbrain::presentation::imported_history::proof::{Proof, describe, when};
-use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Standing};
+use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Status};
 use splitbrain::scenario::imported_history::{
     self, Form, HISTORY_BYTES_MAX, HistoryError, Reading,
 };
@@ -80,7 +80,7 @@ pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError
     })?;
     let standing = match &args.level {
         Some(level) => standing_at(&judged, level)?,
-        None => judged.standing(),
+        None => judged.status(),
     };
     if args.json {
         json_line(&Report::new(&judged, standing), out)?;
@@ -88,9 +88,9 @@ pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError
         print(&judged, args.level.as_deref(), standing, out)?;
     }
     Ok(match standing {
-        Standing::Holds => Outcome::Success,
-        Standing::NotDecided => Outcome::Undecided,
-        Standing::Broken(_) => Outcome::Failure,
+        Status::Holds => Outcome::Success,
+        Status::NotDecided => Outcome::Undecided,
+        Status::Broken(_) => Outcome::Failure,
     })
 }
 
@@ -122,7 +122,7 @@ fn check(
 }
 
 /// Levels are named as they are printed, with a dash for each space.
-fn standing_at<'a>(judged: &'a ImportedHistory, level: &str) -> Result<&'a Standing, CliError> {
+fn standing_at<'a>(judged: &'a ImportedHistory, level: &str) -> Result<&'a Status, CliError> {
     let name = |name: &str| name.to_lowercase().replace(' ', "-");
     let found = judged.levels.iter().find(|known| name(known.name.en) == level);
     found.map(|found| &found.standing).ok_or_else(|| {
@@ -135,14 +135,14 @@ fn standing_at<'a>(judged: &'a ImportedHistory, level: &str) -> Result<&'a Stand
 fn print(
     judged: &ImportedHistory,
     level: Option<&str>,
-    standing: &Standing,
+    standing: &Status,
     out: &mut impl Write,
 ) -> Result<(), CliError> {
     match (level, standing) {
         (None, _) => writeln!(out, "{}", judged.headline().en)?,
-        (Some(level), Standing::Holds) => writeln!(out, "{level}: all answers have it.")?,
-        (Some(level), Standing::NotDecided) => writeln!(out, "{level}: not decided.")?,
-        (Some(level), Standing::Broken(proof)) => {
+        (Some(level), Status::Holds) => writeln!(out, "{level}: all answers have it.")?,
+        (Some(level), Status::NotDecided) => writeln!(out, "{level}: not decided.")?,
+        (Some(level), Status::Broken(proof)) => {
             writeln!(out, "{level}: broken by {}.", describe(judged, proof.operation).en)?;
             print_proof(proof, out)?;
         }
@@ -161,9 +161,9 @@ fn print(
     }
     for level in &judged.levels {
         let sign = match level.standing {
-            Standing::Holds => "✓",
-            Standing::NotDecided => "–",
-            Standing::Broken(_) => "✗",
+            Status::Holds => "✓",
+            Status::NotDecided => "–",
+            Status::Broken(_) => "✗",
         };
         writeln!(out, "{sign} {}", level.name.en)?;
     }
@@ -215,7 +215,7 @@ struct Violation<'a> {
 }
 
 impl<'a> Report<'a> {
-    fn new(judged: &'a ImportedHistory, standing: &Standing) -> Report<'a> {
+    fn new(judged: &'a ImportedHistory, standing: &Status) -> Report<'a> {
         let keys = judged.keys.iter().map(|key| KeyReport {
             key: key.name.as_ref().map(Form::to_string),
             verdict: verdict(&key.standing),
@@ -251,10 +251,10 @@ impl<'a> Violation<'a> {
     }
 }
 
-fn verdict(standing: &Standing) -> &'static str {
+fn verdict(standing: &Status) -> &'static str {
     match standing {
-        Standing::Holds => "holds",
-        Standing::NotDecided => "not decided",
-        Standing::Broken(_) => "broken",
+        Status::Holds => "holds",
+        Status::NotDecided => "not decided",
+        Status::Broken(_) => "broken",
     }
 }

@@ -4,7 +4,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::causes::with_causes;
-use splitbrain_presentation::narration::deed::KeptRule;
+use splitbrain_presentation::narration::node_action::KeptRule;
 use splitbrain_presentation::narration::{Compared, narrate};
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::gallery::Entry;

@@ -2,7 +2,7 @@
 //! breaks the rest, and what is said about it in both languages.
 
 use splitbrain_import::history::read::read;
-use splitbrain_import::history::view::{Choices, ImportedHistory, Standing};
+use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
 
 struct Case {
     /// As in Jepsen's log, without the colons of keywords.
@@ -273,13 +273,13 @@ fn derived_histories_have_their_verdicts_and_their_sentences() {
         let text = case.events.lines().map(keyword).collect::<Vec<_>>().join("\n");
         let history = read(&text, None).expect("a history");
         let judged = ImportedHistory::new(history, &Choices::default()).expect("a model");
-        let sign = |standing: &Standing| if *standing == Standing::Holds { '✓' } else { '✗' };
+        let sign = |standing: &Status| if *standing == Status::Holds { '✓' } else { '✗' };
         let holds: String = match &judged.levels[..] {
-            [] => sign(judged.standing()).into(),
+            [] => sign(judged.status()).into(),
             levels => levels.iter().map(|level| sign(&level.standing)).collect(),
         };
         assert_eq!(holds, case.holds, "{text}");
-        let proof = judged.standing().proof();
+        let proof = judged.status().proof();
         let line = proof.and_then(|proof| judged.answered(proof)).map(|at| at.line);
         assert_eq!(line, case.line, "{text}");
         let sentences = proof.map_or(&[][..], |proof| &proof.sentences);

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use serde_json::Value as Json;
 use splitbrain_import::history::read::{End, History, read};
 use splitbrain_import::history::view::model::Model;
-use splitbrain_import::history::view::{Choices, ImportedHistory, Standing};
+use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
 use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::histories::read as file;
 
@@ -21,8 +21,8 @@ fn judged_by(text: &str, choices: &Choices) -> ImportedHistory {
 
 /// The line of the first answer without an explanation.
 fn broken_line(judged: &ImportedHistory) -> Option<u32> {
-    assert_ne!(*judged.standing(), Standing::NotDecided);
-    Some(judged.answered(judged.standing().proof()?)?.line)
+    assert_ne!(*judged.status(), Status::NotDecided);
+    Some(judged.answered(judged.status().proof()?)?.line)
 }
 
 /// The events of a recorded run, each as `line` writes it. Returns the line of each event, too.
@@ -113,7 +113,7 @@ fn histories(file: &Json) -> &[Json] {
 fn check_operations(file: &Json) {
     for history in histories(file) {
         let judged = judged(&history.to_string());
-        let first = judged.standing().proof().map(|proof| proof.operation as u64);
+        let first = judged.status().proof().map(|proof| proof.operation as u64);
         assert_eq!(first, history["first_unexplained"]["op"].as_u64(), "{history}");
     }
 }
@@ -131,7 +131,7 @@ fn check_transactions(file: &Json) {
         for (level, (name, key)) in judged.levels.iter().zip(levels) {
             assert_eq!(level.name.en, name);
             let Some(holds) = history["verdicts"][key].as_bool() else { continue };
-            assert_eq!(level.standing == Standing::Holds, holds, "{name}: {history}");
+            assert_eq!(level.standing == Status::Holds, holds, "{name}: {history}");
         }
     }
 }
@@ -233,7 +233,7 @@ fn the_same_history_reads_the_same_in_every_notation() {
         assert_eq!(judged.levels.len(), expected.levels.len());
         assert_eq!(judged.history.faults.len(), 1, "{text}");
     }
-    let proof = expected.standing().proof().expect("a proof");
+    let proof = expected.status().proof().expect("a proof");
     let sentences: Vec<&str> = proof.sentences.iter().map(|text| text.en.as_str()).collect();
     assert_eq!(
         sentences,
@@ -252,7 +252,7 @@ fn keys_sessions_and_lanes_are_those_of_jepsen() {
     let text = "0 :invoke :write [7 1]\n1 :invoke :cas [8 [1 2]]\n0 :info :write :timeout\n\
                 2 :invoke :read [7 nil]\n1 :fail :cas [8 [1 2]]\n2 :ok :read [7 1]\n";
     let judged = judged(text);
-    assert_eq!(*judged.standing(), Standing::Holds);
+    assert_eq!(*judged.status(), Status::Holds);
     let names = judged.keys.iter().map(|key| key.name.as_ref().expect("a key").to_string());
     assert_eq!(names.collect::<Vec<_>>(), ["7", "8"]);
     let operations = &judged.history.operations;

@@ -5,7 +5,7 @@ use std::fs;
 use splitbrain_import::history::read::{Form, Reading, is_history, read};
 use splitbrain_import::history::view::lines::{lines_around, lines_of_file};
 use splitbrain_import::history::view::request;
-use splitbrain_import::history::view::{Choices, ImportedHistory, Standing};
+use splitbrain_import::history::view::{Choices, ImportedHistory, Status};
 use splitbrain_layout::history::TimeAxis;
 use splitbrain_layout::history::close_up::draw;
 use splitbrain_layout::history::overview::{rows, shown_keys};
@@ -54,7 +54,7 @@ fn the_lines_of_a_proof_break_by_themselves() {
         for proof in whole.keys.iter().filter_map(|key| key.standing.proof()) {
             let alone = judged(&lines_of_file(&text, &whole, &proof.operations));
             assert_eq!(alone.history.operations.len(), proof.operations.len());
-            let shorter = alone.standing().proof().expect("broken, too");
+            let shorter = alone.status().proof().expect("broken, too");
             assert_eq!(shorter.steps.len(), proof.steps.len());
             broken += 1;
         }
@@ -124,7 +124,7 @@ fn all_keys_are_drawn_until_they_break() {
     assert_eq!((keys.len(), left_out), (8, 0));
     let axis = TimeAxis { span: judged.span(), left: 0.0, right: 400.0, has_times: true };
     for (row, key) in rows(&judged, &keys, &axis).iter().zip(&judged.keys) {
-        let is_broken = matches!(key.standing, Standing::Broken(_));
+        let is_broken = matches!(key.standing, Status::Broken(_));
         assert_eq!((row.broken_at.is_some(), !row.unjudged.is_empty()), (is_broken, is_broken));
         assert!(!row.judged.is_empty());
     }

@@ -1,7 +1,7 @@
 //! All keys of a history over the whole time, a row each: how many operations there were, and until
 //! when an order explains their answers.
 
-use splitbrain_import::history::view::{ImportedHistory, Standing};
+use splitbrain_import::history::view::{ImportedHistory, Status};
 
 use crate::Rect;
 use crate::history::TimeAxis;
@@ -34,7 +34,7 @@ pub fn shown_keys(judged: &ImportedHistory) -> (Vec<usize>, usize) {
         return ((0..all).collect(), 0);
     }
     let (held, mut shown): (Vec<usize>, Vec<usize>) =
-        (0..all).partition(|at| judged.keys[*at].standing == Standing::Holds);
+        (0..all).partition(|at| judged.keys[*at].standing == Status::Holds);
     let mut busiest = held;
     busiest.sort_by_key(|at| std::cmp::Reverse(judged.keys[*at].operations.len()));
     busiest.truncate(BUSIEST);

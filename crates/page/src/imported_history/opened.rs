@@ -7,7 +7,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_import::history::read::{Form, HISTORY_BYTES_MAX, Reading};
 use splitbrain_import::history::view::judging::Judging;
-use splitbrain_import::history::view::levels::LevelStanding;
+use splitbrain_import::history::view::levels::LevelStatus;
 use splitbrain_import::history::view::lines::lines_of_file;
 use splitbrain_import::history::view::model::Model as Object;
 use splitbrain_import::history::view::proof::Proof;
@@ -70,7 +70,7 @@ impl Deref for Judged {
 pub struct View {
     pub judged: Judged,
     /// The verdicts at all levels; `None` while the weaker ones are judged.
-    pub levels: Option<Rc<Vec<LevelStanding>>>,
+    pub levels: Option<Rc<Vec<LevelStatus>>>,
     /// The place of the key.
     pub key: usize,
     /// The level whose break is explained, if not that of the key.

@@ -6,7 +6,7 @@ use std::ops::Range;
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::surface::use_size;
 use splitbrain_draw::svg::{circle, px};
-use splitbrain_import::history::view::Standing;
+use splitbrain_import::history::view::Status;
 use splitbrain_import::history::view::proof::{seconds, when};
 use splitbrain_layout::history::TimeAxis;
 use splitbrain_layout::history::overview::{HEAD, ROW, Row, rows, shown_keys};
@@ -181,14 +181,14 @@ fn key(ui: &UiContext, view: &View, at: usize, has_count: bool) -> Html {
     let judged = &view.judged;
     let key = &judged.keys[at];
     let (class, sign) = match key.standing {
-        Standing::Holds => ("holds", "✓"),
-        Standing::NotDecided => ("unknown", "–"),
-        Standing::Broken(_) => ("broken", "✗"),
+        Status::Holds => ("holds", "✓"),
+        Status::NotDecided => ("unknown", "–"),
+        Status::Broken(_) => ("broken", "✗"),
     };
     let until = match (judged.holds_until(key), &key.standing) {
         (Some(place), _) if judged.has_times() => seconds(judged.time(place)),
         (Some(place), _) => when(place),
-        (None, Standing::NotDecided) => ui.t(words::NOT_DECIDED).to_string(),
+        (None, Status::NotDecided) => ui.t(words::NOT_DECIDED).to_string(),
         (None, _) => ui.t(words::THE_END).to_string(),
     };
     let name = key.name.as_ref().map(ToString::to_string).unwrap_or_default();

@@ -1,7 +1,7 @@
 //! The verdict on the whole history, and why an answer of the chosen key has no explanation.
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_import::history::view::Standing;
+use splitbrain_import::history::view::Status;
 use splitbrain_import::history::view::model::Model as Object;
 use splitbrain_import::history::view::proof::{seconds, when};
 use yew::functional::Hook;
@@ -16,7 +16,7 @@ use crate::msg::Msg;
 
 pub fn headline(ui: &UiContext, view: &View) -> Html {
     let (broken, keys) = (view.breaks(), view.judged.keys.len());
-    let is_decided = *view.judged.standing() != Standing::NotDecided;
+    let is_decided = *view.judged.status() != Status::NotDecided;
     let is_transactions = view.judged.model == Object::Transactions;
     let text = words::verdict(is_transactions, broken, keys, is_decided, ui.lang);
     let class = if broken > 0 { "big broken" } else { "big" };
@@ -36,20 +36,20 @@ fn chips(ui: &UiContext, view: &View) -> Html {
         let props = AwaitedProps { ui: ui.clone(), judged: view.judged.clone() };
         return memo_with_hooks("levels".into(), |one, ctx| use_awaited(one).run(ctx), props);
     };
-    let holds = |standing: &Standing| *standing == Standing::Holds;
+    let holds = |standing: &Status| *standing == Status::Holds;
     let best = levels.iter().position(|level| holds(&level.standing));
     let chips = levels.iter().enumerate().skip(1).map(|(at, level)| {
         let (class, sign) = match level.standing {
-            Standing::Holds => ("holds", "✓"),
-            Standing::NotDecided => ("unknown", "–"),
-            Standing::Broken(_) => ("broken", "✗"),
+            Status::Holds => ("holds", "✓"),
+            Status::NotDecided => ("unknown", "–"),
+            Status::Broken(_) => ("broken", "✗"),
         };
         let class = classes!("level", class, (best == Some(at)).then_some("best"));
         let text = html! {
             <>
                 <span class="sign">{ sign }</span>
                 { ui.t(level.name) }
-                if level.standing == Standing::NotDecided {
+                if level.standing == Status::NotDecided {
                     <span class="hint">{ ui.t(words::NOT_DECIDED) }</span>
                 }
             </>
@@ -98,7 +98,7 @@ pub fn heading(ui: &UiContext, view: &View) -> Html {
         None => when(at),
     });
     let name = key.name.as_ref().map(ToString::to_string);
-    let is_decided = key.standing != Standing::NotDecided;
+    let is_decided = key.standing != Status::NotDecided;
     let (name, verdict) = words::of_key(name.as_deref(), until.as_deref(), is_decided, ui.lang);
     let breaks = view.breaks();
     let step = |label, sign: &'static str, forward| {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::lanes::Clients;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::side_row::SideRow;
 use splitbrain_presentation::side_row::price::{Prices, in_peace, measure};
 use splitbrain_scenario::scenario::Scenario;
@@ -48,9 +48,8 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
         state.explained = None;
         return;
     };
-    let is_broken = |promise: &Promise| {
-        matches!(judged.at(*promise, run.playhead.applied), Standing::Broken(_))
-    };
+    let is_broken =
+        |promise: &Promise| matches!(judged.at(*promise, run.playhead.applied), Status::Broken(_));
     let promises = judged.promises();
     let chosen =
         model.lanes.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));

@@ -1,7 +1,7 @@
 //! Going to the next promise to clients that breaks.
 
 use splitbrain_base::chunk;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 
 use crate::figure::LANES_FILE;
 use crate::model::Run;
@@ -20,8 +20,8 @@ fn find(run: &Run) -> Option<(Promise, u32)> {
     let judged = JudgedLanes::new(player.lanes(), player.clients());
     let broken =
         judged.promises().into_iter().filter_map(|promise| match judged.at(promise, u32::MAX) {
-            Standing::Broken(at) => Some((at.event, promise)),
-            Standing::Unasked | Standing::Holds | Standing::NotDecided => None,
+            Status::Broken(at) => Some((at.event, promise)),
+            Status::Unasked | Status::Holds | Status::NotDecided => None,
         });
     let mut broken: Vec<(u32, Promise)> = broken.collect();
     broken.sort_by_key(|(event, _)| *event);

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_judge::operation::Action;
 use splitbrain_presentation::lanes::explanation::OperationText;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing, promise_text};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status, promise_text};
 use splitbrain_presentation::lanes::{ClientOperation, rounded, value_text};
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
     if promises.is_empty() && model.runs.len() > 1 {
         return statements(context);
     }
-    let is_kept = |promise: &Promise| !matches!(judged.at(*promise, u32::MAX), Standing::Broken(_));
+    let is_kept = |promise: &Promise| !matches!(judged.at(*promise, u32::MAX), Status::Broken(_));
     // A story says beside its notes what must hold. Beside a transaction that ends differently at
     // two nodes, ticks about the order of reads and writes would say that all is well.
     if promises.is_empty() || model.story.is_story() && promises.iter().all(is_kept) {
@@ -32,13 +32,13 @@ pub fn verdicts(context: &RenderContext) -> Html {
     let asked = model.lanes.promise_chosen.filter(|asked| explained != Some(*asked));
     let asked = asked.filter(|asked| promises.contains(asked));
     let standing = |promise: &Promise| judged.at(*promise, applied);
-    let strongest = promises.iter().find(|promise| standing(promise) == Standing::Holds).copied();
+    let strongest = promises.iter().find(|promise| standing(promise) == Status::Holds).copied();
     let chips = promises.into_iter().map(|promise| {
         let (name, meaning) = promise_text(promise);
         let (class, sign, at) = match standing(&promise) {
-            Standing::Unasked | Standing::NotDecided => ("unknown", "–", None),
-            Standing::Holds => ("holds", "✓", None),
-            Standing::Broken(at) => ("broken", "✗", Some(at)),
+            Status::Unasked | Status::NotDecided => ("unknown", "–", None),
+            Status::Holds => ("holds", "✓", None),
+            Status::Broken(at) => ("broken", "✗", Some(at)),
         };
         let event = at.map(|at| at.event);
         let is_best = strongest == Some(promise);
@@ -54,7 +54,7 @@ pub fn verdicts(context: &RenderContext) -> Html {
                 if let Some(at) = at {
                     <span class="mono">{ format!("{} ms", rounded(at.time)) }</span>
                 }
-                if standing(&promise) == Standing::NotDecided {
+                if standing(&promise) == Status::NotDecided {
                     <span class="hint">{ ui.t(words::NOT_DECIDED) }</span>
                 }
             </button>

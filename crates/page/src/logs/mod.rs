@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_presentation::logs::attempts::ClientMessages;
-use splitbrain_presentation::logs::standing::Standing;
+use splitbrain_presentation::logs::status::Status;
 use splitbrain_presentation::logs::{LogEntry, Logs, ServerLog, term_class};
 use splitbrain_presentation::player::{ClusterInfo, Moment};
 use yew::functional::Hook;
@@ -267,7 +267,7 @@ fn entry_button(
 fn reason(props: &LogsProps, index: u32) -> Html {
     let LogsProps { ui, cluster, logs, .. } = props;
     let name = |server: &ServerLog| cluster.nodes[server.node.index()].name.clone();
-    let Some(standing) = Standing::of(logs, index, name) else {
+    let Some(standing) = Status::of(logs, index, name) else {
         return html! { <p class="why-not hint">{ ui.t(strings::NOTHING_WAITS) }</p> };
     };
     let title = if standing.is_committed() {

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::narration::deed::rule_name;
+use splitbrain_presentation::narration::node_action::rule_name;
 use splitbrain_presentation::narration::reading::named_nodes;
 use splitbrain_presentation::player::{Fact, NodeView, ParamText, Status};
 use splitbrain_scenario::gallery::Lesson;

@@ -5,8 +5,8 @@ use std::pin::Pin;
 use std::task::{Context, Poll, Waker};
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::deed::KeptRule;
 use splitbrain_presentation::narration::ending::{Change, add_ending, time_of_last_news};
+use splitbrain_presentation::narration::node_action::KeptRule;
 use splitbrain_presentation::narration::repetition::time_of_repetition;
 use splitbrain_presentation::narration::schedule::Schedule;
 use splitbrain_presentation::narration::{

@@ -15,8 +15,8 @@ use crate::history::{Completion, Operation};
 use crate::lanes::Clients;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
 use crate::protocol_view::ProtocolView;
+use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::views::{ClientView, CostView, LogView, RingView};
 
@@ -52,7 +52,7 @@ impl<P: ProtocolView> ClientView<DynProtocol> for Erased<P> {
         self.0.clients()
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
         self.0.manner()
     }
 

@@ -11,8 +11,8 @@ use splitbrain_judge::transactions::verdict::{Verdict, Violation};
 use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::transaction_text::Teller;
-use crate::lanes::verdict::{Standing, places};
+use crate::lanes::transaction_text::Explainer;
+use crate::lanes::verdict::{Status, places};
 use crate::lanes::{At, NamedKey, OperationEnd};
 
 /// A level, its name, and what it promises.
@@ -107,7 +107,8 @@ impl IsolationVerdicts {
         }
         for (level, ..) in SHOWN.into_iter().rev() {
             let judge = |known: &[Transaction]| judge(known, VersionOrder::Numbered, level, BUDGET);
-            let Some(place) = first_illegal_response(&history, VersionOrder::Numbered, level) else {
+            let Some(place) = first_illegal_response(&history, VersionOrder::Numbered, level)
+            else {
                 let is_undecided = judge(&history) == Verdict::Undecided;
                 verdicts.undecided.extend(is_undecided.then_some(level));
                 continue;
@@ -127,13 +128,13 @@ impl IsolationVerdicts {
     }
 
     /// How the level stands after the first `applied` events.
-    pub fn at(&self, level: Level, applied: u32) -> Standing {
+    pub fn at(&self, level: Level, applied: u32) -> Status {
         let is_broken = |(known, at, _): &&(Level, At, _)| *known == level && at.event < applied;
         match self.breaks.iter().find(is_broken) {
-            _ if self.first_answer.is_none_or(|first| first.event >= applied) => Standing::Unasked,
-            Some((_, at, _)) => Standing::Broken(*at),
-            None if self.undecided.contains(&level) => Standing::NotDecided,
-            None => Standing::Holds,
+            _ if self.first_answer.is_none_or(|first| first.event >= applied) => Status::Unasked,
+            Some((_, at, _)) => Status::Broken(*at),
+            None if self.undecided.contains(&level) => Status::NotDecided,
+            None => Status::Holds,
         }
     }
 
@@ -152,7 +153,7 @@ impl IsolationVerdicts {
         let names = transactions.iter().map(name).collect();
         let keys = keys.iter().map(|key| key.name.clone()).collect();
         let version = |version: i64| format!("v{version}");
-        Teller::new(names, keys, &version).sentences(violation)
+        Explainer::new(names, keys, &version).sentences(violation)
     }
 }
 

@@ -3,7 +3,8 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Violation};
 
-pub struct Teller<'a> {
+/// Puts the violations of one history into words.
+pub struct Explainer<'a> {
     /// The names of transactions and of keys, by their places.
     names: Vec<LocalizedText>,
     keys: Vec<String>,
@@ -11,13 +12,17 @@ pub struct Teller<'a> {
     version: &'a dyn Fn(i64) -> String,
 }
 
-impl<'a> Teller<'a> {
+/// The former name of [`Explainer`].
+#[deprecated(note = "renamed to `Explainer`")]
+pub type Teller<'a> = Explainer<'a>;
+
+impl<'a> Explainer<'a> {
     pub fn new(
         names: Vec<LocalizedText>,
         keys: Vec<String>,
         version: &'a dyn Fn(i64) -> String,
-    ) -> Teller<'a> {
-        Teller { names, keys, version }
+    ) -> Explainer<'a> {
+        Explainer { names, keys, version }
     }
 
     fn name(&self, at: usize) -> LocalizedText {

@@ -50,9 +50,9 @@ pub enum Promise {
     Isolation(Isolation),
 }
 
-/// How a level stands at a moment.
+/// The status of a consistency level at a moment of the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum Status {
     /// Nobody was told anything yet.
     Unasked,
     Holds,
@@ -61,6 +61,10 @@ pub enum Standing {
     /// There are too many possible orders to tell.
     NotDecided,
 }
+
+/// The former name of [`Status`]. Variants could not be imported through a type alias.
+#[deprecated(note = "renamed to `Status`")]
+pub use self::Status as Standing;
 
 impl JudgedLanes {
     pub fn new(lanes: &Lanes, clients: Clients) -> JudgedLanes {
@@ -88,7 +92,7 @@ impl JudgedLanes {
     }
 
     /// How the promise stands after the first `applied` events.
-    pub fn at(&self, promise: Promise, applied: u32) -> Standing {
+    pub fn at(&self, promise: Promise, applied: u32) -> Status {
         match promise {
             Promise::Consistency(level) => self.verdicts.at(level, applied),
             Promise::Isolation(level) => self.isolation.at(level, applied),
@@ -175,13 +179,13 @@ pub(super) fn places(asked: At, end: OperationEnd) -> (u32, Outcome) {
 impl ClientVerdicts {
     /// How the level stands after the first `applied` events. No level comes back once it broke, so
     /// one judgement tells of every moment.
-    pub fn at(&self, level: Level, applied: u32) -> Standing {
+    pub fn at(&self, level: Level, applied: u32) -> Status {
         let broken = self.breaks.iter().find(|(known, at)| *known == level && at.event < applied);
         match broken {
-            _ if self.first_answer.is_none_or(|first| first.event >= applied) => Standing::Unasked,
-            Some((_, at)) => Standing::Broken(*at),
-            None if *self.verdicts.of(level) == Verdict::NotDecided => Standing::NotDecided,
-            None => Standing::Holds,
+            _ if self.first_answer.is_none_or(|first| first.event >= applied) => Status::Unasked,
+            Some((_, at)) => Status::Broken(*at),
+            None if *self.verdicts.of(level) == Verdict::NotDecided => Status::NotDecided,
+            None => Status::Holds,
         }
     }
 

@@ -2,7 +2,7 @@
 //! and one axis of indexes for all.
 
 pub mod attempts;
-pub mod standing;
+pub mod status;
 
 use splitbrain_sim::protocol::NodeId;
 
@@ -214,4 +214,14 @@ pub fn term_hue(term: u32) -> Hue {
 
 pub fn term_class(term: u32) -> &'static str {
     term_colour(term).1
+}
+
+/// The former path of [`status`].
+pub mod standing {
+    pub use super::status::Obstacle;
+    use super::status::Status;
+
+    /// The former name of [`Status`].
+    #[deprecated(note = "renamed to `Status`")]
+    pub type Standing = Status;
 }

@@ -2,8 +2,8 @@
 //! first event that differs from the author's run; from there the run is told by its own events.
 
 pub mod causes;
-pub mod deed;
 pub mod ending;
+pub mod node_action;
 pub mod reading;
 mod remarks;
 pub mod repetition;
@@ -16,7 +16,7 @@ use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::{Property, PropertyKind};
 
 use crate::allowance::Allowance;
-use crate::narration::deed::KeptRule;
+use crate::narration::node_action::KeptRule;
 pub use crate::narration::remarks::and_so_on;
 use crate::narration::remarks::{Remark, remarks};
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
@@ -187,4 +187,10 @@ fn is_same(event: &EventView, other: &EventView) -> bool {
     (event.time, event.node, event.kind) == (other.time, other.node, other.kind)
         && event.text == other.text
         && event.details == other.details
+}
+
+/// The former path of [`node_action`].
+#[deprecated(note = "renamed to `node_action`")]
+pub mod deed {
+    pub use super::node_action::*;
 }

@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use crate::allowance::Allowance;
 use crate::lanes::OperationEnd;
 use crate::narration::repetition::{is_unfinished, uncounted};
-use crate::narration::{Note, deed};
+use crate::narration::{Note, node_action};
 use crate::player::{ClusterInfo, EventCategory, EventView, Moment, Player};
 use crate::request_form;
 
@@ -115,7 +115,7 @@ pub fn remark_on(player: &dyn Player, index: u32) -> Option<Remark> {
         return Some(Group::new(spoken).remark(player.cluster(), &[]));
     }
     let time = player.outline(index)?.time;
-    let text = deed::told(player, index)?;
+    let text = node_action::told(player, index)?;
     Some(Remark { event: index, time, text, rank: Rank::Inside, gist: None })
 }
 

@@ -7,9 +7,9 @@ use splitbrain_sim::protocol::{Property, PropertyKind};
 use splitbrain_sim::time::Time;
 
 use crate::narration::causes::with_causes;
-use crate::narration::deed::{Difference, KeptRule};
+use crate::narration::node_action::{Difference, KeptRule};
 use crate::narration::remarks::{capitalised, list, remark_on};
-use crate::narration::{Compared, deed};
+use crate::narration::{Compared, node_action};
 use crate::player::{Moment, Player, Status, ViolationView};
 
 /// The number of steps in which a violation is explained.
@@ -87,7 +87,7 @@ pub fn explain(
     if let Some((difference, kept)) = missed
         && let Some(step) = steps.iter_mut().find(|step| step.is_rule_missed)
         && let Some((text, names_time)) =
-            deed::told_with_rule(player, &*kept.run, difference, kept.rule)
+            node_action::told_with_rule(player, &*kept.run, difference, kept.rule)
     {
         (step.text, step.names_time) = (text, names_time);
     }
@@ -118,7 +118,8 @@ fn missed_rule<'a>(
     kept: &'a [KeptRule],
 ) -> Option<(Difference, &'a KeptRule<'a>)> {
     let missed = kept.iter().filter_map(|kept| {
-        let difference = deed::first_visible_difference(player, &*kept.run, violation.event)?;
+        let difference =
+            node_action::first_visible_difference(player, &*kept.run, violation.event)?;
         let mut others = kept.run.violations(Lang::En).into_iter();
         let is_enough = !others.any(|other| other.property == violation.property);
         (difference.event <= violation.event).then_some((difference, kept, is_enough))

@@ -31,11 +31,11 @@ use crate::event_text;
 use crate::history::ClientAct;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::{LogMessage, Logs, Origin};
-use crate::manner::Manner;
 use crate::playback::cost_tracker::CostTracker;
 use crate::playback::picture::AppearanceCache;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
+use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::run_text;
 
@@ -320,7 +320,7 @@ impl<P: ProtocolView> Player for Playback<P> {
         self.protocol().clients()
     }
 
-    fn manner(&self) -> Option<Manner> {
+    fn manner(&self) -> Option<ReplicationScheme> {
         self.protocol().manner()
     }
 

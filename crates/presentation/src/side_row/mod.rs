@@ -8,8 +8,8 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::lanes::{ClientOperation, Lanes, OperationEnd};
-use crate::manner::Manner;
 use crate::player::{Band, BandKind, Player};
+use crate::replication_scheme::ReplicationScheme;
 use crate::side_row::price::Prices;
 
 /// A client had to wait if its operation took so much longer than it does in peace.
@@ -17,7 +17,7 @@ const LATE_US: u64 = 25_000;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideRow {
-    pub manner: Option<Manner>,
+    pub manner: Option<ReplicationScheme>,
     pub clients: Vec<NodeId>,
     pub servers: Vec<NodeId>,
     /// When servers were in charge. It is empty if any of them may answer.

@@ -6,7 +6,7 @@ use splitbrain_judge::operation::Action;
 use splitbrain_judge::verdict::Level;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::lanes::verdict::{JudgedLanes, Promise, SHOWN, Standing, level_text};
+use crate::lanes::verdict::{JudgedLanes, Promise, SHOWN, Status, level_text};
 use crate::lanes::{ClientOperation, value_text};
 use crate::player::{ClusterInfo, Moment};
 use crate::side_row::SideRow;
@@ -20,13 +20,13 @@ pub struct Summary {
 }
 
 /// Each promise that the page shows, the weakest first, and how it stands at the moment.
-pub fn rungs(judged: &JudgedLanes, at: Moment) -> [Standing; SHOWN.len()] {
+pub fn rungs(judged: &JudgedLanes, at: Moment) -> [Status; SHOWN.len()] {
     let mut rungs = SHOWN.map(|level| standing(judged, level, at));
     rungs.reverse();
     rungs
 }
 
-fn standing(judged: &JudgedLanes, level: Level, at: Moment) -> Standing {
+fn standing(judged: &JudgedLanes, level: Level, at: Moment) -> Status {
     judged.at(Promise::Consistency(level), at.applied)
 }
 
@@ -37,7 +37,7 @@ pub fn culprits(judged: &JudgedLanes, at: Moment) -> Vec<usize> {
 }
 
 fn culprit(judged: &JudgedLanes, level: Level, at: Moment) -> Option<usize> {
-    let is_broken = matches!(standing(judged, level, at), Standing::Broken(_));
+    let is_broken = matches!(standing(judged, level, at), Status::Broken(_));
     let (operation, _) = judged.verdicts.broken_by(level).filter(|_| is_broken)?;
     Some(operation)
 }
@@ -52,7 +52,7 @@ pub fn summary(row: &SideRow, judged: &JudgedLanes, cluster: &ClusterInfo, at: M
     if let Some(read) = culprit(judged, Level::MonotonicReads, at) {
         return told.backwards(read);
     }
-    let strongest = SHOWN.into_iter().find(|level| standing(judged, *level, at) == Standing::Holds);
+    let strongest = SHOWN.into_iter().find(|level| standing(judged, *level, at) == Status::Holds);
     let headline = strongest.map(|level| level_text(level).0).unwrap_or_default();
     let broken = SHOWN.into_iter().find_map(|level| culprit(judged, level, at));
     Summary {

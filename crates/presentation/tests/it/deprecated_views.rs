@@ -11,9 +11,9 @@ use splitbrain_presentation::history::{ClientAct, Completion, Edn, Operation, Ou
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::lanes::{Clients, OperationEnd};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::playback::Playback;
 use splitbrain_presentation::player::*;
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 // A glob must not bring in traits whose methods have the same names.
 use splitbrain_presentation::protocol_view::*;
 use splitbrain_presentation::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
@@ -36,7 +36,8 @@ use splitbrain_testkit::runs::{finished, open};
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);
 const WRITE: Access = Access { key: b'x', action: Action::Write(Some(1)) };
-const SCHEME: Manner = Manner { name: StaticText::same("Echo"), order: StaticText::same("none") };
+const SCHEME: ReplicationScheme =
+    ReplicationScheme { name: StaticText::same("Echo"), order: StaticText::same("none") };
 
 /// The client logs a request and sends 1, and the server answers with 2. Its view is written as
 /// before the optional traits existed.
@@ -153,7 +154,7 @@ impl ProtocolView for Echo {
     fn clients(&self) -> Clients {
         if self.has_outside_clients { Clients::Readers } else { Clients::Nodes }
     }
-    fn manner(&self) -> Option<Manner> {
+    fn manner(&self) -> Option<ReplicationScheme> {
         Some(SCHEME)
     }
     fn request_steps(&self, of: &Reaction<Echo>) -> Vec<RequestStep> {

@@ -5,9 +5,9 @@ use std::fs;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_import::history::read as imported_history;
-use splitbrain_import::history::view::{Choices, ImportedHistory, Standing as Verdict};
+use splitbrain_import::history::view::{Choices, ImportedHistory, Status as Verdict};
 use splitbrain_presentation::export::Format;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Status};
 use splitbrain_presentation::player::{EventCategory, Player};
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::NodeId;
@@ -253,8 +253,8 @@ fn knossos_and_the_judge_agree_on_exported_runs() {
         });
         let found: BTreeSet<String> = found.collect();
         assert_eq!(found, said.iter().map(ToString::to_string).collect(), "{payload}");
-        broken += usize::from(*judged.standing() != Verdict::Holds);
-        holding += usize::from(*judged.standing() == Verdict::Holds);
+        broken += usize::from(*judged.status() != Verdict::Holds);
+        holding += usize::from(*judged.status() == Verdict::Holds);
     }
     assert!(holding >= 15 && broken >= 15, "{holding} hold, {broken} are broken");
 }
@@ -297,9 +297,9 @@ fn exported_sessions_have_the_verdicts_of_the_run() {
         for (level, standing) in SHOWN.into_iter().zip(&judged.levels) {
             let expected = shown.at(level, player.event_count());
             let name = match (&standing.standing, expected) {
-                (Verdict::Holds, Standing::Unasked | Standing::Holds) => "holds",
-                (Verdict::NotDecided, Standing::NotDecided) => "not decided",
-                (Verdict::Broken(proof), Standing::Broken(at)) => {
+                (Verdict::Holds, Status::Unasked | Status::Holds) => "holds",
+                (Verdict::NotDecided, Status::NotDecided) => "not decided",
+                (Verdict::Broken(proof), Status::Broken(at)) => {
                     let answered = judged.answered(proof).and_then(|place| place.time_ns);
                     assert_eq!(answered, Some(at.time.us() * 1_000), "{exported}");
                     "broken"

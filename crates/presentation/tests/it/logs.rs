@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::logs::attempts::{Attempt, ClientMessages, Fate, Told};
-use splitbrain_presentation::logs::standing::{Obstacle, Standing};
+use splitbrain_presentation::logs::status::{Obstacle, Status};
 use splitbrain_presentation::logs::{ServerLog, Share, folded};
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::gallery::build::requests;
@@ -14,14 +14,14 @@ use splitbrain_testkit::runs::{finished, info, open, set};
 use splitbrain_testkit::slow;
 
 /// How far the second entry is after each event, without repetitions.
-fn standings(payload: &str) -> Vec<Standing> {
+fn standings(payload: &str) -> Vec<Status> {
     let player = finished(&open(payload));
     let nodes = &player.cluster().nodes;
-    let mut all: Vec<Standing> = Vec::new();
+    let mut all: Vec<Status> = Vec::new();
     for applied in 0..=player.event_count() {
         let logs = player.logs(Moment { applied, ..Moment::default() }).expect("logs");
         let name = |server: &ServerLog| nodes[server.node.index()].name.clone();
-        let now = Standing::of(&logs, 2, name).filter(|now| all.last() != Some(now));
+        let now = Status::of(&logs, 2, name).filter(|now| all.last() != Some(now));
         all.extend(now);
     }
     all

@@ -1,7 +1,7 @@
 //! Compared sides as rows: what an operation costs in peace, who had to wait, and which promises
 //! hold, in the story that compares ways to replicate.
 
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Status};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::side_row::SideRow;
 use splitbrain_presentation::side_row::price::{Price, Prices, in_peace, measure};
@@ -64,7 +64,7 @@ fn told(story: &Scenario) -> Vec<Told> {
         let wait = |client: &NodeId| row.longest_us(&judged.lanes, *client, at.time) / 1_000;
         Told {
             protocol: side.protocol,
-            holding: rungs(&judged, at).into_iter().filter(|it| *it == Standing::Holds).count(),
+            holding: rungs(&judged, at).into_iter().filter(|it| *it == Status::Holds).count(),
             summary: summary(&row, &judged, player.cluster(), at),
             longest_ms: row.clients.iter().map(wait).collect(),
             leaders: row.in_charge.len(),
@@ -103,7 +103,7 @@ fn nothing_is_said_before_somebody_was_answered() {
         let at = Moment { applied: player.events_until(time), time };
         let judged = JudgedLanes::new(player.lanes(), player.clients());
         let row = SideRow::new(player, prices(&side.part.scenario));
-        assert_eq!(rungs(&judged, at), [Standing::Unasked; 5]);
+        assert_eq!(rungs(&judged, at), [Status::Unasked; 5]);
         assert!(summary(&row, &judged, player.cluster(), at).headline.is_empty());
     }
 }

@@ -11,7 +11,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_judge::operation::{Action, Update};
 use splitbrain_judge::verdict::Level;
 use splitbrain_presentation::lanes::Clients;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Status};
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_scenario::gallery::build::{faults, requests};
 use splitbrain_scenario::scenario::Scenario;
@@ -213,7 +213,7 @@ fn viewstamped_replication_keeps_its_promises_and_answers() {
 
 /// What the clients of a protocol see under a script that all three can bear: that of Viewstamped
 /// Replication, in which only a minority crashes.
-fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Standing) {
+fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Status) {
     let script = scenario("vr", seed);
     let sizes = ["clients", "n"].map(|key| (key, number(&script, key).to_string()));
     let Scenario { until, network, requests, faults, .. } = script;
@@ -232,7 +232,7 @@ fn the_three_siblings_get_one_verdict_on_the_same_scripts() {
         let (mut added, mut swapped, mut refused) = (0, 0, 0);
         for seed in 0..40 {
             let (judged, standing) = judged(protocol, seed, "on");
-            assert_eq!(standing, Standing::Holds, "{protocol}, seed {seed}");
+            assert_eq!(standing, Status::Holds, "{protocol}, seed {seed}");
             let answered = judged.lanes.operations.iter().filter(|one| one.answered().is_some());
             assert_eq!(answered.clone().count(), 12, "{protocol}, seed {seed}");
             for action in answered.map(|one| one.access.action) {
@@ -246,7 +246,7 @@ fn the_three_siblings_get_one_verdict_on_the_same_scripts() {
         }
         assert!(added.min(swapped).min(refused) >= 10, "{protocol}: {added}, {swapped}, {refused}");
         // The scripts are hard enough for the judge to notice a command that counts twice.
-        let is_broken = |seed| matches!(judged(protocol, seed, "off").1, Standing::Broken(_));
+        let is_broken = |seed| matches!(judged(protocol, seed, "off").1, Status::Broken(_));
         assert!((0..40).any(is_broken), "{protocol}");
     }
 }

@@ -4,13 +4,13 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_import::history::read as imported_history;
-use splitbrain_import::history::view::{Choices, ImportedHistory, Standing as Verdict};
+use splitbrain_import::history::view::{Choices, ImportedHistory, Status as Verdict};
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::transactions::level::Level as Isolation;
 use splitbrain_judge::verdict::Level;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::lanes::explanation::OperationText;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::lanes::{ClientOperation, value_text};
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
@@ -38,9 +38,8 @@ fn judged(player: &dyn Player) -> JudgedLanes {
 /// The promises that are broken at the end of a run, the strongest first.
 fn broken(player: &dyn Player) -> Vec<Promise> {
     let judged = judged(player);
-    let is_broken = |promise: &Promise| {
-        matches!(judged.at(*promise, player.event_count()), Standing::Broken(_))
-    };
+    let is_broken =
+        |promise: &Promise| matches!(judged.at(*promise, player.event_count()), Status::Broken(_));
     judged.promises().into_iter().filter(is_broken).collect()
 }
 
@@ -138,7 +137,7 @@ fn exported_transactions_have_the_verdict_of_the_run() {
         let history = imported_history::read(&exported, None).expect("a history");
         let imported = ImportedHistory::new(history, &Choices::default()).expect("transactions");
         for (promise, level) in judged.promises().into_iter().zip(&imported.levels) {
-            let is_broken = matches!(judged.at(promise, player.event_count()), Standing::Broken(_));
+            let is_broken = matches!(judged.at(promise, player.event_count()), Status::Broken(_));
             let is_broken_there = matches!(level.standing, Verdict::Broken(_));
             assert_eq!(is_broken, is_broken_there, "{promise:?} of {}", link_of(&scenario));
             counts[usize::from(is_broken)] += 1;

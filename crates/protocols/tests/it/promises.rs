@@ -4,7 +4,7 @@
 use std::fs;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Standing, level_text};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Status, level_text};
 use splitbrain_scenario::gallery::build::{faults, partition, requests};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::Fault;
@@ -100,7 +100,7 @@ fn broken_by(settings: &str) -> [Option<String>; SHOWN.len()] {
         let player = finished(&scenario);
         let verdicts = JudgedLanes::new(player.lanes(), player.clients()).verdicts;
         let is_broken = SHOWN
-            .map(|level| matches!(verdicts.at(level, player.event_count()), Standing::Broken(_)));
+            .map(|level| matches!(verdicts.at(level, player.event_count()), Status::Broken(_)));
         if is_broken.contains(&true) {
             let link = link_of(&scenario);
             for (known, _) in broken.iter_mut().zip(is_broken).filter(|(_, is_broken)| *is_broken) {

@@ -7,7 +7,7 @@ use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_judge::verdict::Level;
 use splitbrain_presentation::lanes::OperationEnd;
-use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Standing};
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_testkit::repo_path;
@@ -72,7 +72,7 @@ fn both_ways_of_judging_agree() {
             let judged = JudgedLanes::new(player.lanes(), player.clients());
             let standing = judged.at(Promise::Consistency(Level::Linearizable), u32::MAX);
             let is_broken = violated_in(&*player).contains(&"Linearizable");
-            assert_eq!(is_broken, matches!(standing, Standing::Broken(_)), "{seed}: {text}");
+            assert_eq!(is_broken, matches!(standing, Status::Broken(_)), "{seed}: {text}");
             *(if is_broken { &mut broke } else { &mut held }) += 1;
             let is_answered = |end| matches!(end, OperationEnd::Answered(_));
             let answered = judged.lanes.operations.iter().all(|one| is_answered(one.end));

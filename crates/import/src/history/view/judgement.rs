@@ -10,10 +10,10 @@ use splitbrain_judge::verdict::Verdict;
 use splitbrain_judge::{judge_linearizable, search};
 
 use crate::history::read::{Form, Operation as Recorded};
-use crate::history::view::Standing;
+use crate::history::view::Status;
 use crate::history::view::actions::{self, Values};
 use crate::history::view::model::Model;
-use crate::history::view::proof::Teller;
+use crate::history::view::proof::Explainer;
 
 /// So many answers are named that could have been given instead.
 const ANSWERS_MAX: usize = 3;
@@ -25,8 +25,8 @@ pub fn judge_key(
     chosen: &[usize],
     model: Model,
     initial: &Form,
-) -> Standing {
-    let teller = Teller { operations, chosen };
+) -> Status {
+    let explainer = Explainer { operations, chosen };
     let mut values = Values::default();
     let of_key = || chosen.iter().map(|at| &operations[*at]);
     match model {
@@ -34,7 +34,7 @@ pub fn judge_key(
             let text = |operation| actions::judged(operation, 0, actions::text(operation));
             let history: Vec<_> = of_key().map(text).collect();
             let initial = actions::plain(initial);
-            searched(&teller, &history, initial, |text| Form::Text(text.clone()).to_string())
+            searched(&explainer, &history, initial, |text| Form::Text(text.clone()).to_string())
         }
         Model::Register | Model::Text => {
             let initial = values.number(initial);
@@ -44,9 +44,9 @@ pub fn judge_key(
             let history: Vec<_> = of_key().map(&mut register).collect();
             if let Some(history) = plain_registers(&history) {
                 let initial = BTreeMap::from([(0, initial)]);
-                return told(&teller, judge_linearizable(&history, &initial), || None);
+                return told(&explainer, judge_linearizable(&history, &initial), || None);
             }
-            searched(&teller, &history, initial, |value| values.text(*value))
+            searched(&explainer, &history, initial, |value| values.text(*value))
         }
         Model::Queue => {
             let mut queue = |operation: &Recorded| {
@@ -54,21 +54,21 @@ pub fn judge_key(
             };
             let history: Vec<_> = of_key().map(&mut queue).collect();
             let first = |items: &std::collections::VecDeque<i64>| items.front().copied();
-            searched(&teller, &history, Default::default(), |items| values.text(first(items)))
+            searched(&explainer, &history, Default::default(), |items| values.text(first(items)))
         }
         Model::Stack => {
             let mut stack = |operation: &Recorded| {
                 actions::judged(operation, 0, actions::stack(operation, &mut values))
             };
             let history: Vec<_> = of_key().map(&mut stack).collect();
-            searched(&teller, &history, Vec::new(), |items| values.text(items.last().copied()))
+            searched(&explainer, &history, Vec::new(), |items| values.text(items.last().copied()))
         }
         Model::Lock => {
             let lock = |operation| actions::judged(operation, 0, actions::lock(operation));
-            told(&teller, judge_locks(&of_key().map(lock).collect::<Vec<_>>()), || None)
+            told(&explainer, judge_locks(&of_key().map(lock).collect::<Vec<_>>()), || None)
         }
         // All keys are judged together.
-        Model::Transactions => Standing::NotDecided,
+        Model::Transactions => Status::NotDecided,
     }
 }
 
@@ -93,15 +93,15 @@ pub fn plain_registers(history: &[Operation<CasRegister>]) -> Option<Vec<Operati
 }
 
 fn searched<O: Object>(
-    teller: &Teller,
+    explainer: &Explainer,
     history: &[Operation<O>],
     initial: O::State,
     answer: impl Fn(&O::State) -> String,
-) -> Standing {
+) -> Status {
     let initial = BTreeMap::from([(0, initial)]);
     let verdict = search::linearizable(history, &initial);
     let broken = verdict.broken().map(|broken| broken.operation);
-    told(teller, verdict, || {
+    told(explainer, verdict, || {
         let broken = broken?;
         Some(search::responses_at(history, &initial, broken, ANSWERS_MAX, answer))
     })
@@ -109,13 +109,13 @@ fn searched<O: Object>(
 
 /// `answers` has what could have been answered instead, if nothing better explains the verdict.
 fn told(
-    teller: &Teller,
+    explainer: &Explainer,
     verdict: Verdict,
     answers: impl FnOnce() -> Option<Responses<String>>,
-) -> Standing {
+) -> Status {
     match verdict {
-        Verdict::Holds => Standing::Holds,
-        Verdict::NotDecided => Standing::NotDecided,
-        Verdict::Broken(broken) => Standing::Broken(teller.proof(&broken, answers())),
+        Verdict::Holds => Status::Holds,
+        Verdict::NotDecided => Status::NotDecided,
+        Verdict::Broken(broken) => Status::Broken(explainer.proof(&broken, answers())),
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::history::read::{End, Form, History, HistoryError};
 use crate::history::view::judgement::judge_key;
-use crate::history::view::levels::LevelStanding;
+use crate::history::view::levels::LevelStatus;
 use crate::history::view::model::Model;
 use crate::history::view::proof::answer;
 use crate::history::view::{Choices, ImportedHistory, Key, levels, transactions};
@@ -19,7 +19,7 @@ pub struct Judging {
     /// Keys that have not been judged, the next one last, with their operations.
     waiting: Vec<(Option<Form>, Vec<usize>)>,
     /// Those of transactions, which are judged all together.
-    levels: Vec<LevelStanding>,
+    levels: Vec<LevelStatus>,
 }
 
 impl Judging {
@@ -38,7 +38,7 @@ impl Judging {
             });
         }
         let levels = match model {
-            Model::Transactions => transactions::level_standings(&history)?,
+            Model::Transactions => transactions::level_statuses(&history)?,
             _ => Vec::new(),
         };
         let mut waiting = by_key(&history, model);
@@ -93,7 +93,7 @@ impl Judging {
 
 impl ImportedHistory {
     /// Judges all levels. The weaker ones take longer than the strongest.
-    pub fn judge_levels(&self, choices: &Choices) -> Vec<LevelStanding> {
+    pub fn judge_levels(&self, choices: &Choices) -> Vec<LevelStatus> {
         match self.model {
             Model::Register => levels::registers(&self.history, choices),
             _ => self.levels.clone(),

@@ -10,17 +10,21 @@ use splitbrain_presentation::lanes::verdict::{SHOWN, level_text};
 use crate::history::read::History;
 use crate::history::view::actions::{self, Values};
 use crate::history::view::judgement::plain_registers;
-use crate::history::view::proof::Teller;
-use crate::history::view::{Choices, Standing};
+use crate::history::view::proof::Explainer;
+use crate::history::view::{Choices, Status};
 
 #[derive(Clone, Debug, PartialEq)]
-pub struct LevelStanding {
+pub struct LevelStatus {
     pub name: StaticText,
-    pub standing: Standing,
+    pub standing: Status,
 }
 
+/// The former name of [`LevelStatus`].
+#[deprecated(note = "renamed to `LevelStatus`")]
+pub type LevelStanding = LevelStatus;
+
 /// The levels of registers. Where operations compare, there is none.
-pub fn registers(history: &History, choices: &Choices) -> Vec<LevelStanding> {
+pub fn registers(history: &History, choices: &Choices) -> Vec<LevelStatus> {
     let mut keys: BTreeMap<String, u32> = BTreeMap::new();
     let mut initial = BTreeMap::new();
     let mut values = Values::default();
@@ -38,13 +42,13 @@ pub fn registers(history: &History, choices: &Choices) -> Vec<LevelStanding> {
     let Some(operations) = plain_registers(&operations) else { return Vec::new() };
     let verdicts = judge::judge(&operations, &initial);
     let chosen: Vec<usize> = (0..operations.len()).collect();
-    let teller = Teller { operations: &history.operations, chosen: &chosen };
+    let explainer = Explainer { operations: &history.operations, chosen: &chosen };
     let standing = |level| match verdicts.of(level) {
-        Verdict::Holds => Standing::Holds,
-        Verdict::NotDecided => Standing::NotDecided,
-        Verdict::Broken(broken) => Standing::Broken(teller.proof(broken, None)),
+        Verdict::Holds => Status::Holds,
+        Verdict::NotDecided => Status::NotDecided,
+        Verdict::Broken(broken) => Status::Broken(explainer.proof(broken, None)),
     };
     let standings =
-        SHOWN.map(|level| LevelStanding { name: level_text(level).0, standing: standing(level) });
+        SHOWN.map(|level| LevelStatus { name: level_text(level).0, standing: standing(level) });
     standings.into()
 }

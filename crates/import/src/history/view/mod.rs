@@ -22,7 +22,7 @@ use splitbrain_base::lang::LocalizedText;
 
 use crate::history::read::{Form, History, HistoryError, Place};
 use crate::history::view::judging::Judging;
-use crate::history::view::levels::LevelStanding;
+use crate::history::view::levels::LevelStatus;
 use crate::history::view::model::Model;
 use crate::history::view::proof::{Proof, answer, describe};
 
@@ -58,7 +58,7 @@ pub struct ImportedHistory {
     /// Broken ones first, by the time of the break; then by name.
     pub keys: Vec<Key>,
     /// The strongest first. Only registers and transactions have more than one.
-    pub levels: Vec<LevelStanding>,
+    pub levels: Vec<LevelStatus>,
     /// Whether each question and each answer has a time.
     has_times: bool,
     /// Whether each has a line of its own.
@@ -77,22 +77,26 @@ pub struct Key {
     pub name: Option<Form>,
     /// By their places in the history.
     pub operations: Vec<usize>,
-    pub standing: Standing,
+    pub standing: Status,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub enum Standing {
+pub enum Status {
     Holds,
     /// There are too many possible orders to tell.
     NotDecided,
     Broken(Proof),
 }
 
-impl Standing {
+/// The former name of [`Status`]. Variants could not be imported through a type alias.
+#[deprecated(note = "renamed to `Status`")]
+pub use self::Status as Standing;
+
+impl Status {
     pub fn proof(&self) -> Option<&Proof> {
         match self {
-            Standing::Broken(proof) => Some(proof),
-            Standing::Holds | Standing::NotDecided => None,
+            Status::Broken(proof) => Some(proof),
+            Status::Holds | Status::NotDecided => None,
         }
     }
 }
@@ -108,12 +112,18 @@ impl ImportedHistory {
     }
 
     /// What is said of the history as a whole at the strongest level.
-    pub fn standing(&self) -> &Standing {
-        let undecided = self.keys.iter().find(|key| key.standing == Standing::NotDecided);
+    pub fn status(&self) -> &Status {
+        let undecided = self.keys.iter().find(|key| key.standing == Status::NotDecided);
         match self.keys.first() {
             Some(key) if key.standing.proof().is_some() => &key.standing,
-            _ => undecided.map_or(&Standing::Holds, |key| &key.standing),
+            _ => undecided.map_or(&Status::Holds, |key| &key.standing),
         }
+    }
+
+    /// The former name of [`ImportedHistory::status`].
+    #[deprecated(note = "renamed to `status`")]
+    pub fn standing(&self) -> &Status {
+        self.status()
     }
 
     /// The answer up to which an order explains all answers of a key; `None` if that is the end.
@@ -138,16 +148,16 @@ impl ImportedHistory {
             _ => ("linearizable", "线性一致"),
         };
         let (keys, count) = (self.keys.len(), self.history.operations.len());
-        match self.standing() {
-            Standing::Holds => LocalizedText::new(
+        match self.status() {
+            Status::Holds => LocalizedText::new(
                 format!("Holds: one order explains all answers to {count} operations ({level})."),
                 format!("成立：有一种顺序能解释全部 {count} 个操作的答复（{level_zh}）。"),
             ),
-            Standing::NotDecided => LocalizedText::new(
+            Status::NotDecided => LocalizedText::new(
                 format!("Not decided: there are too many possible orders of {count} operations."),
                 format!("未能判定：{count} 个操作的可能顺序太多。"),
             ),
-            Standing::Broken(proof) => {
+            Status::Broken(proof) => {
                 let broken = self.keys.iter().filter(|key| key.standing.proof().is_some()).count();
                 let (of, of_zh) = match keys {
                     1 => (String::new(), String::new()),

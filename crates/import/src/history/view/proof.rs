@@ -35,13 +35,17 @@ pub struct Step {
     pub asked: usize,
 }
 
-/// Tells of some operations of a history, which the judge numbers from 0.
-pub struct Teller<'a> {
+/// Explains violations among some operations of a history, which the judge numbers from 0.
+pub struct Explainer<'a> {
     pub operations: &'a [Operation],
     pub chosen: &'a [usize],
 }
 
-impl Teller<'_> {
+/// The former name of [`Explainer`].
+#[deprecated(note = "renamed to `Explainer`")]
+pub type Teller<'a> = Explainer<'a>;
+
+impl Explainer<'_> {
     /// `answers` could have been given instead of the one that has no explanation.
     pub fn proof(&self, broken: &Break, answers: Option<Responses<String>>) -> Proof {
         let mut steps = Vec::new();

@@ -6,10 +6,10 @@ use splitbrain_presentation::lanes::verdict::{SHOWN, level_text};
 
 use crate::history::read::{Form, read};
 use crate::history::view::judging::Judging;
-use crate::history::view::levels::LevelStanding;
+use crate::history::view::levels::LevelStatus;
 use crate::history::view::model::Model;
 use crate::history::view::proof::{Proof, Step};
-use crate::history::view::{Choices, Standing};
+use crate::history::view::{Choices, Status};
 
 /// Separates levels, and the parts of one: no text of a file can have them unescaped.
 const LEVEL: char = '\u{1e}';
@@ -48,22 +48,22 @@ pub fn reply(request: &str) -> Option<String> {
 }
 
 /// The verdicts in a reply, if it is to a request with this heading.
-pub fn levels(reply: &str, heading: &str) -> Option<Vec<LevelStanding>> {
+pub fn levels(reply: &str, heading: &str) -> Option<Vec<LevelStatus>> {
     let mut levels = reply.split(LEVEL);
     if levels.next() != Some(heading) {
         return None;
     }
     let levels = levels.zip(SHOWN).map(|(text, level)| {
-        Some(LevelStanding { name: level_text(level).0, standing: standing(text)? })
+        Some(LevelStatus { name: level_text(level).0, standing: standing(text)? })
     });
     levels.collect()
 }
 
-fn written(standing: &Standing) -> String {
+fn written(standing: &Status) -> String {
     let proof = match standing {
-        Standing::Holds => return "holds".into(),
-        Standing::NotDecided => return "not decided".into(),
-        Standing::Broken(proof) => proof,
+        Status::Holds => return "holds".into(),
+        Status::NotDecided => return "not decided".into(),
+        Status::Broken(proof) => proof,
     };
     let steps = proof.steps.iter().flat_map(|step| [step.answered, step.asked]);
     let sentences = proof.sentences.iter().flat_map(|one| [one.en.to_string(), one.zh.to_string()]);
@@ -77,10 +77,10 @@ fn numbers(numbers: impl Iterator<Item = usize>) -> String {
     numbers.map(|number| number.to_string()).collect::<Vec<_>>().join(" ")
 }
 
-fn standing(text: &str) -> Option<Standing> {
+fn standing(text: &str) -> Option<Status> {
     match text {
-        "holds" => return Some(Standing::Holds),
-        "not decided" => return Some(Standing::NotDecided),
+        "holds" => return Some(Status::Holds),
+        "not decided" => return Some(Status::NotDecided),
         _ => {}
     }
     let parts: Vec<&str> = text.split(PART).collect();
@@ -91,7 +91,7 @@ fn standing(text: &str) -> Option<Standing> {
     let steps = numbers(steps)?;
     let steps = steps.chunks_exact(2).map(|step| Step { answered: step[0], asked: step[1] });
     let sentences = sentences.chunks_exact(2).map(|one| LocalizedText::new(one[0], one[1]));
-    Some(Standing::Broken(Proof {
+    Some(Status::Broken(Proof {
         operation: operation.parse().ok()?,
         steps: steps.collect(),
         operations: numbers(operations)?,

@@ -11,34 +11,34 @@ use splitbrain_judge::transactions::transaction::{
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Verdict, Violation};
 use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge_all};
 use splitbrain_presentation::lanes::isolation::SHOWN;
-use splitbrain_presentation::lanes::transaction_text::Teller;
+use splitbrain_presentation::lanes::transaction_text::Explainer;
 
 use crate::history::read::{Form, History, HistoryError, Operation};
-use crate::history::view::Standing;
+use crate::history::view::Status;
 use crate::history::view::accesses::{access, transaction};
 use crate::history::view::actions::{Values, judged};
-use crate::history::view::levels::LevelStanding;
+use crate::history::view::levels::LevelStatus;
 use crate::history::view::proof::{Proof, Step, answer};
 
 /// In so many transactions the first answer that breaks a level is searched for.
 const SEARCHED_MAX: usize = 2_000;
 
-pub fn level_standings(history: &History) -> Result<Vec<LevelStanding>, HistoryError> {
+pub fn level_statuses(history: &History) -> Result<Vec<LevelStatus>, HistoryError> {
     let mut reader = Reader::new(history);
     let read = history.operations.iter().map(|operation| reader.transaction(operation));
     let transactions = read.collect::<Result<Vec<Transaction>, HistoryError>>()?;
     let verdicts = judge_all(&transactions, VersionOrder::Unknown, BUDGET);
     let values = reader.values;
     let version = |version| values.text(Some(version));
-    let teller = Teller::new(names(history), reader.names, &version);
-    let standings = SHOWN.map(|(level, name, _)| LevelStanding {
+    let explainer = Explainer::new(names(history), reader.names, &version);
+    let standings = SHOWN.map(|(level, name, _)| LevelStatus {
         name,
         standing: match &verdicts[&level] {
-            Verdict::Holds => Standing::Holds,
-            Verdict::Undecided => Standing::NotDecided,
+            Verdict::Holds => Status::Holds,
+            Verdict::Undecided => Status::NotDecided,
             Verdict::Broken(violation) => {
-                let proof = |violation| proof(history, &transactions, violation, &teller);
-                Standing::Broken(match first_violation(&transactions, level) {
+                let proof = |violation| proof(history, &transactions, violation, &explainer);
+                Status::Broken(match first_violation(&transactions, level) {
                     Some((operation, first)) => Proof { operation, ..proof(&first) },
                     None => proof(violation),
                 })
@@ -174,7 +174,7 @@ fn proof(
     history: &History,
     transactions: &[Transaction],
     violation: &Violation,
-    teller: &Teller,
+    explainer: &Explainer,
 ) -> Proof {
     let mut steps = Vec::new();
     let mut operations = match violation {
@@ -210,5 +210,5 @@ fn proof(
         }
         _ => operations.iter().copied().max_by_key(answered).or(last).unwrap_or_default(),
     };
-    Proof { operation, steps, operations, sentences: teller.sentences(violation) }
+    Proof { operation, steps, operations, sentences: explainer.sentences(violation) }
 }

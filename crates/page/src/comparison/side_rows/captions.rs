@@ -1,6 +1,6 @@
 //! What is said of a row: the promises that hold, what was wrong or who had to wait, and the costs.
 
-use splitbrain_presentation::lanes::verdict::{SHOWN, Standing, level_text};
+use splitbrain_presentation::lanes::verdict::{SHOWN, Status, level_text};
 use splitbrain_presentation::side_row::summary::{rungs, summary};
 use yew::prelude::*;
 
@@ -13,9 +13,9 @@ pub(super) fn words(ui: &UiContext, side: &Side) -> Html {
     let told = summary(row, judged, cluster, *at);
     let rungs = rungs(judged, *at);
     let names = SHOWN.iter().rev().map(|level| ui.t(level_text(*level).0));
-    let holding = names.zip(rungs).filter(|(_, standing)| *standing == Standing::Holds);
+    let holding = names.zip(rungs).filter(|(_, standing)| *standing == Status::Holds);
     let holding: Vec<&str> = holding.map(|(name, _)| name).collect();
-    let is_open = |standing: &Standing| rung_class(*standing).is_none();
+    let is_open = |standing: &Status| rung_class(*standing).is_none();
     let promises = match holding.is_empty() && rungs.iter().any(is_open) {
         true => ui.t(words::NO_VERDICT).to_string(),
         false => words::promises(&holding, rungs.len(), ui.lang),
@@ -64,10 +64,10 @@ fn numbers(parts: Vec<String>) -> Html {
     html! { { for parts } }
 }
 
-fn rung_class(standing: Standing) -> Option<&'static str> {
+fn rung_class(standing: Status) -> Option<&'static str> {
     match standing {
-        Standing::Holds => Some("on"),
-        Standing::Broken(_) => Some("off"),
-        Standing::Unasked | Standing::NotDecided => None,
+        Status::Holds => Some("on"),
+        Status::Broken(_) => Some("off"),
+        Status::Unasked | Status::NotDecided => None,
     }
 }

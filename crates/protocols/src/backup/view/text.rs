@@ -1,9 +1,9 @@
 //! Texts of primary–backup replication.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 
 use crate::backup::{Acknowledge, DURABLE, Finding, Note, ONE_PRIMARY, PREFIX};
 use crate::register_clients::key_name;
@@ -158,7 +158,7 @@ const SESSION: ParamWords = (
 );
 
 /// How the copies are kept, which is decided by who has to have them before a client is answered.
-pub const fn manner(acknowledge: Acknowledge) -> Manner {
+pub const fn manner(acknowledge: Acknowledge) -> ReplicationScheme {
     let (name, order) = match acknowledge {
         Acknowledge::All => (
             StaticText::new("Primary–backup", "主备"),
@@ -173,7 +173,7 @@ pub const fn manner(acknowledge: Acknowledge) -> Manner {
             StaticText::new("answers, then copies", "先答复，再复制"),
         ),
     };
-    Manner { name, order }
+    ReplicationScheme { name, order }
 }
 
 /// Title, meaning and values of a parameter.

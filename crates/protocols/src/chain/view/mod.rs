@@ -5,12 +5,12 @@ pub mod text;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, param_texts};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId};
 use splitbrain_sim::world_view::WorldView;
@@ -152,7 +152,7 @@ impl ClientView for ChainReplication {
         Clients::Nodes
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
         Some(words::MANNER)
     }
 

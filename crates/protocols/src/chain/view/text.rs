@@ -1,15 +1,15 @@
 //! Texts of chain replication.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 
 use crate::chain::{DURABLE, Finding, Note, PROPAGATION};
 use crate::register_clients::key_name;
 use crate::register_clients::view::{DISKS_AND_LEASES, LIMITS_OF_JUDGING, value_zh};
 
-pub const MANNER: Manner = Manner {
+pub const MANNER: ReplicationScheme = ReplicationScheme {
     name: StaticText::new("Chain", "链式复制"),
     order: StaticText::new(
         "first to last, then the last one answers",

@@ -5,12 +5,12 @@ mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
@@ -134,10 +134,10 @@ impl ClientView for Dynamo {
         Clients::Nodes
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
         let order =
             StaticText::new("the servers that answer, no leader", "有答复的服务器，没有领导者");
-        Some(Manner { name: words::PROTOCOL, order })
+        Some(ReplicationScheme { name: words::PROTOCOL, order })
     }
 
     fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {

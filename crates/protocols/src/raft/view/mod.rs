@@ -10,12 +10,12 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, LocalizedText, MessageKind, NodeBadge, Outline,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::views::{ClientView, LogView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Goal, NodeId};
@@ -165,8 +165,8 @@ impl ClientView for Raft {
         Clients::Nodes
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
-        Some(Manner {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
+        Some(ReplicationScheme {
             name: StaticText::same("Raft"),
             order: StaticText::new("an elected leader and a majority", "选出的领导者和多数派"),
         })

@@ -6,12 +6,12 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Outline, Unit,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView, along, param_texts};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::views::ClientView;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
@@ -133,8 +133,8 @@ impl ClientView for QuorumRegister {
         Clients::Nodes
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
-        Some(Manner {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
+        Some(ReplicationScheme {
             name: StaticText::new("Quorums", "法定人数"),
             order: StaticText::new("enough replicas, no leader", "足够多的副本，没有领导者"),
         })

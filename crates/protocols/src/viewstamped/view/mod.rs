@@ -6,12 +6,12 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
-use splitbrain_presentation::manner::Manner;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::replication_scheme::ReplicationScheme;
 use splitbrain_presentation::views::{ClientView, LogView};
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{Goal, NodeId};
@@ -154,8 +154,8 @@ impl ClientView for Viewstamped {
         Clients::Nodes
     }
 
-    fn replication_scheme(&self) -> Option<Manner> {
-        Some(Manner {
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
+        Some(ReplicationScheme {
             name: StaticText::same("Viewstamped Replication"),
             order: StaticText::new("leaders take turns, with a majority", "轮流领导，加上多数派"),
         })

@@ -38,7 +38,7 @@ struct Event {
 
 /// Something that a node does, without its name. What comes first is told rather than the rest.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Deed {
+enum NodeAction {
     /// What the node remarks itself, for instance "proposes “blue”".
     Remark(String, String),
     Message(String, String),
@@ -51,11 +51,11 @@ impl Event {
         Some(Event { en: player.event(index, Lang::En)?, zh: player.event(index, Lang::Zh)? })
     }
 
-    fn deeds(&self, player: &dyn Player) -> Vec<Deed> {
+    fn actions(&self, player: &dyn Player) -> Vec<NodeAction> {
         let cluster = player.cluster();
         let remarks = self.en.notes.iter().zip(&self.zh.notes);
-        let mut deeds: Vec<Deed> =
-            remarks.map(|(en, zh)| Deed::Remark(en.clone(), zh.clone())).collect();
+        let mut actions: Vec<NodeAction> =
+            remarks.map(|(en, zh)| NodeAction::Remark(en.clone(), zh.clone())).collect();
         let sent: Vec<_> = self.en.sent.iter().filter_map(|id| player.message(*id)).collect();
         let is_first = |index: usize, kind: u8| sent[..index].iter().all(|one| one.kind != kind);
         let kinds = sent.iter().enumerate().map(|(index, message)| (index, message.kind));
@@ -63,19 +63,19 @@ impl Event {
             let alike = sent.iter().filter(|message| message.kind == kind);
             let to: Vec<&str> = alike.map(|message| name(cluster, message.name.to)).collect();
             let kind = cluster.message_kinds[usize::from(kind)].name;
-            deeds.push(Deed::Message(
+            actions.push(NodeAction::Message(
                 format!("sends {kind} to {}", list(&to, " and ", ", ")),
                 format!("向 {} 发送 {kind}", to.join("、")),
             ));
         }
         for (en, zh) in self.en.details.iter().zip(&self.zh.details) {
             if en.starts_with("answers ") {
-                deeds.push(Deed::Answer(en.clone(), zh.clone()));
+                actions.push(NodeAction::Answer(en.clone(), zh.clone()));
             } else if en.starts_with("forces ") {
-                deeds.push(Deed::Write);
+                actions.push(NodeAction::Write);
             }
         }
-        deeds
+        actions
     }
 }
 
@@ -85,9 +85,10 @@ pub fn told(player: &dyn Player, index: u32) -> Option<LocalizedText> {
     Some(sentence(player, &event, &[]))
 }
 
-/// The first event that shows a difference between two runs: another event, other deeds in the same
-/// one, or another finding of the observer. Timers and starts show nothing. A difference that was
-/// made up for before the event `until` explains nothing, so a later one is told if there is one.
+/// The first event that shows a difference between two runs: another event, other actions in the
+/// same one, or another finding of the observer. Timers and starts show nothing. A difference that
+/// was made up for before the event `until` explains nothing, so a later one is told if there is
+/// one.
 pub fn first_visible_difference(
     player: &dyn Player,
     mended: &dyn Player,
@@ -101,18 +102,18 @@ pub fn first_visible_difference(
             let is_start = event.en.kind == EventCategory::Start;
             found == Some(*index)
                 || !is_same_place(&event, &other)
-                || !is_start && event.deeds(player) != other.deeds(mended)
+                || !is_start && event.actions(player) != other.actions(mended)
         })
     };
     let first = (first..first + LOOKED_AT_MAX).find(shows).unwrap_or(first);
     let agreement = last_agreement(player, mended, first..until);
-    let later = agreement.and_then(|from| first_other_deeds(player, mended, from, until));
+    let later = agreement.and_then(|from| first_other_actions(player, mended, from, until));
     Some(later.unwrap_or(Difference { event: first, other: first }))
 }
 
 /// The first event in which the node of the event `until` does something else than at the same time
 /// in the other run; `until` itself if only the observer sees a difference there.
-fn first_other_deeds(
+fn first_other_actions(
     player: &dyn Player,
     mended: &dyn Player,
     from: Difference,
@@ -130,7 +131,7 @@ fn first_other_deeds(
         let is_other = event.en.node == node
             && counterpart.en.time == event.en.time
             && is_same_place(&event, &counterpart)
-            && (index == until || event.deeds(player) != counterpart.deeds(mended));
+            && (index == until || event.actions(player) != counterpart.actions(mended));
         is_other.then_some(Difference { event: index, other })
     })
 }
@@ -202,10 +203,10 @@ pub fn told_with_rule(
         );
         return Some((text, true));
     }
-    let (deeds, others) = (event.deeds(player), other.deeds(mended));
+    let (actions, others) = (event.actions(player), other.actions(mended));
     let (told, kept) = match is_same_place(&event, &other) {
         // Only the observer sees a difference, for instance a value that is chosen already.
-        true if deeds == others => {
+        true if actions == others => {
             let LocalizedText { en, zh } = sentence(player, &event, &[]);
             let kept = found_with_rule(player, mended, difference);
             let text = LocalizedText::new(
@@ -214,8 +215,8 @@ pub fn told_with_rule(
             );
             return Some((text, false));
         }
-        true => (sentence(player, &event, &others), instead(&others, &deeds)),
-        false => (sentence(player, &event, &[]), instead(&deeds, &deeds)),
+        true => (sentence(player, &event, &others), instead(&others, &actions)),
+        false => (sentence(player, &event, &[]), instead(&actions, &actions)),
     };
     let text = LocalizedText::new(
         format!("{} {with_rule} {who} {}.", told.en, kept.en),
@@ -249,12 +250,12 @@ pub fn rule_name(rule: &ParamText) -> LocalizedText {
 }
 
 /// The event with what the node does in it, above all what it does not do among `others`.
-fn sentence(player: &dyn Player, event: &Event, others: &[Deed]) -> LocalizedText {
-    let deeds = event.deeds(player);
+fn sentence(player: &dyn Player, event: &Event, others: &[NodeAction]) -> LocalizedText {
+    let actions = event.actions(player);
     // Both runs have the request: they differ in what the node makes of it.
     let reacts_otherwise = event.en.kind == EventCategory::Request
         && !others.is_empty()
-        && phrase(&deeds, others).is_some();
+        && phrase(&actions, others).is_some();
     let outside = outside(player, &event.en, &event.zh).filter(|_| !reacts_otherwise);
     if let Some(LocalizedText { en, zh }) = outside {
         return LocalizedText::new(capitalised(&en) + ".", zh + "。");
@@ -264,8 +265,8 @@ fn sentence(player: &dyn Player, event: &Event, others: &[Deed]) -> LocalizedTex
         return LocalizedText::new(format!("{en}."), format!("{zh}。"));
     };
     let who = name(player.cluster(), node);
-    let LocalizedText { en, zh } = phrase(&deeds, others)
-        .or_else(|| phrase(&deeds, &[]))
+    let LocalizedText { en, zh } = phrase(&actions, others)
+        .or_else(|| phrase(&actions, &[]))
         .unwrap_or(LocalizedText::new("goes on waiting", "继续等待"));
     match event.en.message.and_then(|id| player.message(id)) {
         Some(message) => {
@@ -281,14 +282,16 @@ fn sentence(player: &dyn Player, event: &Event, others: &[Deed]) -> LocalizedTex
 }
 
 /// What is done under the rule in place of `broken`.
-fn instead(kept: &[Deed], broken: &[Deed]) -> LocalizedText {
-    let is_remark = |deed: &Deed| matches!(deed, Deed::Remark(..));
-    let first = kept.iter().filter(|deed| !broken.contains(deed)).min();
+fn instead(kept: &[NodeAction], broken: &[NodeAction]) -> LocalizedText {
+    let is_remark = |action: &NodeAction| matches!(action, NodeAction::Remark(..));
+    let first = kept.iter().filter(|action| !broken.contains(action)).min();
     let phrase = phrase(kept, broken).unwrap_or_default();
     match first {
-        Some(Deed::Write) => LocalizedText::new("first writes that to disk", "会先把它写入磁盘"),
+        Some(NodeAction::Write) => {
+            LocalizedText::new("first writes that to disk", "会先把它写入磁盘")
+        }
         // Under the rule it does not get so far.
-        Some(Deed::Message(..)) if broken.iter().any(is_remark) => {
+        Some(NodeAction::Message(..)) if broken.iter().any(is_remark) => {
             LocalizedText::new(format!("only {}", phrase.en), format!("只会{}", phrase.zh))
         }
         Some(_) => LocalizedText::new(phrase.en, format!("会{}", phrase.zh)),
@@ -297,16 +300,17 @@ fn instead(kept: &[Deed], broken: &[Deed]) -> LocalizedText {
     }
 }
 
-/// The deeds of the first kind that are not among `others`.
-fn phrase(deeds: &[Deed], others: &[Deed]) -> Option<LocalizedText> {
-    let own = || deeds.iter().filter(|deed| !others.contains(deed));
+/// The actions of the first kind that are not among `others`.
+fn phrase(actions: &[NodeAction], others: &[NodeAction]) -> Option<LocalizedText> {
+    let own = || actions.iter().filter(|action| !others.contains(action));
     let first = own().min()?;
-    let is_alike = |deed: &&Deed| std::mem::discriminant(*deed) == std::mem::discriminant(first);
-    let texts = own().filter(is_alike).map(|deed| match deed {
-        Deed::Remark(en, zh) | Deed::Message(en, zh) | Deed::Answer(en, zh) => {
+    let is_alike =
+        |action: &&NodeAction| std::mem::discriminant(*action) == std::mem::discriminant(first);
+    let texts = own().filter(is_alike).map(|action| match action {
+        NodeAction::Remark(en, zh) | NodeAction::Message(en, zh) | NodeAction::Answer(en, zh) => {
             (en.as_str(), zh.as_str())
         }
-        Deed::Write => ("writes that to disk", "把它写入磁盘"),
+        NodeAction::Write => ("writes that to disk", "把它写入磁盘"),
     });
     let (en, zh): (Vec<&str>, Vec<&str>) = texts.unzip();
     Some(LocalizedText::new(en.join(" and "), zh.join("，")))

@@ -5,9 +5,9 @@ use splitbrain_base::lang::LocalizedText;
 
 use crate::logs::{Logs, ServerLog, Share};
 
-/// How far the entry is that counts at an index.
+/// The replication status of the log entry at an index.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Standing {
+pub struct Status {
     pub command: String,
     /// For each group of servers that has to store it.
     pub copies: Vec<Share>,
@@ -43,13 +43,13 @@ pub enum Obstacle {
     },
 }
 
-impl Standing {
+impl Status {
     /// `None` if no server has an entry at the index.
-    pub fn of(logs: &Logs, index: u32, name: impl Fn(&ServerLog) -> String) -> Option<Standing> {
+    pub fn of(logs: &Logs, index: u32, name: impl Fn(&ServerLog) -> String) -> Option<Status> {
         let copies = logs.copies(index);
         if let Some(committed) = logs.committed_at(index) {
             let (command, obstacle) = (committed.to_string(), of_committed(logs, index, name));
-            return Some(Standing { command, copies, obstacle });
+            return Some(Status { command, copies, obstacle });
         }
         let entry = logs.entry(index)?;
         let obstacle = if let Some(leader) = logs.leader() {
@@ -65,7 +65,7 @@ impl Standing {
         } else {
             Obstacle::NoLeader
         };
-        Some(Standing { command: entry.command.clone(), copies, obstacle })
+        Some(Status { command: entry.command.clone(), copies, obstacle })
     }
 
     pub fn is_committed(&self) -> bool {
