@@ -1,5 +1,8 @@
 //! The budget of an exploration: how many faults and timers may happen.
 
+use std::fmt;
+use std::str::FromStr;
+
 use splitbrain_sim::world::action::FaultBudget;
 
 /// Limits for each kind of fault and for timers. Kinds that are not named are not allowed, except
@@ -84,6 +87,26 @@ impl Budget {
         let items =
             KEYS.into_iter().zip(self.counts()).map(|(key, count)| format!("{key}={count}"));
         items.collect::<Vec<_>>().join(",")
+    }
+}
+
+/// The error of parsing a [`Budget`] with [`str::parse`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ParseBudgetError(String);
+
+impl fmt::Display for ParseBudgetError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for ParseBudgetError {}
+
+impl FromStr for Budget {
+    type Err = ParseBudgetError;
+
+    fn from_str(text: &str) -> Result<Budget, ParseBudgetError> {
+        Budget::parse(text).map_err(ParseBudgetError)
     }
 }
 

@@ -6,6 +6,7 @@
 //! and nothing is found that nobody had begun to write (Gibbons and Korach, 1997).
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use crate::operation::Value;
 
@@ -38,6 +39,18 @@ pub enum Contradiction {
     /// Clients change the value or write one twice, and no order of that leads to this one.
     NoWay,
 }
+
+impl fmt::Display for Contradiction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Contradiction::NeverWritten => "not linearizable: the value was never written",
+            Contradiction::BothBefore(_) => "not linearizable: two values precede each other",
+            Contradiction::NoWay => "not linearizable: no order of updates leads to the value",
+        })
+    }
+}
+
+impl std::error::Error for Contradiction {}
 
 impl UntimedRegister {
     pub fn new(initial: Value) -> UntimedRegister {

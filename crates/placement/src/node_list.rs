@@ -30,20 +30,33 @@ pub struct NodeListError {
     pub problem: NodeListProblem,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NodeListProblem {
+    #[error("there is no node in the list")]
     Empty,
+    #[error("a list of nodes has at most {BYTES_MAX} bytes")]
     TooLong,
+    #[error("\"{text}\" is not a port from 1 to 65535")]
     BadPort { text: String },
+    #[error("\"{text}\" has no host")]
     NoHost { text: String },
+    #[error("\"{text}\" is not a weight, a whole number from 1 on")]
     BadWeight { text: String },
+    #[error("\"{name}\" has weight 0, the least is 1")]
     ZeroWeight { name: String },
+    #[error("nothing may follow host, weight and rack, here is \"{text}\"")]
     TooManyWords { text: String },
+    #[error("\"{name}\" is in line {first} already")]
     Duplicate { name: String, first: u32 },
+    #[error("\"{name}\" has no port, and the label {label} wants one")]
     NoPortForLabel { name: String, label: String },
+    #[error("the label {label} may name {{host}} and {{port}}, not {{{field}}}")]
     UnknownField { label: String, field: String },
+    #[error("\"{name}\" has the label {label}, as a node before it")]
     SameLabel { name: String, label: String },
+    #[error("{count} nodes are too many, {NODES_MAX} are the most")]
     TooMany { count: usize },
+    #[error(transparent)]
     Placement(PlacementError),
 }
 
@@ -224,42 +237,4 @@ impl fmt::Display for NodeListError {
     }
 }
 
-impl fmt::Display for NodeListProblem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            NodeListProblem::Empty => write!(f, "there is no node in the list"),
-            NodeListProblem::TooLong => {
-                write!(f, "a list of nodes has at most {BYTES_MAX} bytes")
-            }
-            NodeListProblem::BadPort { text } => {
-                write!(f, "\"{text}\" is not a port from 1 to 65535")
-            }
-            NodeListProblem::NoHost { text } => write!(f, "\"{text}\" has no host"),
-            NodeListProblem::BadWeight { text } => {
-                write!(f, "\"{text}\" is not a weight, a whole number from 1 on")
-            }
-            NodeListProblem::ZeroWeight { name } => {
-                write!(f, "\"{name}\" has weight 0, the least is 1")
-            }
-            NodeListProblem::TooManyWords { text } => {
-                write!(f, "nothing may follow host, weight and rack, here is \"{text}\"")
-            }
-            NodeListProblem::Duplicate { name, first } => {
-                write!(f, "\"{name}\" is in line {first} already")
-            }
-            NodeListProblem::NoPortForLabel { name, label } => {
-                write!(f, "\"{name}\" has no port, and the label {label} wants one")
-            }
-            NodeListProblem::UnknownField { label, field } => {
-                write!(f, "the label {label} may name {{host}} and {{port}}, not {{{field}}}")
-            }
-            NodeListProblem::SameLabel { name, label } => {
-                write!(f, "\"{name}\" has the label {label}, as a node before it")
-            }
-            NodeListProblem::TooMany { count } => {
-                write!(f, "{count} nodes are too many, {NODES_MAX} are the most")
-            }
-            NodeListProblem::Placement(error) => write!(f, "{error}"),
-        }
-    }
-}
+impl std::error::Error for NodeListError {}

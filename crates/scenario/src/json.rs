@@ -48,6 +48,14 @@ pub struct JsonError {
     pub message: String,
 }
 
+impl fmt::Display for JsonError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
+    }
+}
+
+impl std::error::Error for JsonError {}
+
 /// The type of [`parse`].
 #[deprecated(note = "call `parse` directly")]
 pub type ParseJson = fn(&str) -> Result<Json, JsonError>;

@@ -251,6 +251,14 @@ impl Problem {
     }
 }
 
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message().en)
+    }
+}
+
+impl std::error::Error for Problem {}
+
 impl Quantity {
     fn message(self) -> (&'static str, &'static str) {
         match self {

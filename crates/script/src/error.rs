@@ -1,6 +1,6 @@
 //! Errors of scripts: what is wrong, where, and what to write instead.
 
-use std::fmt::Display;
+use std::fmt::{self, Display};
 use std::ops::Deref;
 
 /// A part of a script, in bytes.
@@ -68,6 +68,15 @@ impl ScriptError {
     }
 }
 
+/// The error does not hold the script. [`ScriptError::with_place`] gives line and column instead.
+impl Display for ScriptError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} (at byte {})", self.en, self.range.start)
+    }
+}
+
+impl std::error::Error for ScriptError {}
+
 /// How the reader of scripts says that one is wrong: in words for whoever writes it, or not at all,
 /// which takes less code.
 pub trait Complaint: Sized {
@@ -102,6 +111,14 @@ impl Complaint for ScriptError {
 /// A script is wrong, without a word of what and where.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unreadable;
+
+impl Display for Unreadable {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the script cannot be parsed")
+    }
+}
+
+impl std::error::Error for Unreadable {}
 
 impl Complaint for Unreadable {
     const HAS_WORDS: bool = false;

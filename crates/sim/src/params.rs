@@ -1,8 +1,6 @@
 //! Parameters of protocols as data. Links, files, the rules panel and the command line all read the
 //! same table.
 
-use std::fmt;
-
 use litemap::LiteMap;
 
 /// A parameter of a protocol.
@@ -35,50 +33,22 @@ pub enum ParamKind {
 }
 
 /// The reason why a parameter is invalid.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParamError {
-    Unknown {
-        key: String,
-        known: Vec<&'static str>,
-    },
-    Value {
-        key: &'static str,
-        found: String,
-        expected: String,
-    },
+    #[error("unknown parameter \"{key}\" (known: {})", .known.join(", "))]
+    Unknown { key: String, known: Vec<&'static str> },
+    #[error("{key} is \"{found}\", expected {expected}")]
+    Value { key: &'static str, found: String, expected: String },
     /// The protocol refuses a text, and says why in English and in Chinese.
-    Text {
-        key: &'static str,
-        en: String,
-        zh: String,
-    },
+    #[error("{en}")]
+    Text { key: &'static str, en: String, zh: String },
     /// The protocol refuses a text, and this part of the page, which can say why, has not loaded.
-    Unexplained {
-        part: &'static str,
-    },
+    #[error("{part} has not loaded")]
+    Unexplained { part: &'static str },
     /// Values that are valid on their own, but not together.
-    Together {
-        message: String,
-    },
+    #[error("{message}")]
+    Together { message: String },
 }
-
-impl fmt::Display for ParamError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            ParamError::Unknown { key, known } => {
-                write!(f, "unknown parameter \"{key}\" (known: {})", known.join(", "))
-            }
-            ParamError::Value { key, found, expected } => {
-                write!(f, "{key} is \"{found}\", expected {expected}")
-            }
-            ParamError::Text { en, .. } => f.write_str(en),
-            ParamError::Unexplained { part } => write!(f, "{part} has not loaded"),
-            ParamError::Together { message } => f.write_str(message),
-        }
-    }
-}
-
-impl std::error::Error for ParamError {}
 
 /// The parameters that differ from their defaults. Each value is valid.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

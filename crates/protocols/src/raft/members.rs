@@ -44,6 +44,19 @@ pub enum Obstacle {
     IsNotJoint,
 }
 
+impl fmt::Display for Obstacle {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Obstacle::NoVoters => "the configuration has no voters",
+            Obstacle::SeveralVoters => "a change of several voters needs joint consensus",
+            Obstacle::IsJoint => "the configuration is already joint",
+            Obstacle::IsNotJoint => "the configuration is not joint",
+        })
+    }
+}
+
+impl std::error::Error for Obstacle {}
+
 impl Servers {
     pub const NONE: Servers = Servers(0);
 

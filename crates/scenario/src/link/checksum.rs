@@ -17,6 +17,18 @@ pub enum Damage {
     Changed { arrived: usize, expected: Option<usize>, at: Option<usize> },
 }
 
+impl std::fmt::Display for Damage {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Damage::Cut { arrived, .. } => write!(f, "the link was cut after {arrived} characters"),
+            Damage::Changed { at: Some(at), .. } => write!(f, "the link was changed at byte {at}"),
+            Damage::Changed { at: None, .. } => f.write_str("the link was changed"),
+        }
+    }
+}
+
+impl std::error::Error for Damage {}
+
 /// Adds the checksum in front of the pairs: `id?c=…&pairs`.
 pub fn seal(id: &str, pairs: &str) -> String {
     let body = format!("{id}?{pairs}");

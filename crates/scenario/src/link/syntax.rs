@@ -35,6 +35,20 @@ pub struct SyntaxError {
     pub expected: Expected,
 }
 
+impl std::fmt::Display for SyntaxError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(
+            f,
+            "\"{}\" should be {} (at byte {})",
+            self.found,
+            self.expected.message().en,
+            self.at
+        )
+    }
+}
+
+impl std::error::Error for SyntaxError {}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expected {
     Number {

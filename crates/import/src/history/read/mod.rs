@@ -113,6 +113,8 @@ impl fmt::Display for HistoryError {
     }
 }
 
+impl std::error::Error for HistoryError {}
+
 /// Reads a history. `name` chooses one of a file of several.
 pub fn read(text: &str, name: Option<&str>) -> Result<History, HistoryError> {
     let mut reading = Reading::new(text);

@@ -87,6 +87,8 @@ impl std::fmt::Display for EncodeError {
     }
 }
 
+impl std::error::Error for EncodeError {}
+
 /// Whether a link, or an address with a link, holds a trace.
 pub fn is_linked(link: &str) -> bool {
     compressed::is_version(&address::payload_of(link), compressed::TRACE)

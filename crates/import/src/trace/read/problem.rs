@@ -4,7 +4,7 @@ use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-use crate::trace::read::pattern::{PatternError, PatternProblem};
+use crate::trace::read::pattern::{PatternError, PatternProblem, TooSlow};
 use crate::trace::read::text_json::{JsonFault, Wanted};
 
 /// The number of characters that a message quotes from the trace at most.
@@ -128,6 +128,22 @@ impl fmt::Display for TraceError {
 }
 
 impl std::error::Error for TraceError {}
+
+impl fmt::Display for PatternError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&say_rule(self).en)
+    }
+}
+
+impl std::error::Error for PatternError {}
+
+impl fmt::Display for TooSlow {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&Problem::TooSlow.message().en)
+    }
+}
+
+impl std::error::Error for TooSlow {}
 
 /// The forms that are known, for messages about texts of another form.
 const KNOWN: StaticText = StaticText::new(

@@ -44,6 +44,14 @@ impl QueryError {
     }
 }
 
+impl std::fmt::Display for QueryError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.message().en)
+    }
+}
+
+impl std::error::Error for QueryError {}
+
 enum Matcher {
     /// A text in small letters.
     Text(String),
