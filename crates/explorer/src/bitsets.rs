@@ -21,20 +21,24 @@ impl<const WORDS: usize> Default for Bits<WORDS> {
 }
 
 impl<const WORDS: usize> Bits<WORDS> {
+    /// Returns whether the set contains `item`.
     pub fn has(self, item: usize) -> bool {
         self.0[item / 64] >> (item % 64) & 1 == 1
     }
 
+    /// Returns the set with `item` added.
     #[must_use]
     pub fn with(mut self, item: usize) -> Bits<WORDS> {
         self.0[item / 64] |= 1 << (item % 64);
         self
     }
 
+    /// Returns the number of items.
     pub fn len(self) -> usize {
         self.0.iter().map(|word| word.count_ones() as usize).sum()
     }
 
+    /// Returns whether the set has no items.
     pub fn is_empty(self) -> bool {
         self.0 == [0; WORDS]
     }
@@ -88,10 +92,12 @@ pub struct Row(u64);
 pub const ROW_MAX: usize = 16;
 
 impl Row {
+    /// Returns the value at `index`, which must be below [`ROW_MAX`].
     pub fn get(self, index: usize) -> u8 {
         (self.0 >> (index * 4)) as u8 & 15
     }
 
+    /// Returns the row with `value`, which must be below 16, at `index`.
     #[must_use]
     pub fn with(self, index: usize, value: u8) -> Row {
         let cleared = self.0 & !(15 << (index * 4));

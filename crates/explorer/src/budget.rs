@@ -5,13 +5,13 @@ use std::str::FromStr;
 
 use splitbrain_sim::world::action::FaultBudget;
 
-/// Limits for each kind of fault and for timers. Kinds that are not named are not allowed, except
-/// restarts: as many as there are crashes.
+/// Limits on the faults and timer firings of each explored run. The default allows none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
+    /// The number of faults of each kind.
     pub faults: FaultBudget,
-    /// The number of timers that may fire. Without a limit, retries would create new states for
-    /// ever.
+    /// The number of timers that may fire. Without a limit, retries would create new states
+    /// forever.
     pub timers: u32,
 }
 
@@ -20,7 +20,10 @@ pub const KEYS: [&str; 9] =
     ["lose", "duplicate", "crash", "torn", "restart", "disk", "pause", "cut", "timer"];
 
 impl Budget {
-    /// Parses a budget such as `crash=1,lose=2`.
+    /// Parses a budget such as `crash=1,lose=2`, with the keys of [`KEYS`]. Missing keys are 0,
+    /// except `restart`, which defaults to one for each crash that does not lose its disk.
+    ///
+    /// [`str::parse`] does the same with an error type in place of the message.
     pub fn parse(text: &str) -> Result<Budget, String> {
         let mut budget = Budget { faults: FaultBudget::NO_FAULTS, timers: 0 };
         let mut restarts = None;

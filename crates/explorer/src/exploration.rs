@@ -5,7 +5,7 @@ use splitbrain_sim::protocol::Protocol;
 use crate::model::{Expectation, Model, Property};
 use crate::protocol_model::ProtocolModel;
 use crate::protocol_search::ProtocolSearch;
-use crate::settings::{Counts, Order, Reductions, SearchStatus, Settings, WalkSettings};
+use crate::settings::{BLOCK, Counts, Order, Reductions, SearchStatus, Settings, WalkSettings};
 use crate::strategies::Strategy;
 use crate::strategies::breadth_first::{Advance, BreadthFirst, on_threads};
 use crate::strategies::depth_first::DepthFirst;
@@ -14,34 +14,53 @@ use crate::strategies::random_walk::RandomWalks;
 
 /// An exploration without the type of its model: counts, and counterexamples as text.
 pub trait Exploration {
-    /// Explores up to `states` more states on `threads` threads. The result depends on neither.
+    /// Explores up to `states` more states on up to `threads` threads. The number of threads does
+    /// not affect the result. Limits are checked between calls.
     fn advance(&mut self, states: usize, threads: usize);
+    /// Returns whether the search is still running, or why it has ended.
     fn status(&self) -> SearchStatus;
+    /// Returns the statistics so far.
     fn counts(&self) -> Counts;
     /// The findings so far, one for each property.
     fn findings(&self) -> Vec<Finding>;
     /// What the search of a protocol does to explore fewer states.
     fn reductions(&self) -> Reductions;
+
+    /// Explores on up to `threads` threads until the search ends, and returns why it has ended.
+    /// An infinite state space needs a limit in the [`Settings`].
+    fn run_to_end(&mut self, threads: usize) -> SearchStatus {
+        while self.status() == SearchStatus::Running {
+            self.advance(BLOCK, threads);
+        }
+        self.status()
+    }
 }
 
 /// The result for one property.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
+    /// The name of the property.
     pub property: &'static str,
+    /// When the property should hold.
     pub expectation: Expectation,
     /// The steps of a counterexample, or of an example for a property that should hold sometimes. A
-    /// breadth-first search finds a shortest one.
+    /// breadth-first search finds a shortest one. `None` proves that there is none only if the
+    /// status is [`SearchStatus::Exhausted`].
     pub run: Option<Vec<String>>,
     /// If the run ends in a cycle: the number of steps before the cycle.
     pub loop_start: Option<usize>,
 }
 
 impl Finding {
+    /// Returns whether a counterexample was found. For [`Expectation::Sometimes`] this is always
+    /// false: check whether `run` has an example.
     pub fn is_violation(&self) -> bool {
         self.run.is_some() && self.expectation != Expectation::Sometimes
     }
 }
 
-/// Starts to explore a model without properties that should hold eventually.
+/// Starts to explore a model. Properties with [`Expectation::Eventually`] are not checked and get
+/// no finding; see [`explore_with_liveness`].
 pub fn explore<M>(model: M, settings: Settings) -> Box<dyn Exploration>
 where
     M: Model + Sync + 'static,
@@ -50,8 +69,10 @@ where
     Box::new(TypedExploration::new(model, settings))
 }
 
-/// Starts to explore a model, and looks for runs on which a property never holds that should hold
-/// eventually. For each model this takes as much to compile as all the rest of the search.
+/// Starts to explore a model, and also checks properties with [`Expectation::Eventually`] if the
+/// order is breadth first. A counterexample ends in a deadlock or a cycle; no fairness is assumed.
+///
+/// This is separate from [`explore`] because it adds much to each model's compile time.
 pub fn explore_with_liveness<M>(model: M, settings: Settings) -> Box<dyn Exploration>
 where
     M: Model + Sync + 'static,
@@ -67,6 +88,7 @@ where
 pub struct TypedExploration<M: Model>(Box<dyn Strategy<M>>);
 
 impl<M: Model + 'static> TypedExploration<M> {
+    /// Starts to explore a model like [`explore`].
     pub fn new(model: M, settings: Settings) -> TypedExploration<M>
     where
         M: Sync,
@@ -98,18 +120,20 @@ impl<M: Model + 'static> TypedExploration<M> {
         TypedExploration(Box::new(RandomWalks::new(model, settings, walks)))
     }
 
+    /// Returns the model being explored.
     pub fn model(&self) -> &M {
         self.0.model()
     }
 
-    /// The counterexample or example for a property, if one is known.
+    /// Returns the counterexample or example for the property at this index of
+    /// [`Model::properties`], if one is known.
     pub fn run(&self, property: usize) -> Option<Vec<M::Action>> {
         self.0.run(property)
     }
 }
 
 impl<P: Protocol> TypedExploration<ProtocolModel<P>> {
-    /// Explores the schedules of a protocol, which need not be fit for other threads.
+    /// Starts to explore the schedules of a protocol. The protocol's types need not be `Send`.
     pub fn of_protocol(model: ProtocolModel<P>, settings: Settings) -> Self {
         match settings.order {
             Order::Breadth => TypedExploration(Box::new(ProtocolSearch::new(model, settings))),

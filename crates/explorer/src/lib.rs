@@ -1,11 +1,7 @@
-//! The explorer: a model checker that visits every reachable state of a model and finds the
-//! shortest run to a violation.
+//! An explicit-state model checker for transition systems and protocols.
 //!
-//! [`model`] defines models, [`search`] explores them breadth first, [`visited`] is the set of
-//! states seen. [`protocol_model`] makes a model of a protocol, `protocol_search` explores it
-//! faster. [`reference_specs`] are models with published numbers of states. [`timed_search`] tries
-//! runs in which clocks go on.
-
+#![doc = include_str!("../README.md")]
+#![warn(missing_docs)]
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 pub mod bitsets;
@@ -18,9 +14,20 @@ pub mod protocol_search;
 pub mod search;
 pub mod settings;
 pub mod shrink;
+#[doc(hidden)]
 pub mod strategies;
 pub mod symmetry;
 mod threads;
 pub mod timed_run;
 pub mod timed_search;
+#[doc(hidden)]
 pub mod visited;
+
+pub use crate::budget::{Budget, ParseBudgetError};
+pub use crate::exploration::{
+    Exploration, Finding, TypedExploration, explore, explore_with_liveness,
+};
+pub use crate::model::{Expectation, Model, Property};
+pub use crate::protocol_model::ProtocolModel;
+pub use crate::settings::{Counts, Order, SearchStatus, Settings, WalkSettings};
+pub use crate::timed_search::TimedSearch;

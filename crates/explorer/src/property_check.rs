@@ -9,6 +9,7 @@ use crate::visited::NO_PARENT;
 /// sometimes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Found {
+    /// The hash that identifies the state.
     pub fingerprint: u64,
     /// The length of a shortest run to this state.
     pub steps: u32,

@@ -11,8 +11,11 @@ use crate::model::{Model, Property};
 /// A protocol, the requests of its clients, and the budget of faults.
 #[derive(Clone)]
 pub struct ProtocolModel<P: Protocol> {
+    /// The protocol with its configuration.
     pub protocol: P,
+    /// The clients' requests, each of which may arrive at its node at any point of a run.
     pub requests: Vec<(NodeId, P::Request)>,
+    /// The faults and timer firings allowed in each run.
     pub budget: Budget,
     /// The names of the safety properties.
     pub properties: Vec<&'static str>,
@@ -26,14 +29,19 @@ pub struct ProtocolModel<P: Protocol> {
 /// A world with its observer.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct State<P: Protocol> {
+    /// The nodes and the network.
     pub world: World<P>,
+    /// The memory of the protocol's observer.
     pub observer: P::Observer,
-    /// The properties broken so far: a bit for each, in the order of the model's list.
+    /// The properties violated so far: a bit for each, in the order of the model's list.
     pub broken: u64,
+    /// The number of timers that may still fire.
     pub timers_left: u32,
 }
 
 impl<P: Protocol> ProtocolModel<P> {
+    /// Creates the model. `properties` names the safety properties to check, 64 at most: violations
+    /// of others are ignored. `prefix` is usually empty.
     pub fn new(
         protocol: P,
         requests: Vec<(NodeId, P::Request)>,
@@ -60,7 +68,7 @@ impl<P: Protocol> ProtocolModel<P> {
 }
 
 impl<P: Protocol> State<P> {
-    /// Lets the observer look at the world, and records what it finds broken.
+    /// Lets the observer look at the world, and records the properties that it finds violated.
     pub fn observe(&mut self, protocol: &P, properties: &[&'static str]) {
         let mut found = Vec::new();
         protocol.observe(&mut self.observer, &self.world, &mut found);

@@ -16,10 +16,13 @@ use crate::visited::{NO_PARENT, Visited};
 
 /// A run: its initial state, and each step with the state that it leads to.
 pub struct Path<M: Model> {
+    /// The initial state.
     pub first: M::State,
+    /// Each action with the state that it leads to.
     pub steps: Vec<(M::Action, M::State)>,
 }
 
+/// A breadth-first search with access to the states of its counterexamples.
 pub struct Search<M: Model> {
     pub(super) model: M,
     pub(super) settings: Settings,
@@ -43,6 +46,7 @@ pub struct Search<M: Model> {
 }
 
 impl<M: Model> Search<M> {
+    /// Starts a search at the model's initial states. It ignores [`Settings::order`].
     pub fn new(model: M, settings: Settings) -> Search<M> {
         let properties = model.properties();
         let first = model.initial();
@@ -71,10 +75,12 @@ impl<M: Model> Search<M> {
         search
     }
 
+    /// Returns the model being explored.
     pub fn model(&self) -> &M {
         &self.model
     }
 
+    /// Returns the model's properties. Other methods identify them by their index here.
     pub fn properties(&self) -> &[Property<M>] {
         &self.properties
     }
@@ -84,10 +90,12 @@ impl<M: Model> Search<M> {
         self.found[property]
     }
 
+    /// Returns whether the search is still running, or why it has ended.
     pub fn status(&self) -> SearchStatus {
         self.status
     }
 
+    /// Returns the statistics so far.
     pub fn counts(&self) -> Counts {
         let depth = self.steps + u32::from(!self.level.is_empty());
         Counts {

@@ -8,7 +8,7 @@ pub const BLOCK: usize = 1 << 16;
 pub struct Settings {
     /// Explores only one of all states that differ by a permutation of nodes.
     pub symmetry: bool,
-    /// Leaves out messages that no longer matter; only the search of protocols can.
+    /// Drops messages that their receiver would ignore. Only the search of protocols can do this.
     pub relevant_only: bool,
     /// The limit of distinct states. It is checked once per block, so a few more may be explored.
     pub states_max: u64,
@@ -16,6 +16,7 @@ pub struct Settings {
     pub bytes_max: u64,
     /// Stops at the first violation.
     pub stop_at_violation: bool,
+    /// The search strategy.
     pub order: Order,
 }
 
@@ -24,6 +25,7 @@ pub struct Settings {
 pub enum Order {
     /// Breadth first: counterexamples are as short as possible.
     Breadth,
+    /// Depth first: reaches deep states early, but counterexamples are long.
     Depth,
     /// Random walks: not all states, but some that are far away.
     Walks(WalkSettings),
@@ -55,7 +57,7 @@ impl Settings {
     }
 }
 
-/// Numbers of a search in progress.
+/// The statistics of a search, in TLC's terms.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counts {
     /// Distinct states.
@@ -66,7 +68,7 @@ pub struct Counts {
     pub depth: u32,
     /// States still to be explored.
     pub waiting: u64,
-    /// The most memory used for states so far.
+    /// The peak memory used for states so far.
     pub bytes: u64,
 }
 
@@ -83,21 +85,27 @@ pub struct Reductions {
 /// The status of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SearchStatus {
+    /// There are states left to explore.
     Running,
     /// Every reachable state has been explored.
     Exhausted,
     /// All random walks are done.
     Walked,
+    /// The search reached [`Settings::states_max`].
     StoppedAtStates,
+    /// The search reached [`Settings::bytes_max`].
     StoppedAtMemory,
+    /// The search found a violation, and [`Settings::stop_at_violation`] is set.
     StoppedAtViolation,
 }
 
 /// The number and length of random walks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WalkSettings {
+    /// The number of walks.
     pub walks: u64,
     /// The most steps of one walk.
     pub steps: u32,
+    /// The seed of the random choices.
     pub seed: u64,
 }

@@ -34,10 +34,11 @@ pub fn shortest_script<P: Protocol>(
     Some(smallest(scripts.next()?, &|setup| first_violation(setup, property)))
 }
 
-/// Says when a script shows what is looked for, if it does.
+/// A test that returns the time at which a script shows the behaviour of interest, if it does.
 pub type Shows<'a, P> = &'a dyn Fn(&SimulationConfig<P>) -> Option<Time>;
 
-/// Takes all out of a script that it does not need to show the same.
+/// Removes every fault and request that the script does not need to pass the test `shows`, and
+/// rounds its times where possible.
 pub fn smallest<P: Protocol>(setup: SimulationConfig<P>, shows: Shows<P>) -> SimulationConfig<P> {
     round_times(shrink(setup, shows), shows)
 }
@@ -64,7 +65,7 @@ fn styles() -> impl Iterator<Item = ScriptStyle> {
     styles.chain(late.map(|style| ScriptStyle { late_requests: true, ..style }))
 }
 
-/// When the script's run first breaks the property.
+/// Simulates the script and returns the time at which it first violates the property.
 pub fn first_violation<P: Protocol>(setup: &SimulationConfig<P>, property: &str) -> Option<Time> {
     let run = Run::new(setup.clone()).finish();
     let mut observations = run.trace().observations.iter();

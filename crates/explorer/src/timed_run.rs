@@ -60,6 +60,7 @@ struct NodeTimes {
 pub struct ScriptStyle {
     /// Determines when timers fire.
     pub seed: u64,
+    /// The latency of every link, in µs.
     pub latency_us: u64,
     /// Each step comes after the one before it, and not only after its causes.
     pub in_order: bool,
@@ -202,7 +203,7 @@ impl<P: Protocol> Writer<'_, P> {
         })
     }
 
-    /// Adds the step to the script if the scheduler would not add_step it by itself.
+    /// Adds the step to the script if the scheduler would not take it by itself.
     fn record_action(&mut self, action: &Action<P>, at: Time) {
         let fault = match action {
             Action::Deliver(envelope) => {

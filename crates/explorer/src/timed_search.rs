@@ -27,11 +27,16 @@ const FAULTS_MAX: u32 = 3;
 /// A clock that drifts is so many thousandths slow or fast.
 const DRIFT_PERMILLE: u32 = 90;
 
+/// A randomised search for violations among variations of a timed run.
 pub struct TimedSearch<P: Protocol> {
+    /// The run to vary.
     pub scenario: SimulationConfig<P>,
     /// The scenario's own run goes first: the number of its events, and the time of the last one.
     pub prefix: (u32, Time),
+    /// The faults to inject. Only crashes, restarts, pauses and cuts are used, at most three of
+    /// each.
     pub budget: FaultBudget,
+    /// The properties to check.
     pub properties: Vec<Property>,
     /// The protocol with all its rules, if the scenario breaks some. Wrong clocks can break every
     /// lease, and slow links can stall every protocol. So they count only where this one survives
@@ -63,8 +68,8 @@ impl<P: Protocol> TimedSearch<P> {
         if found.0.kind == PropertyKind::Safety && !script.faults.iter().any(is_added) {
             return Some(found);
         }
-        let mended = SimulationConfig { protocol: self.intact.clone()?, ..script.clone() };
-        self.first_violation(mended, &self.properties).is_none().then_some(found)
+        let intact = SimulationConfig { protocol: self.intact.clone()?, ..script.clone() };
+        self.first_violation(intact, &self.properties).is_none().then_some(found)
     }
 
     /// Safety comes first. A stall counts only if it lasts to the end of the run.

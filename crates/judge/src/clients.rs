@@ -1,5 +1,5 @@
-//! Watches clients that are nodes of their own and judges each response as it comes, without a
-//! clock, so that the explorer can do it in every schedule.
+//! An online linearizability checker for clients that are nodes of a protocol. It checks each
+//! response as it comes and needs no clock, so the explorer can run it in every schedule.
 
 use std::collections::BTreeSet;
 
@@ -54,19 +54,23 @@ struct OpenOperation {
     since: Vec<Value>,
 }
 
-/// A response that breaks a guarantee.
+/// A response that violates a consistency property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct IllegalResponse {
+    /// The client that received the response.
     pub client: u16,
+    /// The operation, with the value that it returned.
     pub access: Access,
+    /// What the response violates.
     pub why: Broken,
 }
 
+/// Why a response is illegal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Broken {
-    /// No single order explains this response and all earlier ones.
+    /// The history up to this response is not linearizable.
     NoOrder(Contradiction),
-    /// The value had been replaced before the client invoked.
+    /// A stale read: the value had been overwritten before the read was invoked.
     Replaced,
 }
 
@@ -75,7 +79,8 @@ pub enum Broken {
 pub type BrokenAnswer = IllegalResponse;
 
 impl WatchedClients {
-    /// Looks at a client after a step; `None` while it is down. Returns what its response breaks.
+    /// Observes a client's session after a step; `None` while the client is down. Returns the
+    /// violations of any new response.
     pub fn look(&mut self, client: u16, now: Option<&Session>) -> Vec<IllegalResponse> {
         let index = usize::from(client);
         if self.sessions.len() <= index {
@@ -114,7 +119,7 @@ impl WatchedClients {
         self.sessions.get(usize::from(client))?.as_ref()
     }
 
-    /// Whether any running client waits for a response.
+    /// Returns whether any running client has a pending operation.
     pub fn is_waiting(&self) -> bool {
         self.sessions.iter().flatten().any(|session| session.open.is_some())
     }

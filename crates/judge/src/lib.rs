@@ -1,16 +1,12 @@
-//! Judges what clients saw: does one copy of the data explain every response, and if not, which is
-//! the first response that nothing explains? Plain data in, plain data out: this layer imports no
-//! other.
+//! Checks client histories for linearizability, weaker consistency and transaction isolation.
 //!
-//! The levels and algorithms are of Herlihy and Wing, "Linearizability", 1990; Gibbons and Korach,
-//! "Testing Shared Memories", 1997; and Bouajjani, Enea, Guerraoui and Hamza, "On Verifying Causal
-//! Consistency", 2017.
+#![doc = include_str!("../README.md")]
+#![warn(missing_docs)]
 
 use std::collections::BTreeMap;
 
-use crate::operation::{Action, Operation, Value, history_until};
+use crate::operation::history_until;
 use crate::reads_from::History;
-use crate::verdict::{Break, Level, Reason, Verdict, Verdicts};
 
 mod causal;
 pub mod clients;
@@ -33,11 +29,18 @@ pub mod transactions;
 pub mod untimed;
 pub mod verdict;
 
-/// Judges a history of registers at every level. `initial` has what keys hold at first; all others
-/// hold nothing.
+pub use crate::locks::judge_locks;
+pub use crate::object::Object;
+pub use crate::operation::{Action, Operation, Outcome, Update, Value};
+pub use crate::verdict::{Break, Level, Reason, Verdict, Verdicts};
+
+/// Checks a history of registers against every [`Level`].
 ///
-/// No level turns from broken to holding as a history grows. So one judgement of a whole run tells
-/// what holds at each moment of it: a level that broke does so from that response on.
+/// `operations` must be sorted by invocation, and every invocation and response must have an index
+/// of its own. `initial` holds the initial values of keys; all others start as `None`.
+///
+/// A level that is violated stays violated as the history grows. So one check of a whole run tells
+/// what holds at each moment: a level holds until the response that its verdict names.
 pub fn judge(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> Verdicts {
     let history = History::new(operations, initial);
     if history.is_ambiguous {
@@ -57,7 +60,7 @@ pub fn judge(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> Verdic
     verdicts
 }
 
-/// Judges a history of registers at the strongest level alone.
+/// Checks a history of registers for linearizability alone. The arguments are those of [`judge`].
 pub fn judge_linearizable(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> Verdict {
     let history = History::new(operations, initial);
     if history.is_ambiguous {
@@ -93,16 +96,18 @@ fn judge_by_search(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> 
     verdicts
 }
 
-/// The moment at which an operation can have happened: right after the event at an index.
+/// The point at which an operation can have taken effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LinearizationPoint {
+    /// The index of the operation in the history.
     pub operation: usize,
+    /// The index of the event right after which it takes effect.
     pub after: u32,
 }
 
-/// An order that explains all responses before the index `until`: when each operation can have
-/// happened, if the history is linearizable up to there. Writes that nobody has found or heard of
-/// are left out.
+/// Returns a linearization of the operations that completed before the event index `until`,
+/// provided that the history is linearizable up to there. A pending write may be left out if no
+/// read returned its value.
 pub fn linearization(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,

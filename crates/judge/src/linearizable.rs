@@ -22,7 +22,7 @@ struct Registers<'a> {
     /// By key: its versions in the order of their first responses, beginning with what was there at
     /// first.
     ranked: Vec<Vec<u32>>,
-    /// By key and rank: when the version was last invoked.
+    /// By key and rank: the latest invocation of an operation with the version.
     last_invocation: Vec<Maxima>,
     versions: Vec<Version>,
 }
@@ -91,8 +91,8 @@ impl<'a> Registers<'a> {
 }
 
 /// An order that explains all responses before the index `until`, if there is one: the operations
-/// of each key in turn. A value that was there before another has the smaller sum of the times when
-/// it was first returned and last invoked.
+/// of each key in turn. A value that was there before another has the smaller sum of its first
+/// response and its latest invocation.
 pub(super) fn order(history: &History, until: u32) -> Vec<usize> {
     let mut registers = Registers::new(history);
     let time = |operation: &u32| history.accesses[*operation as usize].responded;

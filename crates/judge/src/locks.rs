@@ -1,5 +1,5 @@
-//! Locks are judged without a search: a lock is held at least from the response to its holder until
-//! the holder invokes the release, and no two such spans may overlap.
+//! Locks are checked without a search: a lock is held at least from the response to its acquisition
+//! until the invocation of its release, and no two such spans may overlap.
 
 use std::collections::BTreeMap;
 

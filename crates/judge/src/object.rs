@@ -1,31 +1,34 @@
-//! Objects of which clients can share one copy: each says what an operation does to its state.
+//! Sequential specifications of shared objects, for the checkers in [`search`](crate::search).
 
 use std::collections::VecDeque;
 
 use crate::operation::{Action, Operation, Outcome, Value};
 
-/// An object, named by what can be invoked of it. An action has its response in it, which means
-/// nothing while there is none.
+/// The sequential specification of an object, implemented on the type of its operations.
+///
+/// A value holds both the arguments and the result. The result must be ignored if the operation's
+/// outcome is [`Outcome::Unknown`].
 pub trait Object: Clone + PartialEq {
+    /// The state of the object. The default is its initial state.
     type State: Clone + Default + Ord;
 
-    /// Whether a state only grows until it is replaced as a whole, so that responses tell of the
-    /// way to them. `may_come_from` and `begins_with` say how.
+    /// Whether the state only grows until it is replaced as a whole. The search then prunes orders
+    /// with [`Object::may_come_from`] and [`Object::begins_with`].
     const GROWS: bool = false;
 
-    /// The state after the operation; `None` if the operation can't have its response in this
-    /// state.
+    /// Returns the state after the operation, or `None` if its result is illegal in `state`.
     fn apply(operation: &Operation<Self>, state: &Self::State) -> Option<Self::State>;
 
-    /// Whether an action with this response leaves every state as it is.
+    /// Returns whether the operation, with this result, leaves every state unchanged.
     fn only_reads(&self) -> bool;
 
-    /// Whether a state can grow to what this response found.
+    /// Returns whether `state` can grow into what this operation returned.
     fn may_come_from(&self, _state: &Self::State) -> bool {
         true
     }
 
-    /// Whether what this response found begins with what another operation put instead of all.
+    /// Returns whether `other` replaces the whole state with a prefix of what this operation
+    /// returned.
     fn begins_with(&self, _other: &Self) -> bool {
         false
     }
@@ -50,12 +53,22 @@ impl Object for Action {
     }
 }
 
-/// A register that can also be set on condition of what it holds.
+/// The operations of a compare-and-set register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CasRegister {
+    /// A read, with the value that it returned.
     Read(Value),
+    /// A write of the value.
     Write(Value),
-    CompareAndSet { from: Value, to: Value, succeeded: bool },
+    /// Sets the register to `to` if it holds `from`.
+    CompareAndSet {
+        /// The expected value.
+        from: Value,
+        /// The new value.
+        to: Value,
+        /// The result: whether the register held `from`.
+        succeeded: bool,
+    },
 }
 
 impl Object for CasRegister {
@@ -77,10 +90,12 @@ impl Object for CasRegister {
     }
 }
 
-/// First in, first out. `None` is what an empty queue responses.
+/// The operations of a FIFO queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Queue {
+    /// Appends an item.
     Enqueue(i64),
+    /// Removes and returns the oldest item, or `None` if the queue is empty.
     Dequeue(Option<i64>),
 }
 
@@ -104,11 +119,14 @@ impl Object for Queue {
     }
 }
 
-/// Last in, first out. `None` is what an empty stack responses.
+/// The operations of a stack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stack {
+    /// Adds an item on top.
     Push(i64),
+    /// Removes and returns the top item, or `None` if the stack is empty.
     Pop(Option<i64>),
+    /// Returns the number of items.
     Length(usize),
 }
 
@@ -133,10 +151,13 @@ impl Object for Stack {
     }
 }
 
-/// A lock. Only its holder releases it. `judge_locks` is faster than a search.
+/// The operations of a lock. [`judge_locks`](crate::locks::judge_locks) checks them without a
+/// search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lock {
+    /// Acquires the lock, which must be free.
     Acquire,
+    /// Releases the lock, which the same session must hold.
     Release,
 }
 
@@ -156,11 +177,14 @@ impl Object for Lock {
     }
 }
 
-/// A text that can be read, replaced and added to, as a key of Porcupine's key-value store.
+/// The operations of an appendable string, as in Porcupine's key-value store.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Text {
+    /// A read, with the string that it returned.
     Get(String),
+    /// Replaces the string.
     Put(String),
+    /// Appends to the string.
     Append(String),
 }
 

@@ -1,19 +1,26 @@
 //! Operations as clients saw them.
 
-/// What a register holds; `None` is nothing yet.
+/// The content of a register; `None` until it is first written.
 pub type Value = Option<i64>;
 
-/// One operation of a client. A history is a list of operations, sorted by when they were invoked.
+/// One operation of a client. A history is a list of operations, sorted by invocation.
 ///
-/// The action is one on a register, unless another object is named: `Operation<Queue>`.
+/// Invocations and responses are events, and an index gives an event's position in real-time order.
+/// Indices must be distinct but need not be consecutive.
+///
+/// The action is on a register unless another [`Object`](crate::object::Object) is named, as in
+/// `Operation<Queue>`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation<A = Action> {
-    /// A session asks for one thing after another. A client that was restarted is a new session.
+    /// The session, which invokes one operation at a time. A restarted client is a new session.
     pub session: u32,
+    /// The register or other object that the operation accesses.
     pub key: u32,
+    /// What the operation does, with its result.
     pub action: A,
-    /// The index of the invocation in the one order of all events of the history.
+    /// The index of the invocation; see [`Operation::invocation`].
     pub asked: u32,
+    /// How the operation ended, with the index of its response.
     pub outcome: Outcome,
 }
 
@@ -34,35 +41,40 @@ impl<A> Operation<A> {
     }
 }
 
+/// An operation on a register, with its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
+    /// A write of the value.
     Write(Value),
-    /// A read, with the value that it found. Without a response the value means nothing.
+    /// A read, with the value that it returned. The value is ignored if there was no response.
     Read(Value),
-    /// A change of what is there, with the value that it found, as for a read.
+    /// A read-modify-write, with the value that it read before the change.
     Update(Update, Value),
 }
 
-/// A change that depends on the number that is there. Where nobody has written there is 0.
+/// A read-modify-write of a number. A register that was never written counts as 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Update {
+    /// Adds to the number, saturating at the bounds of `i64`.
     Add(i64),
-    /// Compare-and-swap: the new value replaces `from`, and of nothing else.
+    /// Compare-and-swap: sets the register to `to` if it holds `from`.
     Swap {
+        /// The expected value.
         from: i64,
+        /// The new value.
         to: i64,
     },
 }
 
 impl Action {
-    /// What the client was told: the value that it wrote or found.
+    /// Returns the value that a write wrote, or that a read or update read.
     pub fn value(self) -> Value {
         match self {
             Action::Write(value) | Action::Read(value) | Action::Update(_, value) => value,
         }
     }
 
-    /// The same with the value that it found; a write finds nothing.
+    /// Returns the same action with `found` as the value read. A write is unchanged.
     pub fn finding(self, found: Value) -> Action {
         match self {
             Action::Write(_) => self,
@@ -71,13 +83,12 @@ impl Action {
         }
     }
 
-    /// Whether it has put something instead of what was there; a write has even if that is the
-    /// same.
+    /// Returns whether the action changes the register. A write always counts as a change.
     pub fn changes(self) -> bool {
         matches!(self, Action::Write(_)) || self.result() != self.value()
     }
 
-    /// What is there afterwards.
+    /// Returns the register's value after the action.
     pub fn result(self) -> Value {
         match self {
             Action::Write(value) | Action::Read(value) => value,
@@ -87,7 +98,7 @@ impl Action {
 }
 
 impl Update {
-    /// What is there afterwards.
+    /// Returns the result of applying the update to `found`.
     pub fn of(self, found: Value) -> Value {
         let number = found.unwrap_or(0);
         match self {
@@ -98,13 +109,14 @@ impl Update {
     }
 }
 
-/// How an operation ended, and the index of its response in the order of all events.
+/// How an operation ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
+    /// It took effect, and its response has this index.
     Ok(u32),
-    /// It has not happened and never will.
+    /// It did not take effect and never will, and its response has this index.
     Failed(u32),
-    /// No response: it may happen at any time after it was invoked, or never.
+    /// There was no response: it may take effect at any time after its invocation, or never.
     Unknown,
 }
 
@@ -118,8 +130,8 @@ impl Outcome {
     }
 }
 
-/// The history as it was right after the event at an index: what was open then has no response.
-/// What failed later is known to fail.
+/// Returns the prefix of the history up to and including the event at `index`. Operations that were
+/// pending then have no response, except that those which failed later stay failed.
 pub fn history_until<A: Clone>(operations: &[Operation<A>], index: u32) -> Vec<Operation<A>> {
     let invoked = operations.iter().filter(|operation| operation.asked <= index).cloned();
     invoked

@@ -1,7 +1,7 @@
-//! The general search for an order that explains a history of any object: Wing and Gong, "Testing
-//! and Verifying Concurrent Objects", 1993, with Lowe's memory of what has been tried ("Testing for
-//! Linearizability", 2017), key by key (Horn and Kroening, 2015). The problem is NP-complete, so
-//! the search may be given up.
+//! Linearizability and sequential consistency of any [`Object`], by search: Wing and Gong, "Testing
+//! and Verifying Concurrent Objects", 1993, with Lowe's memoisation ("Testing for Linearizability",
+//! 2017), key by key (Horn and Kroening, 2015). The problem is NP-complete, so the search has a
+//! limit, at which the verdict is [`Verdict::NotDecided`].
 
 mod by_responses;
 
@@ -17,8 +17,8 @@ use crate::verdict::{Break, Reason, Verdict};
 const POINTS_MAX: usize = 100_000;
 const POINTS_PER_OPERATION: usize = 4;
 
-/// Whether one order explains all responses and respects real-time order. `initial` has what keys
-/// hold at first; all others are empty.
+/// Checks whether the history is linearizable. `operations` must be sorted by invocation. `initial`
+/// holds the initial states of keys; all others start with the default state.
 pub fn linearizable<O: Object>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
@@ -44,7 +44,8 @@ pub fn linearizable<O: Object>(
     }
 }
 
-/// Whether one order explains all responses and respects each session's order.
+/// Checks whether the history is sequentially consistent. The arguments are those of
+/// [`linearizable`].
 pub fn sequential<O: Object>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,
@@ -67,16 +68,17 @@ pub(super) fn order<O: Object>(
     order
 }
 
-/// Answers that would have an explanation where the given one has none.
+/// The results that an operation could legally have returned.
 pub struct Responses<T> {
+    /// The legal results that were found.
     pub some: Vec<T>,
-    /// Whether there are no others.
+    /// Whether there are known to be no others.
     pub are_all: bool,
 }
 
-/// What an operation can have been answered, if all other responses until then have an explanation:
-/// at most `count` different ones. `answer` has what it would be told in a state. All operations
-/// are of one key.
+/// Returns up to `count` different results with which the history would be linearizable up to the
+/// response of `operation`. `response` computes the operation's result in a state. All operations
+/// must have the same key.
 pub fn responses_at<O: Object, T: PartialEq>(
     operations: &[Operation<O>],
     initial: &BTreeMap<u32, O::State>,

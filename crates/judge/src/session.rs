@@ -1,42 +1,47 @@
-//! The operations of a client that is a node of its own: the client keeps them in its state, and
-//! whoever watches it learns from two looks what was invoked and completed in between.
+//! The operations of a client that is a node of a protocol. The client keeps them in its state, and
+//! an observer compares two snapshots to learn which invocations and responses came in between.
 
 use crate::operation::{Action, Value};
 
 /// What an operation does, and to which key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Access {
+    /// The register accessed.
     pub key: u8,
-    /// A read has found nothing until it completes.
+    /// The action. A read holds `None` until its response.
     pub action: Action,
 }
 
-/// The operations of a client since it started. It has one open at a time.
+/// The operations of a client since it started. At most one is pending at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session {
-    /// The number of operations that were begun.
+    /// The number of operations invoked.
     pub begun: u16,
+    /// The pending operation.
     pub open: Option<Access>,
-    /// The latest operation that completed, with what it found.
+    /// The latest operation that has a response, with its result.
     pub answered: Option<Access>,
 }
 
-/// What happened to a session between two looks at it.
+/// What happened to a session between two snapshots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionStep {
+    /// The response of an operation, with its result.
     Answered(Access),
+    /// The invocation of an operation.
     Begun(Access),
-    /// The client crashed. If it had an operation open, nobody will hear its response.
+    /// The client crashed. A pending operation never gets its response.
     Ended,
 }
 
 impl Session {
+    /// Records the invocation of an operation.
     pub fn invoke(&mut self, access: Access) {
         self.begun = self.begun.saturating_add(1);
         self.open = Some(access);
     }
 
-    /// Ends the open operation, with the value that it found unless it is a write.
+    /// Records the response of the pending operation. A write ignores `found`.
     pub fn respond(&mut self, found: Value) {
         if let Some(Access { key, action }) = self.open.take() {
             self.answered = Some(Access { key, action: action.finding(found) });
@@ -55,7 +60,8 @@ impl Session {
         self.respond(found);
     }
 
-    /// The part of `sessions`, how a client stood one after another, that comes after `known`.
+    /// Returns the snapshots in `sessions` that follow the last one equal to `known`, or all of
+    /// them if there is none.
     pub fn after<'s, 'a>(
         known: Option<&Session>,
         sessions: &'s [&'a Session],

@@ -1,9 +1,9 @@
-//! Linearizability of a register without any clock, for the explorer: equal pasts give equal
-//! values, so "not linearizable" can be searched for in every schedule.
+//! Linearizability of a register without a clock, for the explorer: equivalent histories give equal
+//! states, so a violation can be searched for in every schedule.
 //!
-//! One value was there before another if some response had carried it when an operation invoked
-//! that wrote or found the other. A history is linearizable if no two values are before each other
-//! and nothing is found that nobody had begun to write (Gibbons and Korach, 1997).
+//! Value a precedes value b if some response had carried a when an operation that wrote or read b
+//! was invoked. A history is linearizable if no two values precede each other and no read returns a
+//! value whose write was not yet invoked (Gibbons and Korach, 1997).
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -13,15 +13,15 @@ use crate::operation::Value;
 /// With so many values, those that were replaced long ago are set aside.
 const VALUES_MAX: usize = 32;
 
-/// The history of one register. No value may be written twice.
+/// An online linearizability checker for one register. No value may be written twice.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct UntimedRegister {
     /// Values that some response has carried, sorted.
     responded: Vec<Value>,
-    /// Each value that somebody has begun to write and no response has carried, with `answered` as
+    /// Each value that somebody has begun to write and no response has carried, with `responded` as
     /// it was when the write was invoked. Sorted.
     writes: Vec<(Value, Vec<Value>)>,
-    /// Each open operation by its session, with `answered` as it was when it was invoked. Sorted.
+    /// Each open operation by its session, with `responded` as it was when it was invoked. Sorted.
     open: Vec<(u32, Vec<Value>)>,
     /// Pairs of values of which the first was there before the second, sorted.
     before: Vec<(Value, Value)>,
@@ -29,14 +29,15 @@ pub struct UntimedRegister {
     past: BTreeMap<Value, Value>,
 }
 
-/// Why no order explains a response.
+/// Why a response makes the history not linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Contradiction {
-    /// The value was found, and nobody had begun to write it.
+    /// The read returned a value whose write had not been invoked.
     NeverWritten,
-    /// The response's value was there before this one, and this one before it.
+    /// The response's value and this one precede each other.
     BothBefore(Value),
-    /// Clients change the value or write one twice, and no order of that leads to this one.
+    /// Clients update the register or write a value twice, and no order of their operations gives
+    /// this result.
     NoWay,
 }
 
@@ -53,6 +54,7 @@ impl fmt::Display for Contradiction {
 impl std::error::Error for Contradiction {}
 
 impl UntimedRegister {
+    /// Creates a checker for a register that holds `initial`.
     pub fn new(initial: Value) -> UntimedRegister {
         UntimedRegister {
             responded: vec![initial],
@@ -63,19 +65,21 @@ impl UntimedRegister {
         }
     }
 
-    /// A session asks to write the value.
+    /// Records the invocation of a write.
     pub fn invoke_write(&mut self, session: u32, value: Value) {
         let index = self.writes.partition_point(|(known, _)| *known < value);
         self.writes.insert(index, (value, self.responded.clone()));
         self.invoke_read(session);
     }
 
+    /// Records the invocation of a read.
     pub fn invoke_read(&mut self, session: u32) {
         let index = self.open.partition_point(|(known, _)| *known < session);
         self.open.insert(index, (session, self.responded.clone()));
     }
 
-    /// The session's operation completed: it has written the value, or found it.
+    /// Records the response of the session's pending operation, with the value that it wrote or
+    /// read. Returns an error if the history is no longer linearizable.
     pub fn respond(&mut self, session: u32, value: Value) -> Result<(), Contradiction> {
         let open = self.open.iter().position(|(known, _)| *known == session);
         let Some(at) = open else { return Ok(()) };
@@ -119,12 +123,13 @@ impl UntimedRegister {
         self.respond(session, value)
     }
 
-    /// The values that a read may have found.
+    /// Returns the candidates for a read's result: values seen in responses, and those of pending
+    /// writes.
     pub fn values(&self) -> impl Iterator<Item = Value> {
         self.responded.iter().copied().chain(self.writes.iter().map(|(value, _)| *value))
     }
 
-    /// The values that may be there now, and those that may still be written.
+    /// Returns the values that the register may hold now, and those of pending writes.
     pub fn last(&self) -> (Vec<Value>, Vec<Value>) {
         let is_replaced = |value: &Value| self.before.iter().any(|(earlier, _)| earlier == value);
         let last = self.responded.iter().copied().filter(|value| !is_replaced(value));
@@ -164,7 +169,8 @@ impl UntimedRegister {
         self.past.extend(past);
     }
 
-    /// The session is gone, and its open operation with it: nobody will hear the response.
+    /// Records that the session has ended. Its pending operation gets no response, but a write may
+    /// still take effect.
     pub fn session_ended(&mut self, session: u32) {
         self.open.retain(|(known, _)| *known != session);
     }

@@ -1,30 +1,32 @@
-//! What is said about a history: one verdict a level, and the response at which it broke.
+//! Consistency levels, and verdicts that name the first response to violate one.
 
 use crate::reads_from::NONE;
 
-/// A guarantee about what clients see, the strongest first. Each implies all weaker ones, except
-/// that the four below `Causal` do not imply each other.
+/// A consistency model, the strongest first. Each implies all later ones, except that the four
+/// session guarantees after `Causal` (Terry et al., 1994) are checked independently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
-    /// One order explains all responses, and operations that did not overlap keep their order in
-    /// it.
+    /// Some legal total order of all operations respects their real-time order.
     Linearizable,
-    /// One order explains all responses, and each session's operations keep their order in it.
+    /// Some legal total order of all operations respects the order within each session.
     Sequential,
-    /// Whoever has seen a response has seen all that its author had seen.
+    /// Causal consistency with convergence: a session that has seen a write has seen all that its
+    /// writer had seen, and all sessions agree on the order of writes.
     Causal,
-    /// A session finds what it wrote, or something newer.
+    /// A session reads its own latest write or a newer value.
     ReadYourWrites,
-    /// A session finds what it found before, or something newer: monotonic reads.
+    /// A session never reads an older value after a newer one.
     MonotonicReads,
-    /// Whoever has seen a session's write has seen its earlier ones, and does not forget it:
-    /// monotonic writes and reads.
+    /// A session that has seen a write has seen the writer's earlier writes. This is checked
+    /// together with monotonic reads, without which single reads cannot refute it.
     MonotonicWrites,
-    /// Whoever has seen a write has seen what its session had found before, and does not forget it.
+    /// A session that has seen a write has seen what the writer had read before it. This is also
+    /// checked together with monotonic reads.
     WritesFollowReads,
 }
 
 impl Level {
+    /// All levels, the strongest first.
     pub const ALL: [Level; 7] = [
         Level::Linearizable,
         Level::Sequential,
@@ -52,16 +54,17 @@ impl Level {
 /// Whether a level holds in the whole history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
+    /// The history satisfies the level.
     Holds,
-    /// The first response that has no legal order. An earlier one may have no explanation either if
-    /// a search was given up at `Level::Sequential`, or while clients change a number.
+    /// The history violates the level, first at this response. An earlier response may violate it
+    /// too if a search reached its limit, or if clients update a number.
     Broken(Break),
-    /// There was too much to search through.
+    /// The check reached its limit without a result.
     NotDecided,
 }
 
 impl Verdict {
-    /// Where the level broke, and why.
+    /// Returns the violation, if there is one.
     pub fn broken(&self) -> Option<&Break> {
         match self {
             Verdict::Broken(broken) => Some(broken),
@@ -76,39 +79,42 @@ impl From<Option<Break>> for Verdict {
     }
 }
 
-/// A response that has no legal order. Operations are named by their index in the list.
+/// A violation of a level. Operations are identified by their index in the history's list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Break {
+    /// The operation whose response violates the level.
     pub operation: usize,
+    /// Why the response is illegal.
     pub reason: Reason,
 }
 
-/// Why no order explains a response.
+/// Why a response is illegal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
-    /// Nobody had begun to write the value that was found.
+    /// The read returned a value whose write had not been invoked.
     NeverWritten,
-    /// Only this write wrote the value that was found, and it has failed.
+    /// The read returned a value that only this failed write wrote.
     FailedWrite(usize),
-    /// Two values were there before each other. The earlier invocation comes first.
+    /// Two values precede each other in real time. The pair is sorted by the operations invoked.
     BothBefore([Precedence; 2]),
-    /// The session had to find `newer`, or what came after it, and found something older.
+    /// A stale read: the session had to read `newer` or a later write, and read an older one.
     Outdated {
         /// The write that had to be seen.
         newer: usize,
-        /// The session's own operation from which on it had to see that write.
+        /// The session's first operation at which it had to see that write.
         known_by: usize,
-        /// Operations that show that the write is newer than what was found, each by a session that
-        /// knew of the older value when it wrote or found the newer one.
+        /// Operations that prove the write newer than the value read. Each is of a session that had
+        /// seen the older value when it wrote or read the newer one.
         shown_by: Vec<usize>,
     },
-    /// The lock was given away while it was held: this operation had acquired it, and its session
-    /// had not invoked to release it.
+    /// The lock was granted while held: this operation had acquired it, and its session had not
+    /// invoked a release.
     HeldBy(usize),
-    /// Each of these operations had to come before the next one, and the last before the first.
+    /// A cycle: each of these operations must precede the next, and the last the first. See
+    /// [`Reason::cycle`].
     #[doc(alias = "Cycle")]
     Circle(Vec<usize>),
-    /// All orders were tried, and each contradicts some response.
+    /// No order of the operations is legal, and there is no shorter explanation.
     NoOrder,
 }
 
@@ -122,12 +128,13 @@ impl Reason {
     }
 }
 
-/// One value was there before another: an operation with the one had completed when an operation
-/// with the other was invoked.
+/// Proof that one value precedes another: an operation on the first had its response before the
+/// invocation of an operation on the second.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Precedence {
-    /// `None` if the one was there from the beginning.
+    /// The operation whose response came first, or `None` if the first value is the initial one.
     pub answered: Option<usize>,
+    /// The operation that was invoked after that response.
     pub asked: usize,
 }
 
@@ -162,12 +169,12 @@ impl Verdicts {
         self.by_level[level as usize] = verdict;
     }
 
-    /// The verdict of a level.
+    /// Returns the verdict on a level.
     pub fn of(&self, level: Level) -> &Verdict {
         &self.by_level[level as usize]
     }
 
-    /// The strongest level that holds.
+    /// Returns the strongest level that is known to hold.
     pub fn strongest(&self) -> Option<Level> {
         Level::ALL.into_iter().find(|level| *self.of(*level) == Verdict::Holds)
     }

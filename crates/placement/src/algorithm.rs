@@ -13,34 +13,52 @@ use crate::rendezvous::Rendezvous;
 use crate::ring::{Member, Point, Ring, check};
 use crate::ring_index::RingIndex;
 
+/// A placement algorithm with its parameters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Algorithm {
+    /// A hash ring with virtual nodes; see [`crate::ring`].
     Ring {
+        /// The hash of keys and points.
         hash: HashKind,
     },
-    /// `keys` is the expected number of keys, on which the bound depends.
+    /// A ring with bounded loads; see [`crate::bounded`].
     Bounded {
+        /// The hash of keys and points.
         hash: HashKind,
+        /// How far a node's load may exceed its share, in thousandths.
         epsilon_permille: u32,
+        /// The expected number of keys, on which the bound depends.
         keys: u64,
     },
+    /// Rendezvous hashing; see [`crate::rendezvous`].
     Rendezvous {
+        /// The hash that scores a node for a key.
         hash: HashKind,
+        /// The seed of [`HashKind::Murmur3`]. Other hashes ignore it.
         seed: u32,
     },
+    /// Jump consistent hash; see [`crate::jump`].
     Jump {
+        /// The hash of keys.
         hash: HashKind,
     },
+    /// Maglev hashing; see [`crate::maglev`].
     Maglev {
+        /// The hash of keys.
         hash: HashKind,
+        /// The number of table entries, which must be prime.
         size: u32,
     },
+    /// AnchorHash; see [`crate::anchor`].
     Anchor {
+        /// The hash of keys.
         hash: HashKind,
+        /// The most nodes that there can ever be at once.
         capacity: u32,
     },
     /// `h(key) mod n`, the naive approach.
     Modulo {
+        /// The hash of keys.
         hash: HashKind,
     },
 }
@@ -52,9 +70,11 @@ pub struct Placed {
     pub hash: u64,
     /// The point on the ring, if the algorithm has points.
     pub point: Option<u32>,
+    /// The [`Member::id`] of the node.
     pub node: u16,
 }
 
+/// Maps keys to the nodes of one list. [`Algorithm::build`] creates it.
 #[derive(Clone, Debug)]
 pub struct Placer {
     hash: HashKind,
@@ -96,6 +116,7 @@ impl Algorithm {
         })
     }
 
+    /// Returns the algorithm's entry in [`Algorithm::NAMES`].
     pub fn name(&self) -> &'static str {
         match self {
             Algorithm::Ring { .. } => "ring",
@@ -108,6 +129,7 @@ impl Algorithm {
         }
     }
 
+    /// Returns the hash function.
     pub fn hash(&self) -> HashKind {
         match *self {
             Algorithm::Ring { hash }
@@ -120,6 +142,7 @@ impl Algorithm {
         }
     }
 
+    /// Returns the same algorithm with another hash function.
     pub fn with_hash(self, hash: HashKind) -> Algorithm {
         match self {
             Algorithm::Ring { .. } => Algorithm::Ring { hash },
@@ -140,7 +163,7 @@ impl Algorithm {
         matches!(self, Ring { .. } | Bounded { .. } | Rendezvous { .. })
     }
 
-    /// Whether nodes have points on a circle.
+    /// Whether nodes have points on a ring.
     pub fn has_points(&self) -> bool {
         matches!(self, Algorithm::Ring { .. } | Algorithm::Bounded { .. })
     }
@@ -157,6 +180,7 @@ impl Algorithm {
         }
     }
 
+    /// Builds a placer for these nodes, or says why they or the parameters are invalid.
     pub fn build(&self, members: &[Member]) -> Result<Placer, PlacementError> {
         check(members)?;
         let engine = match *self {

@@ -8,6 +8,7 @@
 
 use crate::error::PlacementError;
 
+/// The state of AnchorHash: which buckets work, and the order in which the others were removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anchor {
     /// 0 for a working bucket, otherwise the number of buckets that worked just after its removal.
@@ -23,6 +24,7 @@ pub struct Anchor {
     count: u32,
 }
 
+/// The largest capacity of an [`Anchor`].
 pub const CAPACITY_MAX: u32 = 1 << 20;
 
 impl Anchor {
@@ -57,6 +59,7 @@ impl Anchor {
         self.count
     }
 
+    /// Returns the number of buckets, working or removed.
     pub fn capacity(&self) -> u32 {
         self.worked.len() as u32
     }
@@ -100,6 +103,7 @@ impl Anchor {
         Some(bucket)
     }
 
+    /// Returns the working bucket for the hash of a key.
     pub fn lookup(&self, key: u64) -> u32 {
         let mut bucket = below(mix(key), self.capacity());
         while self.worked[bucket as usize] > 0 {

@@ -9,6 +9,7 @@ use crate::error::PlacementError;
 use crate::hash::HashKind;
 use crate::ring::{Member, Point, Ring};
 
+/// A ring that counts the keys of each node and keeps them within a bound.
 #[derive(Clone, Debug)]
 pub struct Bounded {
     ring: Ring,
@@ -68,16 +69,17 @@ impl Bounded {
         }
     }
 
+    /// Returns the underlying ring.
     pub fn ring(&self) -> &Ring {
         &self.ring
     }
 
-    /// In the order of the ring's members.
+    /// Returns the number of keys of each node, in the order of [`Ring::members`].
     pub fn loads(&self) -> &[u64] {
         &self.loads
     }
 
-    /// In the order of the ring's members.
+    /// Returns the most keys that each node may hold, in the order of [`Ring::members`].
     pub fn bounds(&self) -> &[u64] {
         &self.bounds
     }

@@ -5,6 +5,7 @@ use crate::algorithm::{Algorithm, Placer};
 use crate::error::PlacementError;
 use crate::ring::Member;
 
+/// Counts the keys that each algorithm moves when a node list changes.
 #[derive(Clone, Debug)]
 pub struct Comparison {
     contests: Vec<Contest>,
@@ -29,17 +30,23 @@ struct Share {
     keys: u64,
 }
 
+/// The result of one algorithm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
+    /// The algorithm measured.
     pub algorithm: Algorithm,
+    /// The number of keys placed.
     pub keys: u64,
+    /// The number of keys whose node changed.
     pub moved: u64,
     /// The load of the fullest node; 1000 is the mean or, with weights, the node's share.
     pub peak_permille: u64,
+    /// The size of the tables after the change; see [`Placer::table_entries`].
     pub table_entries: usize,
 }
 
 impl Comparison {
+    /// Prepares to compare the algorithms on a change of the nodes from `before` to `after`.
     pub fn new(
         algorithms: &[Algorithm],
         before: &[Member],
@@ -82,6 +89,7 @@ impl Comparison {
         }
     }
 
+    /// Returns the results so far, in the order of the algorithms.
     pub fn rows(&self) -> Vec<Row> {
         let row = |contest: &Contest| Row {
             algorithm: contest.algorithm,

@@ -8,40 +8,101 @@ pub const NODES_MAX: usize = 1 << 16;
 /// The most points that the page and the command line handle well.
 pub const POINTS_MAX: u64 = 1 << 24;
 
+/// Why nodes or the parameters of an algorithm are invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PlacementError {
+    /// There are no nodes.
     #[error("there is no node: every key needs one")]
     NoNodes,
+    /// There are more than [`NODES_MAX`] nodes.
     #[error("{count} nodes are too many, {NODES_MAX} are the most")]
-    TooManyNodes { count: usize },
+    TooManyNodes {
+        /// The number of nodes.
+        count: usize,
+    },
+    /// Two nodes have the same id.
     #[error("two nodes have the number {id}")]
-    DuplicateId { id: u16 },
+    DuplicateId {
+        /// The repeated id.
+        id: u16,
+    },
+    /// Two nodes have the same label.
     #[error("two nodes are called \"{label}\"")]
-    DuplicateLabel { label: String },
+    DuplicateLabel {
+        /// The repeated label.
+        label: String,
+    },
+    /// A node's label is empty.
     #[error("node {id} has no name")]
-    EmptyLabel { id: u16 },
+    EmptyLabel {
+        /// The id of the node.
+        id: u16,
+    },
+    /// A node has no point on the ring.
     #[error("node \"{label}\" has no point on the ring, it needs one at least")]
-    NoPoints { label: String },
+    NoPoints {
+        /// The label of the node.
+        label: String,
+    },
+    /// A point belongs to a node that is not in the list.
     #[error("a point belongs to node {id}, which is not in the list")]
-    UnknownOwner { id: u16 },
+    UnknownOwner {
+        /// The owner that the point names.
+        id: u16,
+    },
+    /// There are more than [`POINTS_MAX`] points.
     #[error("{count} points are too many, {POINTS_MAX} are the most")]
-    TooManyPoints { count: u64 },
+    TooManyPoints {
+        /// The number of points of all nodes.
+        count: u64,
+    },
+    /// A node has weight 0.
     #[error("node \"{label}\" has weight 0, the least is 1")]
-    NoWeight { label: String },
-    /// Its number of points was rounded down to zero.
+    NoWeight {
+        /// The label of the node.
+        label: String,
+    },
+    /// A node's share of the points rounds down to zero.
     #[error(
         "node \"{label}\" weighs so little beside the others that it gets no point: give it more \
          weight, or all nodes more points"
     )]
-    TooLight { label: String },
+    TooLight {
+        /// The label of the node.
+        label: String,
+    },
+    /// The size of a Maglev table is not prime.
     #[error("a Maglev table's size must be a prime number, {size} is not one")]
-    NotPrime { size: u32 },
+    NotPrime {
+        /// The requested size.
+        size: u32,
+    },
+    /// A Maglev table cannot give every node an entry.
     #[error("a Maglev table of {size} entries is too small for {nodes} nodes")]
-    TableTooSmall { size: u32, nodes: usize },
+    TableTooSmall {
+        /// The requested size.
+        size: u32,
+        /// The number of nodes.
+        nodes: usize,
+    },
+    /// A Maglev table has more than [`SIZE_MAX`] entries.
     #[error("a Maglev table of {size} entries is too large, {SIZE_MAX} are the most")]
-    TableTooLarge { size: u32 },
+    TableTooLarge {
+        /// The requested size.
+        size: u32,
+    },
+    /// An anchor has fewer buckets than nodes.
     #[error("an anchor with room for {capacity} nodes cannot hold {nodes}")]
-    CapacityTooSmall { capacity: u32, nodes: usize },
+    CapacityTooSmall {
+        /// The number of buckets.
+        capacity: u32,
+        /// The number of nodes.
+        nodes: usize,
+    },
+    /// An anchor has more than [`CAPACITY_MAX`] buckets.
     #[error("an anchor for {capacity} nodes is too large, {CAPACITY_MAX} are the most")]
-    CapacityTooLarge { capacity: u32 },
+    CapacityTooLarge {
+        /// The requested number of buckets.
+        capacity: u32,
+    },
 }

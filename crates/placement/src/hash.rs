@@ -8,19 +8,19 @@ use md5::{Digest as _, Md5};
 use sha1::Sha1;
 use siphasher::sip::SipHasher24;
 
+/// A hash function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum HashKind {
-    /// Four points a digest: ketama.
+    /// MD5, as in ketama: four points per digest.
     Md5,
-    /// Five points a digest.
+    /// SHA-1: five points per digest.
     Sha1,
-    /// Two points a digest.
+    /// XXH64 with seed 0: two points per digest.
     XxHash64,
-    /// One point a digest, seed 0.
+    /// 32-bit MurmurHash3 with seed 0: one point per digest.
     Murmur3,
-    /// A poor hash on purpose, to break a rule: the sum of the bytes in the upper ten bits. It has
-    /// 1,024 positions, maps keys with the same letters to the same one, and places numbered names
-    /// side by side.
+    /// A deliberately poor hash, for teaching: the sum of the bytes in the upper ten bits. It has
+    /// 1,024 positions, maps anagrams to the same one, and places numbered names side by side.
     Poor,
 }
 
@@ -37,6 +37,7 @@ pub struct Digest {
 }
 
 impl HashKind {
+    /// All hash functions.
     pub const ALL: [HashKind; 5] =
         [HashKind::Md5, HashKind::Sha1, HashKind::XxHash64, HashKind::Murmur3, HashKind::Poor];
 
@@ -51,10 +52,12 @@ impl HashKind {
         }
     }
 
+    /// Returns the hash function with this [`name`](HashKind::name).
     pub fn from_name(name: &str) -> Option<HashKind> {
         HashKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
+    /// Hashes `data`.
     pub fn digest(self, data: &[u8]) -> Digest {
         match self {
             HashKind::Md5 => Digest::of(&Md5::digest(data)),
@@ -107,6 +110,7 @@ impl Digest {
         Digest { bytes, length: length as u8 }
     }
 
+    /// Returns the bytes of the digest.
     pub fn bytes(&self) -> &[u8] {
         &self.bytes[..usize::from(self.length)]
     }

@@ -1,8 +1,7 @@
-//! Placement: functions that map keys to nodes, without messages, time or randomness. Each
-//! algorithm has a file of its own, written from its paper and tested with published vectors.
-//! Everything that needs messages, such as membership and transfers of data, is in the protocol
-//! `hash_ring`.
-
+//! Consistent hashing and its alternatives: functions that map keys to nodes.
+//!
+#![doc = include_str!("../README.md")]
+#![warn(missing_docs)]
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 pub mod algorithm;
@@ -18,3 +17,10 @@ pub mod node_list;
 pub mod rendezvous;
 pub mod ring;
 pub mod ring_index;
+
+pub use crate::algorithm::{Algorithm, Placed, Placer};
+pub use crate::compare::Comparison;
+pub use crate::error::PlacementError;
+pub use crate::hash::HashKind;
+pub use crate::node_list::NodeListError;
+pub use crate::ring::{Distinct, Member, Point, Ring, moved_arcs};

@@ -9,6 +9,7 @@ use crate::hash::siphash;
 
 /// The paper's smaller size, enough for some hundred nodes.
 pub const SIZE: u32 = 65_537;
+/// The most entries of a [`Table`].
 pub const SIZE_MAX: u32 = 1 << 24;
 
 /// The order of preference of a node: `offset`, then always `skip` further.
@@ -18,6 +19,7 @@ pub struct Permutation {
     skip: u32,
 }
 
+/// Maglev's lookup table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
     /// For each entry, the index of its node in the list.
@@ -77,6 +79,7 @@ impl Table {
         &self.entries
     }
 
+    /// Returns the index of the node for the hash of a key.
     pub fn lookup(&self, hash: u64) -> u16 {
         self.entries[(hash % self.entries.len() as u64) as usize]
     }
@@ -97,6 +100,7 @@ fn share_out(permutations: &[Permutation], size: u32) -> Vec<u16> {
     entries.into_iter().flatten().collect()
 }
 
+/// Returns whether the number is prime, as the size of a [`Table`] must be.
 pub fn is_prime(number: u32) -> bool {
     let number = u64::from(number);
     number >= 2 && (2..).take_while(|d| d * d <= number).all(|d| !number.is_multiple_of(d))

@@ -16,46 +16,103 @@ pub struct ListedNode {
     pub line: u32,
     /// The name as written: the host, with its port if there is one.
     pub name: String,
+    /// The name without its port.
     pub host: String,
+    /// The port, if the name has one.
     pub port: Option<u16>,
+    /// The weight; 1 if the line gives none.
     pub weight: u32,
+    /// The rack, if the line gives one.
     pub rack: Option<String>,
 }
 
-/// A line that can't be parsed.
+/// Why a node list is invalid, and in which line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeListError {
     /// The line number, from 1; 0 if the problem concerns the whole list.
     pub line: u32,
+    /// What is wrong.
     pub problem: NodeListProblem,
 }
 
+/// What is wrong with a node list.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NodeListProblem {
+    /// The list has no nodes.
     #[error("there is no node in the list")]
     Empty,
+    /// The text has more than [`BYTES_MAX`] bytes.
     #[error("a list of nodes has at most {BYTES_MAX} bytes")]
     TooLong,
+    /// A port is not a number from 1 to 65535.
     #[error("\"{text}\" is not a port from 1 to 65535")]
-    BadPort { text: String },
+    BadPort {
+        /// The port as written.
+        text: String,
+    },
+    /// A name has no host before its port.
     #[error("\"{text}\" has no host")]
-    NoHost { text: String },
+    NoHost {
+        /// The name as written.
+        text: String,
+    },
+    /// A weight is not a whole number that fits 32 bits.
     #[error("\"{text}\" is not a weight, a whole number from 1 on")]
-    BadWeight { text: String },
+    BadWeight {
+        /// The weight as written.
+        text: String,
+    },
+    /// A weight is 0.
     #[error("\"{name}\" has weight 0, the least is 1")]
-    ZeroWeight { name: String },
+    ZeroWeight {
+        /// The name of the node.
+        name: String,
+    },
+    /// Something follows the rack.
     #[error("nothing may follow host, weight and rack, here is \"{text}\"")]
-    TooManyWords { text: String },
+    TooManyWords {
+        /// The first extra word.
+        text: String,
+    },
+    /// A name appears twice.
     #[error("\"{name}\" is in line {first} already")]
-    Duplicate { name: String, first: u32 },
+    Duplicate {
+        /// The repeated name.
+        name: String,
+        /// The line of its first appearance.
+        first: u32,
+    },
+    /// The label pattern has `{port}`, and a node has no port.
     #[error("\"{name}\" has no port, and the label {label} wants one")]
-    NoPortForLabel { name: String, label: String },
+    NoPortForLabel {
+        /// The name of the node.
+        name: String,
+        /// The label pattern.
+        label: String,
+    },
+    /// The label pattern has a field other than `{host}` and `{port}`.
     #[error("the label {label} may name {{host}} and {{port}}, not {{{field}}}")]
-    UnknownField { label: String, field: String },
+    UnknownField {
+        /// The label pattern.
+        label: String,
+        /// The unknown field.
+        field: String,
+    },
+    /// The label pattern gives two nodes the same label.
     #[error("\"{name}\" has the label {label}, as a node before it")]
-    SameLabel { name: String, label: String },
+    SameLabel {
+        /// The name of the second node.
+        name: String,
+        /// The label that both get.
+        label: String,
+    },
+    /// There are more than [`NODES_MAX`] nodes.
     #[error("{count} nodes are too many, {NODES_MAX} are the most")]
-    TooMany { count: usize },
+    TooMany {
+        /// The number of nodes.
+        count: usize,
+    },
+    /// The weights cannot be turned into points.
     #[error(transparent)]
     Placement(PlacementError),
 }
@@ -64,6 +121,7 @@ pub enum NodeListProblem {
 /// `None` uses the name as written.
 pub type LabelForm<'a> = Option<&'a str>;
 
+/// Parses a node list.
 pub fn parse(text: &str) -> Result<Vec<ListedNode>, NodeListError> {
     let not_a_line = |problem| NodeListError { line: 0, problem };
     if text.len() > BYTES_MAX {

@@ -12,6 +12,7 @@ use crate::error::PlacementError;
 use crate::hash::{HashKind, murmur3_32};
 use crate::ring::{Member, check};
 
+/// Rendezvous hashing over one list of nodes.
 #[derive(Clone, Debug)]
 pub struct Rendezvous {
     hash: HashKind,
@@ -35,6 +36,7 @@ struct Candidate {
 const FRACTION_BITS: u32 = 40;
 
 impl Rendezvous {
+    /// Prepares lookups among these nodes. Only [`HashKind::Murmur3`] uses the seed.
     pub fn new(
         members: &[Member],
         hash: HashKind,
@@ -54,7 +56,7 @@ impl Rendezvous {
         Ok(Rendezvous { hash, seed, candidates, has_weights, text: Vec::new() })
     }
 
-    /// The winner and its score.
+    /// Returns the id of the key's node, and its score.
     pub fn winner(&mut self, key: &[u8]) -> (u16, u32) {
         if self.has_weights { self.lightest(key) } else { self.highest(key) }
     }

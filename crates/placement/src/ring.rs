@@ -1,4 +1,4 @@
-//! The ring of Karger et al. (1997) with virtual nodes: every node has points on a circle of 2^32
+//! The ring of Karger et al. (1997) with virtual nodes: every node has points on a ring of 2^32
 //! positions, and a key belongs to the first point at or after its own position, clockwise.
 //!
 //! If two points have the same position, the node with the smaller number owns it, so that the ring
@@ -7,55 +7,69 @@
 use crate::error::{NODES_MAX, POINTS_MAX, PlacementError};
 use crate::hash::HashKind;
 
-/// A node on the ring.
+/// A node on which keys can be placed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Member {
+    /// The unique number by which results name the node.
     pub id: u16,
     /// The label from which its points are hashed; it is unique.
     pub label: String,
+    /// The failure domain, for [`Distinct::Racks`].
     pub rack: u16,
     /// Its share in relation to the others; `ketama::weigh` turns it into points.
     pub weight: u32,
-    /// The number of its points.
+    /// The number of its points (virtual nodes) on a ring.
     pub points: u32,
-    /// Points that were moved by hand: number, from 0, and new position.
+    /// Points whose position is overridden: the number of the point, from 0, and its position.
     pub moved: Vec<(u32, u32)>,
 }
 
+/// A virtual node: one position of a node on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Point {
+    /// The position, also called the token.
     pub position: u32,
+    /// The id of the node.
     pub owner: u16,
 }
 
 /// The positions after `start` up to and including `end`, clockwise. If both are the same, the
-/// whole circle.
+/// whole ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Arc {
+    /// The position before the first one of the arc.
     pub start: u32,
+    /// The last position of the arc.
     pub end: u32,
+    /// The id of the node that holds the arc's keys.
     pub owner: u16,
 }
 
 /// An arc whose keys change their node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MovedArc {
+    /// The position before the first one of the arc.
     pub start: u32,
+    /// The last position of the arc.
     pub end: u32,
+    /// The id of the previous owner.
     pub from: u16,
+    /// The id of the new owner.
     pub to: u16,
 }
 
-/// The condition under which two replicas of a key may be placed.
+/// What must differ between the replicas of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Distinct {
-    /// No condition: the next points, even if they belong to one node. A rule to break.
+    /// Only the points: one node may get several replicas, which defeats replication.
     Points,
+    /// Each replica is on another node.
     Nodes,
-    /// Racks, as long as there are racks without a replica, then the skipped nodes.
+    /// Each replica is in another rack while there are racks left; the skipped nodes follow.
     Racks,
 }
 
+/// A hash ring with at least one node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ring {
     /// Sorted by number.
@@ -65,6 +79,7 @@ pub struct Ring {
 }
 
 impl Ring {
+    /// Builds a ring by hashing the points of each member from its label.
     pub fn new(members: &[Member], hash: HashKind) -> Result<Ring, PlacementError> {
         check(members)?;
         let mut points = Vec::new();
@@ -74,7 +89,7 @@ impl Ring {
         Ok(Ring::sorted(members, points))
     }
 
-    /// A ring whose points stand where somebody put them.
+    /// Builds a ring with the given points.
     pub fn with_points(members: &[Member], points: Vec<Point>) -> Result<Ring, PlacementError> {
         check(members)?;
         let is_bare = |member: &&Member| points.iter().all(|point| point.owner != member.id);
@@ -116,11 +131,12 @@ impl Ring {
         if ring.members.is_empty() { Err(PlacementError::NoNodes) } else { Ok(ring) }
     }
 
-    /// Sorted by number.
+    /// Returns the nodes, sorted by id.
     pub fn members(&self) -> &[Member] {
         &self.members
     }
 
+    /// Returns the node with this id.
     pub fn member(&self, id: u16) -> Option<&Member> {
         let index = self.members.binary_search_by_key(&id, |member| member.id).ok()?;
         self.members.get(index)
@@ -148,7 +164,7 @@ impl Ring {
     }
 
     /// The arcs in clockwise order, beginning with the one across position 0. Points that share
-    /// their position with the point of a smaller node have none. Together they cover the circle.
+    /// their position with the point of a smaller node have none. Together they cover the ring.
     pub fn arcs(&self) -> Vec<Arc> {
         let mut start = self.points[self.points.len() - 1].position;
         let mut arcs: Vec<Arc> = Vec::with_capacity(self.points.len());

@@ -10,24 +10,33 @@ pub type MessageId = u32;
 /// An event of a timed run with its immediate effects.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Event<P: Protocol> {
+    /// When the event happened.
     pub time: Time,
+    /// What happened.
     pub kind: EventKind<P>,
     /// The index of the fault that caused it, in the scenario's list.
     pub fault: Option<u32>,
+    /// The effects of the node's reaction, up to and including the first forced write.
     pub effects: Vec<Effect<P>>,
-    /// The messages sent, in the order of the `Send` effects; copies made by the network come last.
+    /// The messages sent, in the order of the `Send` effects; duplicates made by the network come
+    /// last.
     pub sent: Vec<Sent<P>>,
 }
 
-/// A message at its sending.
+/// A message as it was sent.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Sent<P: Protocol> {
+    /// The number of the message in the run.
     pub id: MessageId,
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
-    /// The number of the message on its link, from 1; a copy has the number of its original.
+    /// The number of the message on its link, from 1; a duplicate has the number of its original.
     pub nth: u32,
+    /// The content.
     pub message: P::Message,
+    /// Whether this is a duplicate of another message.
     pub is_copy: bool,
     /// The planned time of arrival.
     pub due: Time,
@@ -35,94 +44,152 @@ pub struct Sent<P: Protocol> {
     pub slowed_us: u64,
 }
 
+/// What happened in an event.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum EventKind<P: Protocol> {
+    /// A node started for the first time.
     Started {
+        /// The node that started.
         node: NodeId,
     },
+    /// A node handled a client's request.
     Asked {
+        /// The node that received the request.
         node: NodeId,
+        /// The request.
         request: P::Request,
     },
     /// A request reached a node that was down.
     Refused {
+        /// The node that was down.
         node: NodeId,
+        /// The request, which is lost.
         request: P::Request,
     },
+    /// A node handled a message.
     Delivered {
+        /// The message.
         id: MessageId,
+        /// The receiver.
         to: NodeId,
     },
+    /// A message was lost.
     Lost {
+        /// The message.
         id: MessageId,
+        /// Why it was lost.
         reason: LossReason,
     },
+    /// A timer fired.
     Fired {
+        /// The node that had set the timer.
         node: NodeId,
+        /// The timer.
         timer: P::Timer,
     },
-    /// A write reached the disk; `forced` if the node waited for it.
+    /// A write reached the disk.
     Synced {
+        /// The node that wrote.
         node: NodeId,
+        /// Whether the node was waiting for the write.
         forced: bool,
     },
+    /// The scheduler picked one of the options of an [`Effect::Choose`].
     Chose {
+        /// The node that offered the options.
         node: NodeId,
+        /// The option picked.
         choice: P::Choice,
     },
+    /// A node crashed.
     Crashed {
+        /// The node that crashed.
         node: NodeId,
+        /// Whether the crash damaged a write in progress.
         torn: bool,
     },
-    /// `torn`: the restart found a record with a wrong checksum and used the one before it.
+    /// A node restarted after a crash.
     Restarted {
+        /// The node that restarted.
         node: NodeId,
+        /// Whether it restarted with an empty disk.
         disk_lost: bool,
+        /// Whether it found a record with a wrong checksum and used the previous one.
         torn: bool,
     },
+    /// A node was paused.
     Paused {
+        /// The paused node.
         node: NodeId,
     },
+    /// A paused node resumed.
     Resumed {
+        /// The node that resumed.
         node: NodeId,
     },
+    /// Links were cut.
     Cut {
+        /// The links that were not cut before.
         links: Vec<Link>,
     },
+    /// Cut links were healed.
     Healed {
+        /// The links that were cut before.
         links: Vec<Link>,
     },
-    /// Every cut is healed, clocks and speeds are normal again, random loss and duplication have
-    /// ended.
+    /// Every cut was healed, clock rates and speeds are normal again, and random loss and
+    /// duplication have ended.
     HealedEverything {
+        /// The links that were cut before.
         links: Vec<Link>,
     },
+    /// A fault delayed a message in flight.
     Delayed {
+        /// The message.
         id: MessageId,
+        /// The added delay, in µs.
         by_us: u64,
+        /// The new time of arrival.
         due: Time,
     },
+    /// A fault duplicated a message in flight. The duplicate is in [`Event::sent`].
     Duplicated {
+        /// The original message.
         id: MessageId,
     },
+    /// A fault corrupted a message in flight.
     Corrupted {
+        /// The message.
         id: MessageId,
     },
+    /// A node's clock jumped.
     ClockJumped {
+        /// The owner of the clock.
         node: NodeId,
+        /// The size of the jump, in µs; negative if backwards.
         by_us: i64,
     },
+    /// A node's clock changed its rate.
     ClockDrifted {
+        /// The owner of the clock.
         node: NodeId,
+        /// The new rate; 1,000 is exact.
         rate_permille: u32,
     },
+    /// A node's processing time changed.
     NodeSlowed {
+        /// The affected node.
         node: NodeId,
+        /// The time that each step takes from now on, in µs.
         step_us: u64,
     },
+    /// A link's extra latency changed.
     LinkSlowed {
+        /// The sending end.
         from: NodeId,
+        /// The receiving end.
         to: NodeId,
+        /// The latency added to each message from now on, in µs.
         extra_us: u64,
     },
     /// An injected fault had no target.
@@ -132,18 +199,31 @@ pub enum EventKind<P: Protocol> {
 /// The category of an event, without its details.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventCategory {
+    /// A node started.
     Start,
+    /// A request was handled or refused.
     Request,
+    /// A message was delivered.
     Deliver,
+    /// A message was lost.
     Lost,
+    /// A timer fired.
     Timer,
+    /// A write reached the disk.
     Synced,
+    /// A nondeterministic choice was made.
     Choice,
+    /// A node crashed.
     Crash,
+    /// A node restarted.
     Restart,
+    /// A node was paused.
     Pause,
+    /// A node resumed.
     Resume,
+    /// Links were cut.
     Cut,
+    /// Links were healed.
     Heal,
     /// A fault on a message, a clock or a speed.
     Tamper,
@@ -160,6 +240,7 @@ pub enum LossReason {
     Chance,
     /// The link was cut at the time of arrival.
     Cut,
+    /// The receiver was down at the time of arrival.
     ReceiverDown,
     /// A fault dropped the message on its way.
     Dropped,
@@ -197,6 +278,7 @@ impl<P: Protocol> EventKind<P> {
         }
     }
 
+    /// Returns the category of the event.
     pub fn category(&self) -> EventCategory {
         match self {
             EventKind::Started { .. } => EventCategory::Start,

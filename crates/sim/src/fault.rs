@@ -3,12 +3,15 @@
 use crate::protocol::NodeId;
 use crate::time::Time;
 
-/// The name of a message: the `nth` message (from 1) sent over the link `from → to`. It stays the
-/// same when other parts of the script change. Copies have the name of their original.
+/// The name of a message: the `nth` message sent over the link `from → to`. It does not depend on
+/// the traffic of other links. Duplicates have the name of their original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageName {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
+    /// The number of the message on its link, from 1.
     pub nth: u32,
 }
 
@@ -18,94 +21,125 @@ pub struct MessageName {
 pub enum Fault {
     /// The node loses its memory and every write that is not yet on disk.
     Crash {
+        /// The node to crash.
         node: NodeId,
     },
     /// A crash that damages the write in progress. The restart finds a wrong checksum and uses the
     /// record before it.
     TearWrite {
+        /// The node to crash.
         node: NodeId,
     },
+    /// Restarts a crashed node from its durable state.
     Restart {
+        /// The node to restart.
         node: NodeId,
     },
     /// A restart with an empty disk.
     RestartDiskLost {
+        /// The node to restart.
         node: NodeId,
     },
     /// The node takes no step but loses nothing; messages and timers wait.
     Pause {
+        /// The node to pause.
         node: NodeId,
     },
+    /// Ends a pause.
     Resume {
+        /// The node to resume.
         node: NodeId,
     },
-    /// Cuts every link between `side` and the other nodes in both directions. `side` is sorted,
-    /// without duplicates.
+    /// Cuts every link between `side` and the other nodes, in both directions.
     Partition {
+        /// The nodes of one side, sorted and without duplicates.
         side: Vec<NodeId>,
     },
     /// Cuts one link in both directions.
     Cut {
+        /// One end.
         a: NodeId,
+        /// The other end.
         b: NodeId,
     },
+    /// Cuts one link in one direction.
     CutOneWay {
+        /// The sending end.
         from: NodeId,
+        /// The receiving end.
         to: NodeId,
     },
     /// Heals one link in both directions.
     Heal {
+        /// One end.
         a: NodeId,
+        /// The other end.
         b: NodeId,
     },
     /// Heals every cut.
     HealCuts,
     /// Loses a message in flight.
     Drop {
+        /// The message to lose.
         message: MessageName,
     },
-    /// Delays a message in flight by `by_us`.
+    /// Delays a message in flight.
     Delay {
+        /// The message to delay.
         message: MessageName,
+        /// The added delay, in µs.
         by_us: u64,
     },
     /// Sends a copy of a message in flight, with a latency of its own.
     Duplicate {
+        /// The message to duplicate.
         message: MessageName,
     },
     /// Damages a message in flight. The receiver finds a wrong checksum and discards it.
     Corrupt {
+        /// The message to corrupt.
         message: MessageName,
     },
     /// The reading of the node's clock jumps. Timers are not affected.
     JumpClock {
+        /// The owner of the clock.
         node: NodeId,
+        /// The size of the jump, in µs; negative if backwards.
         by_us: i64,
     },
-    /// The node's clock runs at `rate_permille` / 1000 of the normal rate from now on.
+    /// Changes the rate of the node's clock, which also affects its timers.
     DriftClock {
+        /// The owner of the clock.
         node: NodeId,
+        /// The new rate; 1,000 is exact.
         rate_permille: u32,
     },
-    /// Each step of the node takes `step_us` from now on; 0 is full speed.
+    /// Gives the node a processing time for each message, request and timer.
     SlowNode {
+        /// The node to slow down.
         node: NodeId,
+        /// The processing time, in µs; 0 is full speed.
         step_us: u64,
     },
-    /// Each message sent over `from → to` from now on takes `extra_us` longer; 0 is normal.
+    /// Adds latency to every message sent over a link from now on.
     SlowLink {
+        /// The sending end.
         from: NodeId,
+        /// The receiving end.
         to: NodeId,
+        /// The added latency, in µs; 0 is normal.
         extra_us: u64,
     },
-    /// Heals all cuts, restarts nodes that are down (with their disks), resumes paused ones, resets
-    /// clocks and speeds, and ends random loss and duplication.
+    /// Heals all cuts, restarts crashed nodes with their disks, resumes paused ones, resets clock
+    /// rates and speeds, and ends random loss and duplication. Clock jumps are not undone.
     HealEverything,
 }
 
 /// A fault and the time of its injection.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TimedFault {
+    /// When the fault is injected.
     pub at: Time,
+    /// The fault to inject.
     pub fault: Fault,
 }

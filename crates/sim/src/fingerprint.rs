@@ -14,6 +14,7 @@ impl Default for Fingerprint {
 }
 
 impl Fingerprint {
+    /// Feeds a value into the hash.
     pub fn add(&mut self, value: &impl Hash) {
         value.hash(self);
     }

@@ -8,6 +8,7 @@ use litemap::LiteMap;
 pub struct ParamSpec {
     /// The key in links and files: a lower-case letter, followed by lower-case letters and digits.
     pub key: &'static str,
+    /// The values that it can have.
     pub kind: ParamKind,
     /// The default value; for a rule, the value from the paper.
     pub default: &'static str,
@@ -19,35 +20,68 @@ pub struct ParamSpec {
 /// The values that a parameter can have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ParamKind {
+    /// One of these words.
     Choice(&'static [&'static str]),
+    /// A whole number in a range.
     Number {
+        /// The smallest value.
         min: u32,
+        /// The largest value, inclusive.
         max: u32,
     },
     /// `majority`, `all`, or a number of nodes from 1 to `max`.
     Quorum {
+        /// The largest size.
         max: u32,
     },
-    /// Any text, such as a script. The protocol says what is wrong with it.
+    /// Any text, such as a script. The protocol validates it.
     Text,
 }
 
 /// The reason why a parameter is invalid.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParamError {
+    /// The protocol has no parameter with this key.
     #[error("unknown parameter \"{key}\" (known: {})", .known.join(", "))]
-    Unknown { key: String, known: Vec<&'static str> },
+    Unknown {
+        /// The key that was given.
+        key: String,
+        /// The keys that the protocol has.
+        known: Vec<&'static str>,
+    },
+    /// The value is not among those allowed.
     #[error("{key} is \"{found}\", expected {expected}")]
-    Value { key: &'static str, found: String, expected: String },
-    /// The protocol refuses a text, and says why in English and in Chinese.
+    Value {
+        /// The key of the parameter.
+        key: &'static str,
+        /// The value that was given.
+        found: String,
+        /// A description of the allowed values.
+        expected: String,
+    },
+    /// The protocol rejects a text.
     #[error("{en}")]
-    Text { key: &'static str, en: String, zh: String },
-    /// The protocol refuses a text, and this part of the page, which can say why, has not loaded.
+    Text {
+        /// The key of the parameter.
+        key: &'static str,
+        /// The reason in English.
+        en: String,
+        /// The reason in Chinese.
+        zh: String,
+    },
+    /// The protocol rejects a text, and the code that can say why has not been downloaded yet. Only
+    /// the web page produces this.
     #[error("{part} has not loaded")]
-    Unexplained { part: &'static str },
+    Unexplained {
+        /// The name of the missing code.
+        part: &'static str,
+    },
     /// Values that are valid on their own, but not together.
     #[error("{message}")]
-    Together { message: String },
+    Together {
+        /// Why they conflict.
+        message: String,
+    },
 }
 
 /// The parameters that differ from their defaults. Each value is valid.
@@ -77,12 +111,12 @@ impl Params {
         ParamValues { params: self, specs }
     }
 
-    /// The value of a parameter, or its default.
+    /// Returns the value of a parameter, or its default.
     pub fn get<'a>(&'a self, spec: &ParamSpec) -> &'a str {
         self.values.get(spec.key).map_or(spec.default, String::as_str)
     }
 
-    /// The value of a numeric parameter, or its default.
+    /// Returns the value of a numeric parameter, or its default.
     pub fn number(&self, spec: &ParamSpec) -> u32 {
         self.get(spec).parse().expect("a number was checked when it was set")
     }
@@ -93,8 +127,12 @@ impl Params {
     }
 }
 
-/// A protocol's parameters by key, defaults included. A key or a value that its table does not have
-/// is a mistake in the protocol and panics; a test reads every value of every parameter.
+/// A protocol's parameters by key, defaults included.
+///
+/// # Panics
+///
+/// The methods panic if they are given a key or value that is not in the protocol's table,
+/// because that is a bug in the protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct ParamValues<'a> {
     params: &'a Params,
@@ -102,20 +140,23 @@ pub struct ParamValues<'a> {
 }
 
 impl<'a> ParamValues<'a> {
+    /// Returns the value of a parameter.
     pub fn get(self, key: &str) -> &'a str {
         self.params.get(self.spec(key))
     }
 
+    /// Returns the value of a numeric parameter.
     pub fn number(self, key: &str) -> u32 {
         self.params.number(self.spec(key))
     }
 
+    /// Returns whether a parameter has this value.
     pub fn is(self, key: &str, value: &str) -> bool {
         assert!(self.spec(key).check(value).is_ok(), "{key} is never {value}");
         self.get(key) == value
     }
 
-    /// What the value in force stands for.
+    /// Returns what the parameter's value maps to in `meanings`.
     pub fn choice<T: Copy>(self, key: &str, meanings: &[(&str, T)]) -> T {
         let found = self.get(key);
         let meaning = meanings.iter().find(|(value, _)| *value == found);
@@ -152,10 +193,12 @@ impl ParamSpec {
         ParamSpec { key, kind: ParamKind::Choice(values), default, is_rule: false }
     }
 
+    /// Declares a numeric parameter from `min` to `max`, both included.
     pub const fn number(key: &'static str, min: u32, max: u32, default: &'static str) -> ParamSpec {
         ParamSpec { key, kind: ParamKind::Number { min, max }, default, is_rule: false }
     }
 
+    /// Checks that the parameter can have this value.
     pub fn check(&self, value: &str) -> Result<(), ParamError> {
         let fits = match self.kind {
             ParamKind::Choice(choices) => choices.contains(&value),

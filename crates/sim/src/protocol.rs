@@ -15,6 +15,7 @@ use crate::world_view::WorldView;
 pub struct NodeId(pub u16);
 
 impl NodeId {
+    /// Returns the number as an index into a list of nodes.
     pub const fn index(self) -> usize {
         self.0 as usize
     }
@@ -36,32 +37,29 @@ impl<T: Clone + Debug + Eq + Ord + Hash + 'static> StateValue for T {}
 pub type StateRows = Vec<(&'static str, String)>;
 
 /// A protocol. The value of `Self` is its configuration, including broken rules, and never changes
-/// during a run. `examples/ping.rs` is a small one to copy.
+/// during a run. The [crate documentation](crate) has a small one to copy.
 ///
-/// Reactions are pure functions, which a test can call. Here a Paxos acceptor gives its promise:
+/// Reactions are pure functions, which a test can call. Here `Relay` is a protocol whose second
+/// node replies to the client with the number that it receives:
 ///
 /// ```
-/// use splitbrain_protocols::paxos::{Ballot, Message, Paxos, Record};
-/// use splitbrain_sim::params::Params;
-/// use splitbrain_sim::protocol::{Configured, Effect, Effects, NodeId, Protocol};
-///
-/// let paxos = Paxos::from_params(&Params::default())?;
-/// let (proposer, acceptor) = (NodeId(0), NodeId(2));
-/// let ballot = Ballot { round: 1, proposer };
+/// # include!(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/doc/relay.rs"));
+/// # fn main() {
 /// let mut fx = Effects::new(0);
-/// let mut state = paxos.on_start(acceptor, &Record::default(), &mut fx);
-/// paxos.on_message(acceptor, &mut state, proposer, &Message::Prepare(ballot), &mut fx);
-///
-/// let promise = Effect::Send { to: proposer, message: Message::Promise(ballot, None) };
-/// assert_eq!(fx.take().last(), Some(&promise));
-/// # Ok::<(), splitbrain_sim::params::ParamError>(())
+/// Relay.on_message(NodeId(1), &mut (), NodeId(0), &7, &mut fx);
+/// assert_eq!(fx.take(), [Effect::Reply(7)]);
+/// # }
 /// ```
 pub trait Protocol: StateValue {
+    /// What nodes send to each other.
     type Message: StateValue + Display;
+    /// Identifies a timer. A node has at most one running timer for each value.
     type Timer: StateValue + Display;
     /// An open decision that the scheduler takes at random, such as "yes or no".
     type Choice: StateValue + Display;
+    /// What a client asks of a node.
     type Request: StateValue + Display;
+    /// What a node replies to a client.
     type Response: StateValue + Display;
     /// A remark on an event, shown beside it.
     type Note: StateValue + Display;
@@ -82,20 +80,23 @@ pub trait Protocol: StateValue {
     /// stalled.
     fn stall_timeout_us(&self) -> u64;
 
+    /// Parses a request to `node` as links and scenario files spell it, or says why it is invalid.
     fn parse_request(&self, node: NodeId, word: RequestText) -> Result<Self::Request, String>;
 
+    /// Returns the number of nodes. Their ids count from 0.
     fn nodes(&self) -> u16;
     /// The name that users see, such as `P1`: letters and digits only.
     fn name(&self, node: NodeId) -> String;
 
-    /// Groups of nodes that differ by nothing but their names. The explorer then visits one of all
-    /// states that differ by an exchange of them, unless a reaction tells them apart.
+    /// Returns groups of nodes that differ only by their names, for the explorer's symmetry
+    /// reduction. The explorer drops the reduction if a reaction tells the nodes apart.
     fn interchangeable(&self) -> Vec<Vec<NodeId>> {
         Vec::new()
     }
 
     /// Reacts to the first start and to every restart.
     fn on_start(&self, me: NodeId, disk: &Self::Durable, fx: &mut Effects<Self>) -> Self::State;
+    /// Reacts to a message from the node `from`.
     fn on_message(
         &self,
         me: NodeId,
@@ -104,6 +105,7 @@ pub trait Protocol: StateValue {
         message: &Self::Message,
         fx: &mut Effects<Self>,
     );
+    /// Reacts to a timer that has fired.
     fn on_timer(
         &self,
         me: NodeId,
@@ -111,6 +113,7 @@ pub trait Protocol: StateValue {
         timer: &Self::Timer,
         fx: &mut Effects<Self>,
     );
+    /// Reacts to a client's request.
     fn on_request(
         &self,
         me: NodeId,
@@ -129,20 +132,24 @@ pub trait Protocol: StateValue {
     ) {
     }
 
+    /// Describes a node's volatile state for display. The rows may be empty.
     fn memory(&self, me: NodeId, state: &Self::State) -> StateRows;
+    /// Describes a node's durable state for display. The rows may be empty.
     fn disk(&self, me: NodeId, disk: &Self::Durable) -> StateRows;
 
-    /// Judges the world after each step of every run.
+    /// Checks the safety properties after each step of every run, and appends what it finds to
+    /// `found`. `seen` is the observer's memory of earlier steps.
     fn observe(
         &self,
         seen: &mut Self::Observer,
         world: &dyn WorldView<Self>,
         found: &mut Vec<Observation<Self::Finding>>,
     );
+    /// Returns the status of the liveness goal.
     fn goal(&self, seen: &Self::Observer, world: &dyn WorldView<Self>) -> Goal;
 
-    /// The steps that the protocol has taken so far, if it is a script. Nobody vouches for what a
-    /// script costs, so that is counted. Protocols in Rust leave this and the next method out.
+    /// Returns the number of interpreter steps taken so far if the protocol is a script, whose work
+    /// is limited. Protocols in Rust leave this and the next method out.
     fn steps_taken(&self) -> Option<u64> {
         None
     }
@@ -154,8 +161,10 @@ pub trait Protocol: StateValue {
 
 /// A protocol that is made of parameters, as links and files name them.
 pub trait Configured: Protocol {
+    /// The parameters that the protocol has.
     const PARAMS: &'static [ParamSpec];
 
+    /// Builds the protocol, or says why the parameters do not fit together.
     fn from_params(params: &Params) -> Result<Self, ParamError>;
 }
 
@@ -175,22 +184,26 @@ impl Display for Never {
 pub struct Property {
     /// The name in English, by which tests, challenges and the command line know it.
     pub name: &'static str,
+    /// Whether it is a safety or a liveness property.
     pub kind: PropertyKind,
 }
 
+/// The two classes of properties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PropertyKind {
     /// Something bad never happens. The observer reports a violation.
     Safety,
-    /// Something good happens in the end. [`Protocol::goal`] says how it stands.
+    /// Something good eventually happens. [`Protocol::goal`] reports its status.
     Liveness,
 }
 
 impl Property {
+    /// Declares a safety property.
     pub const fn safety(name: &'static str) -> Property {
         Property { name, kind: PropertyKind::Safety }
     }
 
+    /// Declares a liveness property.
     pub const fn liveness(name: &'static str) -> Property {
         Property { name, kind: PropertyKind::Liveness }
     }
@@ -199,49 +212,60 @@ impl Property {
 /// Something the observer found, and the properties it bears on.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Observation<F> {
+    /// What was found.
     pub finding: F,
     /// The properties that it is part of the evidence for.
     pub bears_on: &'static [Property],
-    /// The property that it breaks.
+    /// The property that it violates, if any.
     pub violates: Option<Property>,
 }
 
 impl<F> Observation<F> {
-    /// The finding breaks the property.
+    /// Reports a finding that violates `property`.
     pub fn violation(finding: F, property: Property) -> Observation<F> {
         Observation { finding, bears_on: &[], violates: Some(property) }
     }
 
-    /// The finding is worth telling, and breaks nothing.
+    /// Reports a finding that violates nothing but helps to explain these properties.
     pub fn evidence(finding: F, bears_on: &'static [Property]) -> Observation<F> {
         Observation { finding, bears_on, violates: None }
     }
 }
 
-/// How the liveness goal stands.
+/// The status of the liveness goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Goal {
-    /// Nobody has asked for it yet.
+    /// No client has requested anything yet.
     Idle,
+    /// The goal is reached.
     Reached,
-    /// Enough nodes are up and can reach each other.
+    /// The goal is not reached, although enough nodes are up and connected. A run that stays here
+    /// for longer than [`Protocol::stall_timeout_us`] has stalled.
     Possible,
+    /// Faults rule out progress for now, so waiting does not count as a stall.
     Impossible,
 }
 
 /// An effect of a reaction, in order.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Effect<P: Protocol> {
+    /// Sends a message.
     Send {
+        /// The receiver.
         to: NodeId,
+        /// The content.
         message: P::Message,
     },
     /// Starts the timer, or restarts it if it is running.
     SetTimer {
+        /// The timer.
         timer: P::Timer,
+        /// The range from which its duration is drawn.
         span: Span,
     },
+    /// Stops the timer if it is running.
     CancelTimer {
+        /// The timer.
         timer: P::Timer,
     },
     /// A forced write of the whole record. The node and all later effects wait until the record is
@@ -249,23 +273,27 @@ pub enum Effect<P: Protocol> {
     Persist(P::Durable),
     /// A lazy write: nothing waits for it, and a crash may lose it.
     Write(P::Durable),
+    /// A nondeterministic choice: the scheduler picks one option at random, and the explorer tries
+    /// each. [`Protocol::on_choice`] is called with it.
     Choose(Vec<P::Choice>),
+    /// Replies to the client.
     Reply(P::Response),
+    /// Annotates the event in the trace.
     Note(P::Note),
 }
 
 /// Collects the effects of one reaction. Variables of this type are named `fx`.
 ///
-/// Effects take place in order. What stands behind a forced write waits until it is on disk:
+/// Effects take place in order. Those after a forced write wait until it is on disk:
 ///
 /// ```
-/// use splitbrain_protocols::paxos::{Message, Paxos, Record};
-/// use splitbrain_sim::protocol::{Effect, Effects, NodeId};
-///
-/// let mut fx: Effects<Paxos> = Effects::new(0);
-/// fx.write_forced(Record { round: 1, ..Record::default() });
-/// fx.send(NodeId(1), Message::Alive);
-/// assert!(matches!(fx.take()[..], [Effect::Persist(_), Effect::Send { .. }]));
+/// # include!(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/doc/relay.rs"));
+/// # fn main() {
+/// let mut fx: Effects<Relay> = Effects::new(0);
+/// fx.write_forced(7);
+/// fx.send(NodeId(1), 7);
+/// assert_eq!(fx.take(), [Effect::Persist(7), Effect::Send { to: NodeId(1), message: 7 }]);
+/// # }
 /// ```
 #[derive(Debug)]
 pub struct Effects<P: Protocol> {
@@ -274,6 +302,7 @@ pub struct Effects<P: Protocol> {
 }
 
 impl<P: Protocol> Effects<P> {
+    /// Creates an empty list for a reaction at this reading of the node's clock.
     pub fn new(clock_us: u64) -> Effects<P> {
         Effects { clock_us, list: Vec::new() }
     }
@@ -283,22 +312,27 @@ impl<P: Protocol> Effects<P> {
         self.clock_us
     }
 
+    /// Sends a message to the node `to`.
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.list.push(Effect::Send { to, message });
     }
 
+    /// Starts the timer, or restarts it if it is running.
     pub fn set_timer(&mut self, timer: P::Timer, span: Span) {
         self.list.push(Effect::SetTimer { timer, span });
     }
 
+    /// Stops the timer if it is running.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.list.push(Effect::CancelTimer { timer });
     }
 
+    /// Replaces the durable state. The node and all later effects wait until it is on disk.
     pub fn write_forced(&mut self, record: P::Durable) {
         self.list.push(Effect::Persist(record));
     }
 
+    /// Replaces the durable state in the background. A crash may lose the write.
     pub fn write_lazy(&mut self, record: P::Durable) {
         self.list.push(Effect::Write(record));
     }
@@ -316,22 +350,27 @@ impl<P: Protocol> Effects<P> {
         }
     }
 
+    /// Offers a nondeterministic choice; see [`Effect::Choose`].
     pub fn choose(&mut self, choices: Vec<P::Choice>) {
         self.list.push(Effect::Choose(choices));
     }
 
+    /// Replies to the client.
     pub fn reply(&mut self, response: P::Response) {
         self.list.push(Effect::Reply(response));
     }
 
+    /// Annotates the event in the trace.
     pub fn note(&mut self, note: P::Note) {
         self.list.push(Effect::Note(note));
     }
 
+    /// Appends any effect.
     pub fn push(&mut self, effect: Effect<P>) {
         self.list.push(effect);
     }
 
+    /// Returns the effects in order.
     pub fn take(self) -> Vec<Effect<P>> {
         self.list
     }

@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+/// The greatest length of a [`RequestText`].
 pub const WORD_LEN_MAX: usize = 12;
 
 /// A text of 1 to 12 characters from `a–z` and `0–9`.
@@ -22,6 +23,7 @@ impl RequestText {
         Some(RequestText(bytes))
     }
 
+    /// Returns the text.
     pub fn as_str(&self) -> &str {
         let len = self.0.iter().position(|b| *b == 0).unwrap_or(WORD_LEN_MAX);
         std::str::from_utf8(&self.0[..len]).unwrap_or_default()

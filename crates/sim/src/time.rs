@@ -8,12 +8,15 @@ use std::ops::Add;
 pub struct Time(pub u64);
 
 impl Time {
+    /// The start of a run.
     pub const ZERO: Time = Time(0);
 
+    /// Returns the time `ms` milliseconds after the start.
     pub const fn from_ms(ms: u64) -> Time {
         Time(ms * 1_000)
     }
 
+    /// Returns the microseconds since the start.
     pub const fn us(self) -> u64 {
         self.0
     }
@@ -53,15 +56,19 @@ pub fn write_ms(f: &mut impl fmt::Write, us: u64) -> fmt::Result {
 /// protocol gives the span, the scheduler draws the duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Span {
+    /// The shortest duration, in µs.
     pub min_us: u64,
+    /// The longest duration, in µs.
     pub max_us: u64,
 }
 
 impl Span {
+    /// Returns a span of exactly `us` microseconds.
     pub const fn exactly(us: u64) -> Span {
         Span { min_us: us, max_us: us }
     }
 
+    /// Returns a span from `min_us` to `max_us`, both included.
     pub const fn between(min_us: u64, max_us: u64) -> Span {
         Span { min_us, max_us }
     }

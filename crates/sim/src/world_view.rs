@@ -8,10 +8,13 @@ use crate::world::network::Link;
 
 /// A node as an observer sees it.
 pub struct ObservedNode<'a, P: Protocol> {
-    /// `None` while the node is down.
+    /// The volatile state, or `None` while the node is down.
     pub state: Option<&'a P::State>,
+    /// The durable state that has reached the disk.
     pub synced: &'a P::Durable,
+    /// Whether the node waits for a forced write.
     pub writing: bool,
+    /// Whether the node is paused.
     pub paused: bool,
 }
 
@@ -27,13 +30,16 @@ pub enum RunLimit {
 /// A read-only view of a world. The page's world stores values without their types; through this
 /// trait, an observer gets them with their types.
 pub trait WorldView<P: Protocol> {
+    /// Returns the number of nodes.
     fn node_count(&self) -> u16;
+    /// Returns a node's state.
     fn node(&self, id: NodeId) -> ObservedNode<'_, P>;
     /// The reading of the node's clock at this moment, even if the node is paused. `None` where no
     /// time passes, as in the explorer.
     fn clock_us(&self, _id: NodeId) -> Option<u64> {
         None
     }
+    /// Returns whether the link is cut in this direction.
     fn is_cut(&self, link: Link) -> bool;
     /// Whether any cut link fulfils `which`.
     fn any_cut(&self, which: &dyn Fn(Link) -> bool) -> bool;

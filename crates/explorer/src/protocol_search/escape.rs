@@ -1,5 +1,5 @@
-//! The search for an escape: a schedule that comes to its end without breaking a property. Where
-//! there is none, a violation has become inevitable.
+//! The search for an escape: a schedule that ends without violating a property. If there is none, a
+//! violation has become inevitable.
 
 use splitbrain_sim::protocol::Protocol;
 
@@ -12,15 +12,18 @@ use crate::protocol_search::tables::Tables;
 use crate::protocol_search::values::Values;
 use crate::settings::Settings;
 
+/// Whether some schedule ends without a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Escape {
+    /// Such a schedule was found.
     Exists,
+    /// No schedule ends without a violation.
     Impossible,
-    /// Nobody has searched, or there were too many states.
+    /// The search was not run, or reached its limit of states.
     Unknown,
 }
 
-/// Goes through about `states_max` of the states in which nothing is broken.
+/// Searches for an escape among about `states_max` states at most.
 pub fn find_escape<P: Protocol>(model: ProtocolModel<P>, states_max: u64) -> Escape {
     let mut values = Values::new(model);
     let Levels { mut tables, mut visited, level: mut waiting, checked, .. } =

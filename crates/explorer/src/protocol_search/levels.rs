@@ -23,7 +23,7 @@ pub struct Levels {
     pub generated: u64,
     /// The properties that are checked, as bits.
     pub checked: u64,
-    /// For each property, the first state that breaks it.
+    /// For each property, the first state that violates it.
     pub found: Vec<Option<Found>>,
     bytes_max: u64,
     status: SearchStatus,
@@ -142,7 +142,7 @@ impl Levels {
     }
 }
 
-/// Records the properties that are broken in a new state.
+/// Records the properties that are violated in a new state.
 pub fn check(
     tables: &Tables,
     checked: u64,

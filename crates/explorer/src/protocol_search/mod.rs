@@ -1,18 +1,17 @@
-//! Breadth-first search through every schedule of a protocol. It finds the same states and the same
-//! runs as [`Search`](crate::search::Search) finds in a [`ProtocolModel`], ten times as
-//! fast and in a tenth of the memory, because it takes states apart.
+//! Breadth-first search through every schedule of a protocol. It finds the same states and runs as
+//! [`Search`](crate::search::Search) finds in a [`ProtocolModel`], in less time and memory, because
+//! it interns the parts of states.
 //!
-//! Millions of states consist of a few thousand different nodes and messages. Each of them is kept
-//! once and has a number, and a state is a short list of numbers ([`frontier`]). What a node does
-//! at a message is worked out once ([`values`]) and looked up from then on ([`tables`]), and so is
-//! what the observer makes of the nodes. A step changes the fingerprint of a state by a few
-//! additions ([`successors`]), so that known states are recognised before they are built
-//! ([`levels`]).
+//! Millions of states consist of a few thousand different nodes and messages. Each is stored once
+//! and has a number, and a state is a short list of numbers (`frontier`). A node's reaction to a
+//! message is computed once (`values`) and looked up from then on (`tables`), and so are the
+//! observer's findings. A step changes the fingerprint of a state by a few additions
+//! (`successors`), so that known states are recognised before they are built (`levels`).
 //!
-//! Where a protocol names nodes that are interchangeable, one of all states that differ by an
-//! exchange of them is explored ([`exchange`]), and messages that no longer matter are left out
-//! ([`relevance`]). Both are checked while the search goes on. If it turns out that the nodes are
-//! not interchangeable after all, or that a message mattered, the search begins again.
+//! There are two optional reductions: symmetry among the nodes that a protocol declares
+//! interchangeable (`exchange`), and dropping messages that no longer matter (`relevance`). Both
+//! are validated during the search, which restarts if the nodes turn out to differ or a dropped
+//! message to matter.
 
 pub mod escape;
 mod exchange;
@@ -43,6 +42,8 @@ use crate::settings::{Counts, Reductions, SearchStatus, Settings};
 use crate::strategies::Strategy;
 use crate::visited::Part;
 
+/// The breadth-first search behind
+/// [`TypedExploration::of_protocol`](crate::exploration::TypedExploration::of_protocol).
 pub struct ProtocolSearch<P: Protocol> {
     values: Values<P>,
     properties: Vec<Property<ProtocolModel<P>>>,
@@ -53,6 +54,7 @@ pub struct ProtocolSearch<P: Protocol> {
 }
 
 impl<P: Protocol> ProtocolSearch<P> {
+    /// Starts a search at the model's initial state.
     pub fn new(model: ProtocolModel<P>, settings: Settings) -> ProtocolSearch<P> {
         let properties = model.properties();
         let (mut values, mut tables) = (Values::new(model), Tables::default());
@@ -107,7 +109,7 @@ impl<P: Protocol> ProtocolSearch<P> {
         *self = ProtocolSearch::new(self.values.model.clone(), settings);
     }
 
-    /// A shortest run to a visited state that breaks a property.
+    /// A shortest run to a visited state that violates a property.
     fn run_to(&self, fingerprint: u64, property: usize) -> Option<Vec<Action<P>>> {
         let parent = |at: &u64| self.levels.visited.parent(*at);
         let mut way: Vec<u64> = std::iter::successors(Some(fingerprint), parent).collect();

@@ -5,12 +5,12 @@ use splitbrain_sim::protocol::NodeId;
 use crate::protocol_search::tables::NONE;
 use crate::symmetry::next_permutation;
 
-/// With more orders than these, some of the nodes stay in their places.
+/// With more orders than these, some of the nodes stay in their positions.
 const ORDERS_MAX: usize = 120;
 
 /// Ways to rearrange nodes. The first one leaves them as they are.
 pub struct Orders {
-    /// For each order, the new place of every node.
+    /// For each order, the new position of every node.
     places: Vec<Vec<u16>>,
     /// `both[a][b]` is the order that rearranges by `b` and then by `a`.
     both: Vec<Vec<usize>>,
@@ -59,7 +59,7 @@ impl Orders {
         self.places.len()
     }
 
-    /// Whether a node has another place in some order.
+    /// Whether a node has another position in some order.
     pub fn moves(&self, place: u16) -> bool {
         (0..self.count()).any(|order| self.place(order, place) != place)
     }

@@ -1,6 +1,6 @@
-//! Messages that no longer matter. A third promise, or an answer that comes too late, is ignored
-//! whenever it arrives; while it is in flight it only doubles the number of states. Such messages
-//! are left out.
+//! Messages that no longer matter. A third Paxos promise, or a reply that comes too late, is
+//! ignored whenever it arrives; while it is in flight it only doubles the number of states. Such
+//! messages are left out.
 //!
 //! At first a message counts as irrelevant if its receiver would ignore it now. That may be wrong,
 //! for the receiver could take it into account later. So all that was left out is checked against

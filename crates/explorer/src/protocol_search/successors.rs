@@ -91,7 +91,7 @@ impl Successors {
 #[derive(Clone, Copy)]
 struct Change {
     surroundings: u32,
-    /// The place of the node that handles a stimulus, and the stimulus.
+    /// The position of the node that handles a stimulus, and the stimulus.
     stimulus: Option<(usize, u32)>,
     removed: u32,
     added: u32,

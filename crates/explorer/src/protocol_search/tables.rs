@@ -54,7 +54,7 @@ impl StepKind {
     }
 }
 
-/// A node at its place.
+/// A node at its position.
 pub struct NodeRow {
     pub hash: u64,
     pub is_up: bool,
@@ -107,7 +107,7 @@ pub struct RequestStep {
 
 pub struct ObserverRow {
     pub hash: u64,
-    /// The properties broken so far, as bits.
+    /// The properties violated so far, as bits.
     pub broken: u64,
 }
 

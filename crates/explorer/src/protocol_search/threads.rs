@@ -18,7 +18,7 @@ const CHUNKS_PER_THREAD: usize = 4;
 /// Where a state is: the number of its chunk, and its position there.
 type Place = (usize, usize);
 
-/// A step to a state that may be new, from the state at this place.
+/// A step to a state that may be new, from the state at this position.
 struct Step {
     from: Place,
     successor: Successor,
@@ -100,7 +100,8 @@ impl Levels {
     }
 }
 
-/// Finds the steps from these states, and the places of those for which the tables lack something.
+/// Finds the steps from these states, and the positions of those for which the tables lack
+/// something.
 fn expand(
     tables: &Tables,
     visited: &Visited,

@@ -35,7 +35,7 @@ pub struct Values<P: Protocol> {
     /// Whatever a node reacts to.
     pub stimuli: Numbered<Action<P>>,
     pub surroundings: Numbered<Surroundings<P>>,
-    /// Observers with the properties broken so far.
+    /// Observers with the properties violated so far.
     pub observers: Numbered<(P::Observer, u64)>,
     pub relevance: Relevance,
     /// The number of a script's values in all of these. Their hashes don't tell their sizes.
@@ -226,7 +226,7 @@ impl<P: Protocol> Values<P> {
 
     /// A world in which only this node takes part.
     pub fn alone(&self, id: NodeId, node: &Arc<Node<P>>) -> World<P> {
-        // It can stand at the places before its own as well.
+        // It can stand at the positions before its own as well.
         self.unlimited.with_nodes(vec![node.clone(); id.index() + 1])
     }
 

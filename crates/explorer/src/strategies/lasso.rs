@@ -53,7 +53,7 @@ impl<M: Model> LassoSearch<M> {
         self.status
     }
 
-    /// The steps to the cycle and once model it.
+    /// The steps to the cycle and once round it.
     pub fn run(&self) -> Option<&[M::Action]> {
         self.run.as_deref()
     }
@@ -148,7 +148,7 @@ impl<M: Model> LassoSearch<M> {
     }
 }
 
-/// A model of the runs from one state of the cycle inner a step leads back to it.
+/// A model of the runs from one state of the cycle until a step leads back to it.
 #[derive(Clone)]
 struct BackToCycle<M: Model> {
     inner: StopWhenHolds<M>,

@@ -118,7 +118,7 @@ impl<M: Model> RandomWalks<M> {
 }
 
 impl<M: Model> Strategy<M> for RandomWalks<M> {
-    /// RandomWalks until `states` steps are taken, always to the end of the last walk.
+    /// Walks until `states` steps are taken, always to the end of the last walk.
     fn advance(&mut self, states: usize, _: usize) {
         let end = self.generated + states as u64;
         while self.status == SearchStatus::Running && self.generated < end {

@@ -1,22 +1,22 @@
 //! Levels of isolation between transactions.
 
-/// A level of isolation. There is one order of all transactions that happened, and each transaction
-/// sees some of those before it (Cerone, Bernardi and Gotsman, 2015).
+/// An isolation level. There is one order of all committed transactions, and each transaction sees
+/// some of those before it (Cerone, Bernardi and Gotsman, 2015).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Level {
-    /// As strong session serializable, and what ended before another began stands before it.
+    /// Serializable in an order that respects sessions and real time.
     StrictSerializable,
-    /// As serializable, and the order keeps that of each session.
+    /// Serializable in an order that respects each session's order.
     StrongSessionSerializable,
-    /// A transaction sees all before it.
+    /// A transaction sees all transactions before it.
     Serializable,
-    /// As strong session snapshot isolation, and a snapshot has all that ended before the
-    /// transaction began.
+    /// Strong session snapshot isolation in which a snapshot contains every transaction that
+    /// completed before this one was invoked.
     StrongSnapshotIsolation,
     /// As snapshot isolation, and a snapshot has the earlier transactions of its session.
     StrongSessionSnapshotIsolation,
-    /// A transaction sees all up to some earlier point, its snapshot. No other transaction that
-    /// writes the same key stands between the two.
+    /// A transaction sees a prefix of the order, its snapshot. No other transaction that writes one
+    /// of its written keys commits between its snapshot and its commit.
     SnapshotIsolation,
     /// As strong session snapshot isolation, but transactions in between may write the same keys.
     Prefix,
@@ -25,8 +25,8 @@ pub enum Level {
     Causal,
     /// A transaction sees the earlier ones of its session and those that it read from.
     ReadAtomic,
-    /// Nothing aborted or intermediate is read, and the order of versions has no contradiction with
-    /// who read from whom (PL-2 of Adya, 1999).
+    /// No aborted or intermediate version is read, and write-write and write-read dependencies form
+    /// no cycle (PL-2 of Adya, 1999).
     ReadCommitted,
 }
 
@@ -81,10 +81,12 @@ impl Level {
         )
     }
 
+    /// Returns whether a transaction must see the earlier ones of its session.
     pub fn keeps_sessions(self) -> bool {
         !matches!(self, Level::Serializable | Level::SnapshotIsolation | Level::ReadCommitted)
     }
 
+    /// Returns whether a transaction must see those that completed before it was invoked.
     pub fn keeps_real_time(self) -> bool {
         matches!(self, Level::StrictSerializable | Level::StrongSnapshotIsolation)
     }

@@ -1,10 +1,33 @@
-//! Judges transactions: which levels of isolation explain what clients saw, and if one does not,
-//! the shortest cycle of transactions that each must be before the next.
+//! Checks histories of transactions against isolation levels. A violation is usually a shortest
+//! cycle of dependencies between transactions.
 //!
 //! If versions are numbered, all dependencies between transactions are known (Adya, "Weak
-//! Consistency", 1999). If not, an order of versions has to be searched for. The levels are defined
-//! by Cerone, Bernardi and Gotsman, "A Framework for Transactional Consistency Models with Atomic
+//! Consistency", 1999). If not, the checker searches for a version order. The levels are defined by
+//! Cerone, Bernardi and Gotsman, "A Framework for Transactional Consistency Models with Atomic
 //! Visibility", 2015, and by Cerone and Gotsman, "Analysing Snapshot Isolation", 2016.
+//!
+//! Write skew is allowed by snapshot isolation, but is not serializable:
+//!
+//! ```
+//! use splitbrain_judge::Outcome;
+//! use splitbrain_judge::transactions::{
+//!     Access, BUDGET, Level, Transaction, Verdict, VersionOrder, Violation, judge_all,
+//! };
+//!
+//! // Two concurrent transactions each read the key that the other one writes.
+//! let history = [0, 1].map(|own| Transaction {
+//!     session: own,
+//!     accesses: vec![
+//!         Access::Read { key: 1 - own, version: None },
+//!         Access::Write { key: own, version: 1 },
+//!     ],
+//!     asked: own,
+//!     outcome: Outcome::Ok(2 + own),
+//! });
+//! let verdicts = judge_all(&history, VersionOrder::Numbered, BUDGET);
+//! assert_eq!(verdicts[&Level::SnapshotIsolation], Verdict::Holds);
+//! assert!(matches!(verdicts[&Level::Serializable], Verdict::Broken(Violation::Cycle(_))));
+//! ```
 
 mod accesses;
 mod dependencies;
@@ -17,22 +40,24 @@ pub mod verdict;
 mod versions;
 mod visibility;
 
+pub use crate::transactions::level::Level;
+pub use crate::transactions::transaction::{Access, Transaction, VersionOrder};
+pub use crate::transactions::verdict::{Verdict, Violation};
+
 use std::collections::BTreeMap;
 
 use crate::operation::Outcome;
 use crate::transactions::dependencies::Dependencies;
 use crate::transactions::history::History;
-use crate::transactions::level::Level;
 use crate::transactions::order_search::{OutOfBudget, has_order};
-use crate::transactions::transaction::{Transaction, VersionOrder, history_until};
-use crate::transactions::verdict::{Verdict, Violation};
+use crate::transactions::transaction::history_until;
 use crate::transactions::versions::Read;
 
-/// A budget with which the search for an order of versions takes about a second at most.
+/// The default budget of the search for a version order, in words of memory accessed.
 pub const BUDGET: usize = 100_000_000;
 
-/// Judges transactions by one level. The budget bounds the search for an order of versions. Without
-/// lists and with numbered versions there is no search.
+/// Checks transactions against one level. `budget` bounds the search for a version order; see
+/// [`BUDGET`]. Registers with numbered versions need no search.
 pub fn judge(
     transactions: &[Transaction],
     order: VersionOrder,
@@ -45,8 +70,8 @@ pub fn judge(
     }
 }
 
-/// Judges transactions by all levels. What breaks a level is the violation of all stronger ones,
-/// too, even if these have shorter cycles.
+/// Checks transactions against every level. A violation of one level is also reported for all
+/// stronger ones, even if they have shorter cycles.
 pub fn judge_all(
     transactions: &[Transaction],
     order: VersionOrder,
@@ -75,8 +100,8 @@ pub fn judge_all(
     verdicts
 }
 
-/// The first response with which the level is broken, by its index in the order of events. Nothing
-/// may be found before its writer was invoked.
+/// Returns the event index of the first response with which the history is known to violate the
+/// level. No version may be read before its writer is invoked.
 pub fn first_illegal_response(
     transactions: &[Transaction],
     order: VersionOrder,

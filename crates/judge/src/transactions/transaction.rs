@@ -5,14 +5,14 @@ use crate::operation::Outcome;
 /// One transaction of a client. A history is a list of transactions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
-    /// A session asks for one transaction after another. A client that was restarted is a new
-    /// session.
+    /// The session, which invokes one transaction at a time. A restarted client is a new session.
     pub session: u32,
-    /// What the transaction read and wrote, in this order. Without a response its reads mean
-    /// nothing, and its writes count if somebody found one of them.
+    /// The reads and writes, in order. Without a response the reads are ignored, and the
+    /// transaction counts as committed if another one read one of its writes.
     pub accesses: Vec<Access>,
-    /// The index of the invocation in the one order of all events of the history.
+    /// The index of the invocation; see [`Transaction::invocation`].
     pub asked: u32,
+    /// Whether the transaction committed or aborted, with the index of its response.
     pub outcome: Outcome,
 }
 
@@ -32,14 +32,34 @@ impl Transaction {
 /// register may be written twice, and no element appended twice to a list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// A read of a register, with the version that it found; `None` is what was there at first.
-    Read { key: u32, version: Option<i64> },
+    /// A read of a register.
+    Read {
+        /// The register.
+        key: u32,
+        /// The version returned; `None` is the initial one.
+        version: Option<i64>,
+    },
     /// A write to a register, with the version that it made.
-    Write { key: u32, version: i64 },
+    Write {
+        /// The register.
+        key: u32,
+        /// The version written.
+        version: i64,
+    },
     /// A read of a whole list.
-    ReadList { key: u32, elements: Vec<i64> },
+    ReadList {
+        /// The list.
+        key: u32,
+        /// The elements returned, oldest first.
+        elements: Vec<i64>,
+    },
     /// A write at the end of a list.
-    Append { key: u32, element: i64 },
+    Append {
+        /// The list.
+        key: u32,
+        /// The element appended.
+        element: i64,
+    },
 }
 
 /// What the versions of registers tell about their order. That of lists is told by reads.
@@ -51,8 +71,8 @@ pub enum VersionOrder {
     Unknown,
 }
 
-/// The history as it was known right after an event: without later invocations and responses. Only
-/// what failed later has failed from the start.
+/// Returns the prefix of the history up to and including the event at index `event`. Transactions
+/// that were pending then have no response, except that those which failed later stay failed.
 pub fn history_until(transactions: &[Transaction], event: u32) -> Vec<Transaction> {
     let invoked = transactions.iter().filter(|transaction| transaction.asked <= event);
     let known = invoked.map(|transaction| match transaction.outcome {

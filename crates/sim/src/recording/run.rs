@@ -32,7 +32,7 @@ impl<P: Protocol> Cursor<P> {
     }
 }
 
-/// A run of a script, simulated up to some event.
+/// A recorded run of a [`SimulationConfig`], simulated up to some event.
 #[derive(Debug)]
 pub struct Run<P: Protocol> {
     pub(super) setup: SimulationConfig<P>,
@@ -51,6 +51,7 @@ pub struct Run<P: Protocol> {
 }
 
 impl<P: Protocol> Run<P> {
+    /// Creates a run in which no event has been simulated yet.
     pub fn new(setup: SimulationConfig<P>) -> Run<P> {
         let latest = Simulation::new(&setup);
         let cursor = Cursor::at(&(0, latest.clone()));
@@ -70,10 +71,12 @@ impl<P: Protocol> Run<P> {
         }
     }
 
+    /// Returns the configuration of the run.
     pub fn setup(&self) -> &SimulationConfig<P> {
         &self.setup
     }
 
+    /// Returns the trace of the events simulated so far.
     pub fn trace(&self) -> &Trace<P> {
         &self.trace
     }
@@ -83,14 +86,17 @@ impl<P: Protocol> Run<P> {
         &self.latest
     }
 
+    /// Returns the observer's memory after the last simulated event.
     pub fn observer(&self) -> &P::Observer {
         &self.observer
     }
 
+    /// Returns the number of events simulated so far.
     pub fn event_count(&self) -> u32 {
         self.trace.events.len() as u32
     }
 
+    /// Returns whether the run has ended.
     pub fn is_finished(&self) -> bool {
         self.finished
     }
@@ -100,7 +106,8 @@ impl<P: Protocol> Run<P> {
         if self.finished { self.setup.until } else { self.latest.now() }
     }
 
-    /// The same, but of a run that has ended at a limit only the time of its last event.
+    /// Like [`Run::simulated`], but returns the time of the last event if the run ended early at a
+    /// [`RunLimit`].
     pub fn known_until(&self) -> Time {
         if self.limit.is_some() { self.latest.now() } else { self.simulated() }
     }
@@ -148,6 +155,7 @@ impl<P: Protocol> Run<P> {
         is_stalled.then(|| *since + timeout_us)
     }
 
+    /// Simulates all remaining events.
     pub fn finish(mut self) -> Run<P> {
         while !self.finished {
             self.advance(1 << 16);
@@ -180,8 +188,8 @@ impl<P: Protocol> Run<P> {
             self.trace.observations.push((index, found));
         }
         let goal = self.setup.protocol.goal(&self.observer, &self.latest.world);
-        let waits_anew = answers && goal == Goal::Possible;
-        if waits_anew || self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
+        let waits_again = answers && goal == Goal::Possible;
+        if waits_again || self.trace.goals.last().is_none_or(|(_, _, last)| *last != goal) {
             self.trace.goals.push((index, time, goal));
         }
         let is_due =

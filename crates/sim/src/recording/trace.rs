@@ -16,12 +16,15 @@ use crate::time::Time;
 pub struct OptionalIndex(u32);
 
 impl OptionalIndex {
+    /// No index.
     pub const NONE: OptionalIndex = OptionalIndex(u32::MAX);
 
+    /// Packs an optional index.
     pub fn new(index: Option<u32>) -> OptionalIndex {
         OptionalIndex(index.unwrap_or(u32::MAX))
     }
 
+    /// Unpacks the index.
     pub fn get(self) -> Option<u32> {
         (self.0 != u32::MAX).then_some(self.0)
     }
@@ -30,11 +33,15 @@ impl OptionalIndex {
 /// An event without its details.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EventRecord {
+    /// When the event happened.
     pub time: Time,
+    /// The node that took the step, if any did.
     pub node: Option<NodeId>,
+    /// What kind of event it was.
     pub category: EventCategory,
-    /// The node answers a client in it.
+    /// Whether the node replied to a client.
     pub answers: bool,
+    /// The message that the event is about.
     pub message: OptionalIndex,
     /// The index of the fault that caused it, in the scenario's list.
     pub fault: OptionalIndex,
@@ -47,28 +54,49 @@ pub struct EventRecord {
 /// A message from its sending to its end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageRecord<P: Protocol> {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
+    /// The number of the message on its link, from 1.
     pub nth: u32,
+    /// The content.
     pub message: P::Message,
     /// The event that sent it.
     pub sent_by: u32,
     /// The planned time of arrival, delays included.
     pub due: Time,
+    /// The delay added by faults and slow links, in µs.
     pub delayed_us: u64,
+    /// Whether this is a duplicate of another message.
     pub is_copy: bool,
+    /// Whether a fault has corrupted it.
     pub corrupt: bool,
+    /// What became of it.
     pub outcome: MessageOutcome,
 }
 
+/// What became of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageOutcome {
+    /// It has been neither delivered nor lost yet.
     InFlight,
-    Delivered { event: u32 },
-    Lost { event: u32, reason: LossReason },
+    /// The receiver handled it.
+    Delivered {
+        /// The index of the delivery event.
+        event: u32,
+    },
+    /// It was lost.
+    Lost {
+        /// The index of the loss event.
+        event: u32,
+        /// Why it was lost.
+        reason: LossReason,
+    },
 }
 
 impl MessageOutcome {
+    /// Returns the index of the event that delivered or lost the message.
     pub fn event(&self) -> Option<u32> {
         match self {
             MessageOutcome::InFlight => None,
@@ -79,36 +107,48 @@ impl MessageOutcome {
     }
 }
 
-/// A period in which a node was down, paused, isolated or writing, from one event to another; open
-/// while `to` is `None`.
+/// A period in which a node was down, paused, isolated or writing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Interval {
+    /// The node concerned.
     pub node: NodeId,
+    /// The node's condition during the period.
     pub kind: IntervalKind,
+    /// The index of the event that began the period.
     pub from: u32,
+    /// The index of the event that ended it, or `None` while it lasts.
     pub to: Option<u32>,
 }
 
+/// The condition of a node during an [`Interval`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum IntervalKind {
+    /// The node is down.
     Crashed,
+    /// The node is paused.
     Paused,
+    /// Cut links separate the node from the largest connected group.
     Isolated,
+    /// The node waits for a forced write.
     Writing,
 }
 
 const INTERVAL_KINDS: usize = 4;
 
+/// The events and messages of a run, and what the observer found. Events are identified by their
+/// index.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trace<P: Protocol> {
+    /// All events, in order.
     pub events: Vec<EventRecord>,
+    /// All messages, indexed by [`MessageId`].
     pub messages: Vec<MessageRecord<P>>,
     /// Findings of the observer, each with its event.
     pub observations: Vec<(u32, Observation<P::Finding>)>,
     /// Notes of the protocol, each with its event.
     pub notes: Vec<(u32, P::Note)>,
-    /// Changes of the liveness goal: event, time and new state. An answer is progress, so the wait
-    /// for the goal begins anew with each.
+    /// Changes of the liveness goal: event, time and new status. A reply to a client is progress,
+    /// so it restarts the wait for the goal.
     pub goals: Vec<(u32, Time, Goal)>,
     /// Periods of crashes, pauses and isolation: few.
     pub intervals: Vec<Interval>,
@@ -171,6 +211,7 @@ impl<P: Protocol> Trace<P> {
         self.sent_until(event)..self.sent_until(event + 1)
     }
 
+    /// Appends an event.
     pub fn push(&mut self, event: Event<P>) {
         let index = self.events.len() as u32;
         let node = event.kind.node();

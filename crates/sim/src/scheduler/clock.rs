@@ -6,6 +6,7 @@ use crate::time::Time;
 /// The rate of an exact clock, in thousandths.
 pub const RATE_EXACT: u32 = 1_000;
 
+/// A node's clock, with its drift and skew. The default is exact.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Clock {
     rate_permille: u32,
@@ -45,16 +46,19 @@ impl Clock {
         self.base + to_go.div_ceil(self.rate_permille.max(1) as u128) as u64
     }
 
+    /// Changes the rate from `now` on; [`RATE_EXACT`] is normal.
     pub fn drift(&mut self, now: Time, rate_permille: u32) {
         self.base_us = self.monotonic_us(now);
         self.base = now;
         self.rate_permille = rate_permille.max(1);
     }
 
+    /// Moves the reading that the process sees, but not the monotonic one.
     pub fn jump(&mut self, by_us: i64) {
         self.offset_us = self.offset_us.saturating_add(by_us);
     }
 
+    /// Returns the rate in thousandths of the exact rate.
     pub fn rate_permille(&self) -> u32 {
         self.rate_permille
     }

@@ -143,7 +143,7 @@ impl<P: Protocol> Simulation<P> {
         let (envelope, nth) = (flight.envelope.clone(), flight.nth);
         let link = (envelope.from, envelope.to);
         let config = self.link_config(setup, link);
-        // Injected copies use other random numbers than copies made by the network.
+        // Injected copies use other random numbers than duplicates made by the network.
         self.copies += 1;
         let nth_draw = (self.copies << 32) | nth as u64;
         let bits = draw(setup.seed, Stream::CopyLatency, link_key(link), nth_draw);

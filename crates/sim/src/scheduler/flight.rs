@@ -11,9 +11,11 @@ use crate::world::action::Envelope;
 /// A message on its way, or waiting in the inbox of its receiver.
 #[derive(Clone, Debug)]
 pub struct Flight<P: Protocol> {
+    /// The message with its sender and receiver.
     pub envelope: Envelope<P>,
     /// The number of the message on its link, from 1.
     pub nth: u32,
+    /// When it was sent.
     pub sent_at: Time,
     /// The planned time of arrival.
     pub due: Time,
@@ -21,10 +23,13 @@ pub struct Flight<P: Protocol> {
     pub leg_from: Time,
     /// The part of the way that was done when the current leg began, in thousandths.
     pub leg_permille: u16,
+    /// Whether this is a duplicate of another message.
     pub is_copy: bool,
+    /// Whether a fault has corrupted it.
     pub corrupt: bool,
     /// The delay caused by faults and slow links, if there was any.
     pub delayed_us: Option<u64>,
+    /// Whether it is waiting in the receiver's inbox.
     pub arrived: bool,
     pub(super) key: QueueKey,
 }
@@ -42,7 +47,7 @@ impl<P: Protocol> Flight<P> {
     }
 }
 
-/// The places that may stay empty however few messages are in flight.
+/// The slots that may stay empty however few messages are in flight.
 const GAPS_MIN: usize = 32;
 
 /// All messages in flight, in the order of sending. One that ends leaves a gap, so that thousands

@@ -123,7 +123,7 @@ impl<P: Protocol> Simulation<P> {
         timer: P::Timer,
         key: QueueKey,
     ) -> Option<Event<P>> {
-        // The timer was cancelled or set anew while it waited in the inbox.
+        // The timer was cancelled or set again while it waited in the inbox.
         let runtime = &mut self.runtimes[node.index()];
         if runtime.timers.get(&timer).is_none_or(|running| running.key != key) {
             return None;

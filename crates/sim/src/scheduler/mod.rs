@@ -2,11 +2,14 @@
 //! earliest. Each timed run is a path of the untimed relation.
 
 pub mod clock;
+#[doc(hidden)]
 pub mod effects;
 pub mod fault_injection;
 pub mod flight;
+#[doc(hidden)]
 pub mod inbox;
 pub mod node_runtime;
+#[doc(hidden)]
 pub mod queue;
 pub mod random;
 
@@ -34,14 +37,19 @@ const IN_FLIGHT_PER_NODE: usize = 100;
 /// Everything that a run depends on.
 #[derive(Clone, Debug)]
 pub struct SimulationConfig<P: Protocol> {
+    /// The protocol with its configuration.
     pub protocol: P,
+    /// The seed of all random draws.
     pub seed: u64,
     /// The end of the run: later events do not happen.
     pub until: Time,
+    /// Latency, loss and duplication of the links.
     pub network: Network,
+    /// The speed of the disks.
     pub disk: DiskConfig,
+    /// The clients' requests, each with its time and its node. They must be sorted by time.
     pub requests: Vec<(Time, NodeId, P::Request)>,
-    /// Sorted by time, like the requests.
+    /// The faults to inject. They must be sorted by time.
     pub faults: Vec<TimedFault>,
 }
 
@@ -83,6 +91,7 @@ pub struct Simulation<P: Protocol> {
 }
 
 impl<P: Protocol> Simulation<P> {
+    /// Creates a simulation at time zero, before its first event.
     pub fn new(setup: &SimulationConfig<P>) -> Simulation<P> {
         let (world, started) = World::started(&setup.protocol);
         Simulation {
@@ -111,22 +120,27 @@ impl<P: Protocol> Simulation<P> {
         self.actions = Some(Vec::new());
     }
 
+    /// Returns the actions recorded since the last call.
     pub fn take_actions(&mut self) -> Vec<Action<P>> {
         self.actions.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
+    /// Returns the current world. Messages in flight are in [`Simulation::flights`] instead.
     pub fn world(&self) -> &World<P> {
         &self.world
     }
 
+    /// Returns the current simulated time.
     pub fn now(&self) -> Time {
         self.now
     }
 
+    /// Returns the messages in flight, in the order of sending.
     pub fn flights(&self) -> impl Iterator<Item = (MessageId, &Flight<P>)> {
         self.flights.iter()
     }
 
+    /// Returns the number of messages in flight.
     pub fn flight_count(&self) -> usize {
         self.flights.len()
     }
@@ -137,11 +151,12 @@ impl<P: Protocol> Simulation<P> {
     }
 
     /// Whether more messages are in flight than a run may have. It then ends, because a protocol
-    /// that answers each message with several would fill the memory.
+    /// that replies to each message with several would fill the memory.
     pub fn is_flooded(&self) -> bool {
         self.flights.len() > IN_FLIGHT_MAX.max(IN_FLIGHT_PER_NODE * self.runtimes.len())
     }
 
+    /// Returns a node's clock, timers and speed.
     pub fn runtime(&self, node: NodeId) -> &NodeRuntime<P> {
         &self.runtimes[node.index()]
     }
@@ -156,6 +171,7 @@ impl<P: Protocol> Simulation<P> {
         self.next_fault as u32
     }
 
+    /// Returns whether a fault adds latency to the link.
     pub fn is_slow_link(&self, link: Link) -> bool {
         self.slow_links.contains_key(&link)
     }

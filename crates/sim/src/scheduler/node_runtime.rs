@@ -21,7 +21,9 @@ pub(super) enum InboxEntry<P: Protocol> {
 /// A running timer with the time at which it is due.
 #[derive(Clone, Copy, Debug)]
 pub struct ScheduledTimer {
+    /// When the timer was set.
     pub set_at: Time,
+    /// When it fires.
     pub due: Time,
     pub(super) due_us: u64,
     pub(super) key: QueueKey,
@@ -30,9 +32,11 @@ pub struct ScheduledTimer {
 /// The state of a node that the scheduler keeps beside the world.
 #[derive(Clone, Debug)]
 pub struct NodeRuntime<P: Protocol> {
+    /// The node's clock.
     pub clock: Clock,
     /// The processing time of each step of a slow node.
     pub step_us: u64,
+    /// The running timers.
     pub timers: LiteMap<P::Timer, ScheduledTimer>,
     pub(super) busy_until: Time,
     pub(super) inbox: VecDeque<InboxEntry<P>>,

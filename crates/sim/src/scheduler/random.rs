@@ -11,12 +11,19 @@ use crate::world::network::Latency;
 /// The purpose of a draw. Draws of different streams are independent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stream {
+    /// The latency of a message.
     Latency = 1,
+    /// Whether a message is lost.
     Loss = 2,
+    /// Whether a message is duplicated.
     Duplication = 3,
+    /// The latency of a duplicate.
     CopyLatency = 4,
+    /// The duration of a timer.
     Timer = 5,
+    /// The duration of a forced write.
     Disk = 6,
+    /// The option picked in a nondeterministic choice.
     Choice = 7,
     /// Generated scenarios and other tools that surround a run.
     Tool = 8,

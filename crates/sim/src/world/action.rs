@@ -6,59 +6,90 @@ use crate::world::network::Link;
 /// A message with its sender and receiver.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Envelope<P: Protocol> {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
+    /// The content.
     pub message: P::Message,
 }
 
 /// One step of the transition relation.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action<P: Protocol> {
+    /// The receiver handles a message.
     Deliver(Envelope<P>),
+    /// A message is lost.
     Drop(Envelope<P>),
+    /// A message in flight is duplicated.
     Duplicate(Envelope<P>),
+    /// A timer fires.
     Fire {
+        /// The node that set the timer.
         node: NodeId,
+        /// The timer.
         timer: P::Timer,
     },
     /// The record that the node has written reaches the disk.
     Sync {
+        /// The node that wrote.
         node: NodeId,
     },
+    /// One option of a nondeterministic choice is taken.
     Choose {
+        /// The node that offered the options.
         node: NodeId,
+        /// The option taken.
         choice: P::Choice,
     },
+    /// A node handles a client's request.
     Request {
+        /// The node that receives the request.
         node: NodeId,
+        /// The request.
         request: P::Request,
     },
     /// A request reaches a node that is down.
     Refuse {
+        /// The node that is down.
         node: NodeId,
+        /// The request, which is lost.
         request: P::Request,
     },
-    /// `torn`: the write in progress leaves a damaged record, which the restart recognises by its
-    /// checksum.
+    /// A node crashes.
     Crash {
+        /// The node that crashes.
         node: NodeId,
+        /// Whether the write in progress leaves a damaged record, which the restart detects by its
+        /// checksum.
         torn: bool,
     },
+    /// A crashed node restarts.
     Restart {
+        /// The node that restarts.
         node: NodeId,
+        /// Whether its disk is empty.
         disk_lost: bool,
     },
+    /// A node is paused.
     Pause {
+        /// The node to pause.
         node: NodeId,
     },
+    /// A paused node resumes.
     Resume {
+        /// The node to resume.
         node: NodeId,
     },
+    /// A link is cut in one direction.
     Cut(Link),
+    /// A cut link is healed in one direction.
     Heal(Link),
     /// Sets the reading of the node's clock.
     Tick {
+        /// The owner of the clock.
         node: NodeId,
+        /// The new reading, in µs.
         clock_us: u64,
     },
 }
@@ -81,13 +112,21 @@ impl<P: Protocol> Action<P> {
 /// How many more faults of each kind may happen.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct FaultBudget {
+    /// Lost messages. Losses on a cut link or to a crashed node are free.
     pub drops: u32,
+    /// Duplicated messages.
     pub duplicates: u32,
+    /// Crashes that damage no write.
     pub crashes: u32,
+    /// Crashes that damage the write in progress.
     pub torn_writes: u32,
+    /// Restarts with the disk intact.
     pub restarts: u32,
+    /// Restarts with an empty disk.
     pub lost_disks: u32,
+    /// Pauses of a node.
     pub pauses: u32,
+    /// Cuts of one link in one direction.
     pub cuts: u32,
 }
 

@@ -28,7 +28,9 @@ const REQUESTS_PER_BLOCK: usize = 64;
 /// A timer that is running.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ArmedTimer<P: Protocol> {
+    /// The timer.
     pub timer: P::Timer,
+    /// The range of its duration.
     pub span: Span,
 }
 
@@ -37,6 +39,7 @@ pub struct ArmedTimer<P: Protocol> {
 pub struct Node<P: Protocol> {
     /// The memory; `None` while the node is down, because a crash loses it.
     pub state: Option<P::State>,
+    /// Whether the node is paused.
     pub paused: bool,
     /// The record on disk, which a restart reads.
     pub synced: P::Durable,
@@ -57,6 +60,7 @@ pub struct Node<P: Protocol> {
 }
 
 impl<P: Protocol> Node<P> {
+    /// Returns whether the node has not crashed, or has restarted since.
     pub fn is_up(&self) -> bool {
         self.state.is_some()
     }
@@ -66,10 +70,12 @@ impl<P: Protocol> Node<P> {
         self.is_up() && !self.paused && !self.writing && self.choices.is_empty()
     }
 
+    /// Returns the running timers, in the order in which they were set.
     pub fn timers(&self) -> &[ArmedTimer<P>] {
         &self.timers
     }
 
+    /// Returns the options of a pending nondeterministic choice.
     pub fn choices(&self) -> &[P::Choice] {
         &self.choices
     }
@@ -146,10 +152,16 @@ impl<P: Protocol> World<P> {
         self.budget = budget;
     }
 
+    /// Returns all nodes, in the order of their ids.
     pub fn nodes(&self) -> impl Iterator<Item = (NodeId, &Node<P>)> {
         self.nodes.iter().enumerate().map(|(index, node)| (NodeId(index as u16), &**node))
     }
 
+    /// Returns a node.
+    ///
+    /// # Panics
+    ///
+    /// Panics if the protocol has no node with this id.
     pub fn node(&self, id: NodeId) -> &Node<P> {
         &self.nodes[id.index()]
     }
@@ -169,10 +181,12 @@ impl<P: Protocol> World<P> {
             + self.cuts.len() * size_of::<Link>()
     }
 
+    /// Returns whether the link is cut in the direction `from → to`.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         self.cuts.contains_key(&(from, to))
     }
 
+    /// Returns the cut links, sorted.
     pub fn cuts(&self) -> impl Iterator<Item = Link> + '_ {
         self.cuts.keys().copied()
     }
@@ -188,25 +202,22 @@ impl<P: Protocol> World<P> {
         self.requests()
     }
 
-    /// Takes an enabled action and returns its effects in order. Effects behind a forced write are
+    /// Takes an enabled action and returns its effects in order. Effects after a forced write are
     /// deferred: the `Sync` action that ends the write returns them.
     ///
     /// ```
-    /// use splitbrain_protocols::paxos::Paxos;
-    /// use splitbrain_sim::params::Params;
-    /// use splitbrain_sim::protocol::{Configured, Effect, NodeId};
-    /// use splitbrain_sim::request_text::RequestText;
-    /// use splitbrain_sim::world::{World, action::FaultBudget};
+    /// # include!(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/doc/relay.rs"));
+    /// # fn main() {
+    /// use splitbrain_sim::{Action, FaultBudget, World};
     ///
-    /// let paxos = Paxos::from_params(&Params::default())?;
-    /// let blue = RequestText::new("blue").expect("a short word");
-    /// let (mut world, _) = World::new(&paxos, [(NodeId(0), blue)], FaultBudget::NO_FAULTS);
+    /// // `Relay` persists a requested number and then sends it to node 1.
+    /// let (mut world, _) = World::new(&Relay, [(NodeId(0), 7)], FaultBudget::NO_FAULTS);
+    /// let request = world.enabled().remove(0);
+    /// assert_eq!(world.apply(&Relay, &request), [Effect::Persist(7)]);
     ///
-    /// // All that can happen at first is that the client asks. The proposer records its ballot.
-    /// let asks = world.enabled().remove(0);
-    /// let effects = world.apply(&paxos, &asks);
-    /// assert!(matches!(effects[0], Effect::Persist(_)));
-    /// # Ok::<(), splitbrain_sim::params::ParamError>(())
+    /// let sync = Action::Sync { node: NodeId(0) };
+    /// assert_eq!(world.apply(&Relay, &sync), [Effect::Send { to: NodeId(1), message: 7 }]);
+    /// # }
     /// ```
     pub fn apply(&mut self, protocol: &P, action: &Action<P>) -> Vec<Effect<P>> {
         self.update_in_flight(action);

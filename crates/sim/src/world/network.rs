@@ -10,17 +10,23 @@ pub type Link = (NodeId, NodeId);
 /// A distribution of durations, in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Latency {
+    /// Always the same duration.
     Fixed {
+        /// The duration.
         us: u64,
     },
     /// Every µs from `min_us` to `max_us`, both included, is equally likely.
     Uniform {
+        /// The shortest duration.
         min_us: u64,
+        /// The longest duration.
         max_us: u64,
     },
     /// `min_us` plus an exponentially distributed time with the given mean.
     Exponential {
+        /// The shortest duration.
         min_us: u64,
+        /// The mean of the exponential part.
         mean_us: u64,
     },
 }
@@ -28,6 +34,7 @@ pub enum Latency {
 /// The behaviour of one link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct LinkConfig {
+    /// The time that a message takes.
     pub latency: Latency,
     /// Messages lost, per million.
     pub loss_ppm: u32,
@@ -38,7 +45,7 @@ pub struct LinkConfig {
 }
 
 impl LinkConfig {
-    /// Every message takes so long, and arrives once.
+    /// Returns a reliable link on which every message takes `us` microseconds.
     pub const fn fixed(us: u64) -> LinkConfig {
         let latency = Latency::Fixed { us };
         LinkConfig { latency, loss_ppm: 0, duplication_ppm: 0, fifo: false }
@@ -48,11 +55,14 @@ impl LinkConfig {
 /// The behaviour of all links: a default, and exceptions for single links.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Network {
+    /// The behaviour of every link that is not in `links`.
     pub default: LinkConfig,
+    /// The exceptions.
     pub links: LiteMap<Link, LinkConfig>,
 }
 
 impl Network {
+    /// Returns the behaviour of the link `from → to`.
     pub fn link(&self, from: NodeId, to: NodeId) -> LinkConfig {
         self.links.get(&(from, to)).copied().unwrap_or(self.default)
     }

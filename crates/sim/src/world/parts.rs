@@ -44,7 +44,8 @@ impl<P: Protocol> World<P> {
         World { nodes, ..self.clone() }
     }
 
-    /// The same without nodes and messages, with every other node in its new place.
+    /// Like [`World::without_nodes`], with every node id in cuts and requests replaced by
+    /// `rename(id)`.
     pub fn permuted(&self, rename: &dyn Fn(NodeId) -> NodeId) -> World<P> {
         let mut moved = self.without_nodes();
         let at = |(node, request): &(NodeId, P::Request)| (rename(*node), request.clone());
@@ -73,6 +74,7 @@ impl<P: Protocol> World<P> {
         self.upcoming.keys().map(|(node, request)| (*node, request))
     }
 
+    /// Returns the faults that may still happen.
     pub fn fault_budget(&self) -> FaultBudget {
         self.budget
     }
