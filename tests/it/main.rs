@@ -34,5 +34,8 @@ mod explorer {
     pub mod searches;
 }
 
+mod errors;
+mod former_names;
+mod library;
 mod tidy;
 mod translations;
