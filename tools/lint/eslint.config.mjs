@@ -3,7 +3,7 @@ import js from "@eslint/js";
 import globals from "globals";
 
 /** What runs in a browser and never in Node. */
-const PAGE = ["www/**", "docs/.vitepress/theme/**"];
+const PAGE = ["www/**", "docs/.vitepress/theme/**", "src/bin/splitbrain/open/**"];
 
 export default [
   js.configs.recommended,
