@@ -52,7 +52,7 @@ const hashOf = async (input) => (await splitbrain("run", input)).split(" ").at(-
 
 /** Random-looking text keeps the log from fitting into a link. */
 const LONG_LOG = Array.from({ length: 5000 }, (_, index) => {
-  const event = index ? `step ${Math.sin(index)} ${Math.cos(index)}` : MARKUP;
+  const event = index ? `step ${Math.sin(index)} ${Math.cos(index)}` : `start ${MARKUP}`;
   return `${event}\nweb {"web":${index + 1}}\n`;
 }).join("");
 
