@@ -2,7 +2,7 @@
 
 use splitbrain_sim::time::Time;
 
-use crate::model::Model;
+use crate::model::{Model, Place};
 use crate::msg::{Cmd, Msg};
 use crate::options::Options;
 use crate::sharing::ExportMsg;
@@ -22,6 +22,22 @@ fn a_link_is_found_in_pasted_text() {
     assert_eq!(run(&model).scenario.base, Some("paxos.crash"));
     paste(&mut model, "nothing to open");
     assert!(model.notices.problem.is_some());
+}
+
+#[test]
+fn a_file_opens_by_its_content_whatever_its_name_and_encoding() {
+    let dropped = |text: &str| {
+        let bytes = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let mut model = fresh(Options::default());
+        update(&mut model, Msg::FileRead { name: "a.txt".to_string(), bytes });
+        assert!(model.notices.problem.is_none(), "{text}");
+        model
+    };
+    for text in ["https://x.org/#paxos.duel\r\n", "{\"scenario\": \"paxos.duel\"}"] {
+        assert_eq!(run(&dropped(text)).scenario.base, Some("paxos.duel"));
+    }
+    assert!(run(&dropped("// Empty.\r\nnode A { }\r\n")).is_script());
+    assert_eq!(dropped("0 :invoke :read nil\r\n0 :ok :read 1\r\n").place, Place::History);
 }
 
 #[test]
