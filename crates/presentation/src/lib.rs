@@ -28,6 +28,7 @@ pub mod side_row;
 pub mod views;
 pub mod violation_search;
 pub mod window;
+pub mod worker_message;
 
 pub use splitbrain_base::lang;
 

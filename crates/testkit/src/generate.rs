@@ -18,7 +18,7 @@ use crate::chance::Chance;
 /// Said besides the words that the page offers, where a protocol understands any.
 const WORDS: &[&str] = &["blue", "green", "red", "a", "0", "abcdefghij12"];
 /// A number without a range of its own in the plan stays at or below this.
-const NUMBER_MAX: u32 = 7;
+pub(crate) const NUMBER_MAX: u32 = 7;
 
 /// What generated scenarios vary.
 #[derive(Clone, Copy)]
@@ -134,7 +134,11 @@ fn value(chance: &mut Chance, spec: &ParamSpec) -> String {
 
 /// Whom clients may ask, and what, as the page offers it for these parameters. Of a protocol that
 /// is not in the catalog, all that its nodes take.
-fn offers(info: &ProtocolInfo, scenario: &Scenario, nodes: u16) -> (Vec<NodeId>, Vec<RequestText>) {
+pub(crate) fn offers(
+    info: &ProtocolInfo,
+    scenario: &Scenario,
+    nodes: u16,
+) -> (Vec<NodeId>, Vec<RequestText>) {
     let word = |text: &&str| RequestText::new(text).expect("a word");
     let check = (info.accepts)(&scenario.params);
     let accepts = |node, word| check(node, word).is_ok();

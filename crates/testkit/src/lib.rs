@@ -8,6 +8,8 @@ pub mod docs;
 #[cfg(feature = "catalog")]
 pub mod generate;
 pub mod histories;
+#[cfg(feature = "proptest")]
+pub mod property;
 pub mod protocol_files;
 #[cfg(feature = "catalog")]
 pub mod runs;
@@ -16,6 +18,8 @@ pub mod scenarios;
 pub mod shiviz;
 pub mod slow;
 pub mod snapshot;
+#[cfg(all(feature = "catalog", feature = "proptest"))]
+pub mod strategies;
 pub mod svg;
 pub mod walk;
 

@@ -182,13 +182,10 @@ fn a_violation_is_inevitable_where_no_schedule_escapes_it() {
 }
 
 #[test]
-fn nonsense_is_refused() {
-    assert_eq!(JobRequest::parse(""), None);
-    assert_eq!(JobRequest::parse("payload paxos\nbudget rain=1\nevent 0\n"), None);
-    assert_eq!(JobRequest::parse("payload paxos\nbudget crash=1\nevent 0\n"), None);
-    assert_eq!(Report::parse("outcome good\n"), None);
-    let said = Report::failed("a line\nand another \\n".to_string());
-    assert_eq!(Report::parse(&said.text()), Some(said));
+fn the_largest_limits_do_not_overflow() {
+    let limits = Limits { states: u64::MAX, megabytes: 1 << 44, seconds: u64::MAX };
+    let order = search("paxos?adopt=ignore&q=2-0-blue.3-1-green", 0, limits, "");
+    assert_eq!(last(&order).outcome, Outcome::Found);
 }
 
 fn challenges() -> impl Iterator<Item = (&'static Entry, Challenge)> {

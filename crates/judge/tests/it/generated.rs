@@ -2,84 +2,92 @@
 
 use std::collections::BTreeMap;
 
+use proptest::prelude::*;
+use proptest::sample::Index;
 use splitbrain_judge::operation::{Action, Operation, Outcome, Value, history_until};
 use splitbrain_judge::untimed::UntimedRegister;
 use splitbrain_judge::verdict::{Level, Precedence, Reason, Verdict, Verdicts};
 use splitbrain_judge::{judge, linearization, search};
 use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::{check, one_in, up_to};
 use splitbrain_testkit::slow;
 
+use crate::calls::{End, Event, calls, ends, events};
 use crate::definitions;
 
-/// Three times as many histories with `SLOW_TESTS=1`.
-pub fn histories(usual: u64) -> std::ops::Range<u64> {
-    0..slow::cases(usual)
-}
-
 /// What a generated history is like.
+#[derive(Clone, Copy)]
 struct Shape {
-    sessions: u64,
-    keys: u64,
+    sessions: u32,
+    keys: u32,
     operations: usize,
     /// Written values are drawn from so many; 0 for a new one each time.
-    values: u64,
+    values: usize,
 }
 
 const ONE_KEY: Shape = Shape { sessions: 4, keys: 1, operations: 10, values: 0 };
 const TWO_KEYS: Shape = Shape { sessions: 3, keys: 2, operations: 9, values: 0 };
 
-/// A history that can really happen: what is found was asked to be written before, mostly lately.
-fn generate(chance: &mut Chance, shape: &Shape) -> Vec<Operation> {
-    let mut operations: Vec<Operation> = Vec::new();
-    let mut open: Vec<Option<usize>> = vec![None; shape.sessions as usize];
-    let mut names: Vec<u32> = (0..shape.sessions as u32).collect();
-    let mut written = vec![vec![None]; shape.keys as usize];
-    let mut place = 0;
-    while operations.len() < shape.operations || open.iter().any(Option::is_some) {
-        let session = chance.between(0, shape.sessions - 1) as usize;
-        if let Some(at) = open[session].take() {
-            let operation = &mut operations[at];
-            let written = &written[operation.key as usize];
-            if let Action::Read(found) = &mut operation.action {
-                let back = chance.between(0, 3).min(written.len() as u64 - 1) as usize;
-                *found = written[written.len() - 1 - back];
+#[derive(Debug)]
+struct Step {
+    key: u32,
+    is_write: bool,
+    /// Which of the shape's values is written.
+    value: usize,
+    /// How many writes a read lags behind.
+    lag: usize,
+    end: End,
+    /// Without a response, the client goes on in a new session.
+    reconnects: bool,
+}
+
+/// Histories that can really happen: a read returns a value whose write was invoked before, mostly
+/// lately.
+fn histories(shape: Shape) -> impl Strategy<Value = Vec<Operation>> {
+    let step = (
+        0..shape.keys,
+        any::<bool>(),
+        1..=shape.values.max(1),
+        0..=3_usize,
+        ends(20),
+        any::<bool>(),
+    )
+        .prop_map(|(key, is_write, value, lag, end, reconnects)| Step {
+            key,
+            is_write,
+            value,
+            lag,
+            end,
+            reconnects,
+        });
+    calls(shape.sessions, shape.operations, step).prop_map(move |calls| {
+        let mut operations: Vec<Operation> = Vec::new();
+        let mut names: Vec<u32> = (0..shape.sessions).collect();
+        let mut written = vec![vec![None]; shape.keys as usize];
+        for (index, event) in events(&calls) {
+            let (Event::Invocation(at) | Event::Response(at)) = event;
+            let Step { key, is_write, value, lag, end, reconnects } = calls[at].what;
+            let (name, written) =
+                (&mut names[calls[at].session as usize], &mut written[key as usize]);
+            if event == Event::Invocation(at) {
+                let value = Some(if shape.values == 0 { at } else { value } as i64);
+                written.extend(is_write.then_some(value));
+                let action = if is_write { Action::Write(value) } else { Action::Read(None) };
+                let (session, outcome) = (*name, Outcome::Unknown);
+                operations.push(Operation { session, key, action, asked: index, outcome });
+                continue;
             }
-            let is_write = matches!(operation.action, Action::Write(_));
-            operation.outcome = match chance.between(0, 19) {
-                0 => Outcome::Unknown,
-                1 if is_write => Outcome::Failed(place),
-                _ => Outcome::Ok(place),
-            };
-            if operation.outcome == Outcome::Unknown && chance.one_in(2) {
-                names[session] += 100;
+            if let Action::Read(found) = &mut operations[at].action {
+                *found = written[(written.len() - 1).saturating_sub(lag)];
             }
-        } else if operations.len() < shape.operations {
-            let key = chance.between(0, shape.keys - 1) as u32;
-            let value = match shape.values {
-                0 => operations.len() as i64,
-                values => chance.between(1, values) as i64,
-            };
-            let action = match chance.between(0, 1) {
-                0 => Action::Read(None),
-                _ => Action::Write(Some(value)),
-            };
-            if let Action::Write(value) = action {
-                written[key as usize].push(value);
+            let end = if end == End::Failed && !is_write { End::Ok } else { end };
+            operations[at].outcome = end.at(index);
+            if end == End::Unknown && reconnects {
+                *name += 100;
             }
-            open[session] = Some(operations.len());
-            operations.push(Operation {
-                session: names[session],
-                key,
-                action,
-                asked: place,
-                outcome: Outcome::Unknown,
-            });
-        } else {
-            continue;
         }
-        place += 1;
-    }
-    operations
+        operations
+    })
 }
 
 fn verdicts(operations: &[Operation]) -> Verdicts {
@@ -102,33 +110,28 @@ fn answered(operation: &Operation) -> Option<u32> {
 #[test]
 fn registers_break_where_the_general_search_says() {
     let mut holding = 0;
-    let all = histories(100_000);
-    for seed in all.clone() {
-        let shape = if seed % 2 == 0 { ONE_KEY } else { TWO_KEYS };
-        let operations = generate(&mut Chance::new(seed), &shape);
+    check(100_000, prop_oneof![histories(ONE_KEY), histories(TWO_KEYS)], |operations| {
         let found = broken(verdicts(&operations).of(Level::Linearizable));
         let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched, "seed {seed}: {operations:#?}");
+        assert_eq!(found, searched);
         holding += u64::from(found.is_none());
-    }
-    assert!((all.end / 20..all.end / 2).contains(&holding), "{holding} are linearizable");
+    });
+    let all = slow::cases(100_000);
+    assert!((all / 20..all / 2).contains(&holding), "{holding} are linearizable");
 }
 
 #[test]
 fn sequential_consistency_breaks_where_the_general_search_says() {
-    for seed in histories(20_000) {
-        let shape = if seed % 4 == 0 { ONE_KEY } else { TWO_KEYS };
-        let operations = generate(&mut Chance::new(seed), &shape);
+    check(20_000, prop_oneof![1 => histories(ONE_KEY), 3 => histories(TWO_KEYS)], |operations| {
         let found = broken(verdicts(&operations).of(Level::Sequential));
         let searched = broken(&search::sequential(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched, "seed {seed}: {operations:#?}");
-    }
+        assert_eq!(found, searched);
+    });
 }
 
 #[test]
 fn session_levels_break_where_their_definitions_say() {
-    for seed in histories(10_000) {
-        let operations = generate(&mut Chance::new(seed), &TWO_KEYS);
+    check(10_000, histories(TWO_KEYS), |operations| {
         let verdicts = verdicts(&operations);
         let mut answers: Vec<(u32, usize)> =
             (0..operations.len()).filter_map(|at| Some((answered(&operations[at])?, at))).collect();
@@ -140,15 +143,14 @@ fn session_levels_break_where_their_definitions_say() {
             let first = answers.partition_point(|answer| !is_broken(answer));
             let expected = answers.get(first).map(|(_, at)| *at);
             let found = broken(verdicts.of(*level));
-            assert_eq!(found, expected, "seed {seed}, {level:?}: {operations:#?}");
+            assert_eq!(found, expected, "{level:?}");
         }
-    }
+    });
 }
 
 #[test]
 fn a_history_that_is_cut_off_has_the_verdicts_it_had_then() {
-    for seed in histories(5_000) {
-        let operations = generate(&mut Chance::new(seed), &TWO_KEYS);
+    check(5_000, histories(TWO_KEYS), |operations| {
         let whole = verdicts(&operations);
         for place in 0..=2 * operations.len() as u32 {
             let then = verdicts(&history_until(&operations, place));
@@ -156,42 +158,40 @@ fn a_history_that_is_cut_off_has_the_verdicts_it_had_then() {
                 let was_answered =
                     |at: &usize| answered(&operations[*at]).is_some_and(|end| end <= place);
                 let expected = broken(whole.of(level)).filter(was_answered);
-                assert_eq!(broken(then.of(level)), expected, "seed {seed}, {level:?} at {place}");
+                assert_eq!(broken(then.of(level)), expected, "{level:?} at {place}");
             }
         }
-    }
+    });
 }
 
 #[test]
 fn a_stronger_level_breaks_no_later() {
-    for seed in histories(20_000) {
-        let operations = generate(&mut Chance::new(seed), &TWO_KEYS);
+    check(20_000, histories(TWO_KEYS), |operations| {
         let verdicts = verdicts(&operations);
         let place = |level: Level| {
             let broken = broken(verdicts.of(level));
             broken.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX)
         };
         let causal = place(Level::Causal);
-        assert!(place(Level::Linearizable) <= place(Level::Sequential), "seed {seed}");
-        assert!(place(Level::Sequential) <= causal, "seed {seed}");
-        assert!(Level::ALL[3..].iter().all(|level| causal <= place(*level)), "seed {seed}");
-    }
+        assert!(place(Level::Linearizable) <= place(Level::Sequential));
+        assert!(place(Level::Sequential) <= causal);
+        assert!(Level::ALL[3..].iter().all(|level| causal <= place(*level)));
+    });
 }
 
 #[test]
 fn the_order_before_the_first_break_explains_every_answer() {
-    for seed in histories(20_000) {
-        let shape = Shape { values: if seed % 4 == 0 { 3 } else { 0 }, ..TWO_KEYS };
-        let operations = generate(&mut Chance::new(seed), &shape);
+    let repeating = histories(Shape { values: 3, ..TWO_KEYS });
+    check(20_000, prop_oneof![3 => histories(TWO_KEYS), 1 => repeating], |operations| {
         let until = broken(verdicts(&operations).of(Level::Linearizable));
         let until = until.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX);
         let moments = linearization(&operations, &BTreeMap::new(), until);
         let mut values: BTreeMap<u32, Value> = BTreeMap::new();
         for moment in &moments {
             let operation = operations[moment.operation];
-            assert!(moment.after >= operation.asked, "seed {seed}: before its question");
+            assert!(moment.after >= operation.asked, "before its question");
             let end = answered(&operation).unwrap_or(u32::MAX);
-            assert!(moment.after < end, "seed {seed}: after its answer");
+            assert!(moment.after < end, "after its answer");
             match operation.action {
                 Action::Write(value) => {
                     values.insert(operation.key, value);
@@ -199,20 +199,19 @@ fn the_order_before_the_first_break_explains_every_answer() {
                 action => {
                     let (found, value) = (action.value(), values.get(&operation.key));
                     let value = value.copied().flatten();
-                    assert_eq!(found, value, "seed {seed}: {operations:#?}");
+                    assert_eq!(found, value);
                 }
             }
         }
         let is_explained = |at| moments.iter().any(|moment| moment.operation == at);
         let was_answered = |at: &usize| answered(&operations[*at]).is_some_and(|at| at < until);
-        assert!((0..operations.len()).filter(was_answered).all(is_explained), "seed {seed}");
-    }
+        assert!((0..operations.len()).filter(was_answered).all(is_explained));
+    });
 }
 
 #[test]
 fn reasons_name_operations_that_prove_them() {
-    for seed in histories(20_000) {
-        let operations = generate(&mut Chance::new(seed), &TWO_KEYS);
+    check(20_000, histories(TWO_KEYS), |operations| {
         let verdicts = verdicts(&operations);
         for level in Level::ALL {
             let Some(broken) = verdicts.of(level).broken() else { continue };
@@ -231,9 +230,9 @@ fn reasons_name_operations_that_prove_them() {
                     assert_ne!(carried(one.asked), carried(other.asked));
                 }
                 Reason::Outdated { newer, known_by, shown_by } => {
-                    assert_eq!(operations[*newer].key, read.key, "seed {seed}");
+                    assert_eq!(operations[*newer].key, read.key);
                     assert!(matches!(operations[*newer].action, Action::Write(_)));
-                    assert_eq!(operations[*known_by].session, read.session, "seed {seed}");
+                    assert_eq!(operations[*known_by].session, read.session);
                     assert!(*known_by <= broken.operation && !shown_by.is_empty());
                 }
                 Reason::NeverWritten => {}
@@ -247,20 +246,17 @@ fn reasons_name_operations_that_prove_them() {
                         circle.len() > 1 && circle.iter().all(|at| operations[*at].asked < end)
                     );
                 }
-                Reason::NoOrder => assert_eq!(level, Level::Sequential, "seed {seed}"),
+                Reason::NoOrder => assert_eq!(level, Level::Sequential),
                 Reason::HeldBy(_) => panic!("a register is no lock"),
             }
         }
-    }
+    });
 }
 
 #[test]
 fn the_untimed_judge_says_the_same_at_every_event() {
-    let shape = Shape { operations: 12, ..ONE_KEY };
-    let short = |seed| generate(&mut Chance::new(seed), &shape);
-    let short = histories(50_000).map(|seed| (seed, short(seed)));
-    let long = histories(500).map(|seed| (seed, nearly_right(&mut Chance::new(seed))));
-    for (seed, operations) in short.chain(long) {
+    let short = histories(Shape { operations: 12, ..ONE_KEY });
+    check(50_500, prop_oneof![100 => short, 1 => nearly_right()], |operations| {
         let expected = broken(verdicts(&operations).of(Level::Linearizable));
         let mut events = Vec::new();
         for (at, operation) in operations.iter().enumerate() {
@@ -285,42 +281,40 @@ fn the_untimed_judge_says_the_same_at_every_event() {
                 }
             }
         }
-        assert_eq!(found, expected, "seed {seed}: {operations:#?}");
-    }
+        assert_eq!(found, expected);
+    });
 }
 
-/// The history of a register that works, except that a read now and then finds any earlier value.
-fn nearly_right(chance: &mut Chance) -> Vec<Operation> {
-    let (mut operations, mut open) = (Vec::<Operation>::new(), [None; 4]);
-    let mut written = vec![None];
-    for place in 0..400 {
-        let session = chance.between(0, 3) as usize;
-        let now = written[written.len() - 1];
-        if let Some((at, takes_effect)) = open[session].take() {
-            let operation: &mut Operation = &mut operations[at];
-            operation.outcome = Outcome::Ok(place);
-            match &mut operation.action {
-                Action::Read(found) if takes_effect => *found = now,
-                Action::Read(found) if chance.one_in(150) => *found = *chance.pick(&written),
-                Action::Write(value) if takes_effect => written.push(*value),
+/// Long histories of a register that works, except that a read now and then returns any earlier
+/// value.
+fn nearly_right() -> impl Strategy<Value = Vec<Operation>> {
+    let step = (any::<bool>(), any::<bool>(), one_in(150), any::<Index>());
+    calls(4, 200, step).prop_map(|calls| {
+        let mut operations: Vec<Operation> = Vec::new();
+        let mut written = vec![None];
+        for (index, event) in events(&calls).take(390) {
+            let (Event::Invocation(at) | Event::Response(at)) = event;
+            // An operation takes effect at its response, or else at its invocation.
+            let (is_write, is_late, is_wrong, earlier) = calls[at].what;
+            let now = written[written.len() - 1];
+            if event == Event::Invocation(at) {
+                let value = Some(i64::from(index));
+                written.extend((is_write && !is_late).then_some(value));
+                let action = if is_write { Action::Write(value) } else { Action::Read(now) };
+                let (session, outcome) = (calls[at].session, Outcome::Unknown);
+                operations.push(Operation { session, key: 0, action, asked: index, outcome });
+                continue;
+            }
+            operations[at].outcome = Outcome::Ok(index);
+            match &mut operations[at].action {
+                Action::Read(found) if is_late => *found = now,
+                Action::Read(found) if is_wrong => *found = *earlier.get(&written),
+                Action::Write(value) if is_late => written.push(*value),
                 _ => {}
             }
-            continue;
         }
-        // It takes effect when it is answered, or else at once.
-        let takes_effect = chance.one_in(2);
-        open[session] = Some((operations.len(), takes_effect));
-        let action = if chance.one_in(2) {
-            let value = Some(i64::from(place));
-            written.extend((!takes_effect).then_some(value));
-            Action::Write(value)
-        } else {
-            Action::Read(now)
-        };
-        let (session, outcome) = (session as u32, Outcome::Unknown);
-        operations.push(Operation { session, key: 0, action, asked: place, outcome });
-    }
-    operations
+        operations
+    })
 }
 
 /// Each session reads ever newer prefixes of one order of writes, and all lag behind.
@@ -356,30 +350,16 @@ fn long_histories_are_decided() {
 /// Whoever reads a file does not know what is in it.
 #[test]
 fn lists_that_are_no_histories_are_judged_too() {
-    for seed in histories(20_000) {
-        let chance = &mut Chance::new(seed);
-        let mut place = || chance.between(0, 12) as u32;
-        let operations: Vec<Operation> = (0..8)
-            .map(|_| {
-                let value = Some(i64::from(place())).filter(|value| *value > 1);
-                Operation {
-                    session: place() % 3,
-                    key: place() % 2,
-                    action: if place() % 2 == 0 {
-                        Action::Write(value)
-                    } else {
-                        Action::Read(value)
-                    },
-                    asked: place(),
-                    outcome: match place() {
-                        0 => Outcome::Unknown,
-                        1 => Outcome::Failed(place()),
-                        _ => Outcome::Ok(place()),
-                    },
-                }
-            })
-            .collect();
+    let action =
+        (any::<bool>(), prop::option::weighted(0.85, 2..=12_i64)).prop_map(|(is_write, value)| {
+            if is_write { Action::Write(value) } else { Action::Read(value) }
+        });
+    let outcome = (ends(13), 0..=12_u32).prop_map(|(end, index)| end.at(index));
+    let operation = (0..3_u32, 0..2_u32, action, 0..=12_u32, outcome).prop_map(
+        |(session, key, action, asked, outcome)| Operation { session, key, action, asked, outcome },
+    );
+    check(20_000, up_to(8, operation), |operations| {
         verdicts(&operations);
         linearization(&operations, &BTreeMap::new(), u32::MAX);
-    }
+    });
 }

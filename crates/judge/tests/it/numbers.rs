@@ -3,85 +3,112 @@
 
 use std::collections::BTreeMap;
 
+use proptest::prelude::*;
 use splitbrain_judge::clients::WatchedClients;
 use splitbrain_judge::judge;
 use splitbrain_judge::operation::{Action, Operation, Outcome, Update, Value, history_until};
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::verdict::{Level, Verdict};
-use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::{check, one_in};
 
+use crate::calls::{Call, Event, calls, events};
 use crate::definitions;
-use crate::generated::{broken, histories};
+use crate::generated::broken;
 
 const KEY: u8 = b'x';
 /// Stands for a number that nobody knows.
 const ANY: Value = Some(-1);
 
-/// A client with the operation that it waits for.
+#[derive(Default)]
 struct Client {
     session: Session,
-    open: Option<usize>,
     /// What its operation will find, if it has happened before its answer comes.
     found: Option<Value>,
     name: u32,
 }
 
-fn action(chance: &mut Chance, number: usize) -> Action {
-    match chance.between(0, 5) {
-        0 => Action::Write(Some(10 * number as i64 + 10)),
-        1 | 2 => Action::Read(None),
-        3 => Action::Update(Update::Swap { from: chance.between(0, 3) as i64, to: 2 }, None),
+#[derive(Debug)]
+struct Step {
+    action: Action,
+    /// It takes effect at its invocation, not at its response.
+    is_early: bool,
+    /// The client crashes before the response.
+    crashes: bool,
+    /// The response is 1, whatever the replica holds.
+    is_wrong: bool,
+}
+
+fn steps(action: impl Strategy<Value = Action>) -> impl Strategy<Value = Vec<Call<Step>>> {
+    let step = (action, one_in(2), one_in(8), one_in(12)).prop_map(
+        |(action, is_early, crashes, is_wrong)| Step { action, is_early, crashes, is_wrong },
+    );
+    calls(3, 14, step)
+}
+
+/// Reads, updates, and writes of distinct values.
+fn updates() -> impl Strategy<Value = Vec<Call<Step>>> {
+    let action = (0..6, 0..=3_i64).prop_map(|(kind, from)| match kind {
+        0 | 1 => Action::Read(None),
+        2 => Action::Write(None),
+        3 => Action::Update(Update::Swap { from, to: 2 }, None),
         _ => Action::Update(Update::Add(1), None),
-    }
+    });
+    steps(action).prop_map(|mut calls| {
+        for (call, number) in calls.iter_mut().zip(1..) {
+            if let Action::Write(value) = &mut call.what.action {
+                *value = Some(10 * number);
+            }
+        }
+        calls
+    })
 }
 
-fn read_or_write(chance: &mut Chance, _: usize) -> Action {
-    let value = Some(chance.between(1, 6) as i64);
-    if chance.one_in(2) { Action::Write(value) } else { Action::Read(None) }
+fn reads_and_repeated_writes() -> impl Strategy<Value = Vec<Call<Step>>> {
+    steps((any::<bool>(), 1..=6_i64).prop_map(|(is_write, value)| {
+        if is_write { Action::Write(Some(value)) } else { Action::Read(None) }
+    }))
 }
 
-fn addition_first(chance: &mut Chance, number: usize) -> Action {
-    if number == 0 { Action::Update(Update::Add(1), None) } else { action(chance, number) }
+fn addition_first() -> impl Strategy<Value = Vec<Call<Step>>> {
+    updates().prop_map(|mut calls| {
+        if let Some(first) = calls.first_mut() {
+            first.what.action = Action::Update(Update::Add(1), None);
+        }
+        calls
+    })
 }
 
 /// Lets clients ask one copy, which is wrong now and then. Returns the history, and the operation
 /// whose answer the watcher could not explain.
-fn run(
-    chance: &mut Chance,
-    action: fn(&mut Chance, usize) -> Action,
-) -> (Vec<Operation>, Option<usize>) {
+fn run(calls: &[Call<Step>]) -> (Vec<Operation>, Option<usize>) {
     let (mut operations, mut watched) = (Vec::<Operation>::new(), WatchedClients::default());
     let (mut copy, mut found_broken): (Value, Option<usize>) = (None, None);
-    let client = |name| Client { session: Session::default(), open: None, found: None, name };
-    let mut clients: Vec<Client> = (0..3).map(client).collect();
-    for place in 0..24 {
-        let id = chance.between(0, 2) as usize;
-        let client = &mut clients[id];
-        let Some(at) = client.open else {
-            let action = action(chance, operations.len());
+    let mut clients = [0, 1, 2].map(|name| Client { name, ..Client::default() });
+    for (place, event) in events(calls).take(24) {
+        let (Event::Invocation(at) | Event::Response(at)) = event;
+        let Step { action, is_early, crashes, is_wrong } = calls[at].what;
+        let id = calls[at].session as u16;
+        let client = &mut clients[usize::from(id)];
+        if event == Event::Invocation(at) {
             client.session.invoke(Access { key: KEY, action });
-            client.open = Some(operations.len());
-            client.found = chance.one_in(2).then(|| apply(&mut copy, action));
+            client.found = is_early.then(|| apply(&mut copy, action));
             let (session, key, asked) = (client.name, u32::from(KEY), place);
             let outcome = Outcome::Unknown;
             operations.push(Operation { session, key, action, asked, outcome });
-            watched.look(id as u16, Some(&client.session));
-            continue;
-        };
-        client.open = None;
-        if chance.one_in(8) {
-            watched.look(id as u16, None);
-            *client =
-                Client { session: Session::default(), open: None, found: None, name: place + 10 };
+            watched.look(id, Some(&client.session));
             continue;
         }
-        let operation = &mut operations[at];
-        let found = client.found.take().unwrap_or_else(|| apply(&mut copy, operation.action));
-        let found = if chance.one_in(12) { Some(1) } else { found };
-        operation.action = operation.action.finding(found);
-        operation.outcome = Outcome::Ok(place);
+        if crashes {
+            watched.look(id, None);
+            *client = Client { name: place + 10, ..Client::default() };
+            continue;
+        }
+        let found = client.found.take().unwrap_or_else(|| apply(&mut copy, action));
+        let found = if is_wrong { Some(1) } else { found };
+        operations[at].action = action.finding(found);
+        operations[at].outcome = Outcome::Ok(place);
         client.session.respond(found);
-        let is_broken = !watched.look(id as u16, Some(&client.session)).is_empty();
+        let is_broken = !watched.look(id, Some(&client.session)).is_empty();
         found_broken = found_broken.or(is_broken.then_some(at));
     }
     (operations, found_broken)
@@ -105,24 +132,24 @@ fn searched(operations: &[Operation]) -> Option<usize> {
 #[test]
 fn numbers_break_where_the_general_search_says() {
     let mut holding = 0;
-    for seed in histories(20_000) {
-        let (operations, found) = run(&mut Chance::new(seed), addition_first);
-        assert_eq!(found, searched(&operations), "seed {seed}: {operations:#?}");
+    check(20_000, addition_first(), |calls| {
+        let (operations, found) = run(&calls);
+        assert_eq!(found, searched(&operations), "{operations:#?}");
         holding += u64::from(found.is_none());
-    }
+    });
     assert!((5_000..50_000).contains(&holding), "{holding} are linearizable");
 }
 
 /// Also what is open at the first update, or when a value is first written again, is judged.
 #[test]
 fn a_register_that_becomes_a_number_breaks_where_the_general_search_says() {
-    for action in [action, read_or_write] {
+    for calls in [updates().boxed(), reads_and_repeated_writes().boxed()] {
         let mut broken = 0;
-        for seed in histories(20_000) {
-            let (operations, found) = run(&mut Chance::new(seed), action);
-            assert_eq!(found, searched(&operations), "seed {seed}: {operations:#?}");
+        check(20_000, calls, |calls| {
+            let (operations, found) = run(&calls);
+            assert_eq!(found, searched(&operations), "{operations:#?}");
             broken += u32::from(found.is_some());
-        }
+        });
         assert!(broken > 1_000, "{broken} are not linearizable");
     }
 }
@@ -211,8 +238,8 @@ fn halves(operations: &[Operation], has_foresight: bool) -> (Vec<Operation>, Vec
 #[test]
 fn sessions_of_numbers_break_where_their_definitions_say() {
     let (mut decided, mut broken_count) = (0, 0);
-    for seed in histories(1_500) {
-        let (operations, _) = run(&mut Chance::new(seed), addition_first);
+    check(1_500, addition_first(), |calls| {
+        let (operations, _) = run(&calls);
         let operations = &operations[..operations.len().min(7)];
         let verdicts = judge(operations, &BTreeMap::new());
         for level in &Level::ALL[2..] {
@@ -226,20 +253,20 @@ fn sessions_of_numbers_break_where_their_definitions_say() {
             };
             decided += 1;
             let Some(broken) = verdict.broken() else {
-                assert!(holds(u32::MAX, true), "seed {seed}, {level:?}: {operations:#?}");
+                assert!(holds(u32::MAX, true), "{level:?}: {operations:#?}");
                 continue;
             };
             broken_count += 1;
             let end = answered(&operations[broken.operation]).expect("an answer");
-            assert!(!holds(end, false), "seed {seed}, {level:?}: {operations:#?}");
+            assert!(!holds(end, false), "{level:?}: {operations:#?}");
             // What an open update will have found is known from its answer on.
             let is_open = |operation: &Operation| {
                 let is_update = matches!(operation.action, Action::Update(..));
                 is_update && operation.asked < end && answered(operation) >= Some(end)
             };
             let holds_before = end == 0 || holds(end - 1, true) || operations.iter().any(is_open);
-            assert!(holds_before, "seed {seed}, {level:?}: {operations:#?}");
+            assert!(holds_before, "{level:?}: {operations:#?}");
         }
-    }
+    });
     assert!(decided > 4_000 && broken_count > 300, "{broken_count} of {decided} broken");
 }

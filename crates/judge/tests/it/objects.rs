@@ -1,40 +1,31 @@
 //! The general search, and the rule for locks, against trying every order.
 
 use std::collections::BTreeMap;
+use std::fmt::Debug;
 
+use proptest::prelude::*;
 use splitbrain_judge::locks::judge_locks;
 use splitbrain_judge::object::{CasRegister, Lock, Object, Queue, Stack};
 use splitbrain_judge::operation::{Operation, Outcome, history_until};
 use splitbrain_judge::search;
-use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::check;
 
-use crate::generated::{broken, histories};
+use crate::calls::{Call, End, Event, calls, ends, events};
+use crate::generated::broken;
 
-/// Sessions that ask for anything and are answered anything. Some operations fail, some are never
-/// answered.
-fn generate<A>(chance: &mut Chance, mut action: impl FnMut(&mut Chance) -> A) -> Vec<Operation<A>> {
+/// The history of the first `length` events; later responses are missing from it.
+fn history<A: Clone>(calls: &[Call<(A, End)>], length: usize) -> Vec<Operation<A>> {
     let mut operations: Vec<Operation<A>> = Vec::new();
-    let mut open = [None; 3];
-    for place in 0..14 {
-        let session = chance.between(0, 2) as usize;
-        match open[session].take() {
-            None => {
-                open[session] = Some(operations.len());
-                operations.push(Operation {
-                    session: session as u32,
-                    key: 0,
-                    action: action(chance),
-                    asked: place,
-                    outcome: Outcome::Unknown,
-                });
-            }
-            Some(at) => {
-                operations[at].outcome = match chance.between(0, 9) {
-                    0 => Outcome::Unknown,
-                    1 => Outcome::Failed(place),
-                    _ => Outcome::Ok(place),
-                }
-            }
+    for (index, event) in events(calls).take(length) {
+        match event {
+            Event::Invocation(at) => operations.push(Operation {
+                session: calls[at].session,
+                key: 0,
+                action: calls[at].what.0.clone(),
+                asked: index,
+                outcome: Outcome::Unknown,
+            }),
+            Event::Response(at) => operations[at].outcome = calls[at].what.1.at(index),
         }
     }
     operations
@@ -80,42 +71,39 @@ fn first_unexplained<O: Object>(operations: &[Operation<O>]) -> Option<usize> {
 }
 
 /// Compares the search with all orders; returns how many histories are linearizable.
-fn compare<O: Object + std::fmt::Debug>(action: impl Fn(&mut Chance) -> O) -> u64 {
+fn compare<O: Object + Clone + Debug>(action: impl Strategy<Value = O>) -> u64 {
     let mut holding = 0;
-    for seed in histories(5_000) {
-        let operations = generate(&mut Chance::new(seed), &action);
+    let histories = calls(3, 9, (action, ends(10))).prop_map(|calls| history(&calls, 14));
+    check(5_000, histories, |operations| {
         let linearizable = broken(&search::linearizable(&operations, &BTreeMap::new()));
-        assert_eq!(linearizable, first_unexplained(&operations), "{seed}: {operations:#?}");
+        assert_eq!(linearizable, first_unexplained(&operations));
         // These histories know the future, so that some are explained only later.
         let sequential = broken(&search::sequential(&operations, &BTreeMap::new()));
-        assert_eq!(sequential.is_none(), has_order(&operations, false), "{seed}: {operations:#?}");
+        assert_eq!(sequential.is_none(), has_order(&operations, false));
         holding += u64::from(linearizable.is_none());
-    }
+    });
     holding
 }
 
 #[test]
 fn the_search_finds_an_order_of_any_object_if_there_is_one() {
-    let item = |chance: &mut Chance| chance.between(1, 2) as i64;
-    let found = |chance: &mut Chance| Some(chance.between(0, 2) as i64).filter(|item| *item > 0);
-    let registers = compare(|chance| match chance.between(0, 2) {
-        0 => CasRegister::Read(found(chance)),
-        1 => CasRegister::Write(found(chance)),
-        _ => CasRegister::CompareAndSet {
-            from: found(chance),
-            to: found(chance),
-            succeeded: chance.one_in(2),
-        },
-    });
-    let queues = compare(|chance| match chance.between(0, 1) {
-        0 => Queue::Enqueue(item(chance)),
-        _ => Queue::Dequeue(found(chance)),
-    });
-    let stacks = compare(|chance| match chance.between(0, 4) {
-        0 | 1 => Stack::Push(item(chance)),
-        2 | 3 => Stack::Pop(found(chance)),
-        _ => Stack::Length(chance.between(0, 2) as usize),
-    });
+    let found = || prop::option::weighted(0.67, 1..=2_i64);
+    let swap = (found(), found(), any::<bool>())
+        .prop_map(|(from, to, succeeded)| CasRegister::CompareAndSet { from, to, succeeded });
+    let registers = compare(prop_oneof![
+        found().prop_map(CasRegister::Read),
+        found().prop_map(CasRegister::Write),
+        swap,
+    ]);
+    let queues = compare(prop_oneof![
+        (1..=2_i64).prop_map(Queue::Enqueue),
+        found().prop_map(Queue::Dequeue)
+    ]);
+    let stacks = compare(prop_oneof![
+        2 => (1..=2_i64).prop_map(Stack::Push),
+        2 => found().prop_map(Stack::Pop),
+        1 => (0..=2_usize).prop_map(Stack::Length),
+    ]);
     assert!(registers.min(queues).min(stacks) > 100, "{registers}, {queues}, {stacks}");
 }
 
@@ -123,36 +111,20 @@ fn the_search_finds_an_order_of_any_object_if_there_is_one() {
 #[test]
 fn locks_break_where_the_general_search_says() {
     let mut holding = 0;
-    for seed in histories(20_000) {
-        let chance = &mut Chance::new(seed);
-        let mut operations: Vec<Operation<Lock>> = Vec::new();
-        let mut last: [Option<usize>; 3] = [None; 3];
-        for place in 0..16 {
-            let session = chance.between(0, 2) as usize;
-            let last = &mut last[session];
-            match last.map(|at| &mut operations[at]) {
-                Some(Operation { outcome: outcome @ Outcome::Unknown, .. }) => {
-                    if !chance.one_in(12) {
-                        *outcome = Outcome::Ok(place);
-                    }
-                }
-                previous => {
-                    let has_lock = previous.is_some_and(|last| last.action == Lock::Acquire);
-                    *last = Some(operations.len());
-                    operations.push(Operation {
-                        session: session as u32,
-                        key: 0,
-                        action: if has_lock { Lock::Release } else { Lock::Acquire },
-                        asked: place,
-                        outcome: Outcome::Unknown,
-                    });
-                }
-            }
+    let histories = calls(3, 10, Just((Lock::Acquire, End::Ok))).prop_map(|mut calls| {
+        let mut has_lock = [false; 3];
+        for call in &mut calls {
+            let has_lock = &mut has_lock[call.session as usize];
+            call.what.0 = if *has_lock { Lock::Release } else { Lock::Acquire };
+            *has_lock = !*has_lock;
         }
+        history(&calls, 16)
+    });
+    check(20_000, histories, |operations| {
         let found = broken(&judge_locks(&operations));
         let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched, "seed {seed}: {operations:#?}");
+        assert_eq!(found, searched);
         holding += u32::from(found.is_none());
-    }
+    });
     assert!(holding > 100, "{holding}");
 }

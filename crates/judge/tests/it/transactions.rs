@@ -7,8 +7,8 @@ mod generate;
 mod hermitage;
 
 use std::collections::BTreeMap;
-use std::ops::Range;
 
+use proptest::prelude::*;
 use serde_json::Value;
 use splitbrain_judge::operation::Outcome;
 use splitbrain_judge::transactions::level::Level;
@@ -17,11 +17,11 @@ use splitbrain_judge::transactions::transaction::{
 };
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Verdict, Violation};
 use splitbrain_judge::transactions::{BUDGET, first_illegal_response, judge, judge_all};
-use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::corpus::Corpus;
 use splitbrain_testkit::histories::read;
+use splitbrain_testkit::property::{check, sample};
 
-use crate::transactions::generate::{Plan, run};
+use crate::transactions::generate::{Plan, runs};
 
 const NAMES: [(Level, &str); 10] = [
     (Level::StrictSerializable, "strict_serializable"),
@@ -139,36 +139,35 @@ fn each_anomaly_violates_the_levels_that_forbid_it() {
 }
 
 /// Small runs of a database that breaks its promises now and then.
-fn small_runs(seeds: Range<u64>, has_lists: bool) -> impl Iterator<Item = Vec<Transaction>> {
-    seeds.map(move |seed| {
-        let mut chance = Chance::new(seed);
-        let (transactions, sessions) = (chance.between(2, 5) as usize, chance.between(1, 3));
-        let keys = chance.between(1, 3);
-        let lists = if has_lists { chance.between(1, keys) } else { 0 };
-        run(&mut chance, Plan { transactions, sessions, keys, lists, is_correct: false })
-    })
+fn small_runs(has_lists: bool) -> impl Strategy<Value = Vec<Transaction>> {
+    (2..=5_usize, 1..=3_u32, 1..=3_u32, 0..6_u32).prop_flat_map(
+        move |(transactions, sessions, keys, lists)| {
+            let lists = if has_lists { 1 + lists % keys } else { 0 };
+            runs(Plan { transactions, sessions, keys, lists, is_correct: false })
+        },
+    )
 }
 
-fn long_run(transactions: usize, lists: u64) -> Vec<Transaction> {
-    let plan = Plan { transactions, sessions: 8, keys: 5, lists, is_correct: true };
-    run(&mut Chance::new(1), plan)
+/// A run of about so many transactions.
+fn long_run(transactions: usize, lists: u32) -> Vec<Transaction> {
+    sample(runs(Plan { transactions, sessions: 8, keys: 5, lists, is_correct: true }))
 }
 
 #[test]
 fn verdicts_agree_with_the_definitions() {
     let (mut broken, mut holding) = ([0; Level::ALL.len()], [0; Level::ALL.len()]);
-    for (seeds, has_lists) in [(0..600, false), (600..1_200, true)] {
-        for transactions in small_runs(seeds, has_lists) {
+    for has_lists in [false, true] {
+        check(600, small_runs(has_lists), |transactions| {
             for versions in [VersionOrder::Numbered, VersionOrder::Unknown] {
                 for (at, level) in Level::ALL.into_iter().enumerate() {
                     let expected = definition::holds(&transactions, versions, level);
                     let verdict = judge(&transactions, versions, level, BUDGET);
-                    let case = || format!("{level:?} {versions:?} {verdict:?} {transactions:#?}");
+                    let case = || format!("{level:?} {versions:?} {verdict:?}");
                     assert_eq!(holds(&verdict), Some(expected), "{}", case());
                     *if expected { &mut holding[at] } else { &mut broken[at] } += 1;
                 }
             }
-        }
+        });
     }
     let rarest = broken.iter().chain(&holding).min();
     assert!(rarest > Some(&50), "{broken:?} {holding:?}");
@@ -177,18 +176,18 @@ fn verdicts_agree_with_the_definitions() {
 #[test]
 fn explanations_are_true_and_as_short_as_possible() {
     let mut lengths = BTreeMap::new();
-    for transactions in small_runs(0..1_000, false) {
+    check(1_000, small_runs(false), |transactions| {
         for level in Level::ALL {
             let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
             if let Verdict::Broken(Violation::Cycle(cycle)) = verdict {
-                let case = || format!("{level:?} {cycle:?} {transactions:#?}");
+                let case = || format!("{level:?} {cycle:?}");
                 assert!(cycles::is_proof(&transactions, level, &cycle), "{}", case());
                 let shortest = cycles::shortest(&transactions, level);
                 assert_eq!(shortest, Some(cycle.len()), "{}", case());
                 *lengths.entry(cycle.len()).or_insert(0) += 1;
             }
         }
-    }
+    });
     assert!(lengths.len() > 1, "all have the same length: {lengths:?}");
 }
 
@@ -214,35 +213,35 @@ fn write_skew_is_explained_by_what_both_missed() {
 #[test]
 fn a_stronger_level_implies_the_weaker_ones() {
     for has_lists in [false, true] {
-        for transactions in small_runs(2_000..3_000, has_lists) {
+        check(1_000, small_runs(has_lists), |transactions| {
             let verdict = |level| judge(&transactions, VersionOrder::Unknown, level, BUDGET);
             for level in Level::ALL.into_iter().filter(|level| verdict(*level) == Verdict::Holds) {
                 for weaker in level.implies() {
-                    assert_eq!(verdict(*weaker), Verdict::Holds, "{level:?} {transactions:#?}");
+                    assert_eq!(verdict(*weaker), Verdict::Holds, "{level:?}");
                 }
             }
-        }
+        });
     }
 }
 
 #[test]
 fn a_small_budget_leaves_verdicts_open_but_never_wrong() {
     let mut undecided = 0;
-    for transactions in small_runs(3_000..3_500, false) {
+    check(500, small_runs(false), |transactions| {
         for level in Level::ALL {
             let verdict = |budget| judge(&transactions, VersionOrder::Unknown, level, budget);
             match verdict(40) {
                 Verdict::Undecided => undecided += 1,
-                decided => assert_eq!(decided, verdict(BUDGET), "{level:?} {transactions:#?}"),
+                decided => assert_eq!(decided, verdict(BUDGET), "{level:?}"),
             }
         }
-    }
+    });
     assert!(undecided > 100, "{undecided}");
 }
 
 #[test]
 fn the_first_unexplained_answer_is_found() {
-    for transactions in small_runs(4_000..4_500, false) {
+    check(500, small_runs(false), |transactions| {
         for level in Level::ALL {
             let answers = transactions.iter().filter_map(|transaction| match transaction.outcome {
                 Outcome::Ok(end) => Some(end),
@@ -254,9 +253,9 @@ fn the_first_unexplained_answer_is_found() {
             };
             let first = answers.filter(is_broken).min();
             let found = first_illegal_response(&transactions, VersionOrder::Numbered, level);
-            assert_eq!(found, first, "{level:?} {transactions:#?}");
+            assert_eq!(found, first, "{level:?}");
         }
-    }
+    });
 }
 
 #[test]

@@ -99,7 +99,7 @@ impl Job {
                     relevant_only: true,
                     stop_at_violation: true,
                     states_max: limits.states,
-                    bytes_max: limits.megabytes << 20,
+                    bytes_max: limits.megabytes.saturating_mul(1 << 20),
                     ..Settings::default()
                 };
                 self.search.insert((self.start)(scope, settings)?)
@@ -111,7 +111,7 @@ impl Job {
             search.advance(states, 1);
             states = STATES_AT_ONCE.min(2 * states);
         }
-        let out_of_time = self.worked_ms >= (limits.seconds * 1_000) as f64;
+        let out_of_time = self.worked_ms >= limits.seconds.saturating_mul(1_000) as f64;
         self.report.counts = search.counts();
         self.report.reductions = search.reductions();
         self.report.outcome = match search.status() {
@@ -139,7 +139,7 @@ impl Job {
             self.untimed = Some((std::mem::take(&mut report.outcome), self.worked_ms));
         }
         let Some((untimed, ended_ms)) = &self.untimed else { return };
-        let limit_ms = (ended_ms + TIMED_MS).min((limits.seconds * 1_000) as f64);
+        let limit_ms = (ended_ms + TIMED_MS).min(limits.seconds.saturating_mul(1_000) as f64);
         let out_of_time = self.worked_ms >= limit_ms;
         while !report.outcome.is_over() && has_time() {
             if out_of_time || report.timed_runs == TIMED_RUNS {

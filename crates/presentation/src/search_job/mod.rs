@@ -5,7 +5,6 @@
 mod job;
 mod report;
 mod request;
-mod wire;
 
 pub use splitbrain_explorer::budget::{Budget, KEYS};
 pub use splitbrain_explorer::protocol_search::escape::Escape;

@@ -5,3 +5,4 @@ mod export;
 mod history;
 mod logs;
 mod side_rows;
+mod worker_messages;

@@ -1,5 +1,6 @@
 //! Runs side by side: one script, several protocols or rules.
 
+use proptest::prelude::*;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::comparison::{Played, timeline};
@@ -13,8 +14,10 @@ use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::generate::{anything, scenario};
+use splitbrain_testkit::property::check;
 use splitbrain_testkit::runs::{finished, finished_sides, link_of, open, set, valid, violated_in};
 use splitbrain_testkit::slow;
+use splitbrain_testkit::strategies::scenario_of;
 
 /// Generated scenarios, each with one or two others beside it, whole scripts of which may mean
 /// nothing there.
@@ -32,7 +35,12 @@ pub fn generated(count: u64) -> impl Iterator<Item = Scenario> {
 
 #[test]
 fn a_link_holds_all_sides() {
-    for whole in generated(200) {
+    let scenario = || prop::sample::select(PROTOCOLS).prop_flat_map(scenario_of);
+    let side =
+        scenario().prop_map(|Scenario { protocol, params, .. }| Variant { protocol, params });
+    let comparisons = (scenario(), prop::collection::vec(side, 1..SIDES_MAX))
+        .prop_map(|(scenario, compared_with)| Scenario { compared_with, ..scenario });
+    check(200, comparisons, |whole| {
         let payload = link::encode(&valid(&whole), Some(0xfeed_beef_0000_0001), PROTOCOLS);
         let payload = payload.unwrap_or_else(|error| panic!("{whole:?}: {error}"));
         let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
@@ -45,7 +53,7 @@ fn a_link_holds_all_sides() {
         let json = file::to_json(&valid(&whole), None, PROTOCOLS).expect(&payload);
         let read = file::from_json(&json, PROTOCOLS).map(|read| read.scenario);
         assert_eq!(read, Ok(valid(&whole)), "{json}");
-    }
+    });
 }
 
 #[test]

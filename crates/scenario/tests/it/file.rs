@@ -1,28 +1,26 @@
 //! Scenario files: what is written is read back, what is left out has a default, and what is wrong
 //! is refused with its place.
 
-use splitbrain_base::lang::LocalizedText;
+use proptest::prelude::*;
 use splitbrain_catalog as catalog;
 use splitbrain_scenario::file::{self, FILE_BYTES_MAX};
-use splitbrain_scenario::scenario::StoryNote;
+use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate;
-use splitbrain_sim::time::Time;
+use splitbrain_testkit::property::check;
 use splitbrain_testkit::scenarios::{from_gallery, generated, protocols, valid};
+use splitbrain_testkit::strategies::{scenario_or_entry, with_own_story};
 
 #[test]
 fn what_is_written_is_read_back() {
-    for mut scenario in generated(1_000).chain(from_gallery(8)) {
-        if scenario.seed.is_multiple_of(2) {
-            scenario.story.title = LocalizedText::new("Two \"values\"\nchosen", "选定了两个值");
-            let text = LocalizedText::new("<b>not HTML</b>", "🙂");
-            scenario.story.notes = vec![StoryNote { at: Time(3), text }];
-        }
+    let round_trip = |scenario: Scenario| {
         let json = file::to_json(&valid(&scenario), None, &protocols()).expect("well-formed");
         let read = file::from_json(&json, &protocols()).unwrap_or_else(|e| panic!("{e}: {json}"));
         let read = read.scenario;
         assert_eq!(read, scenario, "{json}");
         assert_eq!(file::to_json(&read, None, &protocols()).as_deref(), Ok(json.as_str()));
-    }
+    };
+    from_gallery(0).into_iter().for_each(round_trip);
+    check(2_000, prop_oneof![scenario_or_entry(), with_own_story()], round_trip);
 }
 
 #[test]

@@ -7,9 +7,10 @@ use splitbrain_scenario::link::{self, Comparison, Decoded, Provenance};
 use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario, Story};
 use splitbrain_scenario::validate::{self};
 use splitbrain_testkit::beacon::Beacon;
-use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::{check, text_of};
 use splitbrain_testkit::scenarios::{from_gallery, generated, protocols, valid};
 use splitbrain_testkit::slow;
+use splitbrain_testkit::strategies::scenario_or_entry;
 
 fn encode(scenario: &Scenario, hash: Option<u64>) -> String {
     link::encode(&valid(scenario), hash, &protocols()).expect("a well-formed scenario")
@@ -37,7 +38,7 @@ fn scenarios_that_come_with_the_program_are_well_formed() {
 
 #[test]
 fn what_is_printed_is_read_back() {
-    for scenario in generated(3_000).chain(from_gallery(40)) {
+    let round_trip = |scenario: Scenario| {
         let payload = encode(&scenario, Some(0x0123_4567_89ab_cdef));
         let decoded = decode(&payload).unwrap_or_else(|error| panic!("{payload}: {error}"));
         assert_eq!(decoded.scenario, scenario, "{payload}");
@@ -54,7 +55,9 @@ fn what_is_printed_is_read_back() {
             Ok(valid(&alone)),
             "{spelled}"
         );
-    }
+    };
+    from_gallery(4).into_iter().for_each(round_trip);
+    check(6_000, scenario_or_entry(), round_trip);
 }
 
 fn plain_story(scenario: &Scenario) -> Story {
@@ -65,12 +68,14 @@ fn plain_story(scenario: &Scenario) -> Story {
 
 #[test]
 fn links_hold_only_what_every_program_leaves_alone() {
-    for scenario in generated(300).chain(from_gallery(4)) {
+    let is_plain = |scenario: Scenario| {
         let payload = encode(&scenario, None);
         assert!(payload.ends_with(|c: char| c.is_ascii_alphanumeric()), "{payload}");
         let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
         assert!(payload.chars().all(belongs), "{payload}");
-    }
+    };
+    from_gallery(0).into_iter().for_each(is_plain);
+    check(1_000, scenario_or_entry(), is_plain);
 }
 
 /// The scenarios whose links are damaged in every way.
@@ -174,12 +179,7 @@ fn says_something(error: &LinkError, link: &str) {
 
 #[test]
 fn garbage_is_refused() {
-    let mut chance = Chance::new(7);
-    let mut letters: Vec<char> = "beacon?&=.-cnrfq0123456789u#%/ ".chars().collect();
-    letters.push('中');
-    for _ in 0..20_000 {
-        let length = chance.between(0, 40);
-        let tail: String = (0..length).map(|_| *chance.pick(&letters)).collect();
+    check(20_000, text_of("beacon?&=.-cnrfq0123456789u#%/ 中", 0..41), |tail| {
         for link in [tail.clone(), format!("beacon?{tail}"), format!("beacon?f={tail}")] {
             match decode(&link) {
                 Ok(decoded) => {
@@ -188,7 +188,7 @@ fn garbage_is_refused() {
                 Err(error) => says_something(&error, &link),
             }
         }
-    }
+    });
 }
 
 #[test]

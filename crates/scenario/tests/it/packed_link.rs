@@ -2,6 +2,7 @@
 
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate;
+use proptest::prelude::*;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
@@ -10,8 +11,9 @@ use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario, StoryNote};
 use splitbrain_scenario::validate;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::beacon::Beacon;
-use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::check;
 use splitbrain_testkit::scenarios::{from_gallery, generated, protocols, valid};
+use splitbrain_testkit::strategies::{scenario_or_entry, with_own_story};
 
 const HASH: u64 = 0xfeed_beef_0000_0001;
 
@@ -32,7 +34,7 @@ fn told(mut scenario: Scenario) -> Scenario {
 
 #[test]
 fn what_is_packed_is_unpacked() {
-    for scenario in generated(1_000).chain(from_gallery(8)).map(told) {
+    let round_trip = |scenario: Scenario| {
         let payload = pack(&scenario);
         assert!(payload.starts_with("1."), "{payload}");
         let is_unreserved = |c: char| c.is_ascii_alphanumeric() || "-._~".contains(c);
@@ -43,15 +45,19 @@ fn what_is_packed_is_unpacked() {
         assert_eq!(decode(&payload), Ok(decoded.clone()), "{payload}");
         let address = format!("https://example.org/splitbrain/?lang=en#{payload}");
         assert_eq!(decode(&address), Ok(decoded), "{address}");
-    }
+    };
+    from_gallery(0).into_iter().map(told).for_each(round_trip);
+    check(2_000, with_own_story(), round_trip);
 }
 
 #[test]
 fn only_prose_is_worth_packing() {
-    for scenario in generated(200).chain(from_gallery(4)) {
+    let is_readable = |scenario: Scenario| {
         let payload = pack(&scenario);
         assert!(payload.starts_with(|c: char| c.is_ascii_lowercase()), "{payload}");
-    }
+    };
+    from_gallery(0).into_iter().for_each(is_readable);
+    check(800, scenario_or_entry(), is_readable);
 }
 
 #[test]
@@ -146,10 +152,7 @@ fn what_is_packed_wrongly_is_refused() {
 
 #[test]
 fn garbage_is_refused() {
-    let mut chance = Chance::new(11);
-    for _ in 0..20_000 {
-        let length = chance.between(0, 60) as usize;
-        let bytes: Vec<u8> = (0..length).map(|_| chance.between(0, 255) as u8).collect();
+    check(20_000, prop::collection::vec(any::<u8>(), 0..=60), |bytes| {
         let text: String = bytes.iter().map(|byte| char::from(b' ' + byte % 95)).collect();
         for link in [packed(&bytes), format!("1.{text}"), format!("7{text}")] {
             let Err(error) = decode(&link) else { continue };
@@ -158,7 +161,7 @@ fn garbage_is_refused() {
         if let Ok(decoded) = decode(&packed(&bytes)) {
             validate::well_formed(&decoded.scenario, &protocols()).expect("well-formed");
         }
-    }
+    });
 }
 
 /// It was once given out.

@@ -1,11 +1,13 @@
 //! Links that other programs changed on their way: what lost nothing opens the run that was sent,
 //! and nothing opens another one.
 
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::property::check;
 use splitbrain_testkit::scenarios::{from_gallery, protocols, valid};
 
 const SITE: &str = "https://example.org/splitbrain/?t=126#";
@@ -221,23 +223,45 @@ fn a_link_by_hand_is_found_unless_its_end_is_in_doubt() {
     }
 }
 
-/// One to four random changes.
-fn mutated(link: &str, chance: &mut Chance) -> String {
-    let others: Vec<char> = "acefnpqx0159.-_?&=%#\"<> \n\\/;，".chars().collect();
+#[derive(Clone, Copy, Debug)]
+enum Edit {
+    Replace(char),
+    Insert(char),
+    Delete(usize),
+    Reverse(usize),
+    Repeat(usize),
+    Truncate,
+}
+
+fn edits() -> impl Strategy<Value = Vec<(Index, Edit)>> {
+    let letter = || select("acefnpqx0159.-_?&=%#\"<> \n\\/;，".chars().collect::<Vec<_>>());
+    let edit = prop_oneof![
+        letter().prop_map(Edit::Replace),
+        letter().prop_map(Edit::Insert),
+        (1..=12_usize).prop_map(Edit::Delete),
+        (1..=12_usize).prop_map(Edit::Reverse),
+        (1..=12_usize).prop_map(Edit::Repeat),
+        Just(Edit::Truncate),
+    ];
+    prop::collection::vec((any::<Index>(), edit), 1..=4)
+}
+
+fn edited(link: &str, edits: &[(Index, Edit)]) -> String {
     let mut letters: Vec<char> = link.chars().collect();
-    for _ in 0..chance.between(1, 4) {
-        let at = chance.between(0, letters.len() as u64 - 1) as usize;
-        let to = (at + chance.between(1, 12) as usize).min(letters.len());
-        match chance.between(0, 5) {
-            0 => letters[at] = *chance.pick(&others),
-            1 => letters.insert(at, *chance.pick(&others)),
-            2 if to - at < letters.len() => drop(letters.drain(at..to)),
-            3 => letters[at..to].reverse(),
-            4 => {
-                let copy = letters[at..to].to_vec();
+    for (at, edit) in edits {
+        let (at, end) = (at.index(letters.len()), letters.len());
+        let span = |length: usize| at..(at + length).min(end);
+        match *edit {
+            Edit::Replace(letter) => letters[at] = letter,
+            Edit::Insert(letter) => letters.insert(at, letter),
+            // One letter stays, for the next edit.
+            Edit::Delete(length) => drop(letters.drain(span(length.min(end - 1)))),
+            Edit::Reverse(length) => letters[span(length)].reverse(),
+            Edit::Repeat(length) => {
+                let copy = letters[span(length)].to_vec();
                 letters.splice(at..at, copy);
             }
-            _ => letters.truncate(at + 1),
+            Edit::Truncate => letters.truncate(at + 1),
         }
     }
     letters.into_iter().collect()
@@ -246,22 +270,21 @@ fn mutated(link: &str, chance: &mut Chance) -> String {
 /// What has lost its checksum can't be told from a link that a person typed.
 #[test]
 fn no_damage_opens_another_run() {
-    let mut chance = Chance::new(11);
     let (mut repaired, mut refused) = (0, 0);
     for (link, run) in sent() {
-        for _ in 0..400 {
-            let damaged = mutated(&link, &mut chance);
-            let text = match chance.between(0, 3) {
-                0 => (chance.pick(&TEXTS).1)(&damaged),
-                1 => (chance.pick(&CHANGES).1)(&damaged),
-                _ => damaged.clone(),
+        check(400, (edits(), 0..4, any::<Index>()), |(edits, carrier, which)| {
+            let damaged = edited(&link, &edits);
+            let text = match carrier {
+                0 | 1 => damaged.clone(),
+                2 => (which.get(&TEXTS).1)(&damaged),
+                _ => (which.get(&CHANGES).1)(&damaged),
             };
             match opened(&text) {
                 Some(other) if other == run => repaired += 1,
                 Some(other) => assert!(!damaged.contains("c="), "{text} opened {other:?}"),
                 None => refused += 1,
             }
-        }
+        });
     }
     assert!(repaired > 500 && refused > 500, "{repaired} repaired, {refused} refused");
 }

@@ -18,6 +18,7 @@ mod transactions;
 
 use std::ops::Range;
 
+use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
 
 use crate::history::read::{Form, History, HistoryError, Place};
@@ -27,7 +28,7 @@ use crate::history::view::model::Model;
 use crate::history::view::proof::{Proof, answer, describe};
 
 /// What a file does not tell.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Choices {
     /// Guessed from the functions if not given. Operations that the model does not have are left
     /// out.
@@ -80,7 +81,7 @@ pub struct Key {
     pub standing: Status,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Status {
     Holds,
     /// There are too many possible orders to tell.

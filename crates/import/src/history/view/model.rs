@@ -1,11 +1,12 @@
 //! What clients asked for, guessed from the functions of a history: an object of which one copy
 //! would explain all answers.
 
+use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
 
 use crate::history::read::{History, HistoryError};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Model {
     Register,
     /// A text that can be added to, as a key of a key-value store.

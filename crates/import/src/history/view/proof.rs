@@ -1,6 +1,7 @@
 //! Why no order explains an answer of an imported history: the operations that suffice to see it,
 //! and sentences that name processes, times and lines of the file.
 
+use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_judge::search::Responses;
 use splitbrain_judge::verdict::{Break, Reason};
@@ -17,7 +18,7 @@ const BAR_CHARS_MAX: usize = 14;
 const COMMON_CHARS: usize = 8;
 
 /// Operations are named by their places in the history.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     /// The operation whose answer has no explanation.
     pub operation: usize,
@@ -25,11 +26,27 @@ pub struct Proof {
     pub steps: Vec<Step>,
     /// The operations that suffice, in the order in which they were asked.
     pub operations: Vec<usize>,
+    #[serde(with = "bilingual")]
     pub sentences: Vec<LocalizedText>,
 }
 
+/// Sentences travel as pairs of English and Chinese.
+mod bilingual {
+    use serde::{Deserialize, Deserializer, Serializer};
+    use splitbrain_base::lang::LocalizedText;
+
+    pub fn serialize<S: Serializer>(texts: &[LocalizedText], to: S) -> Result<S::Ok, S::Error> {
+        to.collect_seq(texts.iter().map(|text| (&text.en, &text.zh)))
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<LocalizedText>, D::Error> {
+        let pairs = Vec::<(String, String)>::deserialize(from)?;
+        Ok(pairs.into_iter().map(|(en, zh)| LocalizedText { en, zh }).collect())
+    }
+}
+
 /// One operation had been answered when another one was asked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Step {
     pub answered: usize,
     pub asked: usize,
