@@ -55,6 +55,8 @@ impl<'a> Precedences<'a> {
         newest.sort_unstable_by_key(|version| Reverse(*version));
         let path = self.graph.path(found, &newest, index);
         let newer = path.last()?.to;
+        // After a read from a later write, the path can end at the initial value.
+        self.history.write(newer)?;
         let mut shown_by: Vec<usize> = path
             .iter()
             .filter_map(|edge| self.history.operation_at(edge.since))

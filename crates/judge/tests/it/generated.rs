@@ -253,6 +253,53 @@ fn reasons_name_operations_that_prove_them() {
     });
 }
 
+/// A read may return the value of a write that is invoked only later.
+#[test]
+fn reasons_name_only_operations_of_the_history() {
+    let assert_named_exist = |operations: &[Operation]| {
+        let verdicts = verdicts(operations);
+        for broken in Level::ALL.into_iter().filter_map(|level| verdicts.of(level).broken()) {
+            let mut named = vec![broken.operation];
+            match &broken.reason {
+                Reason::BothBefore(both) => {
+                    named.extend(both.iter().flat_map(|one| one.answered));
+                    named.extend(both.iter().map(|one| one.asked));
+                }
+                Reason::Outdated { newer, known_by, shown_by } => {
+                    named.extend([newer, known_by].into_iter().chain(shown_by));
+                }
+                Reason::FailedWrite(other) | Reason::HeldBy(other) => named.push(*other),
+                Reason::Circle(cycle) => named.extend(cycle),
+                Reason::NeverWritten | Reason::NoOrder => {}
+            }
+            assert!(named.iter().all(|at| *at < operations.len()), "{broken:?}");
+        }
+    };
+    let actions = [Action::Read(Some(1)), Action::Read(None), Action::Write(Some(1))];
+    let operation = |(action, asked): (Action, u32)| Operation {
+        session: 0,
+        key: 0,
+        action,
+        asked,
+        outcome: Outcome::Ok(asked + 1),
+    };
+    assert_named_exist(&Vec::from_iter(actions.into_iter().zip([0, 2, 4]).map(operation)));
+
+    let sources = prop::collection::vec(any::<Index>(), TWO_KEYS.operations);
+    check(5_000, (histories(TWO_KEYS), sources), |(mut operations, sources)| {
+        for (at, source) in (0..operations.len()).zip(sources) {
+            let of_key = operations.iter().filter(|other| other.key == operations[at].key);
+            let writes = of_key.filter(|other| matches!(other.action, Action::Write(_)));
+            let values: Vec<Value> =
+                writes.map(|write| write.action.value()).chain([None]).collect();
+            if let Action::Read(found) = &mut operations[at].action {
+                *found = *source.get(&values);
+            }
+        }
+        assert_named_exist(&operations);
+    });
+}
+
 #[test]
 fn the_untimed_judge_says_the_same_at_every_event() {
     let short = histories(Shape { operations: 12, ..ONE_KEY });
