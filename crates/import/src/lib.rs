@@ -4,6 +4,7 @@
 mod detect;
 mod encoding;
 pub mod history;
+mod quoted;
 pub mod trace;
 
 pub use crate::detect::{Detected, SCRIPT_EXTENSION, detect};

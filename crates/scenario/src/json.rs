@@ -1,6 +1,6 @@
-//! JSON as a tree. A field may not appear twice, and numbers are whole. All files are read through
-//! this one type, because code that `serde` derives for each type was a tenth of the page's
-//! download.
+//! JSON as a tree, for scenario files and packed links. `serde_json` parses it; a field may not
+//! appear twice, and numbers are whole. Readers walk the tree instead of deriving `Deserialize`, so
+//! that their errors have a path and both languages.
 
 use std::fmt;
 

@@ -4,6 +4,7 @@
 use splitbrain_base::lang::StaticText;
 
 use crate::history::read::form::{Form, Map};
+use crate::quoted::{self, Invalid};
 
 /// Values in values, at most: a longer chain would be no history.
 const DEPTH_MAX: usize = 64;
@@ -162,40 +163,10 @@ impl<'a> Reader<'a> {
     }
 
     fn text(&mut self) -> Result<String, SyntaxError> {
-        let begin = self.at;
-        let rest = &self.text[begin + 1..];
-        let plain = rest.bytes().take_while(|byte| !matches!(byte, b'"' | b'\\')).count();
-        let mut text = rest[..plain].to_string();
-        let mut chars = rest[plain..].char_indices();
-        while let Some((at, c)) = chars.next() {
-            match c {
-                '"' => {
-                    self.at = begin + 1 + plain + at + 1;
-                    return Ok(text);
-                }
-                '\\' => match chars.next().map(|(_, escaped)| escaped) {
-                    Some('n') => text.push('\n'),
-                    Some('t') => text.push('\t'),
-                    Some('r') => text.push('\r'),
-                    Some('b') => text.push('\u{8}'),
-                    Some('f') => text.push('\u{c}'),
-                    Some('u') => {
-                        let digits: String = chars.by_ref().take(4).map(|(_, c)| c).collect();
-                        let code = u32::from_str_radix(&digits, 16).ok();
-                        // Half of a pair stays as it is written.
-                        match code.and_then(char::from_u32) {
-                            Some(c) => text.push(c),
-                            None => text.extend(["\\u", &digits]),
-                        }
-                    }
-                    Some(escaped) => text.push(escaped),
-                    None => break,
-                },
-                c => text.push(c),
-            }
-        }
-        let problem = StaticText::new("this text has no end", "这段文字没有结束引号");
-        Err(SyntaxError { at: begin, problem })
+        let unclosed = self.error("this text has no end", "这段文字没有结束引号");
+        let (text, end) = quoted::read(self.text, self.at, Invalid::Keep).ok_or(unclosed)?;
+        self.at = end;
+        Ok(text.into_owned())
     }
 
     /// Takes what stands before the next space or bracket; at least one character.

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
+use crate::quoted::{Invalid, unescaped};
 use crate::trace::read::names::Names;
-use crate::trace::read::text_json::unescaped;
 
 /// Hosts, by the numbers of their names, with the number of events known of each.
 pub type Counts = Vec<(u32, u64)>;
@@ -70,7 +70,11 @@ impl<'a> Reader<'a> {
         };
         self.at += end + quote.len();
         let has_escapes = name.contains('\\');
-        Ok(if has_escapes { Cow::Owned(unescaped(name)) } else { Cow::Borrowed(name) })
+        Ok(if has_escapes {
+            Cow::Owned(unescaped(name, Invalid::Replace))
+        } else {
+            Cow::Borrowed(name)
+        })
     }
 
     fn count(&mut self) -> Result<u64, usize> {

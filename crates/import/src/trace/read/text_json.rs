@@ -1,7 +1,13 @@
 //! JSON as it stands in traces: read in one pass and without copying its texts. Numbers keep their
 //! digits, because traces have fractions and times of more than 2^53 nanoseconds.
+//!
+//! `serde_json` takes twice the instructions to build the same tree, and refuses what real logs
+//! and their stored links hold: raw tabs, unknown escapes, leading zeros. Tests compare the two on
+//! valid JSON.
 
 use std::borrow::Cow;
+
+use crate::quoted::{self, Invalid};
 
 /// The largest depth of nested lists and objects.
 const DEPTH_MAX: u32 = 100;
@@ -250,72 +256,11 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Reads a text in quotes. It is copied only if it has escapes.
     fn quoted(&mut self) -> Result<Cow<'a, str>, JsonFault> {
-        let start = self.at + 1;
-        let mut end = start;
-        let bytes = self.text.as_bytes();
-        let mut is_plain = true;
-        loop {
-            match bytes.get(end) {
-                Some(b'"') => break,
-                Some(b'\\') => {
-                    is_plain = false;
-                    end += 2;
-                }
-                Some(_) => end += 1,
-                None => return Err(JsonFault { at: self.text.len(), wanted: Wanted::Quote }),
-            }
-        }
-        self.at = end + 1;
-        // An escape may have jumped into the middle of a character.
-        let inside = self.text.get(start..end).unwrap_or_default();
-        Ok(if is_plain { Cow::Borrowed(inside) } else { Cow::Owned(unescaped(inside)) })
-    }
-}
-
-/// A text without its escapes. An escape that JSON does not have stands for itself.
-pub fn unescaped(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(at) = rest.find('\\') {
-        plain.push_str(&rest[..at]);
-        rest = &rest[at + 1..];
-        let Some(escape) = rest.chars().next() else { break };
-        rest = &rest[escape.len_utf8()..];
-        match escape {
-            'n' => plain.push('\n'),
-            't' => plain.push('\t'),
-            'r' => plain.push('\r'),
-            'b' => plain.push('\u{8}'),
-            'f' => plain.push('\u{c}'),
-            'u' => {
-                let (c, after) = unicode(rest);
-                plain.push(c);
-                rest = after;
-            }
-            c => plain.push(c),
-        }
-    }
-    plain.push_str(rest);
-    plain
-}
-
-/// The character of `\uXXXX`, or of two of them, and the text behind it.
-fn unicode(text: &str) -> (char, &str) {
-    let unit = |text: &str| text.get(..4).and_then(|hex| u32::from_str_radix(hex, 16).ok());
-    let Some(first) = unit(text) else { return (char::REPLACEMENT_CHARACTER, text) };
-    let rest = &text[4..];
-    if let Some(c) = char::from_u32(first) {
-        return (c, rest);
-    }
-    let second = rest.strip_prefix("\\u").and_then(unit).filter(|s| (0xdc00..0xe000).contains(s));
-    match second.filter(|_| first < 0xdc00) {
-        Some(second) => {
-            let code = 0x1_0000 + ((first - 0xd800) << 10) + (second - 0xdc00);
-            (char::from_u32(code).unwrap_or(char::REPLACEMENT_CHARACTER), &rest[6..])
-        }
-        None => (char::REPLACEMENT_CHARACTER, rest),
+        let unclosed = JsonFault { at: self.text.len(), wanted: Wanted::Quote };
+        let (text, end) = quoted::read(self.text, self.at, Invalid::Replace).ok_or(unclosed)?;
+        self.at = end;
+        Ok(text)
     }
 }
 
@@ -337,4 +282,66 @@ impl Lines {
 pub fn position(whole: &str, part: &str) -> Option<usize> {
     let at = (part.as_ptr() as usize).checked_sub(whole.as_ptr() as usize)?;
     (at <= whole.len()).then_some(at)
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+    use serde_json::Value;
+    use splitbrain_testkit::property::{check, text};
+
+    use super::*;
+
+    fn values() -> impl Strategy<Value = Value> {
+        let leaf = prop_oneof![
+            Just(Value::Null),
+            any::<bool>().prop_map(Value::from),
+            any::<i64>().prop_map(Value::from),
+            any::<u64>().prop_map(Value::from),
+            proptest::num::f64::NORMAL.prop_map(Value::from),
+            text(0..8).prop_map(Value::from),
+        ];
+        leaf.prop_recursive(4, 32, 4, |inner| {
+            prop_oneof![
+                prop::collection::vec(inner.clone(), 0..4).prop_map(Value::from),
+                prop::collection::vec((text(0..4), inner), 0..4).prop_map(Value::from_iter),
+            ]
+        })
+    }
+
+    fn is_same(json: &TextJson, value: &Value) -> bool {
+        match (json, value) {
+            (TextJson::Null, Value::Null) => true,
+            (TextJson::Bool(ours), Value::Bool(theirs)) => ours == theirs,
+            (TextJson::Number(digits), Value::Number(number)) => *digits == number.to_string(),
+            (TextJson::Text(ours), Value::String(theirs)) => ours == theirs,
+            (TextJson::List(ours), Value::Array(theirs)) => {
+                ours.len() == theirs.len() && ours.iter().zip(theirs).all(|(a, b)| is_same(a, b))
+            }
+            (TextJson::Object(ours), Value::Object(theirs)) => {
+                ours.len() == theirs.len()
+                    && ours.iter().zip(theirs).all(|(a, b)| a.0 == *b.0 && is_same(&a.1, b.1))
+            }
+            _ => false,
+        }
+    }
+
+    #[test]
+    fn reads_what_serde_json_writes() {
+        check(2_000, values(), |value| {
+            for text in [format!("{value}"), format!("{value:#}")] {
+                assert!(parse(&text).is_ok_and(|json| is_same(&json, &value)), "{text}");
+                if value.is_array() || value.is_object() {
+                    assert!(text.char_indices().all(|(end, _)| parse(&text[..end]).is_err()));
+                }
+            }
+        });
+    }
+
+    #[test]
+    fn reads_the_invalid_json_of_real_logs() {
+        let json = parse("[\"a\tb\", \"\\d+\", 007, 1.]").expect("a list");
+        let values: Vec<_> = json.list().iter().filter_map(TextJson::plain).collect();
+        assert_eq!(values, ["a\tb", "d+", "007", "1."]);
+    }
 }

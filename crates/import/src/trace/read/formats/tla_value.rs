@@ -1,6 +1,6 @@
 //! Reads values as TLC prints them (Lamport, "Specifying Systems", chapter 14).
 
-use crate::trace::read::text_json::unescaped;
+use crate::quoted::{self, Invalid};
 use crate::trace::read::value::Value;
 
 const DEPTH_MAX: u32 = 60;
@@ -109,18 +109,10 @@ impl Reader<'_> {
     }
 
     fn quoted(&mut self) -> Option<Value> {
-        let inside = &self.rest()[1..];
-        let mut end = 0;
-        loop {
-            end += inside[end..].find(['"', '\\'])?;
-            if inside[end..].starts_with('"') {
-                break;
-            }
-            end += 1 + inside[end + 1..].chars().next()?.len_utf8();
-        }
-        let text = unescaped(&inside[..end]);
-        self.at += end + 2;
-        Some(Value::Plain(text))
+        let (text, length) = quoted::read(self.rest(), 0, Invalid::Replace)?;
+        let value = Value::Plain(text.into_owned());
+        self.at += length;
+        Some(value)
     }
 
     /// A number, an interval, a truth value or a model value.
