@@ -34,8 +34,8 @@ test-docs: ## figures in sites of real documentation generators
 test-itf: ## traces exchanged with Quint and itf-py
 	@tools/itf.sh
 
-fuzz: ## damaged links, files and messages for ten minutes
-	@FUZZ_SECONDS=$${FUZZ_SECONDS:-600} cargo test --release --locked --test fuzz
+fuzz: ## coverage-guided fuzzing of every parser, ten minutes in all
+	@tools/fuzz.sh
 
 schedules: ## 100,000 random schedules of faults for each protocol with a replicated log
 	@FAULT_SCHEDULES=$${FAULT_SCHEDULES:-100000} cargo test --release --locked -p splitbrain-protocols --test it -- fault_schedules --nocapture

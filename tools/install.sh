@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Installs what building the page needs, into a cache directory of its own: the user's tools and
 # their versions stay as they are. What is there already is left alone. `--to-see` leaves out what
-# only tests and the small download need, and `--rust` all but what cargo needs.
+# only tests and the small download need, and `--rust` all but what cargo needs. `--fuzz` installs
+# only cargo-fuzz.
 . "$(dirname "$0")/env.sh"
 
 need_rust() {
@@ -103,8 +104,21 @@ need_small() {
         "binaryen@$BINARYEN_VERSION" "esbuild@$ESBUILD_VERSION"
 }
 
+has_cargo_fuzz() { [ "$(cargo-fuzz --version 2>/dev/null)" = "cargo-fuzz $CARGO_FUZZ_VERSION" ]; }
+
+need_cargo_fuzz() {
+    have "${CXX:-c++}" || fail "libFuzzer needs a C++ compiler (in Debian: apt-get install g++)"
+    if has_cargo_fuzz; then return; fi
+    say "building cargo-fuzz $CARGO_FUZZ_VERSION: a minute, once"
+    build_tool 0 --locked "cargo-fuzz@$CARGO_FUZZ_VERSION"
+}
+
 trap 'rm -rf "$TOOLS/build"' EXIT
 need_rust
+if [ "${1:-}" = --fuzz ]; then
+    need_cargo_fuzz
+    exit
+fi
 need_wasm_target
 if [ "${1:-}" = --rust ]; then exit; fi
 need_trunk
