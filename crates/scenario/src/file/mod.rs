@@ -71,7 +71,15 @@ pub fn difference_json(
     let mut differing = fields(scenario, scenario.info(), made, protocols)?;
     let (info, start) = start(scenario.base.unwrap_or(scenario.protocol), protocols)?;
     let told = fields(&start, info, made, protocols)?;
-    let is_needed = |key: &str| ["v", "scenario", "made"].contains(&key);
+    // A field that is left out is inherited with its node numbers. Other parameters can give the
+    // same names other numbers, so equal JSON is not enough.
+    let is_needed = |key: &str| match key {
+        "v" | "scenario" | "made" => true,
+        "network" => scenario.network.links != start.network.links,
+        "requests" => scenario.requests != start.requests,
+        "faults" => scenario.faults != start.faults,
+        _ => false,
+    };
     differing.retain(|field| is_needed(field.0) || !told.contains(field));
     print(differing)
 }

@@ -4,6 +4,7 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate;
 use proptest::prelude::*;
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_scenario::file;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::{self, Decoded, Provenance};
@@ -48,6 +49,18 @@ fn what_is_packed_is_unpacked() {
     };
     from_gallery(0).into_iter().map(told).for_each(round_trip);
     check(2_000, with_own_story(), round_trip);
+}
+
+/// A third client makes S3 node 5. The entry's faults name S3 too, as node 4.
+#[test]
+fn faults_stay_with_their_nodes_when_parameters_renumber_them() {
+    let json = r#"{"scenario": "dynamo.repair", "title": {"en": "Mine"},
+        "params": {"clients": 3, "spare": 0},
+        "faults": [{"at_us": 50000, "crash": {"node": "S3"}},
+                   {"at_us": 100000, "restart": {"node": "S3"}}]}"#;
+    let scenario = file::from_json(json, &protocols()).expect("a scenario").scenario;
+    let opened = decode(&pack(&scenario)).expect("a link").scenario;
+    assert_eq!(opened.faults, scenario.faults);
 }
 
 #[test]
