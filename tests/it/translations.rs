@@ -27,7 +27,7 @@ fn texts_without_a_translation_are_listed() {
         }
         // What these say by default is English.
         for (method, what) in [("fn note(", "notes"), ("fn finding(", "findings")] {
-            if text.contains("impl ProtocolView for ") && !text.contains(method) {
+            if text.contains("\nimpl ProtocolView for ") && !text.contains(method) {
                 waiting.push(format!("{}: the {what}", path.display()));
             }
         }
