@@ -109,7 +109,7 @@ fn collect_links(
         let place = format!("{}:{}", path.display(), index + 1);
         let links = links(line, base).chain(runs(line)).chain(fenced(before, line));
         found.extend(links.map(|payload| Found { place: place.clone(), payload }));
-        before = if line.trim().is_empty() { before } else { line };
+        before = if unquoted(line).is_empty() { before } else { line };
     }
     Ok(())
 }
@@ -147,10 +147,27 @@ fn runs(line: &str) -> impl Iterator<Item = String> + '_ {
 /// Whole links in this place are found as links.
 fn fenced(before: &str, line: &str) -> Option<String> {
     let begins = BLOCKS.iter().any(|block| {
-        let name = before.trim_start().strip_prefix(block);
-        name.is_some_and(|name| name.trim_start_matches(['`', '~']).trim() == "splitbrain")
+        before.split_once(block).is_some_and(|(markers, name)| {
+            is_container(markers) && name.trim_start_matches(['`', '~']).trim() == "splitbrain"
+        })
     });
-    (begins && !line.contains('#')).then(|| line.trim().to_string()).filter(|run| !run.is_empty())
+    let run = unquoted(line);
+    (begins && !run.is_empty() && !run.contains('#')).then(|| run.to_string())
+}
+
+/// Whether the text holds only the markers of Markdown's block quotes, lists and footnotes.
+fn is_container(text: &str) -> bool {
+    text.split([' ', '\t', '>']).all(|marker| {
+        let number = marker.strip_suffix(['.', ')']);
+        matches!(marker, "" | "-" | "+" | "*" | ":")
+            || number.is_some_and(|number| number.parse::<u32>().is_ok())
+            || marker.starts_with("[^") && marker.ends_with("]:")
+    })
+}
+
+/// The line without the markers of block quotes.
+fn unquoted(line: &str) -> &str {
+    line.trim_start_matches([' ', '\t', '>']).trim()
 }
 
 /// Whether there is more than the name of a protocol, which could also be the anchor of a heading.

@@ -90,6 +90,16 @@ fn fenced_blocks_name_runs_too() {
 }
 
 #[test]
+fn blocks_in_quotes_and_lists_name_runs_too() {
+    let text = "> ```splitbrain\n>\n> paxos.never\n> ```\n\n- ```splitbrain\n  paxos.duel\n  ```\n\n\
+                1. > ~~~splitbrain\n   > paxos.nowhere\n   > ~~~\n\nBegin with ```splitbrain\nand go on.\n";
+    let (whole, told) = checked(&folder("nested", &[("a.md", text)]), &[]);
+    assert!(!whole && told.contains("a.md:3: paxos.never"), "{told}");
+    assert!(told.contains("a.md:11: paxos.nowhere"), "{told}");
+    assert!(told.ends_with("3 links, 2 broken\n"), "{told}");
+}
+
+#[test]
 fn with_a_base_every_link_of_it_is_checked() {
     let text = "https://x.org/s/#paxoss?n=3 https://y.org/#other https://x.org/s/#commit";
     let folder = folder("base", &[("a.md", text)]);
