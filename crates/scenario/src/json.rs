@@ -1,6 +1,5 @@
-//! JSON as a tree, for scenario files and packed links. `serde_json` parses it; a field may not
-//! appear twice, and numbers are whole. Readers walk the tree instead of deriving `Deserialize`, so
-//! that their errors have a path and both languages.
+//! JSON as a tree. A field may not appear twice, and numbers are whole. Scenario files are read
+//! through this one type, because it keeps the page's download smaller than derived code does.
 
 use std::fmt;
 
