@@ -9,6 +9,7 @@
 step_format() {
     cargo fmt --check
     cargo fmt --check --manifest-path benches/Cargo.toml
+    cargo fmt --check --manifest-path tests/fuzz/Cargo.toml
 }
 
 step_lint() {
@@ -17,6 +18,9 @@ step_lint() {
     cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-page --features split -- -D warnings
     cargo clippy --locked --target "$WASM_TARGET" --no-default-features --test wasm -- -D warnings
     cargo clippy --locked --manifest-path benches/Cargo.toml --target-dir target -- -D warnings
+    # Nothing is linked, so libFuzzer need not be compiled.
+    CUSTOM_LIBFUZZER_PATH=target/libunused.a \
+        cargo clippy --locked --manifest-path tests/fuzz/Cargo.toml --target-dir target -- -D warnings
     tools/lint.sh
 }
 
@@ -43,10 +47,27 @@ step_browser() {
     if ! is_asked_for native; then
         cargo test --locked --workspace --quiet --test it links_for_browsers
     fi
-    need_node_packages
-    tools/build.sh
+    finish_page
     tools/offline.mjs
     node tests/browser/run.mjs
+}
+
+PAGE_LOG=$ROOT/target/page.log
+
+# Linking and splitting the page take minutes on one core, so they run beside the other steps.
+begin_page() {
+    mkdir -p "$ROOT/target"
+    say "building the page beside the next steps"
+    { need_node_packages && tools/build.sh; } >"$PAGE_LOG" 2>&1 &
+    PAGE_BUILD=$!
+    trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
+}
+
+finish_page() {
+    local status=0
+    wait "$PAGE_BUILD" || status=$?
+    cat "$PAGE_LOG"
+    return "$status"
 }
 
 # The project's own documentation, and of the generators the one that takes no time; all of them
@@ -74,6 +95,7 @@ if [ $# = 0 ]; then
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
+if is_asked_for browser; then begin_page; fi
 for step in "${steps[@]}"; do
     say "$step"
     started=$SECONDS

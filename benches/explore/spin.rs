@@ -30,10 +30,10 @@ pub fn two_phase(managers: usize, (who, flag): (&'static str, &str)) -> Option<M
     let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
     // Such as `10340352 states, stored`, `pan: elapsed time 29 seconds` and `processor 28.893`.
     let number = |begins: &str, ends: &str| {
-        let numbers = text.lines().filter_map(|line| {
+        let mut numbers = text.lines().filter_map(|line| {
             line.trim().strip_prefix(begins)?.strip_suffix(ends)?.trim().parse::<f64>().ok()
         });
-        numbers.last().unwrap_or_default()
+        numbers.next_back().unwrap_or_default()
     };
     Some(Measured {
         who,
