@@ -21,7 +21,7 @@ fn costs(payload: &str) -> [(u32, u32); 2] {
     [write, read].map(|Price { delays, messages, .. }| (delays.expect(payload), messages))
 }
 
-/// Counted by hand from the papers' descriptions. With three servers a leader has two others to ask.
+/// Derived from the papers' descriptions. With three servers a leader has two others to ask.
 #[test]
 fn costs_are_those_of_the_papers() {
     // A question and its answer. The copies and their acknowledgements come before the answer, or
