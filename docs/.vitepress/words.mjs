@@ -28,6 +28,7 @@ const REFERENCE = [
   ["command-line", "Explorer and command line", "穷举与命令行"],
   ["in-your-tests", "Runs in your tests", "把运行用作测试"],
   ["library", "The Rust library", "Rust 库"],
+  ["performance", "Performance", "性能"],
   ["adding-a-protocol", "Adding a protocol", "添加协议"],
 ];
 
