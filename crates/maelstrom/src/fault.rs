@@ -3,11 +3,13 @@
 use std::fmt;
 use std::str::FromStr;
 
+use serde::{Deserialize, Serialize};
+
 use crate::options::TIME_MAX_MS;
 
 /// A fault and the interval in which it applies, in ms since all nodes were initialized. It is
 /// written as `partition:n0+n2@1200-6200`.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Fault {
     /// What happens.
     pub kind: FaultKind,
@@ -18,7 +20,7 @@ pub struct Fault {
 }
 
 /// What a fault does. Nodes are given by their numbers.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum FaultKind {
     /// Cuts these nodes off from the others: `partition:n0+n2`.
     Partition(Vec<u16>),

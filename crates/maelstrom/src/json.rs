@@ -15,29 +15,35 @@ const DEPTH_MAX: u32 = 64;
 pub struct Json<'a>(&'a str);
 
 impl<'a> Json<'a> {
+    /// The value `null`.
     pub const NULL: Json<'static> = Json("null");
 
+    /// Checks that `text` is JSON.
     pub fn parse(text: &'a str) -> Result<Json<'a>, serde_json::Error> {
         serde_json::from_str::<IgnoredAny>(text).map(|_| Json(text.trim()))
     }
 
     /// Wraps text that came from [`Json::text`] or was generated as JSON.
-    pub fn trusted(text: &'a str) -> Json<'a> {
+    pub(crate) fn trusted(text: &'a str) -> Json<'a> {
         Json(text)
     }
 
+    /// Returns the value as it was written.
     pub fn text(self) -> &'a str {
         self.0
     }
 
+    /// Whether this is `null`.
     pub fn is_null(self) -> bool {
         self == Json::NULL
     }
 
+    /// Returns the value if this is an integer that fits.
     pub fn integer(self) -> Option<i64> {
         self.0.parse().ok()
     }
 
+    /// Returns the unescaped text if this is a string.
     pub fn string(self) -> Option<Cow<'a, str>> {
         let inner = self.0.strip_prefix('"')?.strip_suffix('"')?;
         if inner.contains('\\') {

@@ -3,7 +3,8 @@
 //!
 //! [`Options`] and a seed give a [`Plan`] of requests and faults. [`run`] carries it out on nodes
 //! that a [`Launcher`] starts, and returns a [`Report`]. If the nodes are deterministic, so is the
-//! report. A [`Session`] does the same step by step, for a log or for nodes that run in real time.
+//! report. A [`Session`] does the same step by step, for a log, a [`Trace`], or nodes that run in
+//! real time.
 #![warn(missing_docs)]
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
@@ -35,13 +36,19 @@ mod services;
 mod session;
 mod statistics;
 mod topology;
+mod trace;
 mod traffic;
 
 pub use crate::fault::{Fault, FaultKind};
+pub use crate::json::Json;
 pub use crate::log::{LogEntry, LogEvent};
 pub use crate::options::{Consistency, LatencyDistribution, Nemesis, Options, Topology, Workload};
 pub use crate::plan::Plan;
 pub use crate::reactor::{Clocks, Disk, Input, Launch, Launcher, Output, Reaction, Reactor};
 pub use crate::report::{Evidence, Report, Verdict, Violation, ViolationKind};
-pub use crate::session::{Session, run};
+pub use crate::session::{Session, run, trace};
 pub use crate::statistics::{Counts, Latencies, Statistics};
+pub use crate::trace::{
+    Loss, NodeKind, OperationOutcome, Step, TRACE_BYTES_MAX, TRACE_EVENTS_MAX, Trace, TraceEffect,
+    TraceEvent, TraceMessage, TraceNode, TraceOperation,
+};

@@ -2,13 +2,13 @@
 
 use std::fmt;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::log::Seconds;
 use crate::statistics::Statistics;
 
 /// The result of a run. `Display` writes the verdict, the remarks and the statistics.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Report {
     /// Whether the nodes behaved as the workload requires.
     pub verdict: Verdict,
@@ -21,7 +21,7 @@ pub struct Report {
 }
 
 /// Whether the nodes behaved as the workload requires.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Verdict {
     /// Everything was checked, and nothing is wrong.
@@ -33,7 +33,7 @@ pub enum Verdict {
 }
 
 /// What is wrong, and the operations that show it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Violation {
     /// The class of the violation. A shrunk plan should keep it.
     pub kind: ViolationKind,
@@ -46,7 +46,7 @@ pub struct Violation {
 }
 
 /// The class of a violation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum ViolationKind {
     /// A node exited or trapped.
@@ -86,7 +86,7 @@ pub enum ViolationKind {
 }
 
 /// A request and its response.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Evidence {
     /// The client, such as `c1`.
     pub client: String,
@@ -158,8 +158,12 @@ impl fmt::Display for Evidence {
 
 /// Shortens a program's text to a length that a report can show.
 pub(crate) fn excerpt(text: &str) -> String {
-    const CHARACTERS_MAX: usize = 300;
-    match text.char_indices().nth(CHARACTERS_MAX) {
+    shortened(text, 300)
+}
+
+/// Cuts a text off after so many characters, and then gives its size.
+pub(crate) fn shortened(text: &str, characters_max: usize) -> String {
+    match text.char_indices().nth(characters_max) {
         Some((end, _)) => format!("{}… ({} bytes)", &text[..end], text.len()),
         None => text.into(),
     }

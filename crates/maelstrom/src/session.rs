@@ -21,6 +21,7 @@ use crate::recorder::Recorder;
 use crate::report::{Report, Verdict};
 use crate::requests::{self, Planned};
 use crate::server::Server;
+use crate::trace::{Step, Trace, Tracer};
 
 /// The time that nodes have to answer `init`, and to recover before the final reads.
 const GRACE_US: u64 = 10_000_000;
@@ -30,12 +31,21 @@ pub fn run(plan: &Plan, launcher: Rc<dyn Launcher>) -> Report {
     Session::new(plan, launcher).finish()
 }
 
+/// Like [`run`], but returns the events together with the report.
+pub fn trace(plan: &Plan, launcher: Rc<dyn Launcher>) -> Trace {
+    let mut session = Session::new(plan, launcher);
+    session.keep_trace();
+    let report = session.finish();
+    session.take_trace(&report).expect("a trace was kept")
+}
+
 /// A run in progress. Times are µs since its start.
 pub struct Session {
     plan: Plan,
     config: SimulationConfig<Cluster>,
     simulation: Simulation<Cluster>,
     recorder: Recorder,
+    tracer: Option<Tracer>,
     phase: Phase,
     /// What the session itself has to do. A task goes before the simulator's events of its time.
     agenda: BTreeSet<(u64, Task)>,
@@ -97,6 +107,7 @@ impl Session {
             config,
             plan,
             recorder,
+            tracer: None,
             phase: Phase::Initializing,
             agenda: BTreeSet::from([(GRACE_US, Task::InitDeadline)]),
             active_faults: BTreeSet::new(),
@@ -116,6 +127,18 @@ impl Session {
         self.recorder.log.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
+    /// Keeps a trace, for [`Session::take_trace`]. It has no effect once the run has begun.
+    pub fn keep_trace(&mut self) {
+        if self.simulation.is_starting(NodeId(0)) {
+            self.tracer = Some(Tracer::new(self.config.protocol.roster()));
+        }
+    }
+
+    /// Returns the trace, if one was kept, given the report that [`Session::finish`] returned.
+    pub fn take_trace(&mut self, report: &Report) -> Option<Trace> {
+        self.tracer.take().map(|tracer| tracer.finish(&self.plan, report))
+    }
+
     /// Returns the time of the next event; `None` once the run is over.
     pub fn next_time_us(&self) -> Option<u64> {
         let event = self.simulation.next_time(&self.config).map(Time::us);
@@ -130,10 +153,14 @@ impl Session {
             self.config.until = Time(task.map_or(time_us, |(at_us, _)| at_us - 1));
             if let Some(event) = self.simulation.step(&self.config) {
                 self.tell_program(&event.kind);
+                if let Some(tracer) = &mut self.tracer {
+                    tracer.record(&event);
+                }
                 self.recorder.record(event);
                 self.proceed(self.simulation.now().us());
             } else if let Some((at_us, task)) = task {
                 self.agenda.pop_first();
+                self.trace_task(task, at_us);
                 self.perform(task, at_us);
                 self.proceed(at_us);
             } else {
@@ -198,6 +225,22 @@ impl Session {
                 self.blame_first(|server, clock_us| server.forgotten_newline(clock_us), now_us);
             }
             _ => {}
+        }
+    }
+
+    fn trace_task(&mut self, task: Task, now_us: u64) {
+        let Some(tracer) = &mut self.tracer else { return };
+        let kind = |index: usize| &self.plan.faults[index].kind;
+        match task {
+            Task::Begin => tracer.begin_us = Some(now_us),
+            Task::BeginFault(it) => {
+                tracer.record_fault(now_us, kind(it), Step::FaultBegan(it as u32))
+            }
+            Task::EndFault(it) => {
+                tracer.record_fault(now_us, kind(it), Step::FaultEnded(it as u32))
+            }
+            Task::FinalReads => _ = tracer.push(now_us, Step::FinalReads),
+            Task::End | Task::InitDeadline | Task::Wake { .. } => {}
         }
     }
 

@@ -3,18 +3,18 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::history::Operation;
 use crate::response::Outcome;
 
 /// The figures of a run, by which the Gossip Glomers challenges are graded.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Statistics {
     /// All operations.
     pub operations: Counts,
     /// The operations by the type of their request.
-    pub by_type: BTreeMap<&'static str, Counts>,
+    pub by_type: BTreeMap<String, Counts>,
     /// The messages between nodes, and between nodes and services.
     pub server_messages: u64,
     /// The messages from and to clients.
@@ -30,7 +30,7 @@ pub struct Statistics {
 }
 
 /// Numbers of operations by their outcome.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counts {
     /// Those that succeeded.
     pub ok: u64,
@@ -41,7 +41,7 @@ pub struct Counts {
 }
 
 /// Quantiles of durations, in µs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Latencies {
     /// The median.
     pub median_us: u64,
@@ -59,7 +59,8 @@ impl Statistics {
         let mut statistics = Statistics::default();
         for operation in operations {
             statistics.operations.add(&operation.outcome);
-            statistics.by_type.entry(operation.call.name()).or_default().add(&operation.outcome);
+            let of_type = statistics.by_type.entry(operation.call.name().into()).or_default();
+            of_type.add(&operation.outcome);
         }
         let succeeded = operations.iter().filter(|operation| operation.reply().is_some());
         let durations = succeeded.map(|it| it.end().time_us - it.invoked.time_us);
