@@ -104,6 +104,21 @@ pub struct LoadedViews {
     /// The page of imported histories.
     pub imported_history: Option<&'static DrawPage>,
     pub experiments: Option<&'static ExperimentViews>,
+    pub code: Option<&'static CodeViews>,
+}
+
+/// Views of the chunk `code`: the test of a real program.
+pub struct CodeViews {
+    /// The page while there is no run to show.
+    pub page: DrawPage,
+    /// The program, the verdict and the statistics.
+    pub results: DrawSide,
+    pub toolbar: DrawSide,
+    /// The menu of a node or a message.
+    pub menu: DrawSide,
+    pub stderr: DrawSide,
+    /// The faults and the options.
+    pub setup: DrawSide,
 }
 
 /// Views of the chunk `experiment`.
@@ -321,6 +336,12 @@ impl RenderContext<'_> {
     pub fn way_back(&self) -> Html {
         let draw = |views: &ExperimentViews| (views.way_back)(self.ui, self.model);
         self.loaded.experiments.map_or_else(Html::default, draw)
+    }
+
+    /// A view of a real program's test; nothing for any other run.
+    pub fn code(&self, view: fn(&CodeViews) -> DrawSide) -> Html {
+        let views = self.loaded.code.filter(|_| self.model.has_test());
+        views.map_or_else(Html::default, |views| view(views)(self))
     }
 
     /// The panel beside an imported trace; nothing until its chunk has loaded.

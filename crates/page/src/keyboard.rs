@@ -65,7 +65,7 @@ pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
         return Some(Msg::Search(SearchMsg::Asked));
     }
     match model.place {
-        Place::Gallery => return None,
+        Place::Gallery | Place::Code => return None,
         Place::History => return history_key(press),
         Place::Experiment => return dialog_key(press),
         Place::Start => return front_page_key(press),
@@ -206,7 +206,7 @@ fn view_key(model: &Model, press: &Press) -> Option<Msg> {
 
 /// Keys for edits act on the selection; without a fitting one they pick the tool.
 fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
-    if !model.editable() {
+    if !model.editable() && !model.has_test() {
         return None;
     }
     let node = model.selection.current.node();

@@ -13,6 +13,7 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_search::glossary::{anchor_of, mentions};
 
 use crate::app::{self, panels, pictures};
+use crate::code::route::CODE_VIEWS;
 use crate::comparison::{side_rows, sides};
 use crate::context::{
     DrawGallery, DrawPage, DrawPicture, DrawSide, EditingViews, EditorViews, ExperimentViews,
@@ -278,6 +279,7 @@ pub fn loaded_views() -> LoadedViews {
         imported_trace: IMPORTED_TRACE.get(),
         imported_history: IMPORTED_HISTORY.get(),
         experiments: EXPERIMENT_VIEWS.get(),
+        code: CODE_VIEWS.get(),
         start: START.get(),
         gallery: GALLERY.get(),
         search: SEARCH.get(),

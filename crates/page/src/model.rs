@@ -1,6 +1,7 @@
 //! The state of the page. A run is derived from its scenario and may be thrown away; every edit
 //! makes a new scenario.
 
+use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -50,6 +51,8 @@ pub struct Model {
     pub dialog: Option<Dialog>,
     pub copied: Option<Copied>,
     // The state of each feature.
+    /// The state of the chunk `code`, once a real program was opened.
+    pub code: Option<Box<dyn Any>>,
     pub editor: EditorState,
     pub edits: EditHistory,
     pub experiments: Experiments,
@@ -80,6 +83,8 @@ pub enum Place {
     History,
     /// Many runs of a scenario, as plots.
     Experiment,
+    /// The test of a real program, until it has a run to show.
+    Code,
     Run,
 }
 
@@ -139,6 +144,7 @@ impl Model {
             provenance: None,
             dialog: None,
             copied: None,
+            code: None,
             editor: EditorState::default(),
             edits: EditHistory::default(),
             experiments: Experiments::default(),
@@ -178,9 +184,19 @@ impl Model {
         (self.place == Place::Experiment).then_some(&self.experiments.shown)
     }
 
-    /// Whether a run or an experiment is open.
+    /// Whether a run, an experiment or a test is open.
     pub fn is_open(&self) -> bool {
-        self.run().is_some() || self.place == Place::Experiment
+        self.run().is_some() || matches!(self.place, Place::Experiment | Place::Code)
+    }
+
+    /// Whether the run has no scenario: it is an imported trace, or the test of a real program.
+    pub fn is_imported(&self) -> bool {
+        self.run().is_some_and(|run| run.whole.is_none())
+    }
+
+    /// Whether the run is the test of a real program.
+    pub fn has_test(&self) -> bool {
+        self.is_imported() && self.imported_trace.is_none()
     }
 
     /// Whether every side is simulated to its end.
@@ -202,7 +218,7 @@ impl Model {
     }
 
     pub fn editable(&self) -> bool {
-        !self.options.readonly && self.imported_trace.is_none()
+        !self.options.readonly && !self.is_imported()
     }
 
     pub fn has_tools(&self) -> bool {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use splitbrain_base::chunk::File;
 use splitbrain_presentation::search_job::FullJobRequest;
 
+use crate::code::Opaque;
 use crate::comparison::SideMsg;
 use crate::editor::EditorMsg;
 use crate::editor::typing::Typing;
@@ -32,6 +33,8 @@ use crate::story::state::{StoryMsg, WritingMsg};
 /// A message of one feature, or one that concerns the page as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Msg {
+    /// A [`crate::code::msg::CodeMsg`].
+    Code(Opaque),
     Demo(DemoMsg),
     Edit(EditMsg),
     Editor(EditorMsg),
@@ -176,6 +179,8 @@ pub enum Cmd {
     },
     /// Starts, redirects or stops the workers, as the open experiment requires.
     RunExperiment,
+    /// A command for the workers that run real programs.
+    Code(Opaque),
     ExplorerPause(bool),
     ExplorerStop,
     /// Simulates for some milliseconds of real time.

@@ -23,7 +23,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <>
             <main class="run">
-                if model.imported_trace.is_none() {
+                if !model.is_imported() {
                     <h1 class="hidden">{ panels::title(model, run) }</h1>
                 }
                 { left_column(context) }
@@ -31,6 +31,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                     if model.shows_tools() {
                         { stage::toolbar(context) }
                     }
+                    { context.code(|views| views.toolbar) }
                     { stage::challenge(context) }
                     <div class="upper">
                         { stage::stages(context, contexts) }
@@ -52,7 +53,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     }
 }
 
-/// What the run is made from, if the user supplies it: a story, a trace or a script.
+/// What the run is made from, if the user supplies it: a story, a trace, a program or a script.
 fn left_column(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let (name, content) = match context.editor() {
@@ -60,6 +61,7 @@ fn left_column(context: &RenderContext) -> Html {
             (story::strings::WRITE, context.editing(|views| views.writing))
         }
         _ if model.imported_trace.is_some() => (strings::STORY, context.imported_trace()),
+        _ if model.has_test() => (words::TEST, context.code(|views| views.results)),
         Some(editor) => (editor::strings::SCRIPT, (editor.column)(context)),
         None => return Html::default(),
     };

@@ -34,11 +34,11 @@ fn page_class(model: &Model) -> Classes {
             Place::Gallery => "gallery",
             Place::History => "history-page",
             Place::Experiment => "experiment-page",
-            Place::Run => "",
+            Place::Code | Place::Run => "",
         },
         (model.runs.len() > 1).then_some("several"),
         story_class(model),
-        model.imported_trace.is_some().then_some("imported"),
+        model.is_imported().then_some("imported"),
         model.options.embed.then_some("embed"),
         model.reduced_motion().then_some("still")
     )
@@ -76,6 +76,9 @@ pub fn page(
         }
         _ if model.place == Place::Experiment => {
             loaded.experiments.map_or_else(waiting, |views| (views.page)(ui, model))
+        }
+        _ if model.place == Place::Code => {
+            loaded.code.map_or_else(waiting, |views| (views.page)(ui, model))
         }
         (Some(context), _) if model.place == Place::Start => {
             loaded.start.map_or_else(waiting, |start| start(context))

@@ -42,7 +42,7 @@ pub fn dialog(ui: &UiContext, model: &Model, derived: &DerivedState, link: Optio
         return framed(ui, model, strings::HELP, false, body);
     }
     if let Dialog::More = dialog {
-        let has_modes = model.place == Place::Run && model.imported_trace.is_none();
+        let has_modes = model.place == Place::Run && !model.is_imported();
         let mode =
             (has_modes && model.settings.layout == Layout::Narrow).then_some(model.story.mode);
         let (theme, is_experiment) = (model.settings.theme, model.place == Place::Experiment);

@@ -46,7 +46,7 @@ pub fn header(context: &RenderContext) -> Html {
             ui: ui.clone(),
             protocol: ui.t(own.unwrap_or(run.cluster.protocol)).into(),
             title: title(model, run).into(),
-            is_log: model.imported_trace.is_some(),
+            is_log: model.is_imported(),
             theme: model.settings.theme,
             layout: model.settings.layout,
             mode: model.story.mode,
@@ -196,7 +196,7 @@ pub fn costs(context: &RenderContext) -> Html {
 /// What happened so far, or all events. Only the full list has the details of a selected event.
 pub fn events(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    if model.imported_trace.is_some() {
+    if model.is_imported() {
         return log(context);
     }
     let is_selected = matches!(model.selection.current, Selection::Event(_));

@@ -19,7 +19,8 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let story = &model.story;
     let offered = sheets(context);
-    let first = if run.is_script() && !story.is_story() { Sheet::Source } else { Sheet::Cluster };
+    let is_users = run.is_script() && !story.is_story() || model.has_test();
+    let first = if is_users { Sheet::Source } else { Sheet::Cluster };
     let find = |wanted: Sheet| offered.iter().copied().find(|(sheet, _)| *sheet == wanted);
     let picked = find(model.panels.sheet.unwrap_or(first));
     let (shown, name) = picked.unwrap_or((Sheet::Cluster, strings::PICTURE));
@@ -60,6 +61,7 @@ fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
     let RenderContext { ui, model, run, .. } = *context;
     let source = match model.imported_trace {
         Some(_) => Some(imported_trace::strings::SEARCH),
+        None if model.has_test() => Some(words::TEST),
         None if model.story.mode == Mode::Write => Some(story::strings::WRITE),
         None => run.is_script().then_some(editor::strings::SCRIPT),
     };
@@ -80,7 +82,11 @@ fn content(context: &RenderContext, contexts: &[RenderContext], sheet: Sheet) ->
     match sheet {
         Sheet::Source => source(context),
         Sheet::Cluster => html! {
-            <>{ stage::challenge(context) }{ stage::narrow_stage(context, contexts) }</>
+            <>
+                { stage::challenge(context) }
+                { stage::narrow_stage(context, contexts) }
+                { context.code(|views| views.toolbar) }
+            </>
         },
         Sheet::Diagram => html! { <>{ sides::switch(contexts) }{ lower_pane::sheet(context) }</> },
         Sheet::State => html! {
@@ -90,11 +96,15 @@ fn content(context: &RenderContext, contexts: &[RenderContext], sheet: Sheet) ->
                     { panels::state(context) }
                     { pictures::logs(context) }
                 }
+                { context.code(|views| views.stderr) }
                 if side_panel::shows_checks(context) {
                     { panels::properties(context) }
                 }
             </div>
         },
+        Sheet::Edits if context.model.has_test() => {
+            html! { <div class="padded">{ context.code(|views| views.setup) }</div> }
+        }
         Sheet::Edits => edits(context, contexts),
     }
 }
@@ -106,6 +116,9 @@ fn source(context: &RenderContext) -> Html {
         Some(editor) if model.story.mode != Mode::Write => (editor.script)(context),
         _ if model.imported_trace.is_some() => {
             html! { <div class="padded">{ context.imported_trace() }</div> }
+        }
+        _ if model.has_test() => {
+            html! { <div class="padded">{ context.code(|views| views.results) }</div> }
         }
         _ => html! {
             <div class="padded">

@@ -83,7 +83,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_told: bool) -> Html 
         named: model.story.named.clone(),
         selected_node,
         selected_message,
-        cutting: model.selection.tool == Tool::Cut && ui.editable,
+        cutting: model.selection.tool == Tool::Cut && (ui.editable || model.has_test()),
         playing: model.playback.playing,
         still: model.reduced_motion(),
         on_node: callbacks.on_node.clone(),

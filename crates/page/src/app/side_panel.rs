@@ -10,9 +10,10 @@ use crate::controls::choices::{Choice, TAB_PANEL, tabs};
 use crate::panels::{LowerPane, PanelMsg, Tab};
 use crate::strings;
 
-const TABS: [(Tab, splitbrain_base::lang::StaticText); 4] = [
+const TABS: [(Tab, splitbrain_base::lang::StaticText); 5] = [
     (Tab::Events, strings::LOG),
     (Tab::State, strings::STATE),
+    (Tab::Stderr, words::STDERR),
     (Tab::Rules, strings::RULES),
     (Tab::Setup, words::SETUP),
 ];
@@ -45,18 +46,19 @@ pub fn side_panel(context: &RenderContext) -> Html {
 
 pub fn is_offered(context: &RenderContext, tab: Tab) -> bool {
     let model = context.model;
-    let is_simulated = model.imported_trace.is_none();
+    let is_simulated = !model.is_imported();
     match tab {
         Tab::Events => !model.options.hides("log") && model.panels.lower_pane != LowerPane::Log,
         Tab::State => !model.options.hides("state"),
+        Tab::Stderr => model.has_test(),
         // A script has no rules.
         Tab::Rules => is_simulated && !context.run.is_script() && !model.options.hides("rules"),
-        Tab::Setup => is_simulated,
+        Tab::Setup => is_simulated || model.has_test(),
     }
 }
 
 pub fn shows_checks(context: &RenderContext) -> bool {
-    context.model.imported_trace.is_none() && !context.model.options.hides("properties")
+    !context.model.is_imported() && !context.model.options.hides("properties")
 }
 
 pub fn content(context: &RenderContext, tab: Tab) -> Html {
@@ -64,6 +66,8 @@ pub fn content(context: &RenderContext, tab: Tab) -> Html {
         Tab::Events => panels::events(context),
         Tab::State => panels::state(context),
         Tab::Rules => context.editing(|views| views.rules),
+        Tab::Stderr => context.code(|views| views.stderr),
+        Tab::Setup if context.model.has_test() => context.code(|views| views.setup),
         Tab::Setup => html! {
             <>
                 if !context.model.options.hides("faults") {

@@ -55,7 +55,11 @@ fn stage(context: &RenderContext) -> Html {
             { context.ring(|views| views.bar) }
             { pictures::cluster(context) }
             { context.editor().map_or_else(Html::default, |editor| (editor.stale)(context)) }
-            { context.editing(|views| views.menu) }
+            if context.model.has_test() {
+                { context.code(|views| views.menu) }
+            } else {
+                { context.editing(|views| views.menu) }
+            }
         </section>
     }
 }
@@ -90,5 +94,5 @@ pub fn note(context: &RenderContext) -> Html {
 /// `hide=story` applies to the workbench: a story is nothing without its notes.
 fn shows_story(context: &RenderContext) -> bool {
     let model = context.model;
-    model.imported_trace.is_none() && (model.story.is_story() || !model.options.hides("story"))
+    !model.is_imported() && (model.story.is_story() || !model.options.hides("story"))
 }

@@ -3,6 +3,8 @@
 use crate::strings::words;
 
 words! {
+    TEST: "Test", "测试";
+    STDERR: "Stderr", "标准错误";
     SETUP: "Setup", "设置";
     DIAGRAM_TAB: "Diagram", "时空图";
     BREAK_IT: "Break it", "制造故障";

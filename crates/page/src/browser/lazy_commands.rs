@@ -66,6 +66,7 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         | Cmd::Remember { .. }
         | Cmd::Simulate
         | Cmd::RunExperiment
+        | Cmd::Code(_)
         | Cmd::DrawSeed
         | Cmd::Fetch { .. } => {}
     }

@@ -50,6 +50,8 @@ pub enum Tab {
     #[default]
     Events,
     State,
+    /// What a real program wrote to standard error.
+    Stderr,
     Rules,
     Setup,
 }
@@ -65,7 +67,7 @@ pub enum CardTab {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sheet {
-    /// The script, the story being written, or the controls of an imported trace.
+    /// The script, the story being written, the controls of an imported trace, or a test's verdict.
     Source,
     Cluster,
     Diagram,

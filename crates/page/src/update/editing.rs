@@ -1,5 +1,6 @@
 //! The messages that the chunk `editing` handles: selecting, editing, exploring, import and export.
 
+use crate::code;
 use crate::comparison;
 use crate::editor;
 use crate::edits;
@@ -25,7 +26,7 @@ use crate::story::writing;
 /// Applies a message that [`crate::update::update`] gave back.
 pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     let generation = model.generation;
-    let cmds = route(model, msg);
+    let cmds = code::route::update(model, msg).unwrap_or_else(|msg| route(model, msg));
     if model.generation != generation {
         panels::update::after_edit(model);
     }
@@ -70,8 +71,8 @@ fn route(model: &mut Model, msg: Msg) -> Vec<Cmd> {
         Msg::ImportedTrace(msg) => imported_trace::open::update(model, msg),
         Msg::ImportedHistory(msg) => imported_history::open::update(model, msg),
         Msg::Experiment(msg) => experiments::route::update(model, msg),
-        // An imported trace can be searched, and nothing else.
-        _ if model.imported_trace.is_some() => Vec::new(),
+        // All other messages concern a scenario.
+        _ if model.is_imported() => Vec::new(),
         Msg::Explorer(msg) => explorer::update::update(model, msg),
         Msg::Edit(msg) => edits::update::update(model, msg),
         Msg::Writing(msg) if model.editable() => writing::update::update(model, msg),

@@ -1,0 +1,37 @@
+//! Tests of real programs: a WASI module runs in a worker, and the page shows the trace of its run.
+//! Here is what the first download needs to know of it. All else is in the chunk `code`.
+
+pub mod msg;
+pub(crate) mod route;
+mod update;
+
+use std::any::Any;
+use std::fmt;
+use std::rc::Rc;
+
+/// A message or a command of the chunk `code`. Its type is erased so that the first download has
+/// no code to clone, compare or drop it.
+#[derive(Clone)]
+pub struct Opaque(Rc<dyn Any>);
+
+impl Opaque {
+    pub fn new(value: impl Any) -> Opaque {
+        Opaque(Rc::new(value))
+    }
+
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        self.0.downcast_ref()
+    }
+}
+
+impl PartialEq for Opaque {
+    fn eq(&self, other: &Opaque) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl fmt::Debug for Opaque {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Opaque")
+    }
+}
