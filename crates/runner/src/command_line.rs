@@ -5,7 +5,7 @@ use std::fmt::Display;
 use splitbrain_maelstrom::Options;
 
 use crate::decimal::decimal;
-use crate::program::Invocation;
+use crate::invocation::Invocation;
 
 /// Returns the command for one seed, quoted for a POSIX shell. Default options are left out.
 pub fn command_line(

@@ -1,8 +1,6 @@
 //! Passes the events of a run to a reader while it runs.
 
-use std::rc::Rc;
-
-use splitbrain_maelstrom::{Launcher, LogEntry, Plan, Report, Session};
+use splitbrain_maelstrom::{LogEntry, Report, Session};
 
 /// Receives the events of a run in batches, if anyone wants them.
 pub type Log<'a> = Option<&'a mut dyn FnMut(Vec<LogEntry>)>;
@@ -14,8 +12,7 @@ pub(crate) struct LoggedSession<'a> {
 }
 
 impl<'a> LoggedSession<'a> {
-    pub fn new(plan: &Plan, launcher: Rc<dyn Launcher>, log: Log<'a>) -> LoggedSession<'a> {
-        let mut session = Session::new(plan, launcher);
+    pub fn new(mut session: Session, log: Log<'a>) -> LoggedSession<'a> {
         if log.is_some() {
             session.keep_log();
         }

@@ -3,16 +3,23 @@
 use splitbrain_maelstrom::{Clocks, Disk, Input, Launch, Launcher, Output, Reaction, Reactor};
 use splitbrain_wasi as wasi;
 
-use crate::program::Invocation;
+use crate::invocation::Invocation;
 
 const BUSY_LOOP: &str = "polls without ever waiting, so it was made to sleep 10 ms at a time";
 
+/// Returns the value of [`Invocation::module_hash`].
+pub fn module_hash(program: &wasi::Program) -> String {
+    format!("{:016x}", program.module().digest())
+}
+
+/// Starts each node as a process of one module.
 pub struct ModuleLauncher {
     program: wasi::Program,
     template: wasi::Launch,
 }
 
 impl ModuleLauncher {
+    /// Each node gets the invocation's arguments and environment.
     pub fn new(program: &wasi::Program, Invocation { args, env, .. }: &Invocation) -> Self {
         let template = wasi::Launch { args: args.clone(), env: env.clone(), ..Default::default() };
         ModuleLauncher { program: program.clone(), template }

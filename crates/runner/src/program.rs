@@ -5,34 +5,15 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use serde::{Deserialize, Serialize};
-use splitbrain_maelstrom::{Launcher, Options, Plan, Report};
+use splitbrain_maelstrom::{Launcher, Options, Plan, Session};
 use splitbrain_wasi as wasi;
 
+use crate::invocation::Invocation;
 use crate::log::{Log, LoggedSession};
-use crate::modules::ModuleLauncher;
+use crate::modules::{ModuleLauncher, module_hash};
 use crate::processes::{self, Processes};
-use crate::recording::{Recorder, Recording};
-
-/// A program as the user named it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Invocation {
-    /// The file, or the name of a command on the `PATH`.
-    pub path: String,
-    /// The arguments of each node.
-    pub args: Vec<String>,
-    /// Additional environment variables of each node.
-    pub env: Vec<(String, String)>,
-    /// The hash of a module, in hexadecimal; [`Program::load`] sets it. Other programs have none.
-    pub module_hash: Option<String>,
-}
-
-impl Invocation {
-    /// Whether a seed always gives the same run.
-    pub fn is_repeatable(&self) -> bool {
-        self.module_hash.is_some()
-    }
-}
+use crate::recording::Recorder;
+use crate::run::Run;
 
 /// A program that is ready to run.
 pub struct Program {
@@ -45,16 +26,6 @@ enum Kind {
     Executable(PathBuf),
 }
 
-/// A finished run.
-pub struct Run {
-    /// Its requests and faults.
-    pub plan: Plan,
-    /// Its result.
-    pub report: Report,
-    /// Its recording, unless none was asked for or it grew too large.
-    pub recording: Option<Recording>,
-}
-
 impl Program {
     /// Finds the program, and compiles it if it is a WebAssembly module.
     ///
@@ -64,7 +35,7 @@ impl Program {
         let with_path = |error: String| format!("{}: {error}", invocation.path);
         let kind = find(&invocation.path).and_then(open).map_err(with_path)?;
         invocation.module_hash = match &kind {
-            Kind::Module(program) => Some(format!("{:016x}", program.module().digest())),
+            Kind::Module(program) => Some(module_hash(program)),
             Kind::Executable(_) => None,
         };
         Ok(Program { invocation, kind })
@@ -87,19 +58,22 @@ impl Program {
     /// Carries out a plan. It is an error if the program's processes can't be started.
     pub fn run(&self, plan: Plan, records: bool, log: Log) -> Result<Run, String> {
         let recorder = records.then(Recorder::default);
-        let recorded = |launcher: Rc<dyn Launcher>| match &recorder {
-            Some(recorder) => recorder.listen_to(launcher),
-            None => launcher,
+        let start = |launcher: Rc<dyn Launcher>| {
+            let launcher = match &recorder {
+                Some(recorder) => recorder.listen_to(launcher),
+                None => launcher,
+            };
+            LoggedSession::new(Session::new(&plan, launcher), log)
         };
         let (report, wakes) = match &self.kind {
             Kind::Module(program) => {
                 let launcher = Rc::new(ModuleLauncher::new(program, &self.invocation));
-                (LoggedSession::new(&plan, recorded(launcher), log).finish(), Vec::new())
+                (start(launcher).finish(), Vec::new())
             }
             Kind::Executable(path) => {
                 processes::check_faults(&plan.faults)?;
                 let processes = Rc::new(Processes::new(path, &self.invocation)?);
-                processes.run(LoggedSession::new(&plan, recorded(processes.clone()), log))?
+                processes.run(start(processes.clone()))?
             }
         };
         let recording = recorder.and_then(|it| it.finish(&self.invocation, &plan, wakes, &report));

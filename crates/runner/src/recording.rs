@@ -11,10 +11,12 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use serde::{Deserialize, Serialize};
 use splitbrain_maelstrom::{
     Clocks, Disk, Input, Launch, Launcher, Options, Output, Plan, Reaction, Reactor, Report,
+    Session,
 };
 
+use crate::invocation::Invocation;
 use crate::log::{Log, LoggedSession};
-use crate::program::{Invocation, Run};
+use crate::run::Run;
 
 /// The size of a recording before compression.
 pub const RECORDING_BYTES_MAX: usize = 256 << 20;
@@ -125,6 +127,11 @@ impl Recording {
 
     /// Runs the plan again on the recorded reactions, and checks the result again.
     pub fn replay(self, log: Log) -> Result<Run, String> {
+        self.replay_with(|session| LoggedSession::new(session, log).finish())
+    }
+
+    /// Like [`Recording::replay`], but `finish` takes the session from its start to its report.
+    pub fn replay_with(self, finish: impl FnOnce(Session) -> Report) -> Result<Run, String> {
         let plan = Plan::parse(&self.options, self.seed, &self.plan).map_err(damaged)?;
         if let Some(Wake(node, _)) = self.wakes.iter().find(|it| it.0 >= self.options.node_count) {
             return Err(damaged(format!("there is no n{node}")));
@@ -136,11 +143,11 @@ impl Recording {
             let reactions = by_launch.borrow_mut().remove(&(launch.node, launch.incarnation));
             Box::new(Player(reactions.unwrap_or_default().into_iter()))
         };
-        let mut logged = LoggedSession::new(&plan, Rc::new(launcher), log);
+        let mut session = Session::new(&plan, Rc::new(launcher));
         for Wake(node, time_us) in self.wakes {
-            logged.session.wake(node, time_us);
+            session.wake(node, time_us);
         }
-        let report = logged.finish();
+        let report = finish(session);
         if report.hash != self.hash {
             return Err(format!(
                 "the replay differs from the recorded run; it was recorded by Splitbrain {}",
@@ -167,7 +174,7 @@ impl Reactor for Player {
 
 /// Keeps the reactions of a run, until they exceed [`RECORDING_BYTES_MAX`].
 #[derive(Clone, Default)]
-pub(crate) struct Recorder(Rc<RefCell<Tape>>);
+pub struct Recorder(Rc<RefCell<Tape>>);
 
 #[derive(Default)]
 struct Tape {
@@ -187,6 +194,7 @@ impl Recorder {
         })
     }
 
+    /// Returns the recording, or `None` if it grew too large. Only processes have `wakes`.
     pub fn finish(
         self,
         program: &Invocation,
@@ -270,9 +278,9 @@ mod tests {
         let plan = Plan::parse(&options, 1, "kill:n1@300-301").expect("a plan");
         let recorder = Recorder::default();
         let launcher = recorder.listen_to(Rc::new(|_: &Launch| Box::new(Echo) as Box<dyn Reactor>));
-        let mut logged = LoggedSession::new(&plan, launcher, None);
-        let wakes = vec![Wake(0, logged.session.wake(0, 500_000))];
-        let report = logged.finish();
+        let mut session = Session::new(&plan, launcher);
+        let wakes = vec![Wake(0, session.wake(0, 500_000))];
+        let report = session.finish();
         let program = Invocation { env: vec![("A".into(), "b".into())], ..Invocation::default() };
         (recorder.finish(&program, &plan, wakes, &report).expect("small"), report)
     }

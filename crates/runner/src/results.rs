@@ -4,7 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use splitbrain_maelstrom::{Options, Report, Verdict};
 
-use crate::program::{Invocation, Run};
+use crate::invocation::Invocation;
+use crate::run::Run;
 
 /// A verdict without its details, from the worst to the best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]

@@ -4,8 +4,8 @@ use std::ops::Range;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::thread;
 
-use crate::program::Run;
 use crate::results::{Row, Status};
+use crate::run::Run;
 
 /// As much as the main thread has, so that a seed which runs there also runs here.
 const STACK_BYTES: usize = 8 << 20;

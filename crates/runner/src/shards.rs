@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use crate::program::Invocation;
+use crate::invocation::Invocation;
 use crate::results::{Results, Row};
 use crate::text::list;
 

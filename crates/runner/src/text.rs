@@ -6,8 +6,8 @@ use serde_json::json;
 use splitbrain_maelstrom::Plan;
 
 use crate::decimal::decimal;
-use crate::program::Run;
 use crate::results::{Example, Results, Row, Status, report_json, trace};
+use crate::run::Run;
 
 const SEEDS_SHOWN_MAX: usize = 10;
 

@@ -17,8 +17,8 @@ use splitbrain_maelstrom::{Fault, FaultKind, Launch, Launcher, Nemesis, Reactor,
 
 use self::node::{Node, NotStarted};
 pub use self::supervisor::{SUPERVISE, supervise};
+use crate::invocation::Invocation;
 use crate::log::LoggedSession;
-use crate::program::Invocation;
 use crate::recording::Wake;
 
 /// How far the simulation may be behind the wall clock.
