@@ -36,7 +36,7 @@ impl Program {
         &self.module
     }
 
-    /// The name of the engine: `wasmi` or `wasmtime`.
+    /// The name of the engine: `wasmi`, `wasmtime` or `browser`.
     pub fn engine_name(&self) -> &'static str {
         self.engine.name()
     }

@@ -11,7 +11,7 @@ pub use self::wasmi::Wasmi;
 #[cfg(feature = "wasmtime")]
 pub use self::wasmtime::{Cache, Wasmtime};
 pub use crate::abi::Arguments;
-pub use crate::module::{ENTRY, Sharing};
+pub use crate::module::{ENTRY, FUEL, Target};
 use crate::reaction::Trap;
 
 /// An engine that has compiled the result of [`Module::rewrite`](crate::Module::rewrite).

@@ -5,7 +5,7 @@ use wasmi::{
     ResumableCallHostTrap, Store, TrapCode, Val,
 };
 
-use super::{Arguments, ENTRY, Engine, Machine, Sharing, Stop};
+use super::{Arguments, ENTRY, Engine, Machine, Stop, Target};
 use crate::limits;
 use crate::module::{LoadError, Module};
 use crate::reaction::Trap;
@@ -28,7 +28,7 @@ impl Wasmi {
             fuel_per_bytes_translated: 0,
             fuel_per_bytes_validated: 0,
         });
-        wasmi::Module::new(&wasmi::Engine::new(&config), module.rewrite(Sharing::Unshared)?)
+        wasmi::Module::new(&wasmi::Engine::new(&config), module.rewrite(Target::Wasmi)?)
             .map(Wasmi)
             .map_err(|error| LoadError::Engine(error.to_string()))
     }

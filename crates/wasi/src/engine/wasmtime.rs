@@ -13,7 +13,7 @@ use wasmtime::{
     TypedFunc, Val,
 };
 
-use super::{Arguments, ENTRY, Engine, Machine, Sharing, Stop};
+use super::{Arguments, ENTRY, Engine, Machine, Stop, Target};
 use crate::limits;
 use crate::module::{LoadError, Module};
 use crate::reaction::Trap;
@@ -56,7 +56,7 @@ impl Wasmtime {
         config.wasm_threads(true).shared_memory(true);
         config.max_wasm_stack(limits::STACK_BYTES as usize);
         config.async_stack_size(limits::STACK_BYTES as usize + HOST_STACK_BYTES);
-        let bytes = module.rewrite(Sharing::Shared)?;
+        let bytes = module.rewrite(Target::Wasmtime)?;
         wasmtime::Engine::new(&config)
             .and_then(|engine| wasmtime::Module::new(&engine, bytes))
             .map(Wasmtime)

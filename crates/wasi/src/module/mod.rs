@@ -3,6 +3,7 @@
 mod atomics;
 mod error;
 mod go;
+mod instrument;
 mod outline;
 mod rewrite;
 
@@ -12,8 +13,9 @@ use wasmparser::{Parser, Validator, WasmFeatures};
 use xxhash_rust::xxh64::xxh64;
 
 pub use self::error::LoadError;
+pub use self::instrument::FUEL;
 use self::outline::{Outline, PAGE_BYTES};
-pub use self::rewrite::{ENTRY, Sharing};
+pub use self::rewrite::{ENTRY, Target};
 use crate::abi::Call;
 use crate::limits;
 
@@ -61,8 +63,13 @@ impl Module {
 
     /// Returns the module that an engine runs. It has no atomic instructions and no start function.
     /// It imports functions and then one memory, and exports the function [`ENTRY`].
-    pub fn rewrite(&self, sharing: Sharing) -> Result<Vec<u8>, LoadError> {
-        rewrite::rewrite(&self.bytes, &self.outline, sharing)
+    pub fn rewrite(&self, target: Target) -> Result<Vec<u8>, LoadError> {
+        rewrite::rewrite(&self.bytes, &self.outline, target)
+    }
+
+    /// The initial and the maximum size of the memory that the rewritten module imports, in pages.
+    pub fn memory_pages(&self) -> (u64, u64) {
+        (self.outline.pages, self.outline.pages_max)
     }
 
     /// The function at this position among the imports of the rewritten module.

@@ -6,6 +6,7 @@
 //! - One exported function starts any thread. It calls the start function, which may call the host
 //!   and so can't run during instantiation.
 //! - Go does not wait for signals; see [`go`].
+//! - For browsers, the code is instrumented; see [`instrument`].
 
 use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{
@@ -18,6 +19,7 @@ use wasmparser::{FunctionBody, Operator, Parser, Payload, TypeRef};
 use super::atomics::{self, Support};
 use super::error::LoadError;
 use super::go;
+use super::instrument::{self, FUEL, Instrumenter};
 use super::outline::{Outline, value_types};
 use crate::abi::{Call, Parameters};
 
@@ -33,22 +35,26 @@ pub const ADDED_IMPORTS: [(Call, &str, Parameters); 4] = [
     (Call::MemoryGrown, "memory_grown", "i"),
 ];
 
-/// The kind of memory that a rewritten module imports. It makes no difference to the program.
+/// The engine that a module is rewritten for. It makes no difference to the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sharing {
-    /// An ordinary memory.
-    Unshared,
-    /// A shared memory, for an engine that has no other way to give one memory to several threads.
-    Shared,
+pub enum Target {
+    /// It needs nothing special.
+    Wasmi,
+    /// The memory is a shared one, because there is no other way to give it to several threads.
+    Wasmtime,
+    /// The module counts its own fuel in the export [`FUEL`], and canonicalizes NaNs.
+    Browser,
 }
 
-pub fn rewrite(bytes: &[u8], outline: &Outline, sharing: Sharing) -> Result<Vec<u8>, LoadError> {
-    let mut rewriter = Rewriter { indices: Indices(outline), sections: Sections::default() };
+pub fn rewrite(bytes: &[u8], outline: &Outline, target: Target) -> Result<Vec<u8>, LoadError> {
+    let sections = Sections::default();
+    let mut rewriter = Rewriter { indices: Indices(outline), sections, target };
     for payload in Parser::new(0).parse_all(bytes) {
         rewriter.add(payload?)?;
     }
-    rewriter.add_imports(sharing)?;
+    rewriter.add_imports()?;
     rewriter.add_entry();
+    rewriter.add_own_globals();
     Ok(rewriter.sections.finish())
 }
 
@@ -95,14 +101,7 @@ struct Sections {
 }
 
 impl Sections {
-    fn finish(mut self) -> Vec<u8> {
-        for val_type in atomics::SCRATCH {
-            let zero = match val_type {
-                ValType::I64 => ConstExpr::i64_const(0),
-                _ => ConstExpr::i32_const(0),
-            };
-            self.globals.global(GlobalType { val_type, mutable: true, shared: false }, &zero);
-        }
+    fn finish(self) -> Vec<u8> {
         let mut module = wasm_encoder::Module::new();
         module.section(&self.types).section(&self.imports).section(&self.functions);
         module.section(&self.tables).section(&self.globals).section(&self.exports);
@@ -115,11 +114,18 @@ impl Sections {
 struct Rewriter<'a> {
     indices: Indices<'a>,
     sections: Sections,
+    target: Target,
 }
 
 impl Rewriter<'_> {
+    /// Our globals follow the module's, which precede all code.
+    fn instrumenter(&self) -> Option<Instrumenter> {
+        let first_global = self.sections.globals.len() + atomics::SCRATCH.len() as u32;
+        (self.target == Target::Browser).then_some(Instrumenter { first_global })
+    }
+
     fn add(&mut self, payload: Payload) -> Result<(), reencode::Error> {
-        let Rewriter { indices, sections } = self;
+        let Rewriter { indices, sections, .. } = self;
         match payload {
             Payload::TypeSection(types) => {
                 indices.parse_type_section(&mut sections.types, types)?
@@ -187,13 +193,18 @@ impl Rewriter<'_> {
         }
         let locals_len = body.get_operators_reader()?.original_position() - body.range().start;
         let (locals, code) = body.as_bytes().split_at(locals_len);
-        let body = [locals, &self.translate(code)?].concat();
+        let mut body = locals.to_vec();
+        if let Some(instrumenter) = self.instrumenter() {
+            instrumenter.step(&mut InstructionSink::new(&mut body));
+        }
+        body.extend(self.translate(code)?);
         self.sections.code.raw(&body);
         Ok(())
     }
 
     /// Copies instructions, except for the few that change.
     fn translate(&mut self, code: &[u8]) -> Result<Vec<u8>, reencode::Error> {
+        let instrumenter = self.instrumenter();
         let indices = &mut self.indices;
         let support = Support {
             first_scratch: self.sections.globals.len(),
@@ -208,6 +219,9 @@ impl Rewriter<'_> {
             let operator = reader.read_operator()?;
             let bytes = &code[start..reader.current_position()];
             let sink = &mut InstructionSink::new(&mut output);
+            if let Some(instrumenter) = instrumenter {
+                instrumenter.before(&operator, sink);
+            }
             match operator {
                 Operator::Call { function_index: at } => _ = sink.call(indices.function_index(at)),
                 Operator::ReturnCall { function_index: at } => {
@@ -222,12 +236,15 @@ impl Rewriter<'_> {
                 _ if bytes[0] == atomics::PREFIX => atomics::lower(&bytes[1..], support, sink)?,
                 _ => output.extend_from_slice(bytes),
             }
+            if let Some(instrumenter) = instrumenter {
+                instrumenter.after(&operator, &mut InstructionSink::new(&mut output));
+            }
         }
         Ok(output)
     }
 
-    fn add_imports(&mut self, sharing: Sharing) -> Result<(), reencode::Error> {
-        let Rewriter { indices, sections } = self;
+    fn add_imports(&mut self) -> Result<(), reencode::Error> {
+        let Rewriter { indices, sections, target } = self;
         for (_, name, parameters) in ADDED_IMPORTS {
             sections.imports.import("splitbrain", name, EntityType::Function(sections.types.len()));
             let parameters = value_types(parameters).map(|ty| indices.val_type(ty));
@@ -240,7 +257,7 @@ impl Rewriter<'_> {
             minimum: indices.0.pages,
             maximum: Some(indices.0.pages_max),
             memory64: false,
-            shared: sharing == Sharing::Shared,
+            shared: *target == Target::Wasmtime,
             page_size_log2: None,
         };
         sections.imports.import("splitbrain", "memory", memory);
@@ -248,7 +265,7 @@ impl Rewriter<'_> {
     }
 
     fn add_entry(&mut self) {
-        let Rewriter { indices, sections } = self;
+        let Rewriter { indices, sections, .. } = self;
         let outline = indices.0;
         let (id, argument) = (0, 1);
         let mut entry = Function::new([]);
@@ -269,5 +286,23 @@ impl Rewriter<'_> {
         sections.types.ty().function([ValType::I32; 2], []);
         let index = indices.function_index(outline.function_count);
         sections.exports.export(ENTRY, ExportKind::Func, index);
+    }
+
+    fn add_own_globals(&mut self) {
+        let mut types = atomics::SCRATCH.to_vec();
+        if let Some(Instrumenter { first_global }) = self.instrumenter() {
+            types.extend(instrument::GLOBALS);
+            self.sections.exports.export(FUEL, ExportKind::Global, first_global);
+        }
+        for val_type in types {
+            let zero = match val_type {
+                ValType::I64 => ConstExpr::i64_const(0),
+                ValType::F32 => ConstExpr::f32_const(0.0),
+                ValType::F64 => ConstExpr::f64_const(0.0),
+                _ => ConstExpr::i32_const(0),
+            };
+            let ty = GlobalType { val_type, mutable: true, shared: false };
+            self.sections.globals.global(ty, &zero);
+        }
     }
 }
