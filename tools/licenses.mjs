@@ -93,6 +93,7 @@ if (!destination) throw new Error("usage: tools/licenses.mjs FOLDER|FILE.html [T
 const components = [
   { name: "The Rust standard library", license: "MIT OR Apache-2.0", authors: [], texts: [] },
   ...linked("splitbrain-page", "wasm32-unknown-unknown"),
+  ...linked("splitbrain-code-worker", "wasm32-unknown-unknown"),
   ...(target ? linked("splitbrain", target, "--features=wasmtime") : []),
 ];
 if (target?.endsWith("-musl")) {

@@ -27,6 +27,8 @@ html = every(`<link href=${local} data-chunk="?(\\w+)"?>`, (name, chunk) =>
   `<link href="${data(name, "application/wasm")}" data-chunk="${chunk}">`);
 // The documentation is in files of its own.
 html = every(`<link href=${local} rel=help>`, () => "");
+html = every(`<link href=${local} data-start="?code-(js|wasm)"?>`, (name, kind) =>
+  `<link href="${data(name, kind === "js" ? "text/javascript" : "application/wasm")}" data-start="code-${kind}">`);
 let program;
 html = every(`<link data-start=js href=${local}[^>]*>`, (name) => ((program = name), '<link href="data:," data-start="js">'));
 html = every(`<link[^>]*data-start=wasm href=${local}[^>]*>`, (name) =>
@@ -50,10 +52,10 @@ function every(pattern, by) {
   return html.replace(found, (_, ...groups) => by(...groups));
 }
 
-/** A line of script after which every worker is the page's own, taken from a data URL. */
+/** A line of script after which worker.js is taken from a data URL. */
 function withWorker(program) {
   const address = `data:text/javascript;base64,${Buffer.from(bundled("www/worker.js", program)).toString("base64")}`;
-  return `globalThis.Worker = class extends Worker { constructor(_, options) { super("${address}", options); } };`;
+  return `globalThis.Worker = class extends Worker { constructor(url, options) { super(url === "worker.js" ? "${address}" : url, options); } };`;
 }
 
 /** One of the scripts that start the program and the program's JavaScript half, as one script. */

@@ -23,6 +23,8 @@ const VIEWING = ["shared", "common", "viewing"];
 const EDITING = ["clients", "behind", "editing"];
 /** Starts the program in a worker, for the explorer; puts the page into another one. */
 const ON_DEMAND = ["worker.js", "embed.js"];
+/** The script and the program of the worker that runs real programs. */
+const CODE_WORKER = "code-worker-";
 const directory = "dist";
 /** The documentation beside the page is no part of it. */
 const DOCS = join(directory, "docs", "/");
@@ -41,7 +43,8 @@ for (const file of files) {
   const bytes = readFileSync(file);
   const gzipped = gzipSync(bytes, { level: 9 }).length;
   const chunk = chunks.get(file.slice(directory.length + 1));
-  const later = ON_DEMAND.includes(basename(file)) || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
+  const isOnDemand = ON_DEMAND.includes(basename(file)) || basename(file).startsWith(CODE_WORKER);
+  const later = isOnDemand || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
   if ([".css", ".html"].includes(extname(file))) counted.markup += gzipped;
   if ([".wasm", ".js"].includes(extname(file))) {
     counted.whole += gzipped;

@@ -18,7 +18,7 @@ step_lint() {
     # What only browsers compile.
     cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-page --features split -- -D warnings
     cargo clippy --locked --target "$WASM_TARGET" --no-default-features --test wasm -- -D warnings
-    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-wasi --no-default-features -- -D warnings
+    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-code-worker -- -D warnings
     cargo clippy --locked --manifest-path benches/Cargo.toml --target-dir target -- -D warnings
     # Nothing is linked, so libFuzzer need not be compiled.
     CUSTOM_LIBFUZZER_PATH=target/libunused.a \
@@ -58,6 +58,7 @@ step_browser() {
     # This leaves the native program and the random links with which the page is compared.
     if ! is_asked_for native; then
         cargo test --locked --workspace --quiet --test it links_for_browsers
+        tools/nodes.sh build
     fi
     finish_page
     tools/offline.mjs
