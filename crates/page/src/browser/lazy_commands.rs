@@ -8,6 +8,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, HtmlElement, SvgElement};
 use yew::NodeRef;
 
+use crate::browser::code::RUN_CODE;
 use crate::browser::explorer::Explorer;
 use crate::browser::{clipboard, document, files, history_judge, later, png_export, text_field};
 use crate::editor::EditorMsg;
@@ -56,6 +57,7 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         Cmd::Wait(ms, then) => wait(store, ms, *then),
         Cmd::Explore { request, next } => explorer.start(request, next),
         Cmd::CheckHistory { request } => history_judge::judge(store, request),
+        Cmd::Code(command) => RUN_CODE.get().into_iter().for_each(|run| run(store, &command)),
         Cmd::ExplorerPause(paused) => explorer.set_paused(paused),
         Cmd::ExplorerStop => explorer.stop(),
         Cmd::ShowPayload { .. }
@@ -66,7 +68,6 @@ fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
         | Cmd::Remember { .. }
         | Cmd::Simulate
         | Cmd::RunExperiment
-        | Cmd::Code(_)
         | Cmd::DrawSeed
         | Cmd::Fetch { .. } => {}
     }

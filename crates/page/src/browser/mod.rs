@@ -3,6 +3,7 @@
 mod api;
 pub(crate) mod canvas;
 mod clipboard;
+mod code;
 mod dom_events;
 mod experiment_pool;
 mod experiment_worker;

@@ -1,9 +1,13 @@
 //! Tests of real programs: a WASI module runs in a worker, and the page shows the trace of its run.
 //! Here is what the first download needs to know of it. All else is in the chunk `code`.
 
+mod failure;
 pub mod msg;
+pub mod pool;
+pub mod remembered;
 pub(crate) mod route;
 mod update;
+pub mod work;
 
 use std::any::Any;
 use std::fmt;
