@@ -32,13 +32,33 @@ pub enum Detected<'a> {
     Trace(Source),
     /// An SVG or PNG file that holds no link.
     Picture,
-    /// Neither text nor a picture.
+    /// Neither text nor a picture. [`binary_kind`] may know more.
     Binary,
+}
+
+/// A binary file that belongs to a test of a real program.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BinaryKind {
+    /// A WebAssembly module.
+    Module,
+    /// A recording of `splitbrain test --record`.
+    Recording,
+}
+
+/// Recognizes a module or a recording by its first bytes. The rest may still be damaged.
+pub fn binary_kind(bytes: &[u8]) -> Option<BinaryKind> {
+    match bytes.strip_prefix(b"splitbrain recording ") {
+        Some([b'0'..=b'9', ..]) => Some(BinaryKind::Recording),
+        _ => bytes.starts_with(b"\0asm").then_some(BinaryKind::Module),
+    }
 }
 
 /// Detects the kind of an input. `name` is the name of its file, or empty if it was pasted, piped
 /// or given as an argument.
 pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
+    if binary_kind(bytes).is_some() {
+        return Detected::Binary;
+    }
     // Links hold a script's exact text, so it keeps its byte order mark.
     if let Some(text) = decode_with_mark(bytes).filter(|text| is_script(name, text)) {
         return Detected::Script(text);

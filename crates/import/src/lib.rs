@@ -7,5 +7,5 @@ pub mod history;
 mod quoted;
 pub mod trace;
 
-pub use crate::detect::{Detected, SCRIPT_EXTENSION, detect};
+pub use crate::detect::{BinaryKind, Detected, SCRIPT_EXTENSION, binary_kind, detect};
 pub use crate::encoding::{decode_text, has_cr_line_ends, is_latin1, is_utf16};

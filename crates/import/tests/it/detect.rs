@@ -1,6 +1,6 @@
 //! Telling the kind of an input, whether it is a file or was pasted.
 
-use splitbrain_import::{Detected, decode_text, detect};
+use splitbrain_import::{BinaryKind, Detected, binary_kind, decode_text, detect};
 
 const SEALED: &str = "https://x.org/#paxos.duel?c=N.05Q1I4I&e=1.2d66757b";
 const SCRIPT: &str = "// A lock.\nconst n = 2\nnode A { }\n";
@@ -142,4 +142,14 @@ fn json_is_a_scenario_only_if_it_sets_something() {
         let error = source.read().expect_err(text).to_string();
         assert!(error.contains("none of the known forms"), "{error}");
     }
+}
+
+#[test]
+fn modules_and_recordings_are_known_by_their_first_bytes() {
+    let module = [b"\0asm\x01\0\0\0", SEALED.as_bytes()].concat();
+    let recording = b"splitbrain recording 1\nx\x9c";
+    assert_eq!(binary_kind(&module), Some(BinaryKind::Module));
+    assert_eq!(binary_kind(recording), Some(BinaryKind::Recording));
+    assert_eq!([kind("node.sb", module), kind("", recording)], ["binary"; 2]);
+    assert_eq!(binary_kind(b"splitbrain recording failed\n"), None);
 }
