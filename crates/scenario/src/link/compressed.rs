@@ -1,4 +1,4 @@
-//! Packed links, for scenarios with texts of their own and for imported traces:
+//! Packed links, for scenarios with texts of their own, imported traces and tests of programs:
 //!
 //! ```text
 //! 1.LENGTH.BODY.CHECKSUM
@@ -19,7 +19,9 @@ use crate::link::error::{LinkError, LinkErrorKind};
 const SCENARIO: &str = "1";
 /// The first part of a link that holds an imported trace.
 pub const TRACE: &str = "2";
-const VERSIONS: [&str; 2] = [SCENARIO, TRACE];
+/// The first part of a link that holds a test of a real program.
+pub const TEST: &str = "3";
+const VERSIONS: [&str; 3] = [SCENARIO, TRACE, TEST];
 pub const UNPACKED_BYTES_MAX: usize = FILE_BYTES_MAX;
 const CHECKSUM_LEN: usize = 8;
 /// The strongest compression: links are made rarely and should be short.
@@ -93,7 +95,7 @@ fn checked<'a>(payload: &str, start: usize, rest: &'a str) -> Result<&'a str, Li
 
 fn newer_or_changed(payload: &str, version: &str) -> LinkError {
     match version.bytes().position(|byte| !byte.is_ascii_digit()) {
-        // The other known version: a trace where a scenario is expected, or the reverse.
+        // Another known version, such as a trace where a scenario is expected.
         None if VERSIONS.contains(&version) => error(payload, LinkErrorKind::Unpacked, Some(0)),
         None => error(payload, LinkErrorKind::Newer { epoch: None, unknown: None }, Some(0)),
         Some(at) => {

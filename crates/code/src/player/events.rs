@@ -1,0 +1,222 @@
+//! The events of a trace in words.
+
+use std::fmt::Write;
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_maelstrom::{Loss, NodeKind, Step, Trace, TraceEffect};
+use splitbrain_presentation::player::{EventCategory, EventView};
+use splitbrain_sim::protocol::NodeId;
+
+use crate::player::messages::message_of;
+use crate::player::text::{is_echo, printable, short, state_in};
+use crate::player::{TestPlayer, faults};
+use crate::words;
+
+/// The most lines of standard error, and the most messages, among the details of an event.
+const DETAILS_MAX: usize = 300;
+const NOTES_MAX: usize = 3;
+const NOTE_CHARS_MAX: usize = 120;
+
+pub fn category(trace: &Trace, step: Step) -> EventCategory {
+    let cuts_links = faults::kind_of(trace, step).is_some_and(faults::cuts_links);
+    match step {
+        Step::Started(_) => EventCategory::Start,
+        Step::Delivered(_) => EventCategory::Deliver,
+        Step::Lost(..) => EventCategory::Lost,
+        Step::Timer(_) | Step::TimedOut(_) => EventCategory::Timer,
+        Step::Requested(_) => EventCategory::Request,
+        Step::Synced(_) | Step::WrittenBack(_) => EventCategory::Synced,
+        Step::Crashed(_) => EventCategory::Crash,
+        Step::Restarted(_) | Step::RestartedEmpty(_) => EventCategory::Restart,
+        Step::Paused(_) => EventCategory::Pause,
+        Step::Resumed(_) => EventCategory::Resume,
+        Step::FaultBegan(_) if cuts_links => EventCategory::Cut,
+        Step::FaultEnded(_) if cuts_links => EventCategory::Heal,
+        Step::FaultBegan(_) | Step::FaultEnded(_) => EventCategory::Tamper,
+        Step::Printed(_) | Step::FinalReads | Step::End => EventCategory::Logged,
+    }
+}
+
+impl TestPlayer {
+    pub(super) fn event_view(&self, index: u32, lang: Lang) -> Option<EventView> {
+        let step = self.trace.events.get(index as usize)?.step;
+        Some(EventView {
+            index,
+            time: self.time(index),
+            node: self.trace.node_of(step).map(NodeId),
+            kind: category(&self.trace, step),
+            fault: faults::cause(&self.trace, index),
+            message: message_of(step),
+            sent: self.sent_in(index).collect(),
+            text: self.summary(index, step).get(lang).into(),
+            details: self.details(index, step).iter().map(|it| it.get(lang).into()).collect(),
+            notes: self.notes(index).take(NOTES_MAX).map(|it| it.get(lang).into()).collect(),
+        })
+    }
+
+    fn effects(&self, event: u32) -> impl Iterator<Item = &TraceEffect> {
+        let first = self.trace.effects.partition_point(|(at, _)| *at < event);
+        let effects = self.trace.effects[first..].iter().take_while(move |(at, _)| *at == event);
+        effects.map(|(_, effect)| effect)
+    }
+
+    fn node_name(&self, node: u16) -> &str {
+        &self.trace.nodes[usize::from(node)].name
+    }
+
+    fn route(&self, id: u32) -> String {
+        let message = &self.trace.messages[id as usize];
+        format!(
+            "{}→{} {}",
+            self.node_name(message.from),
+            self.node_name(message.to),
+            self.label(id)
+        )
+    }
+
+    fn summary(&self, index: u32, step: Step) -> LocalizedText {
+        let around = |en: (&str, &str), zh: (&str, &str), text: LocalizedText| {
+            let join = |(before, after): (&str, &str), text: &str| [before, text, after].concat();
+            LocalizedText::new(join(en, &text.en), join(zh, &text.zh))
+        };
+        let route = |id: u32| LocalizedText::same(self.route(id));
+        let fault = |index: u32| words::fault(&self.trace.faults[index as usize].kind);
+        let (en, zh) = match step {
+            Step::Delivered(id) if self.trace.messages[id as usize].is_copy => {
+                return around(("deliver ", " (duplicate)"), ("送达 ", "（重复）"), route(id));
+            }
+            Step::Delivered(id) => return around(("deliver ", ""), ("送达 ", ""), route(id)),
+            Step::Lost(id, loss) => {
+                let (en, zh) = match loss {
+                    Loss::Chance => (": by chance", "：随机丢失"),
+                    Loss::Cut => (": the link is cut", "：链路已切断"),
+                    Loss::ReceiverDown => (": the receiver is down", "：接收者已崩溃"),
+                };
+                return around(("lost ", en), ("丢失 ", zh), route(id));
+            }
+            Step::Requested(_) => {
+                let request = self.sent_in(index).next().map(route).unwrap_or_default();
+                return around(("send ", ""), ("发送 ", ""), request);
+            }
+            Step::FaultBegan(it) => return around(("fault: ", ""), ("故障：", ""), fault(it)),
+            Step::FaultEnded(it) => {
+                return around(("fault ends: ", ""), ("故障结束：", ""), fault(it));
+            }
+            Step::End => {
+                let verdict = words::verdict_title(&self.trace.report.verdict);
+                let verdict = LocalizedText::new(verdict.en.to_lowercase(), verdict.zh);
+                let end = || around(("end of the run: ", ""), ("运行结束：", ""), verdict);
+                return words::partial_note(&self.trace).unwrap_or_else(end);
+            }
+            Step::Started(_) => ("start", "启动"),
+            Step::Timer(_) => ("timer", "定时器"),
+            Step::Printed(_) => ("output", "输出"),
+            Step::TimedOut(_) => ("give up waiting", "放弃等待"),
+            Step::Synced(_) => ("fsync completes", "fsync 完成"),
+            Step::WrittenBack(_) => ("write reaches the disk", "写入已落盘"),
+            Step::Crashed(_) => ("crash", "崩溃"),
+            Step::Restarted(_) => ("restart", "重启"),
+            Step::RestartedEmpty(_) => ("restart, the disk is lost", "重启，磁盘丢失"),
+            Step::Paused(_) => ("pause", "暂停"),
+            Step::Resumed(_) => ("resume", "继续"),
+            Step::FinalReads => ("final reads begin", "开始最终读取"),
+        };
+        LocalizedText::new(en, zh)
+    }
+
+    /// Returns what is worth a glance: a timeout, a stale answer, and what the node logged.
+    pub(super) fn notes(&self, index: u32) -> impl Iterator<Item = LocalizedText> {
+        let step = self.trace.events.get(index as usize).map(|event| event.step);
+        let own = match step {
+            Some(Step::TimedOut(_)) => Some(LocalizedText::new("timeout", "超时")),
+            Some(Step::Delivered(id)) if self.is_stale(id) => Some(stale()),
+            _ => None,
+        };
+        own.into_iter().chain(self.effects(index).filter_map(|effect| match effect {
+            TraceEffect::Stale => Some(stale()),
+            TraceEffect::Stderr(line) if line.is_empty() || is_echo(line) => None,
+            TraceEffect::Stderr(line) if state_in(line).is_none() => {
+                Some(LocalizedText::same(short(line, NOTE_CHARS_MAX)))
+            }
+            _ => None,
+        }))
+    }
+
+    fn is_stale(&self, id: u32) -> bool {
+        let message = &self.trace.messages[id as usize];
+        self.trace.nodes[usize::from(message.from)].kind == NodeKind::Service
+            && self.effects(message.sent_by).any(|effect| *effect == TraceEffect::Stale)
+    }
+
+    fn details(&self, index: u32, step: Step) -> Vec<LocalizedText> {
+        let mut lines = Vec::new();
+        if let Some(message) = message_of(step).map(|id| &self.trace.messages[id as usize]) {
+            let (from, body) = (self.node_name(message.from), printable(&message.body));
+            lines.push(LocalizedText::same(format!("← {from} {body}")));
+            lines.extend(message.request.map(|id| {
+                let sent_at = self.time(self.trace.messages[id as usize].sent_by);
+                let request = self.route(id);
+                LocalizedText::new(
+                    format!("in reply to {request}, sent at {sent_at} ms"),
+                    format!("回复 {sent_at} ms 时发送的 {request}"),
+                )
+            }));
+        }
+        lines.extend(limited(self.effects(index), effect_text));
+        lines.extend(limited(self.sent_in(index), |id| {
+            let message = &self.trace.messages[id as usize];
+            let line = format!("→ {} {}", self.node_name(message.to), printable(&message.body));
+            match message.is_copy {
+                true => {
+                    LocalizedText::new(format!("{line} (duplicate)"), format!("{line}（重复）"))
+                }
+                false => LocalizedText::same(line),
+            }
+        }));
+        lines
+    }
+
+    /// Writes every event with its details indented below, and then the report.
+    pub(super) fn events_as_text(&self) -> String {
+        let mut text = String::new();
+        for (index, event) in (0..).zip(&self.trace.events) {
+            let node = self.trace.node_of(event.step).map_or("–", |node| self.node_name(node));
+            let (time, summary) = (self.time(index).to_string(), self.summary(index, event.step));
+            let _ = writeln!(text, "{time:>10}  {node:<7} {}", summary.en);
+            for detail in self.details(index, event.step) {
+                let _ = writeln!(text, "{:22}{}", "", detail.en);
+            }
+        }
+        format!("{text}\n{}\n", self.trace.report)
+    }
+}
+
+fn stale() -> LocalizedText {
+    LocalizedText::new("stale answer", "过期的响应")
+}
+
+fn effect_text(effect: &TraceEffect) -> LocalizedText {
+    match effect {
+        TraceEffect::Stderr(line) => LocalizedText::same(format!("stderr: {}", printable(line))),
+        TraceEffect::Setup(body) => LocalizedText::same(format!("← c0 {body}")),
+        TraceEffect::Fsync => LocalizedText::new("calls fsync and waits", "调用 fsync 并等待"),
+        TraceEffect::Write => LocalizedText::new("writes without fsync", "写入，未调用 fsync"),
+        TraceEffect::Stale => LocalizedText::new(
+            "answers from an old state, which this service is allowed to do",
+            "根据旧状态作出响应，该服务允许这样做",
+        ),
+    }
+}
+
+/// Describes the first items, and counts the rest.
+fn limited<T>(
+    mut items: impl Iterator<Item = T>,
+    describe: impl Fn(T) -> LocalizedText,
+) -> Vec<LocalizedText> {
+    let mut lines: Vec<LocalizedText> = items.by_ref().take(DETAILS_MAX).map(describe).collect();
+    let more = items.count();
+    if more > 0 {
+        lines.push(LocalizedText::new(format!("… and {more} more"), format!("……还有 {more} 条")));
+    }
+    lines
+}

@@ -1,0 +1,134 @@
+//! The verdicts, workloads and faults of a test in both languages.
+
+use splitbrain_base::lang::{LocalizedText, StaticText, grouped_by};
+use splitbrain_maelstrom::{FaultKind, Trace, Verdict, ViolationKind, Workload};
+use splitbrain_sim::time::Time;
+
+/// Returns the verdict in one word.
+pub fn verdict_title(verdict: &Verdict) -> StaticText {
+    match verdict {
+        Verdict::Holds => StaticText::new("Holds", "成立"),
+        Verdict::Violated(_) => StaticText::new("Violated", "被违反"),
+        Verdict::Undecided(_) => StaticText::new("Undecided", "无法判定"),
+    }
+}
+
+/// Returns the name of a class of violations.
+pub fn violation_title(kind: ViolationKind) -> StaticText {
+    let (en, zh) = match kind {
+        ViolationKind::NodeExited => ("Node exited", "节点退出"),
+        ViolationKind::MalformedMessage => ("Malformed message", "消息格式错误"),
+        ViolationKind::UnknownDestination => ("Unknown destination", "未知的接收者"),
+        ViolationKind::NotInitialized => ("Node not initialized", "节点未完成初始化"),
+        ViolationKind::MalformedResponse => ("Malformed response", "响应格式错误"),
+        ViolationKind::NeverSucceeded => ("No request succeeded", "请求从未成功"),
+        ViolationKind::Unavailable => ("Availability too low", "可用性不足"),
+        ViolationKind::WrongEcho => ("Wrong echo", "回显错误"),
+        ViolationKind::DuplicateId => ("Duplicate ID", "ID 重复"),
+        ViolationKind::LostWrite => ("Lost write", "写入丢失"),
+        ViolationKind::UnexpectedValue => ("Unexpected value", "读到不应存在的值"),
+        ViolationKind::WrongSum => ("Wrong sum", "总和错误"),
+        ViolationKind::NotLinearizable => ("Not linearizable", "不满足线性一致性"),
+        ViolationKind::InconsistentOffsets => ("Inconsistent offsets", "偏移量不一致"),
+        ViolationKind::NonmonotonicOffsets => ("Nonmonotonic offsets", "偏移量不单调"),
+        ViolationKind::SkippedOffset => ("Skipped offset", "跳过了偏移量"),
+        ViolationKind::IsolationAnomaly => ("Isolation anomaly", "隔离异常"),
+    };
+    StaticText::new(en, zh)
+}
+
+/// Returns what a workload checks, as a name and its meaning with a dash between them.
+pub fn workload_property(workload: Workload) -> StaticText {
+    let (en, zh) = match workload {
+        Workload::Echo => ("Echo — a response repeats its request", "回显 — 响应与请求的内容相同"),
+        Workload::UniqueIds => {
+            ("Unique IDs — no ID is generated twice", "ID 唯一 — 同一个 ID 不会生成两次")
+        }
+        Workload::Broadcast => (
+            "Broadcast — every acknowledged message reaches every node",
+            "广播 — 每条已确认的消息都到达所有节点",
+        ),
+        Workload::GSet => (
+            "Grow-only set — every acknowledged element reaches every node",
+            "只增集合 — 每个已确认的元素都到达所有节点",
+        ),
+        Workload::GCounter | Workload::PnCounter => (
+            "Counter — the final value includes every acknowledged change",
+            "计数器 — 最终值包含所有已确认的修改",
+        ),
+        Workload::LinKv => (
+            "Linearizability — each key behaves like a single register",
+            "线性一致性 — 每个键的行为都像单个寄存器",
+        ),
+        Workload::Kafka => (
+            "Log — offsets increase, and no message is lost or skipped",
+            "日志 — 偏移量递增，消息不丢失也不被跳过",
+        ),
+        Workload::TxnListAppend | Workload::TxnRwRegister => (
+            "Isolation — transactions satisfy the consistency models",
+            "隔离性 — 事务满足所选的一致性模型",
+        ),
+    };
+    StaticText::new(en, zh)
+}
+
+/// Describes a fault in lower case, without its times: `cut n0–n1`.
+pub fn fault(kind: &FaultKind) -> LocalizedText {
+    let names = |nodes: &[u16]| nodes.iter().map(|it| format!("n{it}")).collect::<Vec<_>>();
+    let (en, zh) = match kind {
+        FaultKind::Partition(side) => (
+            format!("partition {} from the rest", names(side).join(", ")),
+            format!("将 {} 与其余节点隔开", names(side).join("、")),
+        ),
+        FaultKind::Ring(order) => {
+            let order = names(order).join("–");
+            (format!("partition into the ring {order}"), format!("环形分区 {order}"))
+        }
+        FaultKind::Cut(a, b) => (format!("cut n{a}–n{b}"), format!("切断 n{a}–n{b}")),
+        FaultKind::OneWay(a, b) => (format!("cut n{a}→n{b}"), format!("单向切断 n{a}→n{b}")),
+        FaultKind::Kill(node) => (format!("crash n{node}"), format!("n{node} 崩溃")),
+        FaultKind::DiskLoss(node) => {
+            (format!("crash n{node} and lose its disk"), format!("n{node} 崩溃且磁盘丢失"))
+        }
+        FaultKind::Pause(node) => (format!("pause n{node}"), format!("暂停 n{node}")),
+        FaultKind::ClockJump(node, ms) => {
+            let (en, zh) = if *ms < 0 { ("back", "回拨") } else { ("ahead", "前跳") };
+            let ms = ms.unsigned_abs();
+            (format!("set n{node}'s clock {en} {ms} ms"), format!("n{node} 的时钟{zh} {ms} ms"))
+        }
+        FaultKind::ClockDrift(node, permille) => {
+            let rate = f64::from(*permille) / 1_000.0;
+            (format!("run n{node}'s clock at {rate}×"), format!("n{node} 的时钟以 {rate} 倍速运行"))
+        }
+        FaultKind::SlowNode(node, ms) => {
+            (format!("slow n{node} to {ms} ms per step"), format!("n{node} 每步耗时 {ms} ms"))
+        }
+        FaultKind::SlowLink(a, b, ms) => {
+            (format!("delay n{a}→n{b} by {ms} ms"), format!("n{a}→n{b} 延迟 {ms} ms"))
+        }
+        FaultKind::Loss(percent) => {
+            (format!("lose {percent}% of messages"), format!("丢失 {percent}% 的消息"))
+        }
+        FaultKind::Duplicate(percent) => {
+            (format!("duplicate {percent}% of messages"), format!("重复 {percent}% 的消息"))
+        }
+        FaultKind::Reorder(ms) => {
+            (format!("reorder messages by up to {ms} ms"), format!("消息乱序，最多延迟 {ms} ms"))
+        }
+    };
+    LocalizedText { en, zh }
+}
+
+/// Says how much of the run a partial trace shows; `None` if it shows everything.
+pub fn partial_note(trace: &Trace) -> Option<LocalizedText> {
+    let last = trace.events.last().filter(|_| trace.is_partial)?;
+    let [shown, whole] = [last.time_us, trace.report.statistics.duration_us].map(Time);
+    let count = grouped_by(trace.events.len() as u64, ',');
+    Some(LocalizedText::new(
+        format!(
+            "Only the first {count} events are shown, up to {shown} of {whole} ms. The verdict \
+             covers the whole run."
+        ),
+        format!("只显示前 {count} 个事件（到 {shown} ms，全程 {whole} ms）。判定针对完整的运行。"),
+    ))
+}
