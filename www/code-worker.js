@@ -11,6 +11,7 @@
  * @property {(id: number, argument: number) => Promise<void>} entry
  * @property {WebAssembly.Global} fuel
  * @property {(result: number) => void} resume Starts it, or returns from the import that it has called.
+ * @property {(exception: unknown) => void} abort Throws from that import instead, unless it has returned.
  *
  * @typedef {object} Machine
  * @property {WebAssembly.Memory} memory
@@ -20,8 +21,15 @@
 
 const RETURNED = -1;
 const THREW = -2;
+/** Unwinds the threads of a released machine. */
+const RELEASED = Symbol();
 /** A browser that has no address space left gets this long to collect the memories of ended nodes. */
-const RETRY_DELAYS_MS = [10, 50, 200, 500, 1000, 2000];
+const RETRY_DELAYS_MS = [10, 50, 200, 500, 1000, 2000, 4000, 8000];
+/** Memories of ended nodes are collected when there are this many, or after this time without a request. */
+const ENDED_MAX = 16;
+const IDLE_MS = 50;
+/** More than Firefox accepts for a buffer, and more than Chromium can allocate, though it tries. */
+const IMPOSSIBLE_BYTES = 24 * 2 ** 30;
 
 const { Suspending, promising } = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
 const encoder = new TextEncoder();
@@ -41,6 +49,8 @@ let functions;
 /** @type {Map<number, Machine>} */
 const machines = new Map();
 let lastHandle = 0;
+/** The machines that were released since the last collection. */
+let ended = 0;
 /** The thread that runs now, where it leaves its fuel and arguments, and how it resumes the program.
  * @type {{ thread: Thread, handover: number, stop: (outcome: number) => void } | undefined} */
 let turn;
@@ -73,8 +83,11 @@ const machineAt = (handle) => /** @type {Machine} */ (machines.get(handle));
 /** Without JSPI the program calls no import that suspends. @param {Function} f */
 const suspending = (f) => (Suspending ? new Suspending(f) : f);
 
+/** @param {number} ms */
+const sleep = (ms) => new Promise((wake) => setTimeout(wake, ms));
+
 /** @param {unknown} exception */
-const fail = (exception) => void queue.push(encoder.encode(String(exception)));
+const fail = (exception) => queue.push(encoder.encode(String(exception)));
 
 /**
  * Returns whether the work succeeded, and otherwise queues its exception.
@@ -119,9 +132,27 @@ function compile(address, length) {
   WebAssembly.Module.imports(module).forEach(({ module: from, name, kind }, position) => {
     if (kind !== "function") return;
     /** @type {Import} */
-    const call = (...values) => new Promise((resume) => (endTurn(position, values).resume = resume));
+    const call = (...values) =>
+      new Promise((resume, abort) => {
+        const thread = endTurn(position, values);
+        thread.resume = resume;
+        thread.abort = abort;
+      });
     (functions[from] ??= {})[name] = suspending(call);
   });
+}
+
+/**
+ * Chromium has address space for 125 memories, which all workers of a page share, and a worker that
+ * runs out collects only its own garbage. A failed allocation is the only way to ask for that sooner.
+ */
+function collectGarbage() {
+  ended = 0;
+  try {
+    new ArrayBuffer(IMPOSSIBLE_BYTES);
+  } catch {
+    // As intended.
+  }
 }
 
 /**
@@ -129,16 +160,34 @@ function compile(address, length) {
  * @param {number} maximum
  */
 async function create(initial, maximum) {
+  if (ended >= ENDED_MAX) {
+    // Lets their threads unwind first.
+    await sleep(0);
+    collectGarbage();
+  }
   for (let retries = 0; ; retries += 1) {
     try {
       const memory = new WebAssembly.Memory({ initial, maximum });
       machines.set((lastHandle += 1), { memory, bytes: viewOf(memory), threads: [] });
       return lastHandle;
     } catch (exception) {
-      if (retries === RETRY_DELAYS_MS.length) return fail(exception) ?? 0;
-      await new Promise((retry) => setTimeout(retry, RETRY_DELAYS_MS[retries]));
+      if (retries === RETRY_DELAYS_MS.length) {
+        fail(exception);
+        return 0;
+      }
+      await sleep(RETRY_DELAYS_MS[retries]);
     }
   }
+}
+
+/**
+ * Chromium never collects a suspended call, so that would keep its stack and its memory.
+ * @param {number} handle
+ */
+function release(handle) {
+  for (const thread of machineAt(handle).threads) thread.abort(RELEASED);
+  machines.delete(handle);
+  ended += 1;
 }
 
 /**
@@ -152,7 +201,11 @@ function spawn({ memory, threads }, slot, id, argument) {
   thread.resume = () =>
     thread.entry(id, argument).then(
       () => endTurn(RETURNED),
-      (exception) => fail(exception) ?? endTurn(THREW),
+      (exception) => {
+        if (exception === RELEASED) return;
+        fail(exception);
+        endTurn(THREW);
+      },
     );
 }
 
@@ -164,7 +217,7 @@ function instantiate(memory) {
   const imports = { ...functions, splitbrain: { ...functions.splitbrain, memory } };
   const { entry, fuel } = new WebAssembly.Instance(module, imports).exports;
   if (!promising || !(fuel instanceof WebAssembly.Global)) throw new TypeError("the module can't be started");
-  return { entry: promising(entry), fuel, resume() {} };
+  return { entry: promising(entry), fuel, resume() {}, abort() {} };
 }
 
 /**
@@ -194,7 +247,7 @@ const host = {
   now: () => performance.now(),
   has_jspi: () => Boolean(Suspending && promising),
   compile: (address, length) => attempt(() => compile(address, length)),
-  release: (handle) => machines.delete(handle),
+  release,
   spawn: (handle, slot, id, argument) => attempt(() => spawn(machineAt(handle), slot, id, argument)),
   memory_len: (handle) => machineAt(handle).bytes().length,
   read: (handle, address, into, length) => own().set(range(machineAt(handle).bytes(), address, length), into >>> 0),
@@ -230,7 +283,7 @@ async function answer(program, { json, bytes }) {
   } catch (exception) {
     // Rust traps without a panic when an allocation fails.
     crash ??= exception instanceof WebAssembly.RuntimeError ? `the worker probably ran out of memory (${exception})` : String(exception);
-    machines.clear();
+    for (const handle of machines.keys()) release(handle);
   }
   postMessage({ json: JSON.stringify({ Crashed: crash }) });
 }
@@ -240,5 +293,13 @@ onmessage = ({ data: address }) => {
   // A failed download is the answer to each request.
   /** @type {Promise<unknown>} */
   let previous = program.catch(() => {});
-  onmessage = ({ data }) => (previous = previous.then(() => answer(program, data)));
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  let idle;
+  onmessage = ({ data }) => {
+    previous = previous.then(async () => {
+      clearTimeout(idle);
+      await answer(program, data);
+      if (ended) idle = setTimeout(collectGarbage, IDLE_MS);
+    });
+  };
 };
