@@ -6,4 +6,5 @@ mod mistakes;
 mod nodes;
 mod plans;
 mod sessions;
+mod traces;
 mod workloads;
