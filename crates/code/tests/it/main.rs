@@ -1,0 +1,5 @@
+//! The player and the links of tests, with a small node written here.
+
+mod links;
+mod node;
+mod player;
