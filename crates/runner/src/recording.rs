@@ -119,6 +119,9 @@ impl Recording {
     pub fn decode(file: &[u8]) -> Result<Recording, String> {
         let rest = file.strip_prefix(MAGIC.as_bytes());
         let rest = rest.ok_or("this is not a recording of splitbrain test --record")?;
+        if rest.starts_with(b"1\r") {
+            return Err(damaged("its line ends were converted; transfer it as a binary file"));
+        }
         let compressed = rest.strip_prefix(FORMAT.as_bytes());
         let compressed = compressed.ok_or("this recording needs a newer version of Splitbrain")?;
         let json = decompress_to_vec_zlib_with_limit(compressed, RECORDING_BYTES_MAX);
