@@ -18,6 +18,7 @@ mod cli {
     mod render;
     mod scripts;
     mod sides;
+    mod stored_tests;
     mod sweep;
     mod trace_table;
     mod traces;

@@ -66,6 +66,10 @@ pub struct Example {
     pub text: String,
     /// The command that shows the run again, or the shrunk one.
     pub replay: Option<String>,
+    /// The payload of that run's link.
+    pub link: Option<String>,
+    /// The command that shows that run in the browser.
+    pub open: Option<String>,
 }
 
 impl Results {

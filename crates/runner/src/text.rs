@@ -21,7 +21,8 @@ impl Example {
         };
         let shrunk = shrunk
             .map(|it| json!({"plan": it.plan.to_string(), "report": report_json(&it.report)}));
-        Example { seed: plan.seed, report: report_json(report), shrunk, text, replay }
+        let report = report_json(report);
+        Example { seed: plan.seed, report, shrunk, text, replay, link: None, open: None }
     }
 }
 
@@ -61,6 +62,9 @@ impl fmt::Display for Results {
             )?;
         } else if self.verdict == Status::Holds {
             f.write_str("\nNot covered: other seeds, and data races between threads.\n")?;
+        }
+        if let Some(command) = &example.open {
+            writeln!(f, "\nSee it in the browser:\n  {command}")?;
         }
         let Some(command) = &example.replay else { return Ok(()) };
         writeln!(f, "\nReplay it, and add --log to see every event:\n  {command}")

@@ -11,12 +11,14 @@ use splitbrain::experiment::link::is_experiment;
 use splitbrain::presentation::comparison;
 use splitbrain::scenario::imported_trace;
 use splitbrain::scenario::link;
+use splitbrain_code::link::is_test;
 use splitbrain_import::decode_text;
 
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::output::warn;
 use crate::progress::Progress;
 use crate::simulation::{mismatch, simulate};
+use crate::test::links;
 
 /// Extensions of the files to read in a folder. A file given by name is always read.
 const EXTENSIONS: [&str; 12] =
@@ -175,7 +177,7 @@ fn unquoted(line: &str) -> &str {
 fn is_named(payload: &str) -> bool {
     let id_end = payload.find(['.', '?']).unwrap_or(payload.len());
     let (id, rest) = payload.split_at(id_end);
-    let packed = matches!(id, "1" | "2") && rest.len() > 20;
+    let packed = matches!((id, rest.len()), ("1" | "2", 21..) | ("3", 100..));
     packed || (!rest.is_empty() && PROTOCOLS.iter().any(|protocol| protocol.id == id))
 }
 
@@ -183,6 +185,10 @@ fn check(payload: &str) -> Result<(), CliError> {
     if imported_trace::is_linked(payload) {
         let (linked, options) = imported_trace::decode_with(payload).map_err(invalid)?;
         return linked.source.read_with(&options).map(|_| ()).map_err(invalid);
+    }
+    // Its run can't be checked without the module.
+    if is_test(payload) {
+        return links::decode(payload).map(drop);
     }
     // An experiment's link has no hash to compare its runs with.
     if is_experiment(payload) {

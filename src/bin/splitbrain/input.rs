@@ -10,10 +10,12 @@ use splitbrain::experiment::valid::ValidExperiment;
 use splitbrain::scenario::file;
 use splitbrain::scenario::imported_trace::{self, TRACE_BYTES_MAX};
 use splitbrain::scenario::link::{self, Decoded};
-use splitbrain_import::{Detected, SCRIPT_EXTENSION, decode_text, detect, is_latin1};
+use splitbrain_code::link::is_test;
+use splitbrain_import::{Detected, SCRIPT_EXTENSION, binary_kind, decode_text, detect, is_latin1};
 
 use crate::error::{CliError, file_error, invalid};
 use crate::output::note;
+use crate::test::links::{misplaced_file, misplaced_link};
 use crate::trace::TraceInput;
 
 /// The help of an argument that is read as an [`Input`].
@@ -22,7 +24,8 @@ pub const HELP: &str = "A scenario such as 'paxos.duel?n=5', a quoted link, a sc
      model checker's counterexample); - reads standard input";
 const STDIN: &str = "standard input";
 /// An argument with one of these that is no link was probably meant as a file.
-const EXTENSIONS: [&str; 8] = ["log", "txt", "edn", "jsonl", "ndjson", "out", "svg", "png"];
+const EXTENSIONS: [&str; 10] =
+    ["log", "txt", "edn", "jsonl", "ndjson", "out", "svg", "png", "wasm", "sbrec"];
 
 /// What can be run or drawn.
 pub enum Input {
@@ -111,6 +114,9 @@ impl<'a> RawInput<'a> {
             Detected::Link(text) if imported_trace::is_linked(&text) => {
                 return Ok(Input::Trace(Box::new(TraceInput::decode(&text)?)));
             }
+            Detected::Link(text) if is_test(&text) && !self.looks_like_missing_file() => {
+                Err(misplaced_link(&text))
+            }
             Detected::Link(text) if is_experiment(&text) => {
                 return catalog::read_experiment(&text).map(Input::Experiment).map_err(invalid);
             }
@@ -137,12 +143,13 @@ impl<'a> RawInput<'a> {
             Detected::Picture => {
                 Err(invalid(format!("{label} is a picture with no embedded link")))
             }
-            Detected::Binary => Err(not_text(label)),
+            Detected::Binary => Err(binary_kind(&self.bytes)
+                .map_or_else(|| not_text(label), |kind| misplaced_file(label, kind))),
         };
         Ok(Input::Scenario(Box::new(decoded?)))
     }
 
-    fn looks_like_missing_file(&self) -> bool {
+    pub fn looks_like_missing_file(&self) -> bool {
         let extension = Path::new(self.argument).extension().unwrap_or_default();
         let is_path = self.argument.contains('/') || EXTENSIONS.iter().any(|it| extension == *it);
         self.name.is_empty() && is_path && !self.argument.contains(['#', '?'])
@@ -157,6 +164,9 @@ pub fn label(path: &str) -> &str {
 /// Reads a text file, or standard input for `-`.
 pub fn read_text(path: &str, bytes_max: usize) -> Result<String, CliError> {
     let bytes = read_bytes(path, bytes_max)?;
+    if let Some(kind) = binary_kind(&bytes) {
+        return Err(misplaced_file(label(path), kind));
+    }
     check_length(label(path), &bytes, bytes_max)?;
     let text = decode_text(&bytes).ok_or_else(|| not_text(label(path)))?;
     note_encoding(label(path), &bytes);

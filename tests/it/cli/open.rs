@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::cli::commands::{PROGRAM, output_of};
+use crate::cli::stored_tests::{LINK, RECORDING};
 
 const PAGE: &str = "<head><meta http-equiv=Content-Security-Policy content=\"default-src 'none'\">\
                     <link href=\"data:application/wasm;base64,\"></head>";
@@ -37,7 +38,11 @@ impl Folder {
 
     /// The HTML file for an input, and what its loader is given.
     fn written(&self, input: &str, stdin: &str) -> (String, Value) {
-        let mut command = self.open(&[input, "--no-browser", "-o", "out.html"]);
+        self.written_for(&[input], stdin)
+    }
+
+    fn written_for(&self, arguments: &[&str], stdin: &str) -> (String, Value) {
+        let mut command = self.open(&[arguments, &["--no-browser", "-o", "out.html"]].concat());
         let output = output_of(&mut command, stdin.as_bytes());
         assert!(output.status.success() && output.stderr.is_empty(), "{output:?}");
         let html = fs::read_to_string(self.path("out.html")).expect("the file");
@@ -130,5 +135,34 @@ fn the_first_command_in_browser_that_works_gets_the_address() {
         assert!(address.ends_with("/a%20b%23%C3%A9.html\n"), "{address}");
         let arguments = fs::read_to_string(folder.path("arguments")).expect("the browser ran");
         assert_eq!(arguments, format!("{before}{address}"));
+    }
+}
+
+#[test]
+fn a_test_opens_from_its_recording_its_module_or_its_link_with_the_module() {
+    let folder = Folder::new();
+    let names = |content: &Value| {
+        let files = content["files"].as_array().expect("a list").iter();
+        (content["fragment"].clone(), files.map(|file| file["name"].clone()).collect::<Value>())
+    };
+    fs::write(folder.path("n.wasm"), b"\0asm\x01\0\0\0").expect("a file");
+    let opened = |input: &str| names(&folder.written(input, "").1);
+    assert_eq!(opened(RECORDING), (json!("#gallery"), json!(["failure.sbrec"])));
+    assert_eq!(opened("n.wasm"), (json!("#gallery"), json!(["n.wasm"])));
+    assert_eq!(opened(LINK), (json!(format!("#{LINK}")), json!([])));
+    let (_, content) = folder.written_for(&[LINK, "--bin", "./n.wasm"], "");
+    assert_eq!(names(&content), (json!(format!("#{LINK}")), json!(["n.wasm"])));
+
+    fs::write(folder.path("cut.sbrec"), &fs::read(RECORDING).expect("a file")[..99])
+        .expect("a file");
+    for (arguments, cause) in [
+        (&["cut.sbrec"][..], "cut.sbrec: the recording is damaged"),
+        (&["absent.wasm"], "absent.wasm: no such file"),
+        (&[&LINK[..99]], "truncated"),
+        (&[LINK, "--bin", "page.html"], "page.html is not a WebAssembly module"),
+        (&["paxos", "--bin", "n.wasm"], "--bin needs the link"),
+    ] {
+        let output = output_of(&mut folder.open(arguments), b"");
+        assert!(!output.status.success() && stderr(&output).contains(cause), "{output:?}");
     }
 }

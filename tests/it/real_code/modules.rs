@@ -22,6 +22,18 @@ fn a_failure_is_shrunk_and_its_printed_command_replays_it() {
 }
 
 #[test]
+fn a_failure_has_a_link_unless_it_needs_an_environment() {
+    let found = run(&format!("{LOSSY} --json")).json();
+    let link = found["example"]["link"].as_str().expect("a link");
+    run(LOSSY).says(1, &format!("\n  splitbrain open {link} --bin "));
+    let advice = run(&format!("splitbrain run {link}")).stderr;
+    let (_, command) = advice.trim().split_once("or run ").expect("a command");
+    let again = run(&format!("{command} --json")).json();
+    assert_eq!(again["example"]["report"], found["example"]["shrunk"]["report"]);
+    assert!(run(&format!("{LOSSY} --env A=b --json")).json()["example"]["link"].is_null());
+}
+
+#[test]
 fn results_do_not_depend_on_threads_or_shards() {
     let folder = tempfile::tempdir().expect("a folder");
     let run = |script: &str| run_in(folder.path(), script);
@@ -65,6 +77,7 @@ fn a_recording_replays_without_its_module() {
         (&whole[..whole.len() - 1], "damaged"),
         (&flipped, "damaged"),
         (b"splitbrain recording 2\n", "newer version"),
+        (b"splitbrain recording 1\r\n", "line ends were converted"),
         (b"", "not a recording"),
     ] {
         fs::write(folder.path().join("bad"), bytes).expect("a file");

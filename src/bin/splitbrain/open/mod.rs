@@ -1,22 +1,26 @@
-//! The command `open`: shows a run, a script, a trace or a history in the browser, offline.
+//! The command `open`: shows a run, a script, a trace, a history or a test in the browser, offline.
 
 mod browser;
 mod page;
 
 use std::fs;
 use std::io::Write;
-use std::path::{self, PathBuf};
+use std::path::{self, Path, PathBuf};
 
 use clap::Args;
 use splitbrain::experiment;
+use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::imported_history::HISTORY_BYTES_MAX;
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
-use splitbrain_import::Detected;
+use splitbrain_code::link::is_test;
+use splitbrain_import::{BinaryKind, Detected, binary_kind};
+use splitbrain_runner::Recording;
 
 use self::page::Content;
 use crate::error::{CliError, file_error, invalid};
-use crate::input::{RawInput, check_length};
+use crate::input::{RawInput, check_length, label, read_bytes};
 use crate::output::{note, write_temporary};
+use crate::test::links;
 use crate::trace;
 use crate::trace_args::TraceArgs;
 
@@ -33,19 +37,24 @@ Examples:
   splitbrain open 'paxos.crash?adopt=ignore'
   splitbrain open lease.sb
   splitbrain open system.log
+  splitbrain open failure.sbrec
+  splitbrain open node.wasm
   splitbrain open history.edn --no-browser -o history.html";
 
-/// Show a run, a script, a trace or a history in the browser
+/// Show a run, a script, a trace, a history or a test in the browser
 ///
 /// Writes the page and the input into one HTML file, prints its address and opens it. Nothing is
 /// sent over the network.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct OpenArgs {
-    /// A link, or a file with a scenario, a script, a trace, a history or a saved picture; - reads
-    /// standard input [default: the gallery]
+    /// A link, or a file with a scenario, a script, a trace, a history, a saved picture, a WASI
+    /// module or a recording; - reads standard input [default: the gallery]
     #[arg(value_name = "LINK|FILE")]
     input: Option<String>,
+    /// The WASI module to run, if the link is that of a test
+    #[arg(long, value_name = "FILE", requires = "input", conflicts_with = "TraceArgs")]
+    bin: Option<String>,
     /// Write the HTML file here instead of the temporary directory
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
@@ -59,7 +68,13 @@ pub struct OpenArgs {
 pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
     let content = match &args.input {
         Some(argument) if args.trace.is_given() => trace_content(argument, &args.trace)?,
-        Some(argument) => content(&RawInput::read(argument, HISTORY_BYTES_MAX)?)?,
+        Some(argument) => {
+            let raw = RawInput::read(argument, HISTORY_BYTES_MAX)?;
+            match &args.bin {
+                Some(module) => test_content(&raw, module)?,
+                None => content(&raw)?,
+            }
+        }
         None if args.trace.is_given() => return Err(invalid("no trace was given")),
         None => Content::link("", GALLERY),
     };
@@ -84,31 +99,57 @@ pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
 /// one can edit the script, write a regular expression for the log, or choose a model.
 fn content(raw: &RawInput) -> Result<Content, CliError> {
     let detected = raw.detect();
-    let is_history = matches!(detected, Detected::History(_));
-    let bytes_max = if is_history { HISTORY_BYTES_MAX } else { TRACE_BYTES_MAX };
+    let (is_history, binary) = (matches!(detected, Detected::History(_)), binary_kind(&raw.bytes));
+    let bytes_max =
+        if is_history || binary.is_some() { HISTORY_BYTES_MAX } else { TRACE_BYTES_MAX };
     check_length(raw.label(), &raw.bytes, bytes_max)?;
     match &detected {
         Detected::Link(text) => {
             let payload = experiment::link::payload(text);
-            if payload != GALLERY && payload != HISTORY {
+            if is_test(text) && !raw.looks_like_missing_file() {
+                links::decode(text)?;
+            } else if payload != GALLERY && payload != HISTORY {
                 raw.parse(detected.clone())?;
             }
             return Ok(Content::link(query_of(text), &payload));
         }
+        Detected::Binary if binary == Some(BinaryKind::Recording) => {
+            let read = Recording::decode(&raw.bytes);
+            read.map_err(|error| invalid(format!("{}: {error}", raw.label())))?;
+        }
+        Detected::Binary if binary == Some(BinaryKind::Module) => {}
         Detected::Scenario(_) | Detected::Picture | Detected::Binary => {
             raw.parse(detected)?;
         }
         Detected::Script(_) | Detected::Trace(_) | Detected::History(_) => {}
     }
     // These views are there at once. The start page would load a run that could replace the file.
-    Ok(Content::files(if is_history { HISTORY } else { GALLERY }, [(&raw.name, &raw.bytes)]))
+    let view = if is_history { HISTORY } else { GALLERY };
+    Ok(Content::link("", view).with_files([(&raw.name, &raw.bytes)]))
+}
+
+/// The link of a test opens, and then its module is dropped on the page.
+fn test_content(link: &RawInput, path: &str) -> Result<Content, CliError> {
+    let text = match link.detect() {
+        Detected::Link(text) if is_test(&text) => text,
+        _ => return Err(invalid("--bin needs the link that splitbrain test prints for a failure")),
+    };
+    links::decode(&text)?;
+    let bytes = read_bytes(path, HISTORY_BYTES_MAX)?;
+    check_length(label(path), &bytes, HISTORY_BYTES_MAX)?;
+    if binary_kind(&bytes) != Some(BinaryKind::Module) {
+        return Err(invalid(format!("{} is not a WebAssembly module", label(path))));
+    }
+    let name = Path::new(path).file_name().unwrap_or_default().to_string_lossy().into_owned();
+    Ok(Content::link(query_of(&text), &payload_of(&text)).with_files([(&name, &bytes)]))
 }
 
 /// Several files are dropped on the page together. Overrides need a link.
 fn trace_content(argument: &str, args: &TraceArgs) -> Result<Content, CliError> {
     if !args.has_overrides() {
         let files = args.files(argument)?;
-        return Ok(Content::files(GALLERY, files.iter().map(|(name, bytes)| (name, bytes))));
+        let files = files.iter().map(|(name, bytes)| (name, bytes));
+        return Ok(Content::link("", GALLERY).with_files(files));
     }
     let input = args.read_trace(argument)?;
     trace::read(&input)?;

@@ -37,15 +37,15 @@ impl Content {
         Content { query: query.to_string(), fragment: format!("#{payload}"), files: Vec::new() }
     }
 
-    /// Files, as names and contents, that are opened once the page shows `view`.
-    pub fn files<'a>(
-        view: &str,
+    /// Adds files, as names and contents, that are opened once the page shows the link.
+    pub fn with_files<'a>(
+        self,
         files: impl IntoIterator<Item = (&'a String, &'a Vec<u8>)>,
     ) -> Content {
         let files = files
             .into_iter()
             .map(|(name, bytes)| File { name: name.clone(), base64: Base64::encode_string(bytes) });
-        Content { files: files.collect(), ..Content::link("", view) }
+        Content { files: files.collect(), ..self }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The command `test`: runs a real program under one of Maelstrom's workloads.
 
 mod args;
+pub mod links;
 mod options;
 mod output;
 mod recordings;
@@ -54,6 +55,11 @@ fn with_log<T>(args: &TestArgs, work: impl FnOnce(Log) -> T) -> T {
     work(if args.output.logs() { Some(&mut print) } else { None })
 }
 
+/// Returns the command with these arguments, quoted for a POSIX shell.
+fn command(arguments: &[&str]) -> Option<String> {
+    shlex::try_join(["splitbrain"].iter().chain(arguments).copied()).ok()
+}
+
 struct Test<'a> {
     args: &'a TestArgs,
     options: Options,
@@ -90,7 +96,10 @@ impl Test<'_> {
                 // Without its recording, a failure would be gone for good.
                 let saves = self.args.record.is_some() || worst.report.verdict != Verdict::Holds;
                 let saved = saves.then(|| recordings::save(&worst, self.args.record.as_deref()));
-                Example::new(&worst, None, saved.flatten())
+                let path = saved.flatten();
+                let replay = path.as_ref().and_then(|path| command(&["test", "--replay", path]));
+                let open = path.and_then(|path| command(&["open", &path]));
+                Example { open, ..Example::new(&worst, None, replay) }
             }
         };
         Ok(Results::new(self.program.invocation().clone(), self.options.clone(), rows, example))
@@ -137,9 +146,14 @@ impl Test<'_> {
             }
         }
         let line = shrunk.as_ref().map(|it| it.plan.to_string()).or(args.plan.clone());
-        let replay = (run.report.verdict != Verdict::Holds)
-            .then(|| command_line(program.invocation(), options, plan.seed, line.as_deref()));
-        Ok(Example::new(run, shrunk.as_ref(), replay))
+        if run.report.verdict == Verdict::Holds {
+            return Ok(Example::new(run, None, None));
+        }
+        let program = program.invocation();
+        let replay = command_line(program, options, plan.seed, line.as_deref());
+        let link = links::of_run(program, shrunk.as_ref().unwrap_or(run), line);
+        let open = link.as_ref().and_then(|link| command(&["open", link, "--bin", &program.path]));
+        Ok(Example { link, open, ..Example::new(run, shrunk.as_ref(), Some(replay)) })
     }
 
     fn shrunk(&self, run: &Run) -> Option<Run> {

@@ -3,8 +3,10 @@
 use std::fs::{self, File};
 use std::path::Path;
 
+use splitbrain_code::link::is_test;
 use splitbrain_runner::{Example, Log, RECORDING_BYTES_MAX, Recording, Results, Row, Run};
 
+use super::links;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{check_length, label, read_bytes};
 use crate::output::{note, write_temporary};
@@ -20,8 +22,8 @@ pub fn check(path: &Path) -> Result<(), CliError> {
     Ok(())
 }
 
-/// Saves a run's recording, by default as a new temporary file, and returns the command that
-/// replays it. The verdict matters more than the recording, so a failure is only a warning.
+/// Saves a run's recording, by default as a new temporary file, and returns its path. The verdict
+/// matters more than the recording, so a failure is only a warning.
 pub fn save(run: &Run, path: Option<&Path>) -> Option<String> {
     let megabytes = RECORDING_BYTES_MAX >> 20;
     let too_large = || invalid(format!("it is larger than the limit of {megabytes} MB"));
@@ -31,10 +33,13 @@ pub fn save(run: &Run, path: Option<&Path>) -> Option<String> {
         None => write_temporary(&bytes, ".sbrec").map_err(file_error(std::env::temp_dir())),
     });
     let path = saved.inspect_err(|error| note(format!("the recording was not saved: {error}")));
-    shlex::try_join(["splitbrain", "test", "--replay", &path.ok()?.to_string_lossy()]).ok()
+    Some(path.ok()?.to_string_lossy().into_owned())
 }
 
 pub fn replay(path: &str, log: Log) -> Result<Results, CliError> {
+    if is_test(path) && !Path::new(path).exists() {
+        return Err(links::misplaced_link(path));
+    }
     let bytes = read_bytes(path, RECORDING_BYTES_MAX)?;
     check_length(label(path), &bytes, RECORDING_BYTES_MAX)?;
     let in_file = |error| invalid(format!("{}: {error}", label(path)));
