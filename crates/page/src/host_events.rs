@@ -10,7 +10,7 @@ use splitbrain_scenario::json::Json;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
-use crate::experiments::ShownExperiment;
+use crate::code;
 use crate::faults::FaultMsg;
 use crate::model::{Model, Run};
 use crate::msg::Msg;
@@ -20,6 +20,8 @@ use crate::settings::Layout;
 
 /// The height in CSS pixels of a figure that shows the whole page.
 const WHOLE: u32 = 760;
+/// The height of a figure that asks for the module of a test.
+const TEST_WITHOUT_RUN: u32 = 320;
 
 /// The state of the page when events were last reported.
 #[derive(Default)]
@@ -49,14 +51,20 @@ pub fn since(last: &mut HostSnapshot, model: &Model) -> Vec<HostEvent> {
         events.push(("error", Json::object(vec![("message", Json::text(text))])));
     }
     last.problem = problem;
+    let is_test_waiting =
+        code::route::of_open_test(model).is_some_and(|test| !(test.is_opening)(model));
     let height = match (model.experiment(), model.run()) {
         (Some(experiment), _) => {
-            add_experiment_events(last, model, experiment, &mut events);
+            add_runless_events(last, model, experiment.title.get(model.settings.lang), &mut events);
             experiment_height(model)
         }
         (None, Some(run)) => {
             add_run_events(last, model, run, &mut events);
             height(model, run, last.violations.len())
+        }
+        (None, None) if is_test_waiting => {
+            add_runless_events(last, model, "", &mut events);
+            TEST_WITHOUT_RUN
         }
         (None, None) => return events,
     };
@@ -67,16 +75,16 @@ pub fn since(last: &mut HostSnapshot, model: &Model) -> Vec<HostEvent> {
     events
 }
 
-/// An experiment is ready before it has results: it waits until it is visible.
-fn add_experiment_events(
+/// An experiment is ready before it has results: it waits until it is visible. So is a test that
+/// waits for its module.
+fn add_runless_events(
     last: &mut HostSnapshot,
     model: &Model,
-    experiment: &ShownExperiment,
+    title: &str,
     events: &mut Vec<HostEvent>,
 ) {
     if std::mem::replace(&mut last.generation, model.generation) != model.generation {
-        let title = Json::text(experiment.title.get(model.settings.lang));
-        events.push(("load", Json::object(vec![("title", title)])));
+        events.push(("load", Json::object(vec![("title", Json::text(title))])));
     }
     if !std::mem::replace(&mut last.ready, true) {
         let start = vec![("time", Json::Whole(0)), ("applied", Json::Whole(0))];
@@ -196,7 +204,11 @@ fn experiment_height(model: &Model) -> u32 {
 /// The present scenario as the text of a file.
 pub fn scenario_file(model: &Model) -> Result<String, String> {
     let run = model.run().ok_or("nothing is open")?;
-    let whole = run.whole.as_ref().ok_or("an imported trace is no scenario")?;
+    let whole = run.whole.as_ref().ok_or(if model.has_test() {
+        "a test of a real program is no scenario"
+    } else {
+        "an imported trace is no scenario"
+    })?;
     let text = file::to_json(whole, model.known_hash(), &catalog::protocols());
     text.map_err(|error| error.to_string())
 }

@@ -13,7 +13,7 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_search::glossary::{anchor_of, mentions};
 
 use crate::app::{self, panels, pictures};
-use crate::code::route::CODE_VIEWS;
+use crate::code;
 use crate::comparison::{side_rows, sides};
 use crate::context::{
     DrawGallery, DrawPage, DrawPicture, DrawSide, EditingViews, EditorViews, ExperimentViews,
@@ -60,7 +60,10 @@ chunk! {
             try_next: story::try_next::try_next,
             violation: story::violation_band::violation,
         },
-        update_story: story::update::update,
+        update_story: |model, msg| {
+            code::route::set_pace(model, &msg);
+            story::update::update(model, msg)
+        },
         update_experiment: experiments::route::while_viewing,
         open_link: import_export::open_scenario_link,
         link: import_export::current_link,
@@ -279,7 +282,7 @@ pub fn loaded_views() -> LoadedViews {
         imported_trace: IMPORTED_TRACE.get(),
         imported_history: IMPORTED_HISTORY.get(),
         experiments: EXPERIMENT_VIEWS.get(),
-        code: CODE_VIEWS.get(),
+        code: code::route::CODE_VIEWS.get(),
         start: START.get(),
         gallery: GALLERY.get(),
         search: SEARCH.get(),

@@ -199,6 +199,11 @@ impl Model {
         self.is_imported() && self.imported_trace.is_none()
     }
 
+    /// Whether a test is open, with or without a run.
+    pub fn is_testing(&self) -> bool {
+        self.place == Place::Code || self.has_test()
+    }
+
     /// Whether every side is simulated to its end.
     pub fn finished(&self) -> bool {
         self.runs.iter().all(|run| run.finished)

@@ -1,21 +1,53 @@
 //! What the page asks of a run.
 
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_presentation::grid::{GridChoice, has_grid};
-use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_scenario::comparison;
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::Fault;
+use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::editor::OWN;
 use crate::model::{Model, Place, Run};
 use crate::playback::Endless;
 
 impl Run {
+    /// A finished run that was not simulated here. Its scenario has only a title and an end.
+    pub fn imported(player: Box<dyn Player>, kind: &'static str, title: &str, until: Time) -> Run {
+        let scenario = Rc::new(Scenario {
+            protocol: kind,
+            base: None,
+            params: Params::default(),
+            seed: 0,
+            until,
+            network: Network::default(),
+            disk: DiskConfig::default(),
+            requests: Vec::new(),
+            faults: Vec::new(),
+            story: Story { title: LocalizedText::new(title, title), ..Story::default() },
+            compared_with: Vec::new(),
+        });
+        Run {
+            whole: None,
+            scenario,
+            script_mapping: Rc::default(),
+            cluster: Rc::new(player.cluster().clone()),
+            events: player.event_count(),
+            player: Rc::new(RefCell::new(player)),
+            playhead: Moment::default(),
+            finished: true,
+            simulated: Time::ZERO,
+            in_view: Cell::new((Time::ZERO, until)),
+        }
+    }
+
     /// The script that all sides share.
     pub fn script(&self) -> &Rc<Scenario> {
         self.whole.as_ref().map_or(&self.scenario, ValidScenario::shared)

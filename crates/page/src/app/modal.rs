@@ -11,6 +11,7 @@ use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;
 
 use crate::app::panels::title;
+use crate::code;
 use crate::comparison::dialog::{CompareProps, compare};
 use crate::context::{Link, LoadedViews, UiContext};
 use crate::controls::dialog::{self as frame, DialogProps};
@@ -110,7 +111,8 @@ fn shared(ui: &UiContext, model: &Model, run: &Run, link: Option<&Link>) -> Html
     let is_name = payload.is_some_and(|payload| run.script().base == Some(payload));
     share(ShareProps {
         has_ring: model.has_ring(),
-        imported: model.imported_trace.is_some(),
+        imported: model.is_imported(),
+        of_test: code::route::of_open_test(model).map(|test| (test.share)(ui, model)),
         ui: ui.clone(),
         payload: link.cloned().unwrap_or_else(|| Ok(AttrValue::default())),
         title: title(model, run).into(),

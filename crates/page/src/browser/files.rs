@@ -19,8 +19,8 @@ pub fn pick(document: &Document, store: &Rc<Store>) -> Option<()> {
     input.set_type("file");
     input.set_multiple(true);
     input.set_accept(
-        ".sb,.json,.jsonl,.ndjson,.edn,.log,.txt,.out,application/json,text/plain,image/svg+xml,\
-         image/png",
+        ".sb,.json,.jsonl,.ndjson,.edn,.log,.txt,.out,.wasm,.sbrec,application/json,text/plain,\
+         image/svg+xml,image/png",
     );
     let store = store.clone();
     let chosen = input.clone();

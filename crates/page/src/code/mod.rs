@@ -1,17 +1,43 @@
 //! Tests of real programs: a WASI module runs in a worker, and the page shows the trace of its run.
 //! Here is what the first download needs to know of it. All else is in the chunk `code`.
 
+pub(crate) mod address;
 mod failure;
+mod fault_draft;
+mod faults_panel;
+mod form;
+mod form_view;
+mod injection;
 pub mod msg;
+pub mod open;
+mod pace;
+mod plan_edit;
 pub mod pool;
 pub mod remembered;
+mod results;
 pub(crate) mod route;
+pub mod runs;
+mod setup;
+mod share;
+pub mod state;
+mod statistics;
+mod status;
+mod stderr;
+mod strings;
+mod tools;
 mod update;
 pub mod work;
 
 use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
+
+use yew::{Html, html};
+
+/// The styles come with the chunk, because the page's style sheet is a part of the first download.
+fn styles() -> Html {
+    html! { <style>{ include_str!("../../../../www/styles/code.css") }</style> }
+}
 
 /// A message or a command of the chunk `code`. Its type is erased so that the first download has
 /// no code to clone, compare or drop it.

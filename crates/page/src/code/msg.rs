@@ -1,14 +1,50 @@
 //! The messages of the chunk `code`.
 
 use crate::code::Opaque;
+use crate::code::fault_draft::FaultDraft;
+use crate::code::plan_edit::Act;
 use crate::code::work::Event;
 use crate::msg::Msg;
 
 #[derive(Clone, Debug)]
 pub enum CodeMsg {
-    /// The user has stopped what the worker was doing.
-    Canceled,
     Work(Event),
+    /// The user has stopped the run that was in progress.
+    Canceled,
+    /// The field with this command-line flag has a new text.
+    OptionTyped {
+        flag: &'static str,
+        text: String,
+    },
+    /// A command of Maelstrom or `splitbrain test` was typed to fill in the options.
+    CommandTyped {
+        text: String,
+    },
+    OptionsSubmitted,
+    /// Goes to the form with the options.
+    OptionsAsked,
+    /// Begins or ends a fault at the playhead.
+    Acted(Act),
+    /// Opens the form for a new fault, or for the one at this position in the plan.
+    FaultFormOpened {
+        index: Option<usize>,
+    },
+    /// The form for a fault has changed, or was closed.
+    FaultDrafted(Option<FaultDraft>),
+    FaultSubmitted,
+    FaultRemoved {
+        index: usize,
+    },
+    /// Selects an event and shows it. A phone has to change its tab for that.
+    EventShown {
+        event: u32,
+    },
+    /// Lists the standard error of one node, or of all.
+    StderrFiltered {
+        node: Option<u16>,
+    },
+    /// The link is to include the recording, or no longer.
+    LinkSwitched,
 }
 
 impl From<CodeMsg> for Msg {

@@ -1,11 +1,130 @@
-//! Applies the messages of a test.
+//! Applies the messages of a test, and those of the page that mean something else in one.
 
-use crate::model::Model;
+use std::rc::Rc;
+
+use splitbrain_runner::worker::Job;
+
+use crate::code::fault_draft::FaultDraft;
+use crate::code::form::Form;
+use crate::code::msg::CodeMsg;
+use crate::code::state::{Playhead, State, is_editable};
+use crate::code::work::{Channel, Command, Event};
+use crate::code::{address, injection, open, runs, share};
+use crate::edits::EditMsg;
+use crate::model::{Dialog, Model, Place};
 use crate::msg::{Cmd, Msg};
+use crate::panels::{LowerPane, Sheet, Tab};
+use crate::selection;
+use crate::settings::Layout;
+use crate::sharing::ExportMsg;
+use crate::story::state::StoryMsg;
 
-pub fn update(_model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
+pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
+    if address::opens_test(&msg) {
+        return Ok(open::open(model, msg));
+    }
+    Ok(match msg {
+        // Something else was opened, and the workers are still at it.
+        Msg::Code(_) if !model.is_testing() => vec![Command::CancelAll.into()],
+        Msg::Code(msg) => msg.get().cloned().map_or_else(Vec::new, |msg| own(model, msg)),
+        _ if !model.has_test() || model.place != Place::Run => return Err(msg),
+        Msg::Export(ExportMsg::SaveAsked) => share::save(model),
+        // There is no story to present.
+        Msg::Story(StoryMsg::PresentationSwitched) => {
+            model.dialog = None;
+            vec![Cmd::ToggleFullscreen]
+        }
+        // The seed draws all requests.
+        Msg::DialogOpened { dialog: Dialog::Ask { .. } } => Vec::new(),
+        Msg::Edit(EditMsg::Undone) if is_editable(model) => runs::undo(model),
+        Msg::Edit(EditMsg::Redone) if is_editable(model) => runs::redo(model),
+        other => return injection::update(model, other),
+    })
+}
+
+fn own(model: &mut Model, msg: CodeMsg) -> Vec<Cmd> {
+    let is_editable = is_editable(model);
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
     match msg {
-        Msg::Code(_) => Ok(Vec::new()),
-        other => Err(other),
+        CodeMsg::Work(event) => return work(model, event),
+        CodeMsg::Canceled => {
+            state.work = None;
+            return vec![Command::Cancel(Channel::Main).into()];
+        }
+        CodeMsg::StderrFiltered { node } => state.stderr_node = node,
+        CodeMsg::LinkSwitched => return share::switch_link(model),
+        CodeMsg::EventShown { event } => show_event(model, event),
+        CodeMsg::OptionsAsked => show_setup(model),
+        _ if !is_editable => {}
+        CodeMsg::OptionTyped { flag, text } => Rc::make_mut(&mut state.form).set(flag, text),
+        CodeMsg::CommandTyped { text } => Rc::make_mut(&mut state.form).fill_in(text),
+        CodeMsg::OptionsSubmitted => return submit_options(model),
+        CodeMsg::Acted(act) => return injection::act(model, &[act]),
+        CodeMsg::FaultFormOpened { index } => open_fault_form(model, index),
+        CodeMsg::FaultDrafted(draft) => state.fault_draft = draft,
+        CodeMsg::FaultSubmitted => return injection::submit_draft(model),
+        CodeMsg::FaultRemoved { index } => return injection::remove(model, index),
+    }
+    Vec::new()
+}
+
+fn work(model: &mut Model, event: Event) -> Vec<Cmd> {
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
+    match event {
+        Event::Finished(Channel::Main, result) => return runs::finished(model, result),
+        Event::Finished(Channel::Record, result) => return share::recorded(model, result),
+        Event::Recalled { hash, file } => return open::recalled(model, &hash, file),
+        Event::Probed { has_jspi } => state.lacks_jspi = !has_jspi,
+        Event::Progressed(Channel::Main, progress) => {
+            if let Some(work) = &mut state.work {
+                work.progress = progress;
+            }
+        }
+        _ => {}
+    }
+    Vec::new()
+}
+
+fn submit_options(model: &mut Model) -> Vec<Cmd> {
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
+    let mut job = match Form::job(&state.form) {
+        Ok(job) => job,
+        Err(mistake) => {
+            Rc::make_mut(&mut state.form).mistake = Some(mistake);
+            return Vec::new();
+        }
+    };
+    // New arguments or variables alone leave the faults as they were edited.
+    let is_same = |present: &&Job| (&present.options, present.seed) == (&job.options, job.seed);
+    if let Some(present) = state.job().filter(is_same).filter(|_| job.plan.is_none()) {
+        job.plan = present.plan.clone();
+    }
+    runs::edit(model, job, Playhead::ToOpening)
+}
+
+fn open_fault_form(model: &mut Model, index: Option<usize>) {
+    let node = model.selection.current.node().map(|node| node.0);
+    let now_us = model.run().map_or(0, |run| run.playhead.time.us());
+    let Some(state) = State::of_mut(model) else { return };
+    let Some(shown) = &state.shown else { return };
+    let known = index.and_then(|index| shown.plan.faults.get(index));
+    state.fault_draft = Some(match known {
+        Some(fault) => FaultDraft::of(fault),
+        None => FaultDraft::new(&shown.plan, shown.trace.plan_ms(now_us), node),
+    });
+    (model.playback.playing, model.selection.menu) = (false, None);
+    show_setup(model);
+}
+
+fn show_setup(model: &mut Model) {
+    (model.panels.tab, model.panels.inspects) = (Tab::Setup, false);
+    model.panels.sheet = Some(Sheet::Edits);
+}
+
+fn show_event(model: &mut Model, event: u32) {
+    selection::update::select_event(model, event);
+    (model.panels.tab, model.panels.inspects) = (Tab::Events, false);
+    if model.settings.layout == Layout::Narrow {
+        (model.panels.sheet, model.panels.lower_pane) = (Some(Sheet::Diagram), LowerPane::Log);
     }
 }

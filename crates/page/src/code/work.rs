@@ -119,6 +119,11 @@ pub enum Command {
     },
     /// Removes all modules from storage: [`Event::Listed`].
     Forget,
+    /// Saves a file as a download.
+    Save {
+        name: String,
+        bytes: Rc<[u8]>,
+    },
     /// Leads to [`Event::ExampleFetched`].
     FetchExample(Build),
 }

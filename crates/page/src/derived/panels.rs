@@ -18,6 +18,7 @@ use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
 
+use crate::code;
 use crate::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey, StateKey};
 use crate::model::{Model, Run};
 use crate::selection::Selection;
@@ -35,6 +36,11 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     let Some(key) = derived.run_key else { return };
     if derived.script_key != Some(key) {
         derived.refresh_script(run, model.settings.lang);
+        if let Some(test) = code::route::of_open_test(model) {
+            let marks = (test.fault_marks)(model);
+            derived.marks.fault_times = Rc::new(marks.iter().map(|mark| mark.at).collect());
+            derived.marks.faults = Rc::new(marks);
+        }
         derived.script_key = Some(key);
     }
     derived.refresh_overview(run, (key, model.story.is_story()));

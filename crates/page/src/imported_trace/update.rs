@@ -1,6 +1,5 @@
 //! Opening an imported trace, searching in it, and choosing what is shown of it.
 
-use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
@@ -10,11 +9,7 @@ use splitbrain_import::trace::read::{
 };
 use splitbrain_import::trace::view::{ImportedTracePlayer, first_moment};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_scenario::comparison::ScriptMapping;
-use splitbrain_scenario::scenario::{Scenario, Story};
-use splitbrain_sim::params::Params;
 use splitbrain_sim::time::Time;
-use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::imported_trace::open::NamedFile;
 use crate::imported_trace::reading::{Read, preview, read};
@@ -287,34 +282,7 @@ fn run(opened: &ImportedTrace) -> Run {
     let player = ImportedTracePlayer::with_report(trace.clone(), opened.report.clone());
     let last = trace.events.last().map_or(0, |event| event.at);
     let until = Time(last.max(1_000));
-    let title = LocalizedText { en: source.name.clone(), zh: source.name.clone() };
-    let scenario = Rc::new(Scenario {
-        protocol: trace.origin.name(),
-        base: None,
-        params: Params::default(),
-        seed: 0,
-        until,
-        network: Network::default(),
-        disk: DiskConfig::default(),
-        requests: Vec::new(),
-        faults: Vec::new(),
-        story: Story { title, ..Story::default() },
-        compared_with: Vec::new(),
-    });
-    let cluster = Rc::new(player.cluster().clone());
-    let player: Box<dyn Player> = Box::new(player);
-    Run {
-        whole: None,
-        scenario,
-        script_mapping: Rc::new(ScriptMapping::default()),
-        player: Rc::new(RefCell::new(player)),
-        cluster,
-        playhead: Moment::default(),
-        finished: true,
-        simulated: Time::ZERO,
-        events: trace.events.len() as u32,
-        in_view: Cell::new((Time::ZERO, until)),
-    }
+    Run::imported(Box::new(player), trace.origin.name(), &source.name, until)
 }
 
 /// A whole trace, shown nowhere: its hash, and its events as text.

@@ -51,6 +51,8 @@ pub struct ShareProps {
     pub has_ring: bool,
     /// Whether this is an imported trace and no run of a scenario.
     pub imported: bool,
+    /// What a test of a real program has in place of the button that saves a file.
+    pub of_test: Option<Html>,
     pub theme: &'static str,
 }
 
@@ -76,7 +78,7 @@ fn use_share(props: &ShareProps) -> Html {
         <div class="share">
             { match (&props.payload, link) {
                 (Err(why), _) | (_, Err(why)) => html! {
-                    <p class="reason">{ ui.localized(why) }</p>
+                    <><p class="reason">{ ui.localized(why) }</p>{ for props.of_test.clone() }</>
                 },
                 (Ok(payload), Ok(link)) => html! {
                     <>
@@ -93,6 +95,7 @@ fn use_share(props: &ShareProps) -> Html {
                             { ui.t(words::START_HERE) }
                             { format!(" ({}{})", props.time, props.unit.suffix()) }
                         </label>
+                        { for props.of_test.clone() }
                         { qr(ui, &link) }
                         { embeds(EmbedsProps {
                             ui: ui.clone(),
@@ -107,11 +110,7 @@ fn use_share(props: &ShareProps) -> Html {
                     </>
                 },
             } }
-            <div class="buttons">
-                <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
-                    { ui.t(save_label(props)) }
-                </button>
-            </div>
+            { save_button(props) }
             <fieldset class="buttons">
                 <legend>{ ui.t(words::EXPORT) }</legend>
                 { for exports(props.imported).map(|(format, label)| html! {
@@ -203,6 +202,16 @@ pub fn gauge(props: &GaugeProps) -> Html {
     }
 }
 
-fn save_label(props: &ShareProps) -> StaticText {
-    if props.imported { imported_trace::strings::SAVE } else { strings::SAVE_FILE }
+fn save_button(props: &ShareProps) -> Html {
+    let ui = &props.ui;
+    let label = if props.imported { imported_trace::strings::SAVE } else { strings::SAVE_FILE };
+    html! {
+        if props.of_test.is_none() {
+            <div class="buttons">
+                <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
+                    { ui.t(label) }
+                </button>
+            </div>
+        }
+    }
 }

@@ -16,6 +16,7 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
+use crate::code;
 use crate::editor;
 use crate::experiments::route::{EXPERIMENT, is_experiment};
 use crate::figure::loaded_drawings;
@@ -67,7 +68,8 @@ fn open_any(model: &mut Model, msg: Msg) -> Vec<Cmd> {
             open_payload(model, text).map(|cmds| show_address(model, cmds))
         }
         (_, Some(Detected::Link(text))) => {
-            return open(model, Msg::LinkPasted { text: text.into_owned() });
+            let pasted = Msg::LinkPasted { text: text.into_owned() };
+            return code::route::update(model, pasted).unwrap_or_else(|msg| open(model, msg));
         }
         (_, Some(Detected::Script(text))) => {
             return editor::update::open(model, &text, &msg).unwrap_or_default();
@@ -94,7 +96,9 @@ fn open_any(model: &mut Model, msg: Msg) -> Vec<Cmd> {
 /// histories a figure of a run does without.
 pub fn open_scenario_link(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     let Msg::LinkArrived { payload } = &msg else { return Err(msg) };
-    if is_linked(payload) || imported_history::open::is_address(payload) {
+    let is_other =
+        imported_history::open::is_address(payload) || code::address::is_address(payload);
+    if is_linked(payload) || is_other {
         return Err(msg);
     }
     Ok(open_payload(model, payload).unwrap_or_else(|NeedsChunk(file)| fetch(file, msg)))
@@ -171,6 +175,9 @@ fn show_address(model: &Model, mut cmds: Vec<Cmd>) -> Vec<Cmd> {
 pub fn current_link(model: &Model) -> Result<String, LocalizedText> {
     if let Some(experiment) = model.experiment() {
         return Ok(experiment.link.clone());
+    }
+    if let Some(test) = code::route::of_open_test(model) {
+        return (test.link)(model);
     }
     if let Some(opened) = &model.imported_trace {
         return imported_trace::open::payload(opened);
@@ -251,7 +258,7 @@ fn picture(model: &mut Model, of: FigureKind, png: bool) -> Vec<Cmd> {
     let payload = match current_link(model) {
         Ok(payload) => payload,
         // A trace that no link holds can be drawn all the same.
-        Err(_) if model.imported_trace.is_some() => String::new(),
+        Err(_) if model.is_imported() => String::new(),
         Err(why) => return fail(model, why, None, ""),
     };
     let Some(run) = model.run() else { return Vec::new() };
@@ -300,6 +307,9 @@ pub fn link_to(scenario: &Scenario) -> Option<String> {
 pub fn run(link: &str) -> Result<Replay, String> {
     if is_linked(link) {
         return imported_trace::open::run(link);
+    }
+    if code::address::is_test(link) {
+        return Err("this is the test of a real program; open it with load()".into());
     }
     let decoded = link::decode(link, &catalog::protocols()).map_err(|error| error.to_string())?;
     let mut sides = catalog::open_sides(&decoded.scenario).map_err(|error| error.to_string())?;

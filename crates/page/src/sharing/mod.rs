@@ -2,7 +2,7 @@
 
 pub(crate) mod dialog;
 mod embed_code;
-mod embeds;
+pub(crate) mod embeds;
 pub(crate) mod experiment;
 pub mod import_export;
 pub mod paper;
@@ -18,7 +18,7 @@ pub enum Copied {
     Embed,
     /// The setup code of a documentation site.
     Setup,
-    /// The operations of a proof, as a history of their own.
+    /// The operations of a proof as a history of their own, or the command that repeats a test.
     Test,
     /// A sequence diagram.
     Diagram,

@@ -19,6 +19,7 @@ use crate::update::open::GALLERY;
 struct MenuProps {
     ui: UiContext,
     protocol: &'static str,
+    has_sandbox: bool,
     story: Option<&'static str>,
     chapter: &'static str,
     source: Option<&'static Source>,
@@ -31,6 +32,7 @@ pub fn menu(context: &RenderContext) -> Html {
     let props = MenuProps {
         ui: ui.clone(),
         protocol: run.scenario.protocol,
+        has_sandbox: !model.is_imported(),
         story: run.script().base,
         chapter: model.story.facts.lesson.chapter,
         source: model.story.facts.source,
@@ -71,7 +73,9 @@ fn items(props: &MenuProps) -> Html {
                     { ui.t(words::WRITE_NOTE) }<kbd>{ "N" }</kbd>
                 </button>
             }
-            <a href={format!("#{}.sandbox", props.protocol)}>{ ui.t(words::OPEN_SANDBOX) }</a>
+            if props.has_sandbox {
+                <a href={format!("#{}.sandbox", props.protocol)}>{ ui.t(words::OPEN_SANDBOX) }</a>
+            }
             <button type="button" onclick={ui.on_click(SearchMsg::Asked)}>
                 { ui.t(SEARCH) }<kbd>{ "/" }</kbd>
             </button>

@@ -14,7 +14,7 @@ use splitbrain_runner::worker::Reply;
 use yew::platform::spawn_local;
 
 use crate::browser::code::worker::CodeWorker;
-use crate::browser::later;
+use crate::browser::{document, files, later};
 use crate::code::Opaque;
 use crate::code::msg::CodeMsg;
 use crate::code::pool::{Action, Pool, TICK_MS, WorkerId};
@@ -122,6 +122,9 @@ impl Host {
                 modules::forget().await;
                 Event::Listed(modules::list().await)
             }),
+            Command::Save { name, bytes } => {
+                document().and_then(|document| files::save_bytes(&document, &name, &bytes));
+            }
             Command::FetchExample(build) => report(async move {
                 Event::ExampleFetched(build, web::download(example_link(build)).await)
             }),
