@@ -84,8 +84,8 @@ function prepare() {
  * Starts a browser. `tab(origin, looks)` opens a page in a profile of its own; with `shared` among
  * the looks, Chromium opens it in one that is emptied for it, where the page opens sooner.
  */
-export async function launch(name) {
-  return name === "chromium" ? launchChromium() : launchFirefox();
+export async function launch(name, chromiumFlags = []) {
+  return name === "chromium" ? launchChromium(chromiumFlags) : launchFirefox();
 }
 
 /** What `work` comes to, or an error if that takes longer than `limit` milliseconds. */
@@ -103,10 +103,10 @@ export function pause(since) {
   return new Promise((resume) => setTimeout(resume, ms));
 }
 
-async function launchChromium() {
+async function launchChromium(flags) {
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM || "/usr/bin/chromium",
-    args: CHROMIUM_FLAGS,
+    args: [...CHROMIUM_FLAGS, ...flags],
   });
   let profile;
   return {
