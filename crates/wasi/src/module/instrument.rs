@@ -14,6 +14,10 @@ pub const GLOBALS: [ValType; 4] = [ValType::I64, ValType::I32, ValType::F32, Val
 /// would be exact, but would slow down every program for the sake of those that never stop.
 const STEP_FUEL: i64 = 10;
 
+/// The canonical NaNs.
+const NAN_32: i32 = 0x7fc0_0000;
+const NAN_64: i64 = 0x7ff8_0000_0000_0000;
+
 /// Writes the additional code, given the index of the first of [`GLOBALS`].
 #[derive(Clone, Copy)]
 pub struct Instrumenter {
@@ -57,12 +61,12 @@ impl Instrumenter {
             Loop { .. } => self.step(code),
             F32Add | F32Sub | F32Mul | F32Div | F32Sqrt | F32Min | F32Max | F32Ceil | F32Floor
             | F32Trunc | F32Nearest | F32DemoteF64 => {
-                code.global_set(single).global_get(single).f32_const(f32::from_bits(0x7fc << 20));
+                code.global_set(single).global_get(single).i32_const(NAN_32).f32_reinterpret_i32();
                 code.global_get(single).global_get(single).f32_eq().select();
             }
             F64Add | F64Sub | F64Mul | F64Div | F64Sqrt | F64Min | F64Max | F64Ceil | F64Floor
             | F64Trunc | F64Nearest | F64PromoteF32 => {
-                code.global_set(double).global_get(double).f64_const(f64::from_bits(0x7ff8 << 48));
+                code.global_set(double).global_get(double).i64_const(NAN_64).f64_reinterpret_i64();
                 code.global_get(double).global_get(double).f64_eq().select();
             }
             _ => {}
