@@ -23,7 +23,9 @@ function build() {
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !SMALL_STD.test(name)));
   // As a cdylib only here, so that native builds need not link one.
   const options = ["--package", "splitbrain-code-worker", "--crate-type", "cdylib", "--target", TARGET, "--profile", PROFILE];
-  execFileSync("cargo", ["rustc", "--quiet", "--locked", ...options], { env, stdio: "inherit" });
+  // In `make dev`, a new dependency may change the lock file.
+  if (process.env.TRUNK_PROFILE !== "debug") options.push("--locked");
+  execFileSync("cargo", ["rustc", "--quiet", ...options], { env, stdio: "inherit" });
 }
 
 /** @param {string} site */

@@ -116,8 +116,8 @@ function endTurn(outcome, values = []) {
     const value = values[index];
     words[handover + 1 + index] = typeof value === "bigint" ? value : BigInt(value >>> 0);
   }
-  turn = undefined;
   stop(outcome);
+  turn = undefined;
   return thread;
 }
 
@@ -181,7 +181,7 @@ async function create(initial, maximum) {
 }
 
 /**
- * Chromium never collects a suspended call, so that would keep its stack and its memory.
+ * Unwinds the threads, because Chromium never collects a suspended call or the memory that it uses.
  * @param {number} handle
  */
 function release(handle) {
