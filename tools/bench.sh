@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures speed, memory and size. Arguments choose some of the parts, in any order:
 #
-#     tools/bench.sh run place explore judge histories logs nodes wasm size frames scripts waits
+#     tools/bench.sh run place explore judge histories logs nodes wasm size frames scripts waits code
 #
 # Peers come from crates.io, Debian (SPIN) and Go's module proxy (Porcupine). One that is not
 # available is reported as left out. These variables add comparisons:
@@ -11,7 +11,7 @@
 . "$(dirname "$0")/env.sh"
 . "$ROOT/tools/browsers.sh"
 
-PARTS="run place explore judge histories logs nodes wasm size frames scripts waits"
+PARTS="run place explore judge histories logs nodes wasm size frames scripts waits code"
 PORCUPINE=github.com/anishathalye/porcupine@v1.3.0
 
 bench() {
@@ -141,6 +141,12 @@ part_frames() {
 part_scripts() { in_browser script-costs.mjs; }
 
 part_waits() { in_browser waits.mjs; }
+
+part_code() {
+    tools/nodes.sh build
+    cargo build --locked --quiet
+    in_browser code-speed.mjs
+}
 
 parts=("$@")
 [ $# != 0 ] || read -ra parts <<<"$PARTS"

@@ -40,7 +40,7 @@ export async function openWithoutPage(tab) {
 
 /**
  * Starts a worker in the open page. Returns a function that sends it a request, perhaps with bytes,
- * and returns `{reply, bytes, progress}`.
+ * and returns `{reply, bytes, ms}`.
  */
 export async function startWorker(tab, { hasJspi = true } = {}) {
   const index = await tab.evaluate((hasJspi) => {
@@ -53,21 +53,22 @@ export async function startWorker(tab, { hasJspi = true } = {}) {
   }, hasJspi);
   return async (request, bytes) => {
     await tab.evaluate(send, { index, json: JSON.stringify(request), base64: bytes?.toString("base64") });
-    const { json, base64, progress } = await tab.until("the worker's reply", (index) => window.workers[index].answer, index);
-    return { reply: JSON.parse(json), bytes: Buffer.from(base64, "base64"), progress };
+    const { json, base64, ms } = await tab.until("the worker's reply", (index) => window.workers[index].answer, index);
+    return { reply: JSON.parse(json), bytes: Buffer.from(base64, "base64"), ms };
   };
 }
 
 /** Runs in the page. */
 function send({ index, json, base64 }) {
   const worker = window.workers[index];
-  const progress = [];
+  const bytes = Uint8Array.fromBase64(base64 ?? "");
+  const since = Date.now();
   worker.answer = undefined;
   worker.onmessage = ({ data }) => {
-    if (data.json.startsWith('{"Progress"')) progress.push(JSON.parse(data.json).Progress);
-    else worker.answer = { json: data.json, base64: data.bytes?.toBase64() ?? "", progress };
+    if (data.json.startsWith('{"Progress"')) return;
+    worker.answer = { json: data.json, base64: data.bytes?.toBase64() ?? "", ms: Date.now() - since };
   };
-  worker.postMessage({ json, bytes: Uint8Array.fromBase64(base64 ?? "") });
+  worker.postMessage({ json, bytes });
 }
 
 /** The job for one seed of native results. */
@@ -75,7 +76,7 @@ export const jobOf = ({ program, options }, seed) => ({ program, options, seed, 
 
 /** Runs a module natively and in the worker, and asserts that each seed has the same hash and verdict. */
 export async function assertSameRuns(ask, path, options) {
-  const results = await nativeTest("--no-shrink", "--bin", path, ...options.split(" "));
+  const results = await nativeTest("--no-shrink", "--bin", path, ...options.split(/ +/));
   assert.deepEqual((await ask("Load", readFileSync(path))).reply, { Loaded: { hash: results.program.module_hash } });
   for (const row of results.runs) {
     assert.deepEqual((await ask({ Try: jobOf(results, row.seed) })).reply, { Tried: row }, `${options}\n${results.example.text}`);

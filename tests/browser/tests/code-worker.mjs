@@ -85,7 +85,7 @@ async function assertEndings(ask, verdict, endings) {
 export default [
   ...[["Go", "go", "broadcast"], ["Rust with threads", "node", "broadcast"], ["tokio", "tokio", ""]].map(([language, name, workload]) =>
     test(`${language} has the native hash`, async (ask) => {
-      const same = (options) => assertSameRuns(ask, builtNode(name), `-w broadcast ${workload} ${options} ${SMALL}`.replace("  ", " "));
+      const same = (options) => assertSameRuns(ask, builtNode(name), `-w broadcast ${workload} ${options} ${SMALL}`);
       await same(`${NEMESES} --seeds 3`);
       assert.equal((await same("--nemesis partition")).verdict, "holds");
       assert.equal((await same("no-retry --nemesis partition --seeds 2")).verdict, "violated");
