@@ -45,7 +45,7 @@ pub fn cluster(trace: &Trace, message_kinds: Vec<MessageKind>) -> ClusterInfo {
 /// Returns the role of a node that reports none.
 pub fn role(kind: NodeKind) -> NodeRole {
     match kind {
-        NodeKind::Server => NodeRole::new(RoleStyle::Member, "node", "节点"),
+        NodeKind::Server => NodeRole::new(RoleStyle::Member, "server", "服务器"),
         NodeKind::Client => NodeRole::new(RoleStyle::Client, "client", "客户端"),
         NodeKind::Service => NodeRole::new(RoleStyle::Service, "service", "服务"),
     }

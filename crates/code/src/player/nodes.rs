@@ -61,6 +61,9 @@ impl TestPlayer {
             let text = pairs(members(state)?.filter(|(name, _)| !in_role.contains(&&**name)));
             return (!text.is_empty()).then(|| LocalizedText::same(cut(&text)));
         }
+        if node == usize::from(self.trace.options.node_count) {
+            return Some(LocalizedText::new("sends init", "发送 init"));
+        }
         let operation = self.operation(node, applied)?;
         let request = self.payload(&self.trace.messages[operation.request as usize])?;
         let (en, zh) = match operation.end {

@@ -191,7 +191,7 @@ fn show(model: &mut Model, shown: Shown, playhead: Playhead) -> Vec<Cmd> {
     share::refresh_link(state);
 
     let player = TestPlayer::new(shown.trace.clone());
-    let opening = player.first_moment();
+    let (opening, scale) = (player.first_moment(), player.time_scale());
     let was_at = model.run().map(|run| run.playhead.time).unwrap_or_default();
     let until = Time(shown.trace.events.last().map_or(0, |event| event.time_us).max(1_000));
     let run = Run::imported(Box::new(player), FILE_STEM, &shown.job.program.path, until);
@@ -209,6 +209,7 @@ fn show(model: &mut Model, shown: Shown, playhead: Playhead) -> Vec<Cmd> {
             cmds.extend(reset_session(model, None));
         }
     }
+    model.story.plain_scale = scale;
     match playhead {
         Playhead::ToFault(ms) => {
             playback::update::seek(model, shown.trace.time_us(ms).map_or(was_at, Time));
