@@ -19,7 +19,7 @@ async function splitbrain(...args) {
 }
 
 /** A test that opens a link, or a file with this name and text, and then calls `check(tab, reload)`. */
-function opening(what, { link, name, text }, check) {
+function opening(what, { link, name, text, options = [] }, check) {
   return {
     name: `splitbrain open: ${what}`,
     everywhere: true,
@@ -34,7 +34,7 @@ function opening(what, { link, name, text }, check) {
       try {
         if (name) await writeFile(join(folder, name), text);
         const input = link ?? join(folder, name);
-        const address = await splitbrain("open", input, "--no-browser", "-o", join(folder, "a page.html"));
+        const address = await splitbrain("open", input, ...options, "--no-browser", "-o", join(folder, "a page.html"));
         assert.match(address, /^file:[^#?]*$/);
         await visit(address);
         await check(tab, async () => visit(await tab.evaluate(() => location.href)));
@@ -64,6 +64,8 @@ const STALE_READ = [
 ].map(([process, type, f, value]) => `${JSON.stringify({ process, type, f, value })}\r\n`).join("");
 
 const SCRIPT = `${ROOT}examples/scripts/ring.sb`;
+const STORED = `${ROOT}tests/compat/test/failure`;
+const LOST = "The final read from n0 lacks 1, which n2 acknowledged.";
 
 export default [
   opening(
@@ -104,5 +106,11 @@ export default [
       await reload();
       await shows(tab, "Not linearizable");
     },
+  ),
+  opening("a recording", { name: "failure.sbrec", text: await readFile(`${STORED}.sbrec`) }, (tab) => shows(tab, LOST)),
+  opening(
+    "the link of a test, with its module",
+    { link: (await readFile(`${STORED}.link`, "utf8")).trim(), options: ["--bin", `${ROOT}target/nodes/node.wasm`] },
+    (tab) => shows(tab, LOST),
   ),
 ];
