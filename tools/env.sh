@@ -13,6 +13,7 @@ ESBUILD_VERSION=0.28.2
 WASM_SPLIT_VERSION=0.2.4
 CARGO_FUZZ_VERSION=0.13.2
 WASM_TARGET=wasm32-unknown-unknown
+WASI_TARGET=wasm32-wasip1-threads
 
 # The version that a release has.
 VERSION=$(awk -F'"' '/^version = / { print $2; exit }' "$ROOT/Cargo.toml")
@@ -54,6 +55,13 @@ apt_install() {
     say "apt-get install $*"
     $sudo apt-get update -q
     $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends "$@"
+}
+
+need_target() {
+    if [ -d "$(rustc --print target-libdir --target "$1")" ]; then return; fi
+    have rustup || fail "this Rust cannot build for $1: install it with rustup"
+    say "rustup target add $1"
+    rustup target add "$1"
 }
 
 # Where the standard library's source lies beside the compiler.

@@ -10,15 +10,6 @@ need_rust() {
     have npm || fail "npm is missing: install Node 20 or newer from https://nodejs.org and try again"
 }
 
-need_wasm_target() {
-    local libdir
-    libdir=$(rustc --print target-libdir --target "$WASM_TARGET")
-    if [ -d "$libdir" ]; then return; fi
-    have rustup || fail "this Rust cannot build for $WASM_TARGET: install it with rustup"
-    say "rustup target add $WASM_TARGET"
-    rustup target add "$WASM_TARGET"
-}
-
 # rustup's minimal profile, which CI runners use, has neither.
 need_checkers() {
     if cargo fmt --version >/dev/null 2>&1 && cargo clippy --version >/dev/null 2>&1; then return; fi
@@ -119,8 +110,9 @@ if [ "${1:-}" = --fuzz ]; then
     need_cargo_fuzz
     exit
 fi
-need_wasm_target
+need_target "$WASM_TARGET"
 if [ "${1:-}" = --rust ]; then exit; fi
+need_target "$WASI_TARGET"
 need_trunk
 need_wasm_bindgen
 if [ "${1:-}" = --to-see ]; then exit; fi

@@ -92,6 +92,8 @@ if (!destination) throw new Error("usage: tools/licenses.mjs FOLDER|FILE.html [T
 /** @type {Component[]} */
 const components = [
   { name: "The Rust standard library", license: "MIT OR Apache-2.0", authors: [], texts: [] },
+  // The example's modules contain it. Their crates are among those of the worker.
+  { name: "wasi-libc", license: "Apache-2.0 WITH LLVM-exception OR Apache-2.0 OR MIT", authors: [], texts: [] },
   ...linked("splitbrain-page", "wasm32-unknown-unknown"),
   ...linked("splitbrain-code-worker", "wasm32-unknown-unknown"),
   ...(target ? linked("splitbrain", target, "--features=wasmtime") : []),

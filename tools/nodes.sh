@@ -7,19 +7,11 @@
 #     tools/nodes.sh lint
 . "$(dirname "$0")/env.sh"
 
-WASI_TARGET=wasm32-wasip1-threads
 # The first Go that builds for WASI is 1.21.
 GO_MINOR_MIN=21
 GO_VERSION=1.26
 OUT=$ROOT/target/nodes
 PROBE=crates/wasi/tests/guests/probe
-
-need_wasi_target() {
-    if [ -d "$(rustc --print target-libdir --target "$1")" ]; then return; fi
-    have rustup || fail "this Rust cannot build for $1: install it with rustup"
-    say "rustup target add $1"
-    rustup target add "$1"
-}
 
 # Puts the first Go that is new enough on the PATH. Debian keeps its versions in /usr/lib.
 find_go() {
@@ -49,7 +41,7 @@ need_go() {
 
 # Without the flag, tokio refuses threads and standard input on WASI.
 cargo_for_wasi() {
-    RUSTFLAGS="--cfg tokio_unstable" cargo "$1" --locked --release --target $WASI_TARGET \
+    RUSTFLAGS="--cfg tokio_unstable" cargo "$1" --locked --release --target "$WASI_TARGET" \
         --manifest-path tests/nodes/rust/Cargo.toml --target-dir "$OUT" "${@:2}"
 }
 
@@ -66,10 +58,10 @@ build() {
 # The Rust probe is also built natively, as an oracle, and for the target without threads.
 probes() {
     local target rustc=(rustc --edition 2024 -C strip=debuginfo "$PROBE.rs")
-    need_wasi_target wasm32-wasip1
+    need_target wasm32-wasip1
     mkdir -p "$OUT/probes"
     "${rustc[@]}" -o "$OUT/probes/native"
-    for target in wasm32-wasip1 $WASI_TARGET; do
+    for target in wasm32-wasip1 "$WASI_TARGET"; do
         "${rustc[@]}" --target "$target" -o "$OUT/probes/$target.wasm"
     done
     GOOS=wasip1 GOARCH=wasm go build -buildvcs=false -o "$OUT/probes/go.wasm" $PROBE.go
@@ -90,6 +82,6 @@ case "${1:-}" in
 build | probes | lint) ;;
 *) fail "usage: tools/nodes.sh build|probes|lint" ;;
 esac
-need_wasi_target $WASI_TARGET
+need_target "$WASI_TARGET"
 need_go
 "$1"

@@ -29,6 +29,8 @@ html = every(`<link href=${local} data-chunk="?(\\w+)"?>`, (name, chunk) =>
 html = every(`<link href=${local} rel=help>`, () => "");
 html = every(`<link href=${local} data-start="?code-(js|wasm)"?>`, (name, kind) =>
   `<link href="${data(name, kind === "js" ? "text/javascript" : "application/wasm")}" data-start="code-${kind}">`);
+html = every(`<link href=${local} data-example="?([\\w-]+)"?>`, (name, module) =>
+  `<link href="${data(name, "application/wasm")}" data-example="${module}">`);
 let program;
 html = every(`<link data-start=js href=${local}[^>]*>`, (name) => ((program = name), '<link href="data:," data-start="js">'));
 html = every(`<link[^>]*data-start=wasm href=${local}[^>]*>`, (name) =>

@@ -23,8 +23,8 @@ const VIEWING = ["shared", "common", "viewing"];
 const EDITING = ["clients", "behind", "editing"];
 /** Starts the program in a worker, for the explorer; puts the page into another one. */
 const ON_DEMAND = ["worker.js", "embed.js"];
-/** The script and the program of the worker that runs real programs. */
-const CODE_WORKER = "code-worker-";
+/** The worker that runs real programs, and the example's modules. */
+const FOR_REAL_CODE = /^(code-worker|example)-/;
 const directory = "dist";
 /** The documentation beside the page is no part of it. */
 const DOCS = join(directory, "docs", "/");
@@ -43,7 +43,7 @@ for (const file of files) {
   const bytes = readFileSync(file);
   const gzipped = gzipSync(bytes, { level: 9 }).length;
   const chunk = chunks.get(file.slice(directory.length + 1));
-  const isOnDemand = ON_DEMAND.includes(basename(file)) || basename(file).startsWith(CODE_WORKER);
+  const isOnDemand = ON_DEMAND.includes(basename(file)) || FOR_REAL_CODE.test(basename(file));
   const later = isOnDemand || (chunk && ![OPENS_ON, ...AROUND].includes(chunk));
   if ([".css", ".html"].includes(extname(file))) counted.markup += gzipped;
   if ([".wasm", ".js"].includes(extname(file))) {

@@ -11,6 +11,7 @@ step_format() {
     cargo fmt --check --manifest-path benches/Cargo.toml
     cargo fmt --check --manifest-path tests/fuzz/Cargo.toml
     cargo fmt --check --manifest-path tests/nodes/rust/Cargo.toml
+    cargo fmt --check --manifest-path www/example-node/Cargo.toml
 }
 
 step_lint() {
@@ -23,6 +24,8 @@ step_lint() {
     # Nothing is linked, so libFuzzer need not be compiled.
     CUSTOM_LIBFUZZER_PATH=target/libunused.a \
         cargo clippy --locked --manifest-path tests/fuzz/Cargo.toml --target-dir target -- -D warnings
+    cargo clippy --locked --target "$WASI_TARGET" --manifest-path www/example-node/Cargo.toml \
+        --target-dir target/example-node -- -D warnings
     tools/nodes.sh lint
     tools/lint.sh
 }
