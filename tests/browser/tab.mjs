@@ -150,7 +150,7 @@ async function sharedProfile(browser, origin, lang) {
   }, BASE);
   return {
     lang,
-    emptied: () => holder.evaluate(() => localStorage.clear()).then(() => context),
+    emptied: () => holder.evaluate(() => (localStorage.clear(), caches.delete("splitbrain.modules"))).then(() => context),
     closeTabs: () => Promise.all(context.pages().filter((page) => page !== holder).map((page) => page.close())),
   };
 }

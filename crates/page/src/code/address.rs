@@ -7,10 +7,12 @@ use crate::msg::Msg;
 
 /// The address of the page that asks for a module.
 pub const ADDRESS: &str = "code";
+/// The address that runs the example.
+pub const EXAMPLE: &str = "code.example";
 
 /// Whether the text is the address of the page that asks for a module, or the link of a test.
 pub fn is_address(text: &str) -> bool {
-    text.trim_start_matches('#') == ADDRESS || is_test(text)
+    matches!(text.trim_start_matches('#'), ADDRESS | EXAMPLE) || is_test(text)
 }
 
 /// Whether the message brings a module, a recording or an address of this feature.

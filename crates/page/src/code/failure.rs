@@ -16,6 +16,9 @@ impl Failure {
                 "The worker that runs programs could not be started. Check your connection and try again. A sandboxed frame can’t start workers.",
                 "无法启动用于运行程序的 Worker。请检查网络连接后重试。沙盒 iframe 不能启动 Worker。",
             ),
+            Failure::NoDownload => {
+                LocalizedText::new("Check your connection and try again.", "请检查网络连接后重试。")
+            }
             Failure::Refused(reason) => LocalizedText::new(reason.clone(), reason.clone()),
             Failure::Crashed(reason) => LocalizedText::new(
                 format!("The worker failed, so there is no verdict: {reason}"),

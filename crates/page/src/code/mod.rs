@@ -2,6 +2,7 @@
 //! Here is what the first download needs to know of it. All else is in the chunk `code`.
 
 pub(crate) mod address;
+mod example;
 mod failure;
 mod fault_draft;
 mod faults_panel;
@@ -14,9 +15,11 @@ mod pace;
 mod plan_edit;
 pub mod pool;
 pub mod remembered;
+mod remembered_list;
 mod results;
 pub(crate) mod route;
 pub mod runs;
+mod seeds;
 mod setup;
 mod share;
 pub mod state;
@@ -36,7 +39,11 @@ use yew::{Html, html};
 
 /// The styles come with the chunk, because the page's style sheet is a part of the first download.
 fn styles() -> Html {
-    html! { <style>{ include_str!("../../../../www/styles/code.css") }</style> }
+    const STYLES: &str = concat!(
+        include_str!("../../../../www/styles/code.css"),
+        include_str!("../../../../www/styles/seeds.css"),
+    );
+    html! { <style>{ STYLES }</style> }
 }
 
 /// A message or a command of the chunk `code`. Its type is erased so that the first download has

@@ -3,12 +3,21 @@
 use crate::code::Opaque;
 use crate::code::fault_draft::FaultDraft;
 use crate::code::plan_edit::Act;
-use crate::code::work::Event;
+use crate::code::seeds::SeedsMsg;
+use crate::code::work::{Build, Event};
 use crate::msg::Msg;
 
 #[derive(Clone, Debug)]
 pub enum CodeMsg {
     Work(Event),
+    Seeds(SeedsMsg),
+    /// Runs a build of the example, on the shown scenario if there is one.
+    ExampleAsked(Build),
+    /// Opens the remembered module with this hash.
+    ModuleChosen {
+        hash: String,
+    },
+    ModulesForgotten,
     /// The user has stopped the run that was in progress.
     Canceled,
     /// The field with this command-line flag has a new text.

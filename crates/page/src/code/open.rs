@@ -4,16 +4,14 @@ use std::rc::Rc;
 
 use splitbrain_code::link::{self, TestLink};
 use splitbrain_import::{BinaryKind, binary_kind};
-use splitbrain_maelstrom::Plan;
-use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::Job;
 use splitbrain_sim::time::Time;
 
-use crate::code::address::{ADDRESS, is_test};
-use crate::code::runs;
+use crate::code::address::{ADDRESS, EXAMPLE, is_test};
 use crate::code::state::{Note, Playhead, Shown, Stage, State};
 use crate::code::strings::{self as words, both};
-use crate::code::work::{Channel, Command, Module, Task};
+use crate::code::work::{Build, Channel, Command, Failure, Module, Task};
+use crate::code::{example, runs};
 use crate::model::{Model, Place};
 use crate::msg::{Cmd, Msg};
 use crate::notices::problems::sentence;
@@ -60,7 +58,11 @@ fn is_test_in_front(model: &Model) -> bool {
 
 fn address(model: &mut Model, text: &str, is_pasted: bool) -> Vec<Cmd> {
     if !is_test(text) {
-        return if is_pasted { visit(model) } else { enter(model) };
+        let mut cmds = if is_pasted { visit(model) } else { enter(model) };
+        if let Some(state) = State::of_mut(model).filter(|_| text.ends_with(EXAMPLE)) {
+            cmds.extend(example(state, Build::Buggy));
+        }
+        return cmds;
     }
     let state = State::of(model);
     let is_shown = |state: &State| state.sharing.link.as_deref() == Ok(text.trim_matches('#'));
@@ -109,7 +111,14 @@ pub fn recalled(model: &mut Model, found: &str, file: Option<(String, Rc<[u8]>)>
         return Vec::new();
     }
     state.work = None;
-    let Some((name, bytes)) = file.filter(|_| !state.lacks_jspi) else { return Vec::new() };
+    if state.lacks_jspi {
+        return Vec::new();
+    }
+    let Some((name, bytes)) = file else {
+        // Whoever gets a link to the example has no file to drop.
+        let build = state.awaited.as_ref().and_then(|test| Build::of(&test.job.program));
+        return build.map_or_else(|| vec![Command::Probe.into()], |build| example(state, build));
+    };
     let job = present_job(state);
     state.begin(Stage::Loading { name: name.clone(), job: job.map(Box::new), is_recalled: true });
     vec![Command::Start(Channel::Main, Task::Load { name, bytes }).into()]
@@ -142,14 +151,29 @@ fn several_files(model: &mut Model, mut files: Vec<(String, Vec<u8>)>) -> Vec<Cm
     }
 }
 
-/// Opens a module that comes with its plan, and runs it without asking for options.
-pub fn example(model: &mut Model, name: String, bytes: Rc<[u8]>, plan: &Plan) -> Vec<Cmd> {
-    let mut cmds = visit(model);
-    let job = Job::new(Invocation::default(), plan);
-    if let Some(state) = State::of_mut(model) {
-        cmds.extend(load(state, name, bytes, Some(job)));
+/// Runs a build of the example on the present scenario, or else on its own.
+pub fn example(state: &mut State, build: Build) -> Vec<Cmd> {
+    if state.lacks_jspi {
+        return replay(state, example::RECORDING.into());
     }
-    cmds
+    let job = Box::new(present_job(state).unwrap_or_else(example::job));
+    state.begin(Stage::Downloading { build, job });
+    vec![Command::Cancel(Channel::Main).into(), Command::FetchExample(build).into()]
+}
+
+pub fn downloaded(model: &mut Model, fetched: Build, bytes: Option<Rc<[u8]>>) -> Vec<Cmd> {
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
+    let job = match state.work.as_ref().map(|work| &work.stage) {
+        Some(Stage::Downloading { build, job }) if *build == fetched => Job::clone(job),
+        _ => return Vec::new(),
+    };
+    state.work = None;
+    match bytes {
+        // The example's address asks for the download before this is known.
+        _ if state.lacks_jspi => example(state, fetched),
+        Some(bytes) => load(state, fetched.file_name().into(), bytes, Some(job)),
+        None => runs::complain(model, both(example::NOT_DOWNLOADED), &Failure::NoDownload),
+    }
 }
 
 fn load(state: &mut State, name: String, bytes: Rc<[u8]>, job: Option<Job>) -> Vec<Cmd> {

@@ -14,6 +14,7 @@ use crate::code::msg::CodeMsg;
 use crate::code::state::{Note, Shown, State};
 use crate::code::statistics::statistics;
 use crate::code::status::status;
+use crate::code::{example, seeds};
 use crate::code::{strings as words, styles};
 use crate::context::{RenderContext, UiContext};
 use crate::msg::Msg;
@@ -51,8 +52,12 @@ pub fn results(context: &RenderContext) -> Html {
                     { ui.t(words::OPTIONS) }
                 </button>
             </p>
+            // Above the verdict, whose height changes with each seed that is clicked.
+            { seeds::route::seed_controls(ui, model) }
             { status(ui, state) }
             <div aria-busy={state.pending().is_some().to_string()}>{ memo(verdict, props()) }</div>
+            { seeds::route::shrink_controls(ui, model) }
+            { example::explanation(ui, program, !model.options.readonly && !state.lacks_jspi) }
             if !model.options.readonly {
                 { next_build(ui, state, shown) }
             }

@@ -32,7 +32,8 @@ impl Shown {
     pub fn new(job: Job, plan: Plan, trace: Rc<Trace>, note: Option<Note>) -> Shown {
         let mut stderr_events: Vec<_> = trace.stderr().map(|line| (line.0, line.1)).collect();
         stderr_events.dedup();
-        Shown { job, plan, trace, stderr_events, note }
+        let is_edited = Plan::new(&job.options, job.seed).as_ref() != Ok(&plan);
+        Shown { job, plan, is_edited, trace, stderr_events, note }
     }
 }
 

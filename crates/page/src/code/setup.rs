@@ -9,6 +9,7 @@ use crate::code::state::State;
 use crate::code::status::status;
 use crate::code::work::Module;
 use crate::code::{address, strings as words, styles};
+use crate::code::{example, remembered_list};
 use crate::context::UiContext;
 use crate::model::Model;
 use crate::msg::Msg;
@@ -28,7 +29,7 @@ pub fn page(ui: &UiContext, model: &Model) -> Html {
         (None, Some(module)) => options(ui, model, state, module),
         _ if state.work.is_some() => html! { <h1>{ ui.t(words::TITLE) }</h1> },
         (Some(link), _) => missing_module(ui, model, &link.job),
-        (None, None) => invitation(ui),
+        (None, None) => invitation(ui, state),
     };
     html! {
         <>
@@ -77,7 +78,7 @@ fn choose_file(ui: &UiContext) -> Html {
     }
 }
 
-fn invitation(ui: &UiContext) -> Html {
+fn invitation(ui: &UiContext, state: &State) -> Html {
     let guide = ui.platform.docs().map(|docs| sentences::chapter(&docs, "your-code", ui.lang));
     html! {
         <>
@@ -85,6 +86,8 @@ fn invitation(ui: &UiContext) -> Html {
             <p class="lead">{ ui.t(words::LEAD) }</p>
             { choose_file(ui) }
             <p class="hint">{ ui.t(words::STAYS_HERE) }</p>
+            { example::offer(ui) }
+            { remembered_list::list(ui, &state.remembered) }
             <h2>{ ui.t(words::BUILD_A_MODULE) }</h2>
             <dl class="builds">
                 for (language, command) in BUILD_COMMANDS {

@@ -2,7 +2,6 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_code::link::{self, TestLink};
-use splitbrain_maelstrom::Plan;
 use splitbrain_runner::command_line;
 use splitbrain_runner::worker::Job;
 use splitbrain_scenario::link::PAYLOAD_BYTES_MAX;
@@ -30,9 +29,7 @@ pub fn link(model: &Model) -> Result<String, LocalizedText> {
 
 /// The job of a run, without a plan that its seed draws anyway.
 fn shortest_job(shown: &Shown) -> Job {
-    let Job { options, seed, plan, .. } = &shown.job;
-    let is_drawn = Plan::new(options, *seed).is_ok_and(|drawn| drawn == shown.plan);
-    Job { plan: plan.clone().filter(|_| !is_drawn), ..shown.job.clone() }
+    Job { plan: shown.job.plan.clone().filter(|_| shown.is_edited), ..shown.job.clone() }
 }
 
 /// Encodes the link again. If the recording makes it too long, it goes without.

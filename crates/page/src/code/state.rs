@@ -10,7 +10,8 @@ use splitbrain_runner::worker::{Job, Progress};
 
 use crate::code::fault_draft::FaultDraft;
 use crate::code::form::Form;
-use crate::code::work::Module;
+use crate::code::seeds::Seeds;
+use crate::code::work::{Build, Module, Remembered};
 use crate::model::Model;
 
 #[derive(Default)]
@@ -27,6 +28,8 @@ pub struct State {
     pub fault_draft: Option<FaultDraft>,
     pub stderr_node: Option<u16>,
     pub sharing: Sharing,
+    pub seeds: Seeds,
+    pub remembered: Vec<Remembered>,
     /// Set if the browser is known to lack what modules need to run.
     pub lacks_jspi: bool,
 }
@@ -35,6 +38,8 @@ pub struct State {
 pub struct Shown {
     pub job: Job,
     pub plan: Plan,
+    /// Whether the plan differs from the one that its seed draws.
+    pub is_edited: bool,
     pub trace: Rc<Trace>,
     /// The events in which something was written to standard error, each with its node.
     pub stderr_events: Vec<(u32, u16)>,
@@ -75,6 +80,11 @@ pub enum Stage {
     /// The browser's storage is searched for the module with this hash.
     Recalling {
         hash: String,
+    },
+    /// A build of the example is fetched. It then runs `job`.
+    Downloading {
+        build: Build,
+        job: Box<Job>,
     },
     /// A module is compiled. It then runs `job`, if there is one.
     Loading {

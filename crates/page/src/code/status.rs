@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::code::example;
 use crate::code::msg::CodeMsg;
 use crate::code::state::{Stage, State};
 use crate::code::strings as words;
@@ -12,6 +13,7 @@ pub fn status(ui: &UiContext, state: &State) -> Html {
     let Some(work) = &state.work else { return Html::default() };
     let text = match &work.stage {
         Stage::Recalling { .. } => words::RECALLING,
+        Stage::Downloading { .. } => example::DOWNLOADING,
         Stage::Loading { .. } => words::COMPILING,
         _ if work.progress.is_checking => words::CHECKING,
         Stage::Running(_) => words::RUNNING,

@@ -9,7 +9,7 @@ use crate::code::form::Form;
 use crate::code::msg::CodeMsg;
 use crate::code::state::{Playhead, State, is_editable};
 use crate::code::work::{Channel, Command, Event};
-use crate::code::{address, injection, open, runs, share};
+use crate::code::{address, injection, open, runs, seeds, share};
 use crate::edits::EditMsg;
 use crate::model::{Dialog, Model, Place};
 use crate::msg::{Cmd, Msg};
@@ -55,7 +55,11 @@ fn own(model: &mut Model, msg: CodeMsg) -> Vec<Cmd> {
         CodeMsg::LinkSwitched => return share::switch_link(model),
         CodeMsg::EventShown { event } => show_event(model, event),
         CodeMsg::OptionsAsked => show_setup(model),
+        CodeMsg::ExampleAsked(build) => return open::example(state, build),
+        CodeMsg::ModuleChosen { hash } => return open::recall(state, hash),
+        CodeMsg::ModulesForgotten => return vec![Command::Forget.into()],
         _ if !is_editable => {}
+        CodeMsg::Seeds(msg) => return seeds::route::update(model, msg),
         CodeMsg::OptionTyped { flag, text } => Rc::make_mut(&mut state.form).set(flag, text),
         CodeMsg::CommandTyped { text } => Rc::make_mut(&mut state.form).fill_in(text),
         CodeMsg::OptionsSubmitted => return submit_options(model),
@@ -71,16 +75,22 @@ fn own(model: &mut Model, msg: CodeMsg) -> Vec<Cmd> {
 fn work(model: &mut Model, event: Event) -> Vec<Cmd> {
     let Some(state) = State::of_mut(model) else { return Vec::new() };
     match event {
-        Event::Finished(Channel::Main, result) => return runs::finished(model, result),
+        Event::Finished(Channel::Main, result) => {
+            let mut cmds = runs::finished(model, result);
+            cmds.extend(seeds::route::follow(model));
+            return cmds;
+        }
         Event::Finished(Channel::Record, result) => return share::recorded(model, result),
         Event::Recalled { hash, file } => return open::recalled(model, &hash, file),
+        Event::ExampleFetched(build, bytes) => return open::downloaded(model, build, bytes),
+        Event::Listed(modules) => state.remembered = modules,
         Event::Probed { has_jspi } => state.lacks_jspi = !has_jspi,
         Event::Progressed(Channel::Main, progress) => {
             if let Some(work) = &mut state.work {
                 work.progress = progress;
             }
         }
-        _ => {}
+        Event::Progressed(..) | Event::Finished(..) => return seeds::route::receive(model, event),
     }
     Vec::new()
 }

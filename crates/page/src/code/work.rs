@@ -74,6 +74,8 @@ pub enum Failure {
     NoJspi,
     /// The worker could not be downloaded or may not start. Trying again may help.
     NoWorker,
+    /// The example could not be downloaded.
+    NoDownload,
     /// The module, the job or the recording is invalid, for this reason in English.
     Refused(String),
     /// The worker ran out of memory or panicked. A run is undecided.

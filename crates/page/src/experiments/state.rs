@@ -24,7 +24,7 @@ const JOBS_MAX: usize = 8;
 const ROWS_KEPT_MAX: usize = 200_000;
 
 /// Shared data that is equal to itself only, so that views needn't compare it.
-pub(super) struct Same<T>(pub Rc<T>);
+pub(crate) struct Same<T>(pub Rc<T>);
 
 impl<T> Clone for Same<T> {
     fn clone(&self) -> Same<T> {

@@ -29,7 +29,8 @@ pub async fn remember(Module { name, hash, bytes }: &Module) -> Option<()> {
     let new = Remembered { name: name.clone(), hash: hash.clone(), size: bytes.len() };
     let (cache, old) = (open().await?, list().await);
     let kept = kept(&new, &old)?;
-    for module in old.iter().filter(|module| !kept.contains(module)) {
+    // `put` replaces an entry at once, so it is not lost if the page closes in between.
+    for module in old.iter().filter(|module| **module != new && !kept.contains(module)) {
         call(&cache, "delete", &[&key(module).into()]).await?;
     }
     call(&cache, "put", &[&key(&new).into(), &response(bytes)?]).await.map(drop)

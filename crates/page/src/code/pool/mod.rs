@@ -1,6 +1,9 @@
 //! Assigns tasks to workers, and ends workers that are stuck or no longer needed. It only decides:
 //! the browser carries out its [`Action`]s, and reports replies and the passing of time.
 
+#[cfg(test)]
+mod tests;
+
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 

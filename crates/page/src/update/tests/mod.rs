@@ -93,7 +93,10 @@ fn the_sandboxes_and_tools_that_the_search_finds_open() {
         if let (Kind::Sandbox | Kind::Tool, Target::Page(address)) = (entry.kind, entry.target) {
             let model = opened(address);
             assert_eq!(model.is_sandbox(), entry.kind == Kind::Sandbox, "{address}");
-            assert!(model.run().is_some() || model.place == Place::History, "{address}");
+            assert!(
+                model.run().is_some() || matches!(model.place, Place::History | Place::Code),
+                "{address}"
+            );
         }
     }
 }
