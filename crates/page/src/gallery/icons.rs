@@ -157,6 +157,7 @@ pub const VIOLATED: &str = "M6.5 6.5l7 7m0-7-7 7";
 pub const TREE: &str = "M10 6v8M4 14v-4h12v4M8 2h4v4H8zM2.5 14h3v3h-3zm6 0h3v3h-3zm6 0h3v3h-3z";
 pub const HISTORY: &str = "M3 5h8M3 3v4M11 3v4M7 10.5h10M7 8.5v4M17 8.5v4M4 16l2 2 4-4";
 pub const TRACE: &str = "M2 4h16M2 16h16M5 4l4 12M11 16l4-12";
+pub const TERMINAL: &str = "M2.5 4h15v12h-15zM5.5 7.5 8 10l-2.5 2.5M10 12.5h4";
 pub const CODE: &str = "M6.5 6 2.5 10l4 4M13.5 6l4 4-4 4M11.2 4 8.8 16";
 
 pub fn card_picture(shapes: &[Shape]) -> Html {

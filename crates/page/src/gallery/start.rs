@@ -5,6 +5,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo;
 use yew::prelude::*;
 
+use crate::code;
 use crate::context::{RenderContext, UiContext};
 use crate::editor::FIRST_SCRIPT;
 use crate::gallery::cards::{cards, path_through};
@@ -128,6 +129,7 @@ fn for_engineers(ui: &UiContext) -> Html {
     let link = |address: &str, entry: Html| {
         html! { <li><a href={format!("#{address}")}>{ entry }</a></li> }
     };
+    let code = entry(icons::TERMINAL, words::TEST_CODE, words::TEST_CODE_TEXT);
     let model_check = entry(icons::TREE, words::MODEL_CHECK, words::MODEL_CHECK_TEXT);
     let history = entry(icons::HISTORY, words::CHECK_HISTORY, words::CHECK_HISTORY_TEXT);
     let trace = entry(icons::TRACE, strings::OPEN_TRACE, words::OPEN_TRACE_TEXT);
@@ -136,6 +138,7 @@ fn for_engineers(ui: &UiContext) -> Html {
         <section class="engineers" aria-labelledby="engineers">
             <h2 id="engineers">{ ui.t(words::FOR_ENGINEERS) }</h2>
             <ul>
+                { link(code::address::ADDRESS, code) }
                 { link(MODEL_CHECK, model_check) }
                 { link(ADDRESS, history) }
                 <li>

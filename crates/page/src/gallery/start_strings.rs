@@ -56,6 +56,8 @@ words! {
     ALL_INCIDENTS: "All incidents", "全部案例";
 
     FOR_ENGINEERS: "For engineers", "面向工程师";
+    TEST_CODE: "Test your own code", "测试自己的代码";
+    TEST_CODE_TEXT: "A Go or Rust node, or the example", "Go 或 Rust 节点，也可试用示例";
     MODEL_CHECK: "Model-check a design", "对设计做模型检查";
     MODEL_CHECK_TEXT: "Search interleavings and faults", "搜索消息交错与故障组合";
     CHECK_HISTORY: "Check a history", "检查操作历史";
