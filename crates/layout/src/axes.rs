@@ -27,6 +27,8 @@ pub struct View {
 }
 
 const SPAN_MIN_US: f64 = 50.0;
+/// Of more skipped stretches in one view only the longest are marked, or they would hide the rest.
+const BREAKS_MAX: usize = 40;
 
 impl View {
     /// The initial view: the whole run if that is readable, otherwise its beginning.
@@ -170,7 +172,14 @@ impl Axes {
 
     /// The skipped stretches in the visible part: where each begins and ends, and its label.
     pub fn breaks(&self, lang: Lang) -> Vec<(f64, f64, Label)> {
-        let breaks = self.scale.skips.iter().map(|skip| {
+        let (first, last) = self.times();
+        let skips = self.scale.skips.iter().filter(|skip| skip.to >= first && skip.from <= last);
+        let mut skips: Vec<_> = skips.collect();
+        if skips.len() > BREAKS_MAX {
+            sort_by_number(&mut skips, |skip| u128::from(u64::MAX - skip.to.since(skip.from)));
+            skips.truncate(BREAKS_MAX);
+        }
+        let breaks = skips.into_iter().map(|skip| {
             let (from, to) = (self.along(skip.from), self.along(skip.to));
             let ms = skip.to.since(skip.from).div_ceil(1_000);
             let text = match lang {
@@ -328,12 +337,24 @@ fn round_step(least_us: f64) -> u64 {
 
 #[cfg(test)]
 mod tests {
+    use splitbrain_presentation::narration::schedule::Skip;
+
     use super::*;
 
     fn axes(down: bool) -> Axes {
         let size = if down { Size::new(360.0, 400.0) } else { Size::new(860.0, 300.0) };
         let view = View { from: 0.0, span: 300_000.0 };
         Axes::new(&["P1", "P2", "A1", "A2", "A3"], size, down, view)
+    }
+
+    #[test]
+    fn of_many_skips_in_view_the_longest_are_marked() {
+        let skip = |nth: u64| Skip { from: Time(nth * 2_000), to: Time(nth * 2_010 + 100) };
+        let scale = TimeScale { skips: (1..=100).map(skip).collect(), gap_us: 50 };
+        let axes = axes(false).scaled(scale);
+        let mut starts: Vec<f64> = axes.breaks(Lang::En).iter().map(|it| it.0).collect();
+        starts.sort_by(f64::total_cmp);
+        assert_eq!(starts, (61..=100).map(|nth| axes.along(skip(nth).from)).collect::<Vec<_>>());
     }
 
     #[test]

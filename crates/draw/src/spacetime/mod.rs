@@ -124,6 +124,9 @@ pub struct SpacetimeProps {
     /// The first view is the whole run, as in a curve above the diagram.
     #[prop_or_default]
     pub starts_whole: bool,
+    /// The longest first view on the scale, if it is not the usual one.
+    #[prop_or_default]
+    pub first_span_us: Option<u64>,
     /// Until the element is measured.
     #[prop_or((860.0, 300.0))]
     pub size: (f64, f64),
@@ -166,7 +169,7 @@ impl PartialEq for SpacetimeProps {
             && (&self.faults, self.dead_end) == (&other.faults, other.dead_end)
             && self.lanes == other.lanes
             && (self.down, self.size) == (other.down, other.size)
-            && self.starts_whole == other.starts_whole
+            && (self.starts_whole, self.first_span_us) == (other.starts_whole, other.first_span_us)
             && self.id == other.id
             && self.on_event == other.on_event
             && self.on_message == other.on_message

@@ -60,7 +60,8 @@ impl Viewport {
         let (last, now) = (props.scale.shown(props.until), props.scale.shown(props.time));
         let stretch = if props.cluster.has_terms() && !props.down { ELECTION_STRETCH } else { 1.0 };
         let first = View::first(last, length / stretch, props.down, props.cluster.unit);
-        let mut view = follow(props, first, now, last);
+        let span = props.first_span_us.map(|us| View::all(last.min(Time(us))));
+        let mut view = follow(props, span.unwrap_or(first), now, last);
         let revealed = Revealed { parts: props.revealed.parts, pinned, ..Revealed::default() };
         for _ in 0..NARROWINGS_MAX {
             if props.starts_whole {

@@ -366,6 +366,7 @@ fn spacetime_props(size: (f64, f64), down: bool) -> SpacetimeProps {
         lanes: None,
         down,
         starts_whole: false,
+        first_span_us: None,
         size,
         id: "spacetime".into(),
         on_event: Callback::noop(),
