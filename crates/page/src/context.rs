@@ -12,6 +12,7 @@ use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
 use splitbrain_draw::surface::SurfaceHandle;
 use splitbrain_layout::drag_preview::Plan;
 use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::narration::schedule::TimeScale;
 use splitbrain_presentation::player::{LocalizedText, Picture};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
@@ -119,6 +120,10 @@ pub struct CodeViews {
     pub stderr: DrawSide,
     /// The faults and the options.
     pub setup: DrawSide,
+    /// The chip that switches the diagram to plain time.
+    pub chip: DrawSide,
+    /// The diagram's scale and the length of its first view in µs, if they are the test's.
+    pub scale: fn(&Model) -> Option<(TimeScale, u64)>,
 }
 
 /// Views of the chunk `experiment`.

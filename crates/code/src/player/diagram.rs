@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::narration::schedule::{Skip, TimeScale};
 use splitbrain_presentation::player::{Band, BandKind, Cone, Mark, Player, Window};
 use splitbrain_presentation::window::LABELLED_MAX;
 use splitbrain_sim::protocol::NodeId;
@@ -23,33 +22,8 @@ const LOOKED_AT_PER_MARK: usize = 20;
 /// The most changes of the cuts for which a window has bands.
 const PERIODS_MAX: usize = 200;
 const LABEL_CHARS_MAX: usize = 26;
-/// The mean time that a message takes besides `--latency`.
-const PIPE_US: u64 = 200;
-/// A stretch without events is skipped if it lasts as long as this many messages.
-const IDLE_FLIGHTS: u64 = 20;
-/// The marks of more skips would cover the scrubber.
-const SKIPS_MAX: usize = 40;
 
 impl TestPlayer {
-    /// Returns the scale on which to draw the run. Without latency a message takes 0.2 ms, while
-    /// requests are seconds apart, so idle stretches are drawn short. If there are many, only
-    /// those of a second or more are.
-    pub fn time_scale(&self) -> TimeScale {
-        let flight_us = PIPE_US + self.trace.options.latency_ms * 1_000;
-        let longer_than = |least_us: u64| {
-            let gaps = self.trace.events.windows(2).map(|it| (it[0].time_us, it[1].time_us));
-            // The arrows before and after a skip keep clear of its mark.
-            let skips = gaps
-                .filter(|(from, to)| to - from > least_us)
-                .map(|(from, to)| Skip { from: Time(from + flight_us), to: Time(to - flight_us) });
-            let skips: Vec<Skip> = skips.take(SKIPS_MAX + 1).collect();
-            (skips.len() <= SKIPS_MAX).then_some(skips)
-        };
-        let idle_us = IDLE_FLIGHTS * flight_us;
-        let skips = longer_than(idle_us).or_else(|| longer_than(idle_us.max(1_000_000)));
-        TimeScale { skips: skips.unwrap_or_default(), gap_us: 2 * flight_us }
-    }
-
     pub(super) fn window_between(
         &self,
         (from, to): (Time, Time),

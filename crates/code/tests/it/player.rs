@@ -170,17 +170,6 @@ fn a_state_line_gives_rows_and_a_role_until_the_node_crashes() {
 }
 
 #[test]
-fn idle_time_is_drawn_short_and_no_event_is_skipped() {
-    let player = player("requests=3 end=1000", nothing);
-    let (scale, events) = (player.time_scale(), events(&player));
-    let end = player.progress().simulated;
-    assert!(end > Time::from_ms(11_000) && scale.shown(end) < Time::from_ms(1_000));
-    for event in events {
-        assert!(scale.skips.iter().all(|skip| event.time < skip.from || skip.to < event.time));
-    }
-}
-
-#[test]
 fn clocks_show_their_drift_and_their_jumps() {
     let player = player("clock-drift:n0:1500@100-300 clock-jump:n0:-40@200-400", nothing);
     let ahead_ms = |ms| {

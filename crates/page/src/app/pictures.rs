@@ -142,6 +142,7 @@ fn lanes(context: &RenderContext) -> Html {
     };
     // As in the picture, messages light up where play waits.
     let told = model.story.picture.as_ref().filter(|_| context.has_focus());
+    let (scale, first_span_us) = context.loaded.code.and_then(|views| (views.scale)(model)).unzip();
     let props = yew::props!(SpacetimeProps {
         surface: ui.surface.clone(),
         draw_queue: ui.draw_queue.clone(),
@@ -150,7 +151,8 @@ fn lanes(context: &RenderContext) -> Html {
         overview: derived.overview.clone(),
         revealed: revealed(context),
         until,
-        scale: model.story.scale(),
+        scale: scale.unwrap_or_else(|| model.story.scale()),
+        first_span_us,
         hides_future: model.hides_future(),
         named: model.story.named.clone(),
         told: told.map(|_| model.story.messages.clone()),

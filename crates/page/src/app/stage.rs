@@ -10,6 +10,7 @@ use crate::panels::Dropdown;
 use crate::ring;
 use crate::selection::toolbar::{PaletteProps, palette};
 use crate::selection::twin;
+use crate::settings::Layout;
 use crate::story::band::band;
 use crate::strings;
 use crate::strings::faults::node_name;
@@ -94,5 +95,9 @@ pub fn note(context: &RenderContext) -> Html {
 /// `hide=story` applies to the workbench: a story is nothing without its notes.
 fn shows_story(context: &RenderContext) -> bool {
     let model = context.model;
+    // On a tablet the verdict of a test would otherwise be below the fold.
+    if model.has_test() {
+        return model.settings.layout == Layout::Medium;
+    }
     !model.is_imported() && (model.story.is_story() || !model.options.hides("story"))
 }

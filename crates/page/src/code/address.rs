@@ -15,6 +15,12 @@ pub fn is_address(text: &str) -> bool {
     matches!(text.trim_start_matches('#'), ADDRESS | EXAMPLE) || is_test(text)
 }
 
+/// Whether a file is a program for an operating system: ELF, Mach-O, PE, or a script.
+pub fn is_executable(bytes: &[u8]) -> bool {
+    let magic: [&[u8]; 5] = [b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe", b"MZ", b"#!"];
+    magic.iter().any(|magic| bytes.starts_with(magic))
+}
+
 /// Whether the message brings a module, a recording or an address of this feature.
 pub fn opens_test(msg: &Msg) -> bool {
     match msg {

@@ -163,7 +163,7 @@ fn use_draft(props: &DraftProps) -> Html {
                 <p class="reason" role="alert">
                     { ui.t(mistake) }
                     if let Some(it) = range {
-                        { format!(" {}…{}", it.min, it.max) }
+                        { format!(" {} … {}", it.min, it.max) }
                     }
                 </p>
             }

@@ -201,7 +201,8 @@ fn variables(text: &str) -> Result<Vec<(String, String)>, LocalizedText> {
 
 /// Reads a command of Maelstrom or `splitbrain test`. Returns the flags that it ignores, too.
 fn read_command(command: &str) -> Result<(Form, Vec<String>), LocalizedText> {
-    let all = shell_words(&command.replace("\\\r\n", " ").replace("\\\n", " "))?;
+    // `shlex` reads a line continuation between two spaces as an empty word.
+    let all = shell_words(&command.replace(" \\\n", " "))?;
     let mut program = all.iter().take_while(|word| !word.starts_with('-'));
     let start = program.position(|word| word == "test").map_or(0, |at| at + 1);
     let (mut rest, mut form, mut ignored) = (all[start..].iter(), Form::default(), Vec::new());

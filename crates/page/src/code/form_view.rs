@@ -102,12 +102,14 @@ fn use_form(props: &FormProps) -> Html {
                 </details>
                 if *is_editable {
                     { fields.command() }
-                    if let Some(mistake) = &form.mistake {
-                        <p class="reason" id={MISTAKE_ID} role="alert">
-                            { ui.localized(&mistake.text) }
-                        </p>
-                    }
-                    <button type="submit" class="primary">{ ui.t(words::RUN) }</button>
+                    <div class="submit">
+                        <button type="submit" class="primary">{ ui.t(words::RUN) }</button>
+                        if let Some(mistake) = &form.mistake {
+                            <p class="reason" id={MISTAKE_ID} role="alert">
+                                { ui.localized(&mistake.text) }
+                            </p>
+                        }
+                    </div>
                 }
             </fieldset>
         </form>

@@ -31,10 +31,14 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     use Tool::{Clock, Crash, Cut, LoseDisk, Pause, Restart, Select, Slow};
     match msg {
         Msg::Selection(SelectionMsg::ToolPicked { tool }) => {
-            // A plan has no faults of single messages.
             let is_offered =
                 matches!(tool, Crash | Restart | Pause | Cut | Clock | Slow | LoseDisk);
-            if tool == Select || is_offered && has_tools(model) { Err(msg) } else { Ok(Vec::new()) }
+            match has_tools(model) {
+                _ if tool == Select => Err(msg),
+                true if is_offered => Err(msg),
+                true => Ok(refuse(model, words::NO_SUCH_TOOL)),
+                false => Ok(Vec::new()),
+            }
         }
         _ if !has_tools(model) => Err(msg),
         Msg::Selection(msg) => Ok(click(model, msg)),
@@ -46,7 +50,10 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
                 FaultMsg::AllHealed => vec![SimFault::HealEverything],
                 _ => Vec::new(),
             };
-            Ok(act(model, &faults.iter().filter_map(act_of).collect::<Vec<_>>()))
+            Ok(match faults.iter().map(act_of).collect::<Option<Vec<_>>>() {
+                Some(acts) => act(model, &acts),
+                None => refuse(model, words::NO_SUCH_TOOL),
+            })
         }
         other => Err(other),
     }
@@ -196,9 +203,11 @@ fn change(
     match edit(&mut plan) {
         Ok(_) if plan == before => Vec::new(),
         Ok(playhead) => runs::edit(model, Job::new(program, &plan), playhead),
-        Err(why) => {
-            model.notices.banner = Some(both(why));
-            Vec::new()
-        }
+        Err(why) => refuse(model, why),
     }
+}
+
+fn refuse(model: &mut Model, why: StaticText) -> Vec<Cmd> {
+    model.notices.banner = Some(both(why));
+    Vec::new()
 }

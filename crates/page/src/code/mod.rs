@@ -2,6 +2,7 @@
 //! Here is what the first download needs to know of it. All else is in the chunk `code`.
 
 pub(crate) mod address;
+mod diagram;
 mod example;
 mod failure;
 mod fault_draft;
@@ -10,23 +11,25 @@ mod form;
 mod form_view;
 mod injection;
 pub mod msg;
-pub mod open;
-mod pace;
+mod open;
 mod plan_edit;
 pub mod pool;
 pub mod remembered;
 mod remembered_list;
 mod results;
 pub(crate) mod route;
-pub mod runs;
+mod runs;
 mod seeds;
 mod setup;
 mod share;
-pub mod state;
+mod state;
 mod statistics;
 mod status;
 mod stderr;
 mod strings;
+#[cfg(test)]
+mod tests;
+mod timing;
 mod tools;
 mod update;
 pub mod work;

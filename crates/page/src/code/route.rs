@@ -6,7 +6,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_draw::spacetime::FaultMark;
 
 use crate::code::address::opens_test;
-use crate::code::{faults_panel, pace, results, runs, setup, share, state, stderr, tools, update};
+use crate::code::{diagram, faults_panel, results, setup, share, state, stderr, tools, update};
 use crate::context::{CodeViews, DrawPage};
 use crate::model::Model;
 use crate::msg::{Cmd, Msg};
@@ -16,11 +16,11 @@ use crate::update::fetch;
 chunk! {
     static CODE: CodeFunctions = "code" of CodeFunctions {
         update: update::update,
-        set_pace: pace::set_pace,
+        set_pace: diagram::set_pace,
         link: share::link,
         share: share::section,
         is_opening: state::is_opening,
-        fault_marks: runs::fault_marks,
+        fault_marks: diagram::fault_marks,
     };
     pub static CODE_VIEWS: CodeViews = "code" beside(CODE_FILE, "1") of CodeViews {
         page: setup::page,
@@ -29,6 +29,8 @@ chunk! {
         menu: tools::menu,
         stderr: stderr::stderr,
         setup: faults_panel::faults_and_options,
+        chip: diagram::idle_time_chip,
+        scale: diagram::scale,
     };
 }
 

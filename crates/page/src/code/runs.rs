@@ -2,20 +2,17 @@
 
 use std::rc::Rc;
 
-use splitbrain_base::lang::LocalizedText;
-use splitbrain_code::{TestPlayer, words as test_words};
-use splitbrain_draw::spacetime::FaultMark;
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_code::TestPlayer;
 use splitbrain_maelstrom::{Plan, Trace};
 use splitbrain_runner::worker::Job;
-use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::code::fault_draft::nodes_of;
 use crate::code::form::Form;
 use crate::code::state::{History, Note, Pending, Playhead, Sharing, Shown, Stage, State};
 use crate::code::strings::{self as words, both};
 use crate::code::work::{Channel, Command, Failure, Module, Outcome, Task};
-use crate::code::{open, share};
+use crate::code::{open, share, timing};
 use crate::model::{Model, Run};
 use crate::msg::Cmd;
 use crate::notices::{Problem, problems};
@@ -189,13 +186,18 @@ fn show(model: &mut Model, shown: Shown, playhead: Playhead) -> Vec<Cmd> {
         state.form = Rc::new(Form::of(&shown.job));
     }
     state.stderr_node = state.stderr_node.filter(|node| *node < shown.job.options.node_count);
+    state.scale = timing::scale(&shown.trace);
     share::refresh_link(state);
 
     let player = TestPlayer::new(shown.trace.clone());
-    let (opening, scale) = (player.first_moment(), player.time_scale());
+    let opening = player.first_moment();
     let was_at = model.run().map(|run| run.playhead.time).unwrap_or_default();
     let until = Time(shown.trace.events.last().map_or(0, |event| event.time_us).max(1_000));
-    let run = Run::imported(Box::new(player), FILE_STEM, &shown.job.program.path, until);
+    let mut run = Run::imported(Box::new(player), FILE_STEM, &shown.job.program.path, until);
+    // Figures and paper have no panel, and show the verdict as the run's summary.
+    let [en, zh] =
+        [Lang::En, Lang::Zh].map(|lang| words::summary(&shown.trace.report.verdict, lang));
+    Rc::make_mut(&mut run.scenario).story.summary = LocalizedText { en, zh };
     let dialog = model.dialog.take();
     show_runs(model, vec![run], was_at.min(until));
     let has_start = before.is_none() && model.options.start.is_some();
@@ -210,7 +212,6 @@ fn show(model: &mut Model, shown: Shown, playhead: Playhead) -> Vec<Cmd> {
             cmds.extend(reset_session(model, None));
         }
     }
-    model.story.plain_scale = scale;
     match playhead {
         Playhead::ToFault(ms) => {
             playback::update::seek(model, shown.trace.time_us(ms).map_or(was_at, Time));
@@ -236,19 +237,4 @@ fn kept(selection: Selection, before: &Trace, after: &Trace) -> Selection {
         Selection::Message(id) => is_same(&before.messages, &after.messages, id as usize),
     };
     if is_kept { selection } else { Selection::Nothing }
-}
-
-/// The beginnings of the faults, for the scrubber and the diagram.
-pub fn fault_marks(model: &Model) -> Vec<FaultMark> {
-    let Some(shown) = State::of(model).and_then(|state| state.shown.as_ref()) else {
-        return Vec::new();
-    };
-    let end_us = shown.trace.events.last().map_or(0, |event| event.time_us);
-    let faults = shown.plan.faults.iter().filter(|fault| fault.from_ms < shown.plan.end_ms);
-    let marks = faults.filter_map(|fault| {
-        let at = Time(shown.trace.time_us(fault.from_ms).filter(|us| *us <= end_us)?);
-        let word = test_words::fault(&fault.kind).get(model.settings.lang).to_string();
-        Some(FaultMark { at, node: nodes_of(&fault.kind).first().copied().map(NodeId), word })
-    });
-    marks.collect()
 }

@@ -134,11 +134,11 @@ pub fn section(ui: &UiContext, model: &Model) -> Html {
             if !job.program.env.is_empty() {
                 <p class="hint">{ ui.t(words::ENV_LEFT_OUT) }</p>
             }
-            <p>
+            <div class="copyable">
                 <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
                     { ui.t(words::SAVE_RECORDING) }
                 </button>
-            </p>
+            </div>
             if is_repeatable {
                 { copyable(&field, &command) }
             }

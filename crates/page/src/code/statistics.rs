@@ -45,11 +45,13 @@ pub fn statistics(ShownProps { ui, shown }: &ShownProps) -> Html {
                     { for available.map(|it| row(words::AVAILABILITY, decimal(it) + "%")) }
                     { row(words::SERVER_MESSAGES, figures.server_messages.to_string()) }
                     { for per_operation.map(|it| row(words::PER_OPERATION, decimal(it))) }
-                    { row(words::TRACE_HASH, format!("{:016x}", report.hash)) }
                 </tbody>
             </table>
             { for figures.latency.map(|it| latencies(words::REQUEST_LATENCY, it)) }
             { for figures.stable_latency.map(|it| latencies(words::STABLE_LATENCY, it)) }
+            <p class="hint trace-hash">
+                { ui.t(words::TRACE_HASH) }{ " " }<code>{ format!("{:016x}", report.hash) }</code>
+            </p>
         </>
     }
 }

@@ -38,6 +38,10 @@ words! {
         defaults.",
         "这个节点实现了哪种工作负载？其他选项默认与 Maelstrom 相同。";
     ONE_AT_A_TIME: "Open one module or recording at a time.", "每次只能打开一个模块或录制文件。";
+    NOT_A_MODULE: "This program is not a WebAssembly module. Compile it to WASI, or run it with \
+        “splitbrain test --record” and open the recording here.",
+        "这个程序不是 WebAssembly 模块。请把它编译为 WASI，\
+        或用“splitbrain test --record”运行，再在这里打开录制文件。";
     RECALLING: "Looking for the module…", "正在查找模块…";
     COMPILING: "Compiling…", "正在编译…";
     RUNNING: "Running…", "正在运行…";
@@ -137,6 +141,9 @@ words! {
         "所有节点都响应 init 之后才能注入故障，而这次运行没有走到这一步。";
     SPARED: "As in Maelstrom, faults spare clients and services.",
         "与 Maelstrom 一样，故障不影响客户端和服务。";
+    NO_SUCH_TOOL: "A test of a real program has no such tool. To lose, delay or duplicate \
+        messages, add a fault in Setup.",
+        "真实程序的测试没有这个工具。要丢失、延迟或重复消息，请在“设置”中添加故障。";
     IN_EFFECT: "This fault is already in effect.", "该故障已经生效。";
     NOTHING_TO_HEAL: "No such fault is in effect at this time.", "此刻没有可恢复的故障。";
 }
@@ -180,6 +187,7 @@ words! {
     STDERR: "Standard error", "标准错误";
     ALL_NODES: "All nodes", "所有节点";
     NO_STDERR: "Nothing was written to standard error.", "标准错误没有任何输出。";
+    IDLE_TIME: "Idle time", "空闲时间";
     EARLIER: "earlier", "更早";
     LATER: "later", "更晚";
 }
@@ -219,6 +227,17 @@ pub fn headline(verdict: &Verdict, lang: Lang) -> String {
         }
         Verdict::Holds | Verdict::Undecided(_) => title.into(),
     }
+}
+
+/// The headline with its explanation.
+pub fn summary(verdict: &Verdict, lang: Lang) -> String {
+    let stop = if lang == Lang::En { ". " } else { "。" };
+    let explanation = match verdict {
+        Verdict::Holds => NOT_COVERED.get(lang),
+        Verdict::Violated(violation) => &violation.summary,
+        Verdict::Undecided(reason) => reason,
+    };
+    format!("{}{stop}{explanation}", headline(verdict, lang))
 }
 
 pub fn scenario(job: &Job, lang: Lang) -> String {

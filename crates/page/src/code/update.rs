@@ -8,6 +8,7 @@ use crate::code::fault_draft::FaultDraft;
 use crate::code::form::Form;
 use crate::code::msg::CodeMsg;
 use crate::code::state::{Playhead, State, is_editable};
+use crate::code::strings::{self as words, both};
 use crate::code::work::{Channel, Command, Event};
 use crate::code::{address, injection, open, runs, seeds, share};
 use crate::edits::EditMsg;
@@ -18,6 +19,7 @@ use crate::selection;
 use crate::settings::Layout;
 use crate::sharing::ExportMsg;
 use crate::story::state::StoryMsg;
+use crate::update::open::fail;
 
 pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
     if address::opens_test(&msg) {
@@ -27,6 +29,9 @@ pub fn update(model: &mut Model, msg: Msg) -> Result<Vec<Cmd>, Msg> {
         // Something else was opened, and the workers are still at it.
         Msg::Code(_) if !model.is_testing() => vec![Command::CancelAll.into()],
         Msg::Code(msg) => msg.get().cloned().map_or_else(Vec::new, |msg| own(model, msg)),
+        Msg::FileRead { bytes, .. } if model.is_testing() && address::is_executable(&bytes) => {
+            fail(model, both(words::NOT_A_MODULE), None, "")
+        }
         _ if !model.has_test() || model.place != Place::Run => return Err(msg),
         Msg::Export(ExportMsg::SaveAsked) => share::save(model),
         // There is no story to present.
@@ -52,6 +57,7 @@ fn own(model: &mut Model, msg: CodeMsg) -> Vec<Cmd> {
             return vec![Command::Cancel(Channel::Main).into()];
         }
         CodeMsg::StderrFiltered { node } => state.stderr_node = node,
+        CodeMsg::IdleTimeSwitched => state.shows_idle_time = !state.shows_idle_time,
         CodeMsg::LinkSwitched => return share::switch_link(model),
         CodeMsg::EventShown { event } => show_event(model, event),
         CodeMsg::OptionsAsked => show_setup(model),

@@ -32,6 +32,7 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
         let toggled = StoryMsg::FutureShown { shown: !shown };
         chips.push(chip(ui, words::FUTURE_EVENTS, shown, toggled.into()));
     }
+    chips.extend(model.has_test().then(|| contexts[0].code(|views| views.chip)));
     if chips.is_empty() {
         return Html::default();
     }
@@ -42,7 +43,7 @@ pub fn chips(contexts: &[RenderContext]) -> Html {
     }
 }
 
-fn chip(ui: &UiContext, label: StaticText, is_pressed: bool, msg: Msg) -> Html {
+pub fn chip(ui: &UiContext, label: StaticText, is_pressed: bool, msg: Msg) -> Html {
     let sign = if is_pressed { "M4.5 10.5 8.5 14.5 15.5 6" } else { "M10 5v10M5 10h10" };
     html! {
         <button

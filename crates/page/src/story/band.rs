@@ -43,7 +43,7 @@ pub fn band(context: &RenderContext) -> Html {
             { way(context) }
             if model.is_endless() {
                 { context.viewing(|views| views.try_next) }
-            } else if model.is_at_last_note() {
+            } else if model.is_at_last_note() && !model.has_test() {
                 <div class="after-note">
                     if model.story.mode == Mode::Story && model.layer() == Layer::Full {
                         { context.editing(|views| views.story_rules) }

@@ -173,8 +173,6 @@ pub struct StoryState {
     /// The run is what the story's experiment makes of the author's.
     pub is_experiment_made: bool,
     pub schedule: Rc<Schedule>,
-    /// The scale outside of a story. Only the test of a real program skips time there.
-    pub plain_scale: TimeScale,
     /// How each side ends; empty for an imported trace.
     pub endings: Rc<Vec<Ending>>,
     /// The last note says how the run ends.
@@ -300,10 +298,10 @@ impl StoryState {
         if self.is_changed() { &self.tag } else { by_author }
     }
 
-    /// The scale on which time is drawn.
+    /// The scale on which a story's time is drawn; plain time has no skips.
     pub fn scale(&self) -> TimeScale {
         let has_skips = self.is_story() && self.pace != ReadingPace::Even;
-        if has_skips { &self.schedule.scale } else { &self.plain_scale }.clone()
+        if has_skips { self.schedule.scale.clone() } else { TimeScale::default() }
     }
 
     /// The index of the latest note at or before a moment. Of a question and its answer at the same
