@@ -7,8 +7,6 @@ use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::HtmlLinkElement;
 
-use crate::browser::document;
-
 /// The property, or `undefined` if reading it throws.
 pub fn property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()
@@ -39,7 +37,7 @@ pub fn response(bytes: &[u8]) -> Option<JsValue> {
 
 /// The address of the page's `<link>` that a selector names.
 pub fn href(selector: &str) -> Option<String> {
-    let link = document()?.query_selector(selector).ok()??;
+    let link = web_sys::window()?.document()?.query_selector(selector).ok()??;
     Some(link.dyn_into::<HtmlLinkElement>().ok()?.href())
 }
 
