@@ -138,7 +138,7 @@ export default [
           assert.equal(await tab.text(".family h2"), "Raft");
           await tab.until("the top", () => scrollY === 0);
         } else {
-          await tab.find({ "#history": ".history-page h1", "#model-check": "dialog[open]" }[link] ?? button("Share"));
+          await tab.find({ "#code": ".example button", "#history": ".history-page h1", "#model-check": "dialog[open]" }[link] ?? button("Share"));
         }
         assert.equal((await state(tab)).problem, null, link);
         await tab.evaluate(() => history.back());
