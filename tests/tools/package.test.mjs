@@ -14,7 +14,7 @@ const crate = (folder, name, rest = "", files = {}) => ({
   ...Object.fromEntries(Object.entries(files).map(([file, text]) => [`${folder}/${file}`, text])),
 });
 const uses = (table, ...names) => `[${table}]\n${names.map((name) => `${name}.path = "../../outside/${name}"\n`).join("")}`;
-const TABLES = '[features]\nwasmtime = []\n[workspace]\nmembers = ["../page"]\n';
+const TABLES = '[features]\nwasmtime = []\n[workspace]\nmembers = ["../page", "../worker"]\n';
 
 /** Returns the root of the workspace. Its program prints its last argument, the page that it embeds, and a hash. */
 function workspace(t, changes = {}) {
@@ -27,6 +27,7 @@ function workspace(t, changes = {}) {
       "tools/offline.mjs": "#!/bin/sh\nmkdir -p offline && cp dist/index.html offline/splitbrain.html\n",
     }),
     ...crate("in/page", "splitbrain-page", `workspace = "../repo"\n${uses(`target.'cfg(target_arch = "wasm32")'.dependencies`, "web", "bare")}`),
+    ...crate("in/worker", "splitbrain-code-worker", 'workspace = "../repo"'),
     ...crate("outside/web", "web", 'license = "Zlib"', { "LICENSES/Zlib.txt": "Terms of web --> all", "NOTICE": "Notice of web" }),
     ...crate("outside/bare", "bare", 'license = "MIT"\nauthors = ["Zoë"]'),
     ...crate("outside/cli", "cli", 'license-file = "terms"', { terms: "Terms of cli" }),
@@ -72,7 +73,7 @@ test("every package has the notice and the licences of what is linked into it", 
     "native": licenses(unpacked(t, path(native))),
   };
   for (const [name, text] of Object.entries(packages)) {
-    for (const words of ["Our notice", "Apache License", "web 1.2.3 (Zlib)", "Terms of web", "Notice of web", "Copyright (c) Zoë"]) {
+    for (const words of ["Our notice", "Apache License", "wasi-libc", "web 1.2.3 (Zlib)", "Terms of web", "Notice of web", "Copyright (c) Zoë"]) {
       assert.ok(text.includes(words), `${name} lacks: ${words}`);
     }
     assert.equal(text.includes("Terms of cli"), name === "native", name);
