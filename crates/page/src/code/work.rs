@@ -132,6 +132,7 @@ pub enum Command {
 
 /// It always arrives in a later task than its command, as `CodeMsg::Work`.
 #[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "only a few wait at a time")]
 pub enum Event {
     Progressed(Channel, Progress),
     Finished(Channel, Result<Outcome, Failure>),
