@@ -139,13 +139,15 @@ fn named(word: &str, cluster: &ClusterInfo) -> Named {
         return kind.map_or(Named::Nothing, |kind| Named::Message(kind as u8));
     }
     // Short names such as “No”, and words of the protocol's name, are words of every other sentence
-    // unless they are capitalised.
-    let protocol = cluster.protocol.en.to_lowercase();
+    // unless they are capitalised. Names are ASCII, and Unicode's case tables would add 7 KB to the
+    // first download.
+    let protocol = cluster.protocol.en.to_ascii_lowercase();
+    let is_verb = word.starts_with(|letter: char| letter.is_ascii_lowercase());
     let is_form = |name: &str| {
-        let (name, lower) = (name.to_lowercase(), word.to_lowercase());
+        let (name, lower) = (name.to_ascii_lowercase(), word.to_ascii_lowercase());
         let is_same = lower == name || lower.strip_suffix('s') == Some(&name);
         let is_common = name.len() <= SHORT_NAME || protocol.contains(&name) || name == VALUE;
-        is_same && (!is_common || word.starts_with(char::is_uppercase))
+        is_same && (!is_common || word.starts_with(|letter: char| letter.is_ascii_uppercase()))
     };
     let kinds = &cluster.message_kinds;
     let Some(kind) = kinds.iter().position(|kind| is_form(kind.name)) else {
@@ -155,7 +157,6 @@ fn named(word: &str, cluster: &ClusterInfo) -> Named {
         let end = name.strip_prefix(kinds[kind].name);
         end.is_some_and(|end| end == "ed" || end == "d")
     };
-    let is_verb = word.starts_with(char::is_lowercase);
     let answer = kinds.iter().position(|kind| is_verb && is_answer(kind.name));
     Named::Message(answer.unwrap_or(kind) as u8)
 }
