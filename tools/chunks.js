@@ -7,8 +7,8 @@ const links = () => globalThis.splitbrainChunks ?? [...document.querySelectorAll
 const usual = ["shared", "common", "clients", "behind"];
 const forScripts = [...usual, "interpreter"];
 const needs = {
-    paxos: [], shared: [], around: ["shared"], start: ["shared"],
-    clients: ["shared"], backup: ["shared", "clients"],
+    paxos: [], shared: [], around: ["shared"],
+    clients: ["shared"], backup: ["shared", "clients"], start: ["shared", "clients"],
     common: ["shared"], viewing: ["shared", "common"], behind: ["shared", "common", "clients"],
     own: forScripts, scripts: forScripts, editor: forScripts,
 };

@@ -41,15 +41,15 @@ binaryen.addPassToSkip("merge-similar-functions");
 binaryen.setLowMemoryUnused(true);
 
 /**
- * As tools/chunks.js has them: the chunk of a figure without a link, the chunks that are seen first, and
- * what these share with others; the front page's protocol, and the clients and their checker that it
- * shares; the chunk that every figure fetches, and what it shares; the chunks for scripts, and the
+ * As tools/chunks.js has them: the chunk of a figure without a link, the page around the picture, and
+ * what it shares with others; the front page and its protocol, and what they share, mostly the clients
+ * and their checker; the chunk that every figure fetches, and what it shares; the chunks for scripts, and the
  * interpreter that they share; and what the rest have in common.
  */
 const ALONE = "paxos";
-const SEEN_FIRST = ["around", "start"];
+const AROUND = "around";
 const SHARED = "shared";
-const FRONT_PAGE = "backup";
+const FRONT_PAGE = ["backup", "start"];
 const CLIENTS = "clients";
 const VIEWING = "viewing";
 const COMMON = "common";
@@ -120,8 +120,8 @@ function sharedOf(loader) {
 
 function groupOf(users) {
   if (users.includes(ALONE)) return "early";
-  if (users.some((user) => SEEN_FIRST.includes(user))) return SHARED;
-  if (users.includes(FRONT_PAGE)) return users.includes(VIEWING) ? SHARED : CLIENTS;
+  if (users.includes(AROUND)) return SHARED;
+  if (users.some((user) => FRONT_PAGE.includes(user))) return users.includes(VIEWING) ? SHARED : CLIENTS;
   if (users.includes(VIEWING)) return COMMON;
   return users.every((user) => FOR_SCRIPTS.includes(user)) ? INTERPRETER : BEHIND;
 }
