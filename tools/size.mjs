@@ -8,8 +8,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, extname, join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-const RUN_MAX = 335_000;
-const PAGE_MAX = 480_000;
+const RUN_MAX = 309_000;
+const PAGE_MAX = 447_000;
 /** The chunk that reads and runs scripts. The chunk `own` makes a protocol of them. */
 const INTERPRETER_MAX = 60_000;
 /** The chunk of the protocol that a figure without a link opens on. */

@@ -12,6 +12,7 @@ use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::dyn_protocol::value::DebugText;
 use splitbrain_presentation::model_check::{self, ModelCheck};
+use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::playback::{self, Playback};
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::protocol_view::ProtocolView;
@@ -314,6 +315,17 @@ pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError
 pub fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioError> {
     let part = comparison::only_part(scenario);
     let player = play(&part.scenario)?;
+    Ok(Played { part, player })
+}
+
+/// As [`open_alone`], with a player whose code has not all loaded yet.
+pub fn open_deferring(
+    scenario: &ValidScenario,
+    deferred: Deferred<DynProtocol>,
+) -> Result<Played, ScenarioError> {
+    let part = comparison::only_part(scenario);
+    let player = Playback::deferring(setup_of(&part.scenario)?, deferred);
+    let player = Box::new(player.with_requests(part.scenario.requests.clone()));
     Ok(Played { part, player })
 }
 

@@ -24,6 +24,7 @@ use crate::glossary::Glossary;
 use crate::model::{Model, Run};
 use crate::msg::Msg;
 use crate::notices::Problem;
+use crate::panels::explanation::ExplanationProps;
 use crate::platform::PlatformHandle;
 use crate::search::SearchState;
 
@@ -136,6 +137,8 @@ pub struct ExperimentViews {
 /// Views of the chunk `viewing`: the parts of the note's band that need the narration.
 pub struct ViewingViews {
     pub violation: DrawSide,
+    /// Why a property in the list is violated.
+    pub explanation: fn(ExplanationProps) -> Html,
     pub above_note: DrawSide,
     pub after_end: DrawSide,
     /// The menu under the title.

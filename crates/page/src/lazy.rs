@@ -6,8 +6,12 @@ use splitbrain_base::chunk;
 use splitbrain_base::chunk::File;
 use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::grid::has_grid;
-use splitbrain_presentation::player::{LocalizedText, Picture};
+use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
+use splitbrain_presentation::player::{LocalizedText, Picture, Player};
 use splitbrain_presentation::search_job::{FullJobRequest, Report};
 use splitbrain_scenario::comparison::SIDES_MAX;
 use splitbrain_search::glossary::{anchor_of, mentions};
@@ -59,6 +63,7 @@ chunk! {
             title_menu: story::menu::menu,
             try_next: story::try_next::try_next,
             violation: story::violation_band::violation,
+            explanation: crate::panels::explanation::explanation,
         },
         update_story: |model, msg| {
             code::route::set_pace(model, &msg);
@@ -68,6 +73,9 @@ chunk! {
         open_link: import_export::open_scenario_link,
         link: import_export::current_link,
         host_events: host_events::since,
+        refresh: derived::details::refresh,
+        inspection: Inspection::ALL,
+        analysis: Analysis::ALL,
     };
     /// Editing, import and export. A figure fetches it only when its reader shows intent.
     pub static EDITING: EditingFunctions = "editing" of EditingFunctions {
@@ -112,6 +120,8 @@ chunk! {
                 band: story::band::band,
             },
             refresh: derived::panels::refresh,
+            window: WindowRequest::answer,
+            inspection: Inspection::ALL,
         };
     /// The search through every schedule, and how its requests and reports are written as text.
     pub static EXPLORE: Engine = "explore" of Engine {
@@ -211,6 +221,15 @@ pub static VIEWING_FILE: &File = VIEWING.file;
 /// The file of the chunk [`EDITING`], in which other functions come along.
 pub static EDITING_FILE: &File = EDITING.file;
 
+/// The methods of a story's player that come with the chunks that call them.
+pub const DEFERRED: Deferred<DynProtocol> = Deferred {
+    inspection: || {
+        let around = FULL_PAGE.get().map(|chunk| &chunk.inspection);
+        around.or_else(|| VIEWING.get().map(|chunk| &chunk.inspection))
+    },
+    analysis: || VIEWING.get().map(|chunk| &chunk.analysis),
+};
+
 pub struct ViewingFunctions {
     pub views: ViewingViews,
     /// Applies messages that mean something else in a story; others come back.
@@ -223,6 +242,10 @@ pub struct ViewingFunctions {
     pub open_link: fn(&mut Model, Msg) -> Result<Vec<Cmd>, Msg>,
     /// The events that scripts hear of since the last snapshot.
     pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
+    /// Adds costs and causes to what the panels show.
+    pub refresh: fn(&mut DerivedState, &Model, &Run),
+    inspection: Inspection<DynProtocol>,
+    analysis: Analysis<DynProtocol>,
 }
 
 pub struct EditingFunctions {
@@ -240,7 +263,10 @@ pub struct EditingFunctions {
 pub struct FullPageFunctions {
     pub views: FullPageViews,
     /// Brings up to date what the panels show of a run.
-    pub refresh: fn(&mut DerivedState, &Model, &Run),
+    pub refresh: fn(&mut DerivedState, &Model, &Run) -> bool,
+    /// The part of a run that the diagram asks for.
+    pub window: fn(&WindowRequest, &dyn Player) -> Content,
+    inspection: Inspection<DynProtocol>,
 }
 
 pub struct RingFunctions {

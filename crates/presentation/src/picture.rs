@@ -151,6 +151,21 @@ pub struct NodeView {
     pub clock_us: u64,
 }
 
+impl NodeView {
+    pub(crate) fn unknown() -> NodeView {
+        NodeView {
+            status: Status::Up,
+            status_text: LocalizedText::default(),
+            memory: Vec::new(),
+            locks: Vec::new(),
+            disk: Vec::new(),
+            unsynced: Vec::new(),
+            timers: Vec::new(),
+            clock_us: 0,
+        }
+    }
+}
+
 /// A row of a node's state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fact {

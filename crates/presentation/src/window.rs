@@ -12,7 +12,7 @@ use crate::event_view::MessageView;
 pub const LABELLED_MAX: usize = 260;
 
 /// The part of a run that the space-time diagram shows.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Window {
     /// More than [`LABELLED_MAX`] need not have labels.
     pub messages: Vec<MessageView>,

@@ -116,6 +116,38 @@ export default [
     },
   },
   {
+    name: "chunks: the panels read a story's run without the chunk that narrates it",
+    async run(tab, { server }) {
+      const panels = () =>
+        tab.evaluate(() => [".properties .inv", ".time svg path"].map((part) => document.querySelectorAll(part).length));
+      server.refused.push("viewing-");
+      await tab.goto(`${BASE}?ui=full&at=60#paxos.crash`);
+      await tab.find(AGAIN);
+      await tab.find(".time svg path");
+      const [properties, paths] = await panels();
+      assert.ok(paths > 5, `${paths} paths`);
+      server.refused.length = 0;
+      await tab.click(AGAIN);
+      await simulated(tab);
+      assert.ok(properties > 0);
+      assert.equal((await panels())[0], properties);
+      forgive(tab);
+    },
+  },
+  {
+    name: "chunks: a figure narrates a story's run without the page around it",
+    async run(tab) {
+      const ending = async (query) => {
+        await open(tab, "paxos.crash", query);
+        await reach(tab, "the ending", (now) => now.ending !== null);
+        return (await state(tab)).ending;
+      };
+      const alone = await ending("?embed=1&ui=player");
+      assert.ok(!fetched(tab).includes("around"), fetched(tab).join(" "));
+      assert.deepEqual(alone, await ending("?ui=full"));
+    },
+  },
+  {
     name: "chunks: a protocol that does not come can be asked for again",
     async run(tab, { server }) {
       server.refused.push("ring-");

@@ -27,7 +27,7 @@ use crate::comparison::SideMsg;
 use crate::context::{DrawingCallbacks, UiContext};
 use crate::derived::DerivedState;
 use crate::faults::FaultMsg;
-use crate::lazy::{self, FULL_PAGE, GRID, LANES, LOGS, RING};
+use crate::lazy::{self, FULL_PAGE, GRID, LANES, LOGS, RING, VIEWING};
 use crate::msg::Msg;
 use crate::playback::PlaybackMsg;
 use crate::ring;
@@ -47,14 +47,6 @@ pub struct App {
     /// One for every side that a scenario may have.
     sides: [(DerivedState, DrawingCallbacks); ROWS_MAX],
 }
-
-const NO_WINDOW: Window = Window {
-    messages: Vec::new(),
-    marks: Vec::new(),
-    bands: Vec::new(),
-    crowded: false,
-    density: Vec::new(),
-};
 
 impl Component for App {
     /// The model has changed.
@@ -115,8 +107,10 @@ impl App {
             if let Some(logs) = LOGS.get() {
                 (logs.refresh)(&mut derived.logs, &model, run);
             }
-            if let Some(full_page) = FULL_PAGE.get() {
-                (full_page.refresh)(derived, &model, run);
+            if FULL_PAGE.get().is_some_and(|chunk| (chunk.refresh)(derived, &model, run))
+                && let Some(viewing) = VIEWING.get()
+            {
+                (viewing.refresh)(derived, &model, run);
             }
         }
         let history = model.imported_history.clone();
@@ -151,11 +145,11 @@ fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
     let viewed = store.clone();
     let window = Callback::from(move |wanted: WindowRequest| {
         let model = viewed.0.model();
-        let window = model.runs.get(side).map(|run| {
+        let window = model.runs.get(side).zip(FULL_PAGE.get()).map(|(run, chunk)| {
             run.in_view.set((wanted.from, wanted.to));
-            wanted.answer(&**run.player.borrow())
+            (chunk.window)(&wanted, &**run.player.borrow())
         });
-        Rc::new(window.unwrap_or_else(|| NO_WINDOW.into()))
+        Rc::new(window.unwrap_or_else(|| Window::default().into()))
     });
     DrawingCallbacks {
         on_node: send.reform(|(node, at)| Msg::Selection(SelectionMsg::NodeClicked { node, at })),

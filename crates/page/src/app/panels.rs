@@ -181,6 +181,7 @@ pub fn properties(context: &RenderContext) -> Html {
         of_story: crate::panels::checks::of_story(context),
         shown: model.panels.violation_shown,
         culprits: derived.culprits.clone(),
+        explanation: context.loaded.viewing.map(|views| properties::Explanation(views.explanation)),
         glossary: context.glossary(),
         // The editor has a button of its own for that.
         may_search: ui.editable && context.editor().is_none(),

@@ -4,6 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use splitbrain_base::chunk;
 use splitbrain_presentation::search_job::Report;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -11,7 +12,6 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::browser::experiment_worker;
 use crate::browser::time_slices::{TimeSlices, now};
-use crate::explorer::engine::Engine;
 use crate::imported_history::open::check;
 use crate::lazy::EXPLORE;
 
@@ -26,23 +26,23 @@ pub const HISTORY: &str = "history ";
 pub const READY: &str = "ready";
 pub const FAILED: &str = "failed";
 
+chunk! {
+    static SERVE: fn(DedicatedWorkerGlobalScope) = "explore" beside(EXPLORE.file, "1") of listen;
+}
+
 pub fn serve() {
     let Ok(scope) = js_sys::global().dyn_into::<DedicatedWorkerGlobalScope>() else { return };
-    if scope.name() == experiment_worker::NAME {
-        let serve = &experiment_worker::SERVE;
-        return serve.file.fetch(move |_| match serve.get() {
-            Some(serve) => serve(scope),
-            None => post(&scope, FAILED),
-        });
-    }
-    // The chunk with the search also writes reports as text.
-    EXPLORE.file.fetch(move |_| match EXPLORE.get() {
-        Some(engine) => listen(scope, engine),
+    let is_experiment = scope.name() == experiment_worker::NAME;
+    let serve = if is_experiment { &experiment_worker::SERVE } else { &SERVE };
+    serve.file.fetch(move |_| match serve.get() {
+        Some(serve) => serve(scope),
         None => post(&scope, FAILED),
     });
 }
 
-fn listen(scope: DedicatedWorkerGlobalScope, engine: &'static Engine) {
+fn listen(scope: DedicatedWorkerGlobalScope) {
+    // The chunk with the search also writes reports as text.
+    let Some(engine) = EXPLORE.get() else { return post(&scope, FAILED) };
     let slices: RefCell<Option<Rc<TimeSlices>>> = RefCell::new(None);
     let replies = scope.clone();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {

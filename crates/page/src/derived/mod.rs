@@ -1,6 +1,7 @@
 //! Data derived from a run at the playhead. It is kept until it changes, immutable and shared by
 //! pointer, so that views whose data is the same are not drawn again.
 
+pub(crate) mod details;
 pub(crate) mod panels;
 
 use std::rc::Rc;

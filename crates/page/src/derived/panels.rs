@@ -1,4 +1,4 @@
-//! Data of the panels around the picture: state and properties as text, the log, costs, causes.
+//! Data of the panels around the picture: state and properties as text, and the log.
 
 use std::rc::Rc;
 
@@ -8,9 +8,7 @@ use splitbrain_presentation::allowance::Allowance;
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::grid::has_grid;
 use splitbrain_presentation::history::ClientAct;
-use splitbrain_presentation::narration::causes::with_causes;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
-use splitbrain_presentation::narration::told::keep_delivered;
 use splitbrain_presentation::player::{EventView, FaultOutcome, Moment, Player};
 use splitbrain_presentation::request_form;
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
@@ -21,19 +19,17 @@ use splitbrain_sim::protocol::NodeId;
 use crate::code;
 use crate::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey, StateKey};
 use crate::model::{Model, Run};
-use crate::selection::Selection;
 use crate::strings::faults;
 
-/// The number of events up to which costs are counted again at each event.
-const COUNTED_EVENTS_MAX: u32 = 20_000;
 /// The number of nodes up to which all states are shown; of more only the selected node's is.
 const CROWD: usize = 64;
 /// While a large cluster plays, its panels change this often, in ms. Nobody reads them faster.
 const PANEL_PERIOD_MS: f64 = 250.0;
 
-/// Brings up to date what the panels show, after [`DerivedState::refresh`].
-pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
-    let Some(key) = derived.run_key else { return };
+/// Brings up to date what the panels show, after [`DerivedState::refresh`]. Returns false if
+/// they are left as they were.
+pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) -> bool {
+    let Some(key) = derived.run_key else { return false };
     if derived.script_key != Some(key) {
         derived.refresh_script(run, model.settings.lang);
         if let Some(test) = code::route::of_open_test(model) {
@@ -48,7 +44,7 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     let now_ms = now_ms.filter(|_| has_grid(&run.cluster));
     let period = now_ms.map(|now_ms| (key, (now_ms / PANEL_PERIOD_MS) as u64));
     if std::mem::replace(&mut derived.panels_key, period) == period && period.is_some() {
-        return;
+        return false;
     }
     let at = run.playhead;
     let selected = model.selection.current.node();
@@ -65,14 +61,7 @@ pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
     if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {
         derived.refresh_log(run, model.settings.lang, (key, first));
     }
-    derived.refresh_costs(run, (key, at));
-    if key.focused {
-        derived.refresh_culprits(model, run, key);
-        derived.refresh_picture_with_culprits(run);
-        derived.refresh_cone(model, run, key);
-    } else {
-        derived.forget_selection();
-    }
+    true
 }
 
 impl DerivedState {
@@ -107,83 +96,6 @@ impl DerivedState {
     fn refresh_overview(&mut self, run: &Run, key: (RunKey, bool)) {
         if self.overview_key.replace(key) != Some(key) {
             self.overview = Rc::new(Overview::new(&**run.player.borrow(), key.1));
-        }
-    }
-
-    /// Costs are counted in short runs with transactions only.
-    fn refresh_costs(&mut self, run: &Run, key: (RunKey, Moment)) {
-        if self.costs_key == Some(key) {
-            return;
-        }
-        self.costs_key = Some(key);
-        let costs = (run.events <= COUNTED_EVENTS_MAX).then(|| run.player.borrow().costs(key.1));
-        let costs = costs.filter(|costs| !costs.works.is_empty());
-        if self.costs.as_deref() != costs.as_ref() {
-            self.costs = costs.map(Rc::new);
-        }
-    }
-
-    /// The selection belongs to another side.
-    fn forget_selection(&mut self) {
-        (self.culprits_key, self.cone_key, self.picture_with_culprits) = (None, None, None);
-        if self.cone.is_some() || !self.culprit_events.is_empty() {
-            (self.cone, self.event_node) = (None, None);
-            self.culprits = Rc::default();
-            self.culprit_events = Rc::default();
-        }
-    }
-
-    fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
-        // The stories of built-in protocols have notes that say where to look.
-        let is_stopped = run.is_script() && model.story.is_at_violation();
-        let stopped_at = model.story.narration.violation.as_ref().filter(|_| is_stopped);
-        let property = model.panels.violation_shown.or(stopped_at.map(|story| story.property));
-        let wanted = property.map(|property| (key, property));
-        if self.culprits_key == wanted {
-            return;
-        }
-        (self.culprits_key, self.picture_with_culprits) = (wanted, None);
-        let shown = wanted
-            .and_then(|(_, property)| self.violations.iter().find(|v| v.property == property));
-        let player = run.player.borrow();
-        let events = shown.map(|violation| with_causes(&**player, violation)).unwrap_or_default();
-        let culprits = events
-            .iter()
-            .filter_map(|event| player.event(*event, model.settings.lang))
-            .map(Rc::new);
-        let culprits: Vec<Rc<EventView>> = culprits.collect();
-        self.culprit_events = Rc::new(events);
-        self.culprits = Rc::new(culprits);
-    }
-
-    fn refresh_picture_with_culprits(&mut self, run: &Run) {
-        let last = self.culprits.last().filter(|_| run.is_script());
-        let is_there = |last: &&Rc<EventView>| {
-            run.playhead == Moment { applied: last.index + 1, time: last.time }
-        };
-        let Some(picture) = last.filter(is_there).and(self.picture.as_deref()) else {
-            self.picture_with_culprits = None;
-            return;
-        };
-        if self.picture_with_culprits.is_none() {
-            let (mut picture, player) = (picture.clone(), run.player.borrow());
-            let messages = self.culprits.iter().filter_map(|event| player.message(event.message?));
-            keep_delivered(&mut picture, &messages.collect::<Vec<_>>(), run.playhead);
-            self.picture_with_culprits = Some(Rc::new(picture));
-        }
-    }
-
-    fn refresh_cone(&mut self, model: &Model, run: &Run, key: RunKey) {
-        let wanted = match model.selection.current {
-            Selection::Event(event) if event < run.events => Some((key, event)),
-            _ => None,
-        };
-        if self.cone_key != wanted {
-            self.cone_key = wanted;
-            let player = run.player.borrow();
-            self.cone = wanted.map(|(_, event)| Rc::new(player.cone(event)));
-            let event = wanted.and_then(|(_, event)| player.outline(event));
-            self.event_node = event.and_then(|event| event.node);
         }
     }
 

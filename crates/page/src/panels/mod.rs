@@ -2,7 +2,7 @@
 
 pub(crate) mod checks;
 pub(crate) mod costs;
-mod explanation;
+pub(crate) mod explanation;
 pub(crate) mod header;
 pub(crate) mod inspector;
 pub(crate) mod log;

@@ -19,7 +19,7 @@ use crate::model::Dialog;
 use crate::msg::Msg;
 use crate::panels::PanelMsg;
 use crate::panels::checks::{class_and_word, icon};
-use crate::panels::explanation::{ExplanationProps, explanation};
+use crate::panels::explanation::ExplanationProps;
 use crate::panels::strings as words;
 use crate::strings::{self, sentences};
 
@@ -38,9 +38,20 @@ pub struct PropertiesProps {
     /// The property whose violation is being explained.
     pub shown: Option<usize>,
     pub culprits: Rc<Vec<Rc<EventView>>>,
+    pub explanation: Option<Explanation>,
     pub glossary: Option<&'static Glossary>,
     /// Whether to offer the model checker.
     pub may_search: bool,
+}
+
+/// The view of an explanation, once its chunk has loaded. There is only one, so all are equal.
+#[derive(Clone, Copy)]
+pub struct Explanation(pub fn(ExplanationProps) -> Html);
+
+impl PartialEq for Explanation {
+    fn eq(&self, _: &Explanation) -> bool {
+        true
+    }
 }
 
 type Row<'a> = (&'a PropertyView, Check);
@@ -187,6 +198,7 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
 /// When the run violates a property, which may be after the playhead, and why.
 fn violation(props: &PropertiesProps, (property, check): Row, found: &ViolationView) -> Html {
     let ui = &props.ui;
+    let explanation = props.explanation.filter(|_| props.shown == Some(property.index));
     let when = sentences::failed_at(&props.cluster, found, ui.lang);
     let is_ahead = check != Check::Violated
         && props.cluster.properties[property.index].property.kind == PropertyKind::Safety;
@@ -204,7 +216,7 @@ fn violation(props: &PropertiesProps, (property, check): Row, found: &ViolationV
             >
                 { ui.t(words::SHOW) }
             </button>
-            if props.shown == Some(property.index) {
+            if let Some(Explanation(explanation)) = explanation {
                 {
                     explanation(ExplanationProps {
                         ui: ui.clone(),

@@ -6,7 +6,9 @@ mod activity;
 mod belief_log;
 mod byzantine;
 pub(crate) mod cost_tracker;
+pub mod deferred;
 mod diagram;
+mod event;
 mod history;
 pub(crate) mod lane_log;
 mod lock_history;
@@ -35,7 +37,6 @@ use crate::allowance::STEPS_AT_ONCE;
 use crate::byzantine::Byzantine;
 use crate::checks::Check;
 use crate::costs::Costs;
-use crate::event_text;
 use crate::history::ClientAct;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
@@ -43,6 +44,7 @@ use crate::logs::{LogMessage, Logs, Origin};
 use crate::membership::BeliefChange;
 use crate::picture::SentMessage;
 use crate::playback::cost_tracker::CostTracker;
+use crate::playback::deferred::{Analysis, Deferred, Inspection};
 use crate::playback::picture::AppearanceCache;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
@@ -50,15 +52,11 @@ use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
-use crate::run_text;
 use crate::settling::Activity;
 use crate::stripe::Stripe;
 
 /// The number of findings that are put into words.
 const FINDINGS_MAX: usize = 4_000;
-
-/// The steps of a script that take as long as putting one effect into words.
-const EFFECT_TEXT_STEPS: u64 = 100;
 
 pub struct Playback<P: ProtocolView> {
     run: Run<P>,
@@ -71,10 +69,16 @@ pub struct Playback<P: ProtocolView> {
     ring: RefCell<Option<(u64, Rc<RingPicture>)>>,
     /// The steps that the texts of events and notes have counted as so far.
     text_steps: Cell<u64>,
+    deferred: Deferred<P>,
 }
 
 impl<P: ProtocolView> Playback<P> {
     pub fn new(setup: SimulationConfig<P>) -> Playback<P> {
+        Playback::deferring(setup, Deferred::NOTHING)
+    }
+
+    /// A player that can show its first picture before the rest of its code has loaded.
+    pub fn deferring(setup: SimulationConfig<P>, deferred: Deferred<P>) -> Playback<P> {
         let cluster = setup.protocol.cluster().with_twins(&setup.twinned_nodes());
         Playback {
             cost_tracker: CostTracker::new(&setup.protocol, cluster.nodes.len()),
@@ -84,6 +88,7 @@ impl<P: ProtocolView> Playback<P> {
             appearances: RefCell::default(),
             ring: RefCell::default(),
             text_steps: Cell::new(0),
+            deferred,
         }
     }
 
@@ -109,6 +114,24 @@ impl<P: ProtocolView> Playback<P> {
 
     fn protocol(&self) -> &P {
         &self.run.setup().protocol
+    }
+
+    fn inspection(&self) -> Option<&'static Inspection<P>> {
+        (self.deferred.inspection)()
+    }
+
+    fn analysis(&self) -> Option<&'static Analysis<P>> {
+        (self.deferred.analysis)()
+    }
+
+    fn costs_at(&self, at: Moment) -> Costs {
+        self.cost_tracker.costs(&self.run, at.applied, at.time, self.cluster.message_kinds.len())
+    }
+
+    fn lengthen_to(&mut self, until: Time) {
+        if until > self.run.setup().until {
+            self.run.edit(SimulationConfig { until, ..self.run.setup().clone() });
+        }
     }
 }
 
@@ -158,8 +181,8 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn lengthen(&mut self, until: Time) {
-        if until > self.run.setup().until {
-            self.run.edit(SimulationConfig { until, ..self.run.setup().clone() });
+        if let Some(table) = self.analysis() {
+            (table.lengthen)(self, until);
         }
     }
 
@@ -168,7 +191,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn activity(&self) -> Option<Activity> {
-        Some(self.recent_activity())
+        self.analysis().map(|table| (table.activity)(self))
     }
 
     fn cluster(&self) -> &ClusterInfo {
@@ -184,28 +207,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn event(&self, index: u32, lang: Lang) -> Option<EventView> {
-        let record = *self.run.trace().events.get(index as usize)?;
-        let event = self.run.replay(index)?;
-        let parts = event.effects.len().max(1) as u64;
-        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * parts);
-        let notes = self.notes_on(index).iter();
-        // In English, details show a note in the protocol's own words, as in the run's text.
-        let note_text = |note: &P::Note| match lang {
-            Lang::En => note.to_string(),
-            Lang::Zh => self.protocol().note(note).zh,
-        };
-        Some(EventView {
-            index,
-            time: record.time,
-            node: record.node,
-            kind: record.category,
-            fault: record.fault.get(),
-            message: record.message.get(),
-            sent: self.run.trace().sent(index).collect(),
-            text: event_text::summary(&self.run, &event, lang),
-            details: event_text::details(&self.run, &event, lang, &note_text),
-            notes: notes.map(|(_, note)| pick(self.protocol().note(note), lang)).collect(),
-        })
+        (self.inspection()?.event)(self, index, lang)
     }
 
     fn outline(&self, index: u32) -> Option<EventOutline> {
@@ -223,7 +225,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn remarks(&self, event: u32) -> Vec<Remark> {
-        self.remarks_on(event)
+        self.analysis().map_or_else(Vec::new, |table| (table.remarks)(self, event))
     }
 
     fn request_word(&self, event: u32) -> Option<RequestText> {
@@ -265,7 +267,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn node(&self, id: NodeId, at: Moment) -> NodeView {
-        self.node_view(id, at)
+        self.inspection().map_or_else(NodeView::unknown, |table| (table.node)(self, id, at))
     }
 
     fn roles(&self, at: Moment) -> Vec<NodeRole> {
@@ -289,7 +291,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn lies(&self, message: u32, at: Moment) -> Vec<String> {
-        self.lies_at(message, at)
+        self.analysis().map_or_else(Vec::new, |table| (table.lies)(self, message, at))
     }
 
     fn message_class(&self, id: u32) -> MessageClass {
@@ -400,15 +402,15 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn costs(&self, at: Moment) -> Costs {
-        self.cost_tracker.costs(&self.run, at.applied, at.time, self.cluster.message_kinds.len())
+        self.analysis().map_or_else(Costs::default, |table| (table.costs)(self, at))
     }
 
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
-        self.properties_at(at, lang)
+        self.inspection().map_or_else(Vec::new, |table| (table.properties)(self, at, lang))
     }
 
     fn checks(&self, properties: &[PropertyView], at: Moment) -> Vec<Check> {
-        self.checks_at(properties, at)
+        self.inspection().map_or_else(Vec::new, |table| (table.checks)(self, properties, at))
     }
 
     fn param_control(&self, key: &str) -> ParamControl {
@@ -416,7 +418,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
-        self.window_between((from, to), marks_max, &|_| true, &|_| true)
+        self.filtered_window((from, to), marks_max, &|_| true, &|_| true)
     }
 
     fn filtered_window(
@@ -426,7 +428,9 @@ impl<P: ProtocolView> Player for Playback<P> {
         keeps_message: &dyn Fn(u32) -> bool,
         keeps_event: &dyn Fn(u32) -> bool,
     ) -> Window {
-        self.window_between(times, marks_max, keeps_message, keeps_event)
+        self.inspection().map_or_else(Window::default, |table| {
+            (table.window)(self, times, marks_max, keeps_message, keeps_event)
+        })
     }
 
     fn event_messages(&self, event: u32) -> (Option<u32>, Range<u32>) {
@@ -436,11 +440,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn cone(&self, event: u32) -> Cone {
-        if event >= self.event_count() {
-            return Cone::default();
-        }
-        let trace = self.run.trace();
-        Cone { past: trace.past(event), future: trace.future(event) }
+        self.analysis().map_or_else(Cone::default, |table| (table.cone)(self, event))
     }
 
     fn fault_outcomes(&self) -> Vec<FaultOutcome> {
@@ -487,7 +487,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn client_acts(&self, event: u32) -> Vec<ClientAct> {
-        self.client_acts_at(event)
+        self.inspection().map_or_else(Vec::new, |table| (table.client_acts)(self, event))
     }
 
     fn debug_state(&self, node: NodeId, at: Moment) -> [String; 2] {
@@ -527,7 +527,7 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn timeline(&self) -> String {
-        run_text::write(&self.run)
+        self.analysis().map_or_else(String::new, |table| (table.timeline)(self))
     }
 }
 

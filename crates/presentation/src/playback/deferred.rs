@@ -1,0 +1,77 @@
+//! The methods of a player that its first picture does without. They are tables of functions, so
+//! that the page can load them later: a trait object keeps all of its methods in one download.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::checks::Check;
+use crate::costs::Costs;
+use crate::history::ClientAct;
+use crate::playback::Playback;
+use crate::player::{Cone, EventView, Moment, NodeView, PropertyView, Window};
+use crate::protocol_view::ProtocolView;
+use crate::remark::Remark;
+use crate::run_text;
+use crate::settling::Activity;
+
+/// Where a player finds its tables. While one is missing, its methods return nothing, so the code
+/// that calls them has to load together with the table.
+pub struct Deferred<P: ProtocolView> {
+    pub inspection: fn() -> Option<&'static Inspection<P>>,
+    pub analysis: fn() -> Option<&'static Analysis<P>>,
+}
+
+/// Whether to keep the message or event with this number.
+type Filter<'a> = &'a dyn Fn(u32) -> bool;
+type WindowBetween<P> = fn(&Playback<P>, (Time, Time), usize, Filter, Filter) -> Window;
+
+/// What the diagram and the panels need at first.
+pub struct Inspection<P: ProtocolView> {
+    pub(super) event: fn(&Playback<P>, u32, Lang) -> Option<EventView>,
+    pub(super) node: fn(&Playback<P>, NodeId, Moment) -> NodeView,
+    pub(super) properties: fn(&Playback<P>, Moment, Lang) -> Vec<PropertyView>,
+    pub(super) checks: fn(&Playback<P>, &[PropertyView], Moment) -> Vec<Check>,
+    pub(super) window: WindowBetween<P>,
+    pub(super) client_acts: fn(&Playback<P>, u32) -> Vec<ClientAct>,
+}
+
+/// What narration, selection, edits and exports need.
+pub struct Analysis<P: ProtocolView> {
+    pub(super) lengthen: fn(&mut Playback<P>, Time),
+    pub(super) activity: fn(&Playback<P>) -> Activity,
+    pub(super) remarks: fn(&Playback<P>, u32) -> Vec<Remark>,
+    pub(super) costs: fn(&Playback<P>, Moment) -> Costs,
+    pub(super) cone: fn(&Playback<P>, u32) -> Cone,
+    pub(super) lies: fn(&Playback<P>, u32, Moment) -> Vec<String>,
+    pub(super) timeline: fn(&Playback<P>) -> String,
+}
+
+impl<P: ProtocolView> Deferred<P> {
+    /// Both tables are there from the start.
+    pub(super) const NOTHING: Deferred<P> =
+        Deferred { inspection: || Some(&Inspection::ALL), analysis: || Some(&Analysis::ALL) };
+}
+
+impl<P: ProtocolView> Inspection<P> {
+    pub const ALL: Inspection<P> = Inspection {
+        event: Playback::event_view,
+        node: Playback::node_view,
+        properties: Playback::properties_at,
+        checks: Playback::checks_at,
+        window: Playback::window_between,
+        client_acts: Playback::client_acts_at,
+    };
+}
+
+impl<P: ProtocolView> Analysis<P> {
+    pub const ALL: Analysis<P> = Analysis {
+        lengthen: Playback::lengthen_to,
+        activity: Playback::recent_activity,
+        remarks: Playback::remarks_on,
+        costs: Playback::costs_at,
+        cone: Playback::cone_of,
+        lies: Playback::lies_at,
+        timeline: |playback| run_text::write(&playback.run),
+    };
+}

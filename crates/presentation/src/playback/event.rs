@@ -1,0 +1,46 @@
+//! One event in words, and the events that it is causally related to.
+
+use splitbrain_base::lang::Lang;
+
+use crate::event_text;
+use crate::playback::{Playback, pick};
+use crate::player::{Cone, EventView, Player};
+use crate::protocol_view::ProtocolView;
+
+/// The steps of a script that take as long as putting one effect into words.
+const EFFECT_TEXT_STEPS: u64 = 100;
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn event_view(&self, index: u32, lang: Lang) -> Option<EventView> {
+        let record = *self.run.trace().events.get(index as usize)?;
+        let event = self.run.replay(index)?;
+        let parts = event.effects.len().max(1) as u64;
+        self.text_steps.update(|steps| steps + EFFECT_TEXT_STEPS * parts);
+        let notes = self.notes_on(index).iter();
+        // In English, details show a note in the protocol's own words, as in the run's text.
+        let note_text = |note: &P::Note| match lang {
+            Lang::En => note.to_string(),
+            Lang::Zh => self.protocol().note(note).zh,
+        };
+        Some(EventView {
+            index,
+            time: record.time,
+            node: record.node,
+            kind: record.category,
+            fault: record.fault.get(),
+            message: record.message.get(),
+            sent: self.run.trace().sent(index).collect(),
+            text: event_text::summary(&self.run, &event, lang),
+            details: event_text::details(&self.run, &event, lang, &note_text),
+            notes: notes.map(|(_, note)| pick(self.protocol().note(note), lang)).collect(),
+        })
+    }
+
+    pub(super) fn cone_of(&self, event: u32) -> Cone {
+        if event >= self.event_count() {
+            return Cone::default();
+        }
+        let trace = self.run.trace();
+        Cone { past: trace.past(event), future: trace.future(event) }
+    }
+}
