@@ -179,24 +179,24 @@ fn a_million_keys_stream_through() {
     let output = BufReader::new(child.stdout.take().expect("a pipe"));
     let pid = child.id();
     let mut lines = 0_u32;
-    let mut resident_kb_max = 0;
+    let mut heap_kb_max = 0;
     for line in output.lines() {
         lines += 1;
         assert!(line.expect("text").starts_with("key-"));
         if lines.is_multiple_of(100_000) {
-            resident_kb_max = resident_kb_max.max(resident_kb(pid));
+            heap_kb_max = heap_kb_max.max(heap_kb(pid));
         }
     }
     writer.join().expect("all keys were read");
     assert!(child.wait().expect("the program ends").success());
     assert_eq!(lines, 1_000_000);
-    assert!(resident_kb_max < 16_000, "{resident_kb_max} KB");
+    assert!(heap_kb_max < 6_000, "{heap_kb_max} KB");
 }
 
-/// 0 where the system does not say.
-fn resident_kb(pid: u32) -> u64 {
+/// Resident memory without the pages of the program itself; 0 where the system does not say.
+fn heap_kb(pid: u32) -> u64 {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).unwrap_or_default();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
+    let line = status.lines().find_map(|line| line.strip_prefix("RssAnon:"));
     let number = line.and_then(|line| line.split_whitespace().next());
     number.and_then(|number| number.parse().ok()).unwrap_or_default()
 }
