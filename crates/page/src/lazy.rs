@@ -8,9 +8,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_presentation::diagram::content::Content;
-use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::grid::has_grid;
-use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
 use splitbrain_presentation::player::{LocalizedText, Picture, Player};
 use splitbrain_presentation::search_job::{FullJobRequest, Report};
 use splitbrain_scenario::comparison::SIDES_MAX;
@@ -24,6 +22,7 @@ use crate::context::{
     FullPageViews, GridViews, ImportedTraceViews, LaneViews, LoadedViews, RingViews, SearchViews,
     StripeViews, ViewingViews,
 };
+use crate::deferred::VIEWING_FILE;
 use crate::derived::{self, DerivedState};
 use crate::editor::column;
 use crate::edits::undo;
@@ -56,7 +55,7 @@ use crate::update::editing;
 
 chunk! {
     /// What a reader needs after the first picture: links, narration, and events for the host page.
-    pub static VIEWING: ViewingFunctions = "viewing" of ViewingFunctions {
+    pub static VIEWING: ViewingFunctions = "viewing" beside(VIEWING_FILE, "3") of ViewingFunctions {
         views: ViewingViews {
             above_note: story::around_note::above,
             after_end: story::around_note::ended,
@@ -74,8 +73,6 @@ chunk! {
         link: import_export::current_link,
         host_events: host_events::since,
         refresh: derived::details::refresh,
-        inspection: Inspection::ALL,
-        analysis: Analysis::ALL,
     };
     /// Editing, import and export. A figure fetches it only when its reader shows intent.
     pub static EDITING: EditingFunctions = "editing" of EditingFunctions {
@@ -121,7 +118,6 @@ chunk! {
             },
             refresh: derived::panels::refresh,
             window: WindowRequest::answer,
-            inspection: Inspection::ALL,
         };
     /// The search through every schedule, and how its requests and reports are written as text.
     pub static EXPLORE: Engine = "explore" of Engine {
@@ -215,20 +211,8 @@ chunk! {
     };
 }
 
-/// The file of the chunk [`VIEWING`], in which other functions come along.
-pub static VIEWING_FILE: &File = VIEWING.file;
-
 /// The file of the chunk [`EDITING`], in which other functions come along.
 pub static EDITING_FILE: &File = EDITING.file;
-
-/// The methods of a story's player that come with the chunks that call them.
-pub const DEFERRED: Deferred<DynProtocol> = Deferred {
-    inspection: || {
-        let around = FULL_PAGE.get().map(|chunk| &chunk.inspection);
-        around.or_else(|| VIEWING.get().map(|chunk| &chunk.inspection))
-    },
-    analysis: || VIEWING.get().map(|chunk| &chunk.analysis),
-};
 
 pub struct ViewingFunctions {
     pub views: ViewingViews,
@@ -244,8 +228,6 @@ pub struct ViewingFunctions {
     pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
     /// Adds costs and causes to what the panels show.
     pub refresh: fn(&mut DerivedState, &Model, &Run),
-    inspection: Inspection<DynProtocol>,
-    analysis: Analysis<DynProtocol>,
 }
 
 pub struct EditingFunctions {
@@ -266,7 +248,6 @@ pub struct FullPageFunctions {
     pub refresh: fn(&mut DerivedState, &Model, &Run) -> bool,
     /// The part of a run that the diagram asks for.
     pub window: fn(&WindowRequest, &dyn Player) -> Content,
-    inspection: Inspection<DynProtocol>,
 }
 
 pub struct RingFunctions {

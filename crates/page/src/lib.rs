@@ -8,6 +8,7 @@ pub mod code;
 mod comparison;
 mod context;
 mod controls;
+mod deferred;
 mod derived;
 pub mod editor;
 pub mod edits;

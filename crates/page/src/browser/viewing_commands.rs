@@ -5,7 +5,7 @@ use wasm_bindgen::JsValue;
 use web_sys::Url;
 
 use crate::browser::{document, later};
-use crate::lazy::VIEWING_FILE;
+use crate::deferred::VIEWING_FILE;
 use crate::msg::{Cmd, PageCmd};
 use crate::sharing::paper::paper;
 use crate::store::Store;

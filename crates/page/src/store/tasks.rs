@@ -9,7 +9,7 @@ use std::rc::Rc;
 use splitbrain_base::chunk;
 use yew::Html;
 
-use crate::lazy::VIEWING_FILE;
+use crate::deferred::VIEWING_FILE;
 use crate::msg::{Cmd, Msg};
 use crate::playback::PlaybackMsg;
 use crate::store::Store;

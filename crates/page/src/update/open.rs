@@ -13,10 +13,10 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
+use crate::deferred::DEFERRED;
 use crate::editor::OWN;
 use crate::edits::EditHistory;
 use crate::gallery::{self, demo};
-use crate::lazy;
 use crate::model::{Dialog, Model, Place, Run};
 use crate::msg::{Cmd, Msg};
 use crate::notices::{Problem, problems};
@@ -63,8 +63,8 @@ pub fn link(model: &mut Model, payload: String) -> Result<Vec<Cmd>, Msg> {
         return Ok(fetch(file, Msg::LinkArrived { payload }));
     }
     let scenario = catalog::built_in(name).filter(|named| named.compared_with.is_empty());
-    let opened = scenario
-        .and_then(|named| Some((catalog::open_deferring(&named, lazy::DEFERRED).ok()?, named)));
+    let opened =
+        scenario.and_then(|named| Some((catalog::open_deferring(&named, DEFERRED).ok()?, named)));
     let Some((side, scenario)) = opened else { return Err(Msg::LinkArrived { payload }) };
     model.story.mode = mode_of(model, &scenario, true);
     let cmds = show_fresh(model, &scenario, vec![side], None);
