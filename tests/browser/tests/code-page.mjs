@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axe, button, node, noOverflow, open, openTab, pickTool, reach, simulated, state } from "../acts.mjs";
+import { drop, fill, says } from "../code-acts.mjs";
 import { builtNode, nativeTest, withFile } from "../code-worker.mjs";
 import { BASE } from "../server.mjs";
 
@@ -10,37 +11,8 @@ const LOSSY = `${SMALL} broadcast no-retry`;
 const CUT_OFF = "partition:n1@500-2000";
 const [PANEL, VERDICT, NOTE] = ["section.test", ".test-verdict h2", ".test-note"];
 
-const moduleNamed = (name) => readFileSync(builtNode(name));
 const natively = (command, ...more) => nativeTest(...command.split(" "), "--bin", builtNode("node"), "--no-shrink", ...more);
 const hashOf = async (command, ...more) => (await natively(command, ...more)).runs[0].trace;
-
-const says = (tab, selector, text) =>
-  tab.until(`${selector} to say "${text}"`, ([selector, text]) => document.querySelector(selector)?.textContent.includes(text), [selector, text]);
-
-function drop(tab, name, bytes = moduleNamed(name.replace(".wasm", ""))) {
-  return tab.evaluate(
-    ([name, base64]) => {
-      const data = new DataTransfer();
-      data.items.add(new File([Uint8Array.fromBase64(base64)], name));
-      const event = new DragEvent("drop", { bubbles: true, cancelable: true });
-      Object.defineProperty(event, "dataTransfer", { value: data });
-      document.body.dispatchEvent(event);
-    },
-    [name, bytes.toString("base64")],
-  );
-}
-
-async function fill(tab, selector, value) {
-  await tab.find(selector);
-  await tab.evaluate(
-    ([selector, value]) => {
-      const field = document.querySelector(selector);
-      field.value = value;
-      field.dispatchEvent(new Event(field.tagName === "SELECT" ? "change" : "input", { bubbles: true }));
-    },
-    [selector, value],
-  );
-}
 
 async function openEmpty(tab, query = "") {
   await tab.goto(`${BASE}${query}#code`);

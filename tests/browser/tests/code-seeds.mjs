@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 import { axe, button, noOverflow, reach, simulated, state } from "../acts.mjs";
+import { says } from "../code-acts.mjs";
 import { nativeTest } from "../code-worker.mjs";
 import { ROOT } from "../native.mjs";
 import { BASE } from "../server.mjs";
@@ -14,9 +15,6 @@ function natively(...more) {
   const file = readdirSync(`${ROOT}dist`).find((name) => /^example-broadcast-\w+\.wasm$/.test(name));
   return nativeTest(...OPTIONS, "--bin", `${ROOT}dist/${file}`, ...more);
 }
-
-const says = (tab, selector, text) =>
-  tab.until(`${selector} to say "${text}"`, ([selector, text]) => document.querySelector(selector)?.textContent.includes(text), [selector, text]);
 
 /** Without the mouse, because what the page learns about the browser can still move the button. */
 async function runExample(tab) {
