@@ -31,3 +31,13 @@ export async function fill(tab, selector, value) {
     [selector, value],
   );
 }
+
+/**
+ * Runs the dropped module with the options of a command. The command can unfold more options and so
+ * move the button, later on a busy machine: a click by position could miss it.
+ */
+export async function runCommand(tab, command) {
+  await tab.until("a loaded module", () => document.querySelector(".test-form") && !document.querySelector(".test-status"));
+  await fill(tab, "textarea[name=command]", command);
+  await tab.evaluate(() => document.querySelector(".test-form [type=submit]").click());
+}

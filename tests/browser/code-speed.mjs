@@ -2,7 +2,7 @@
 // `tools/bench.sh code`: how soon the page shows a dropped module's run, and how many seeds one worker
 // runs in a minute. The test is a broadcast on 5 nodes with 200 requests and partitions.
 import { readFileSync } from "node:fs";
-import { drop, fill } from "./code-acts.mjs";
+import { drop, runCommand } from "./code-acts.mjs";
 import { builtNode, jobOf, nativeTest, openWithoutPage, startWorker } from "./code-worker.mjs";
 import { BASE, serve } from "./server.mjs";
 import { launch } from "./tab.mjs";
@@ -26,8 +26,7 @@ async function firstPictureMs(tab, node) {
     }
   });
   await drop(tab, `${node}.wasm`);
-  await fill(tab, "textarea[name=command]", TEST);
-  await tab.click(".test-form [type=submit]");
+  await runCommand(tab, TEST);
   return tab.until("the picture", () => window.waits.length === 2 && Math.round(window.waits[0] + window.waits[1]));
 }
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axe, button, node, noOverflow, open, openTab, pickTool, reach, simulated, state } from "../acts.mjs";
-import { drop, fill, says } from "../code-acts.mjs";
+import { drop, fill, runCommand, says } from "../code-acts.mjs";
 import { builtNode, nativeTest, withFile } from "../code-worker.mjs";
 import { BASE } from "../server.mjs";
 
@@ -22,8 +22,7 @@ async function openEmpty(tab, query = "") {
 /** Drops the Rust node on the open page, and runs it with the options of a command. */
 async function runNode(tab, command) {
   await drop(tab, "node.wasm");
-  await fill(tab, "textarea[name=command]", command);
-  await tab.click(".test-form [type=submit]");
+  await runCommand(tab, command);
   await tab.find(VERDICT);
   await simulated(tab);
   return state(tab);
@@ -66,8 +65,7 @@ export default [
       await drop(tab, "node.wasm");
       await tab.click(".test-form [type=submit]");
       await says(tab, ".test-form [role=alert]", "Choose a workload");
-      await fill(tab, "textarea[name=command]", `maelstrom test ${LOSSY} --plan ${CUT_OFF}`);
-      await tab.click(".test-form [type=submit]");
+      await runCommand(tab, `maelstrom test ${LOSSY} --plan ${CUT_OFF}`);
       await says(tab, VERDICT, "Violated: Lost write");
       const { runs, example } = await natively(LOSSY, "--plan", CUT_OFF);
       assert.equal((await state(tab)).hash, runs[0].trace);
