@@ -55,7 +55,7 @@ pub enum FaultKind {
 
 impl FaultKind {
     /// Returns the name, the nodes and the amount.
-    fn parts(&self) -> (&'static str, Vec<u16>, Option<i64>) {
+    pub fn parts(&self) -> (&'static str, Vec<u16>, Option<i64>) {
         match *self {
             FaultKind::Partition(ref side) => ("partition", side.clone(), None),
             FaultKind::Ring(ref order) => ("ring", order.clone(), None),
@@ -72,6 +72,11 @@ impl FaultKind {
             FaultKind::Duplicate(percent) => ("duplicate", Vec::new(), Some(percent.into())),
             FaultKind::Reorder(ms) => ("reorder", Vec::new(), Some(ms.into())),
         }
+    }
+
+    /// Returns the nodes that the fault names, in its order.
+    pub fn nodes(&self) -> Vec<u16> {
+        self.parts().1
     }
 
     fn from_parts(name: &str, nodes: &[u16], amount: Option<i64>) -> Option<FaultKind> {
@@ -93,6 +98,12 @@ impl FaultKind {
             ("reorder", [], Some(ms)) => FaultKind::Reorder(unsigned(ms)?),
             _ => return None,
         })
+    }
+
+    /// Returns whether this kind of fault cuts links.
+    pub fn cuts_links(&self) -> bool {
+        use FaultKind::{Cut, OneWay, Partition, Ring};
+        matches!(self, Partition(_) | Ring(_) | Cut(..) | OneWay(..))
     }
 
     /// Returns the links between `node_count` nodes that the fault cuts, as sender and receiver.

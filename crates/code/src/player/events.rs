@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_maelstrom::{Loss, NodeKind, Step, Trace, TraceEffect};
+use splitbrain_maelstrom::{FaultKind, Loss, NodeKind, Step, Trace, TraceEffect};
 use splitbrain_presentation::player::{EventCategory, EventView};
 use splitbrain_sim::protocol::NodeId;
 
@@ -18,7 +18,7 @@ const NOTES_MAX: usize = 3;
 const NOTE_CHARS_MAX: usize = 120;
 
 pub fn category(trace: &Trace, step: Step) -> EventCategory {
-    let cuts_links = faults::kind_of(trace, step).is_some_and(faults::cuts_links);
+    let cuts_links = faults::kind_of(trace, step).is_some_and(FaultKind::cuts_links);
     match step {
         Step::Started(_) => EventCategory::Start,
         Step::Delivered(_) => EventCategory::Deliver,
@@ -52,12 +52,6 @@ impl TestPlayer {
             details: self.details(index, step).iter().map(|it| it.get(lang).into()).collect(),
             notes: self.notes(index).take(NOTES_MAX).map(|it| it.get(lang).into()).collect(),
         })
-    }
-
-    fn effects(&self, event: u32) -> impl Iterator<Item = &TraceEffect> {
-        let first = self.trace.effects.partition_point(|(at, _)| *at < event);
-        let effects = self.trace.effects[first..].iter().take_while(move |(at, _)| *at == event);
-        effects.map(|(_, effect)| effect)
     }
 
     fn node_name(&self, node: u16) -> &str {
@@ -132,7 +126,7 @@ impl TestPlayer {
             Some(Step::Delivered(id)) if self.is_stale(id) => Some(stale()),
             _ => None,
         };
-        own.into_iter().chain(self.effects(index).filter_map(|effect| match effect {
+        own.into_iter().chain(self.trace.effects_of(index).filter_map(|effect| match effect {
             TraceEffect::Stale => Some(stale()),
             TraceEffect::Stderr(line) if line.is_empty() || is_echo(line) => None,
             TraceEffect::Stderr(line) if state_in(line).is_none() => {
@@ -145,7 +139,7 @@ impl TestPlayer {
     fn is_stale(&self, id: u32) -> bool {
         let message = &self.trace.messages[id as usize];
         self.trace.nodes[usize::from(message.from)].kind == NodeKind::Service
-            && self.effects(message.sent_by).any(|effect| *effect == TraceEffect::Stale)
+            && self.trace.effects_of(message.sent_by).any(|effect| *effect == TraceEffect::Stale)
     }
 
     fn details(&self, index: u32, step: Step) -> Vec<LocalizedText> {
@@ -162,7 +156,7 @@ impl TestPlayer {
                 )
             }));
         }
-        lines.extend(limited(self.effects(index), effect_text));
+        lines.extend(limited(self.trace.effects_of(index), effect_text));
         lines.extend(limited(self.sent_in(index), |id| {
             let message = &self.trace.messages[id as usize];
             let line = format!("→ {} {}", self.node_name(message.to), printable(&message.body));

@@ -43,7 +43,7 @@ impl Faults {
                 Step::FaultEnded(fault) => spans[fault as usize].end = index,
                 _ => continue,
             }
-            if kind_of(trace, event.step).is_some_and(cuts_links) {
+            if kind_of(trace, event.step).is_some_and(FaultKind::cuts_links) {
                 changes.push((index, OnceCell::new()));
             }
         }
@@ -106,7 +106,7 @@ impl Faults {
 impl Network {
     fn new<'a>(trace: &Trace, faults: impl Iterator<Item = &'a FaultKind>) -> Network {
         let servers = trace.options.node_count;
-        let cuts = faults.filter(|kind| cuts_links(kind)).flat_map(|kind| kind.cut_links(servers));
+        let cuts = faults.filter(|kind| kind.cuts_links()).flat_map(|kind| kind.cut_links(servers));
         let cuts: BTreeSet<Link> = cuts.map(|(from, to)| (NodeId(from), NodeId(to))).collect();
         let cuts: Vec<Link> = cuts.into_iter().collect();
         let groups = components(servers.into(), &cuts);
@@ -138,11 +138,6 @@ impl Network {
 /// Whether something that began and ended in these events lasts after `applied` events.
 pub fn covers(span: &Range<u32>, applied: u32) -> bool {
     span.start < applied && applied <= span.end
-}
-
-pub fn cuts_links(kind: &FaultKind) -> bool {
-    use FaultKind::{Cut, OneWay, Partition, Ring};
-    matches!(kind, Partition(_) | Ring(_) | Cut(..) | OneWay(..))
 }
 
 /// Returns the fault that begins or ends in a step.
@@ -179,7 +174,7 @@ pub fn outcomes(trace: &Trace) -> Vec<FaultOutcome> {
             (Step::Paused(node), _) => Fault::Pause { node: NodeId(node) },
             (Step::Resumed(node), _) => Fault::Resume { node: NodeId(node) },
             (Step::FaultBegan(_), Some(kind)) => cut(kind, trace.options.node_count)?,
-            (_, Some(kind)) if cuts_links(kind) => Fault::HealCuts,
+            (_, Some(kind)) if kind.cuts_links() => Fault::HealCuts,
             _ => return None,
         };
         Some(FaultOutcome { fault, at: Time(event.time_us), event: Some(index) })

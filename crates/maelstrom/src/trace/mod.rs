@@ -217,6 +217,13 @@ impl Trace {
         self.begin_us.map_or(0, |begin_us| time_us.saturating_sub(begin_us).div_ceil(1_000))
     }
 
+    /// Returns the effects of an event, in order.
+    pub fn effects_of(&self, event: u32) -> impl Iterator<Item = &TraceEffect> {
+        let first = self.effects.partition_point(|(of, _)| *of < event);
+        let effects = self.effects[first..].iter().take_while(move |(of, _)| *of == event);
+        effects.map(|(_, effect)| effect)
+    }
+
     /// Returns the events in which the request of a piece of evidence was sent and in which it was
     /// answered or given up, as far as the trace has them.
     pub fn evidence_events(&self, index: usize) -> (Option<u32>, Option<u32>) {

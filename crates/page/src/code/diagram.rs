@@ -7,7 +7,6 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use yew::Html;
 
-use crate::code::fault_draft::nodes_of;
 use crate::code::msg::CodeMsg;
 use crate::code::state::State;
 use crate::code::{strings as words, timing};
@@ -43,7 +42,7 @@ pub fn fault_marks(model: &Model) -> Vec<FaultMark> {
     let marks = faults.filter_map(|fault| {
         let at = Time(shown.trace.time_us(fault.from_ms).filter(|us| *us <= end_us)?);
         let word = test_words::fault(&fault.kind).get(model.settings.lang).to_string();
-        Some(FaultMark { at, node: nodes_of(&fault.kind).first().copied().map(NodeId), word })
+        Some(FaultMark { at, node: fault.kind.nodes().first().copied().map(NodeId), word })
     });
     marks.collect()
 }

@@ -78,18 +78,6 @@ pub struct FaultDraft {
     pub mistake: Option<StaticText>,
 }
 
-/// The nodes that a fault names, in its order.
-pub fn nodes_of(kind: &FaultKind) -> Vec<u16> {
-    use FaultKind::*;
-    match *kind {
-        Partition(ref nodes) | Ring(ref nodes) => nodes.clone(),
-        Cut(a, b) | OneWay(a, b) | SlowLink(a, b, _) => vec![a, b],
-        Kill(node) | DiskLoss(node) | Pause(node) => vec![node],
-        ClockJump(node, _) | ClockDrift(node, _) | SlowNode(node, _) => vec![node],
-        Loss(_) | Duplicate(_) | Reorder(_) => Vec::new(),
-    }
-}
-
 impl FaultDraft {
     /// A crash from the playhead on, or from the beginning if the playhead is past the plan's end.
     pub fn new(plan: &Plan, at_ms: u64, selected: Option<u16>) -> FaultDraft {
@@ -100,18 +88,15 @@ impl FaultDraft {
     }
 
     pub fn of(fault: &Fault) -> FaultDraft {
-        let word = fault.kind.to_string();
-        let kind = KINDS.iter().find(|kind| word.split(':').next() == Some(kind.name));
-        let kind = kind.unwrap_or(&KINDS[0]);
-        let amount = kind.amount.as_ref().and(word.rsplit(':').next()).unwrap_or_default();
-        let nodes = nodes_of(&fault.kind);
+        let (name, nodes, amount) = fault.kind.parts();
+        let kind = KINDS.iter().find(|kind| kind.name == name).unwrap_or(&KINDS[0]);
         let first = nodes.first().copied().unwrap_or(0);
         FaultDraft {
             replaces: Some(fault.clone()),
             kind,
             ends: [first, nodes.get(1).copied().unwrap_or(u16::from(first == 0))],
             nodes,
-            amount: amount.into(),
+            amount: amount.map(|amount| amount.to_string()).unwrap_or_default(),
             from_ms: fault.from_ms.to_string(),
             until_ms: fault.until_ms.to_string(),
             mistake: None,

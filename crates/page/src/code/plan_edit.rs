@@ -4,7 +4,6 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Fault, FaultKind, Plan};
 
-use crate::code::fault_draft::nodes_of;
 use crate::code::strings as words;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -21,14 +20,13 @@ pub enum Act {
 impl Act {
     /// Whether it ends a fault of this kind.
     pub fn ends(&self, kind: &FaultKind) -> bool {
-        use FaultKind::{Cut, DiskLoss, Kill, OneWay, Partition, Pause, Ring, SlowNode};
+        use FaultKind::{DiskLoss, Kill, Pause, SlowNode};
         match (self, kind) {
             (Act::Restart(node), Kill(of) | DiskLoss(of))
             | (Act::Resume(node), Pause(of))
             | (Act::FullSpeed(node), SlowNode(of, _)) => node == of,
-            (Act::HealCuts, Partition(_) | Ring(_) | Cut(..) | OneWay(..)) | (Act::HealAll, _) => {
-                true
-            }
+            (Act::HealCuts, _) => kind.cuts_links(),
+            (Act::HealAll, _) => true,
             _ => false,
         }
     }
@@ -70,7 +68,7 @@ pub fn insert(plan: &mut Plan, fault: Fault) {
 
 /// The fault without clients and services, which faults spare. Servers have the lowest numbers.
 fn among_servers(kind: &FaultKind, servers: u16) -> Result<FaultKind, StaticText> {
-    let nodes = nodes_of(kind);
+    let nodes = kind.nodes();
     let kept: Vec<u16> = nodes.iter().copied().filter(|node| *node < servers).collect();
     match kind {
         FaultKind::Partition(_) if kept.len() == usize::from(servers) => Err(words::BAD_SIDE),

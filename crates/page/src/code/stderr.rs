@@ -112,9 +112,7 @@ fn row(props: &StderrProps, (event, node): (u32, u16), nth: usize, happened: usi
 }
 
 fn lines(trace: &Trace, event: u32) -> String {
-    let first = trace.effects.partition_point(|(of, _)| *of < event);
-    let effects = trace.effects[first..].iter().take_while(|(of, _)| *of == event);
-    let lines = effects.filter_map(|(_, effect)| match effect {
+    let lines = trace.effects_of(event).filter_map(|effect| match effect {
         TraceEffect::Stderr(line) => Some(line.as_str()),
         _ => None,
     });

@@ -4,6 +4,7 @@ use splitbrain_draw::memo::memo;
 use splitbrain_maelstrom::{Plan, Verdict};
 use yew::prelude::*;
 
+use crate::code::form_view::on_submit;
 use crate::code::msg::CodeMsg;
 use crate::code::seeds::batch::Batch;
 use crate::code::seeds::grid::{Grid, grid};
@@ -70,13 +71,8 @@ fn form(ui: &UiContext, seeds: &Seeds) -> Html {
         true => (words::CANCEL, SeedsMsg::Canceled),
         false => (words::TRY_SEEDS, SeedsMsg::Started),
     };
-    let send = ui.send.clone();
-    let onsubmit = Callback::from(move |event: SubmitEvent| {
-        event.prevent_default();
-        send.emit(CodeMsg::Seeds(msg).into());
-    });
     html! {
-        <form {onsubmit}>
+        <form onsubmit={on_submit(ui, CodeMsg::Seeds(msg))}>
             { memo(count_field, (ui.clone(), seeds.count, is_running)) }
             <button type="submit" title={ui.t(words::HINT)}>{ ui.t(label) }</button>
             if let Some(tally) = running {
