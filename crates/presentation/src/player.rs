@@ -124,13 +124,21 @@ pub trait Player: Any {
     }
     /// The hash ring as `viewer` sees it, for protocols that have one. `None` lets the protocol
     /// choose the viewer. An unchanged ring is returned as the same pointer.
-    fn ring(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>>;
+    fn ring(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Rc<RingPicture>> {
+        None
+    }
     /// Keys that are being moved between nodes.
-    fn transfers(&self, at: Moment) -> Vec<RingTransfer>;
+    fn transfers(&self, _at: Moment) -> Vec<RingTransfer> {
+        Vec::new()
+    }
     /// The path of a key from its name to its replicas; `None` without a hash ring.
-    fn ring_key(&self, name: &str, viewer: Option<NodeId>, at: Moment) -> Option<KeyPath>;
+    fn ring_key(&self, _name: &str, _viewer: Option<NodeId>, _at: Moment) -> Option<KeyPath> {
+        None
+    }
     /// A comparison of all placement algorithms under the latest change of membership.
-    fn comparison(&self, viewer: Option<NodeId>, at: Moment) -> Option<Box<dyn Comparing>>;
+    fn comparison(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Box<dyn Comparing>> {
+        None
+    }
     /// The servers' logs; `None` for protocols that replicate none.
     fn logs(&self, _at: Moment) -> Option<Logs> {
         None
@@ -164,7 +172,9 @@ pub trait Player: Any {
         Vec::new()
     }
     /// The costs up to a moment.
-    fn costs(&self, at: Moment) -> Costs;
+    fn costs(&self, _at: Moment) -> Costs {
+        Costs::default()
+    }
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView>;
     /// Whether each of `properties`, which are those at that moment, holds, is violated or has not
     /// been put to the test.

@@ -18,10 +18,8 @@ use splitbrain_base::lang::Lang;
 use splitbrain_maelstrom::{NodeKind, Trace, Workload};
 use splitbrain_presentation::byzantine::Byzantine;
 use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::costs::Costs;
 use splitbrain_presentation::picture::SentMessage;
 use splitbrain_presentation::player::*;
-use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleSpan};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
@@ -195,26 +193,6 @@ impl Player for TestPlayer {
 
     fn message_payload(&self, id: u32) -> Option<String> {
         self.payload(self.trace.messages.get(id as usize)?)
-    }
-
-    fn ring(&self, _: Option<NodeId>, _: Moment) -> Option<Rc<RingPicture>> {
-        None
-    }
-
-    fn transfers(&self, _: Moment) -> Vec<RingTransfer> {
-        Vec::new()
-    }
-
-    fn ring_key(&self, _: &str, _: Option<NodeId>, _: Moment) -> Option<KeyPath> {
-        None
-    }
-
-    fn comparison(&self, _: Option<NodeId>, _: Moment) -> Option<Box<dyn Comparing>> {
-        None
-    }
-
-    fn costs(&self, _: Moment) -> Costs {
-        Costs::default()
     }
 
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {

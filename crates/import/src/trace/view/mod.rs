@@ -9,10 +9,8 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::costs::Costs;
 use splitbrain_presentation::ending::Ending;
 use splitbrain_presentation::player::*;
-use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::NodeId;
@@ -260,26 +258,6 @@ impl Player for ImportedTracePlayer {
             timers: Vec::new(),
             clock_us: latest.map_or(0, |event| when(event).us()),
         }
-    }
-
-    fn ring(&self, _: Option<NodeId>, _: Moment) -> Option<Rc<RingPicture>> {
-        None
-    }
-
-    fn transfers(&self, _: Moment) -> Vec<RingTransfer> {
-        Vec::new()
-    }
-
-    fn ring_key(&self, _: &str, _: Option<NodeId>, _: Moment) -> Option<KeyPath> {
-        None
-    }
-
-    fn comparison(&self, _: Option<NodeId>, _: Moment) -> Option<Box<dyn Comparing>> {
-        None
-    }
-
-    fn costs(&self, _: Moment) -> Costs {
-        Costs::default()
     }
 
     fn properties(&self, _: Moment, _: Lang) -> Vec<PropertyView> {
