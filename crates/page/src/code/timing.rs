@@ -13,8 +13,6 @@ const FLIGHT_MS: f64 = 500.0;
 const GAP_MS_MAX: f64 = 400.0;
 /// The mean time that a message takes besides `--latency`.
 const PIPE_US: u64 = 200;
-/// The longest time between two frames that the playhead makes up for.
-const FRAME_MS_MAX: f64 = 100.0;
 /// The diagram shortens a stretch without events if it is longer than so many typical flights.
 const FLIGHTS_PER_SKIP: u64 = 4;
 const FLIGHTS_PER_VIEW: u64 = 30;
@@ -53,8 +51,7 @@ pub fn set_pace(playback: &mut Playback, trace: &Trace, playhead: Time, now_ms: 
     let last_us = next.checked_sub(1).map_or(0, |last| events[last].time_us);
     let next_us = events.get(next).map_or(now_us, |event| event.time_us);
 
-    let last_ms = playback.frame_ms.replace(now_ms).unwrap_or(now_ms);
-    let passed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX) * SPEEDS[playback.speed];
+    let passed_ms = playback.begin_frame(now_ms) * SPEEDS[playback.speed];
     let steady_us = playback.carry_us + passed_ms * flight_us(trace) as f64 / FLIGHT_MS;
     let skipping_us = playback.carry_us + passed_ms * (next_us - last_us) as f64 / GAP_MS_MAX;
     playback.carry_us = steady_us.max(skipping_us.min((next_us - now_us) as f64));

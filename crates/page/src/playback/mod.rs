@@ -13,6 +13,8 @@ pub const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
 const SPEED_NORMAL: usize = 3;
 /// How far an endless run reaches beyond the playhead when it has just been lengthened.
 const AHEAD_US: u64 = 2_000_000;
+/// The longest time between two frames that the playhead makes up for.
+const FRAME_MS_MAX: f64 = 100.0;
 
 #[derive(Debug, Default)]
 pub struct Playback {
@@ -57,6 +59,12 @@ impl Playback {
     /// Paused, at the nearest speed that can be chosen.
     pub fn new(speed: Option<f64>) -> Playback {
         Playback { speed: speed.map_or(SPEED_NORMAL, nearest_speed), ..Playback::default() }
+    }
+
+    /// Records a frame, and returns the real milliseconds by which play advances in it.
+    pub fn begin_frame(&mut self, now_ms: f64) -> f64 {
+        let last_ms = self.frame_ms.replace(now_ms).unwrap_or(now_ms);
+        (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX)
     }
 }
 

@@ -12,8 +12,6 @@ use crate::notices::problems;
 use crate::options::Start;
 use crate::playback::{PACE_US_PER_MS, PlaybackMsg, SPEEDS};
 
-/// The longest time between two frames that the playhead makes up for.
-const FRAME_MS_MAX: f64 = 100.0;
 /// The pace of a grid of beliefs, where a rumor takes seconds and single flights are not watched.
 const REAL_TIME_US_PER_MS: f64 = 1_000.0;
 
@@ -43,8 +41,7 @@ pub fn update(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
 }
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
-    let last_ms = model.playback.frame_ms.replace(now_ms).unwrap_or(now_ms);
-    let passed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX);
+    let passed_ms = model.playback.begin_frame(now_ms);
     if model.playback.playing && demo::is_looping(model) {
         demo::advance(model, passed_ms);
     } else if model.playback.playing {

@@ -16,8 +16,6 @@ use crate::story::narrator;
 use crate::story::state::{Mode, Reading, ReadingPace, Restart, StoryMsg, ViolationStage};
 use crate::story::strings as words;
 
-/// The longest time between two frames that play makes up for.
-const FRAME_MS_MAX: f64 = 100.0;
 /// After play has stopped by itself, a press is ignored for this long.
 const SETTLING_MS: f64 = 800.0;
 
@@ -189,8 +187,7 @@ fn rewind(model: &mut Model) {
 }
 
 fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
-    let last_ms = model.playback.frame_ms.replace(now_ms).unwrap_or(now_ms);
-    let passed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX);
+    let passed_ms = model.playback.begin_frame(now_ms);
     if model.story.told != Some(model.generation) {
         return vec![Cmd::Simulate];
     }
