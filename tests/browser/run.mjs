@@ -39,13 +39,15 @@ const left = {
   firefox: tests.filter((test) => test.everywhere),
 };
 let passed = 0;
-let renewed = 0;
+/** The tests in which a browser stopped answering. */
+const renewed = [];
 const failures = [];
 // Three at a time: a test waits for its page more than it computes.
 await Promise.all([runAll(browsers), runAll(browsers), runAll(browsers.toReversed())]);
 
-for (const title of failures) console.log(`failed: ${title}`);
-if (renewed) console.log(`browsers that stopped answering and were started anew: ${renewed}`);
+// The end of a long log may be all that is kept of it, so it has the causes again.
+for (const title of renewed) console.log(`browser restarted: ${title}`);
+for (const { title, error } of failures) console.log(`failed: ${title}\n${indented(error)}`);
 console.log(`\nbrowser tests: ${passed} passed, ${failures.length} failed`);
 process.exit(failures.length || !passed ? 1 : 0);
 
@@ -68,14 +70,14 @@ async function runLeft(name) {
     let error = await run(browser, server, test);
     if (error && !(await answers(browser, server))) {
       console.log(`! ${title}: ${name} no longer answers; again in a new one\n${indented(error)}`);
-      renewed += 1;
+      renewed.push(title);
       await end(browser, "kill");
       browser = await launch(name);
       error = await run(browser, server, test);
     }
     const took = `${((Date.now() - started) / 1000).toFixed(1)} s`;
     if (error) {
-      failures.push(title);
+      failures.push({ title, error });
       console.log(`✗ ${title} (${took})\n${indented(error)}`);
     } else {
       passed += 1;
