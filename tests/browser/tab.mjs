@@ -163,6 +163,8 @@ async function launchFirefox() {
     protocolTimeout: PROTOCOL_LIMIT_MS,
     extraPrefsFirefox: { "intl.accept_languages": "en" },
   });
+  // Puppeteer stops reading once it has connected, and Firefox blocks when its warnings fill the pipe.
+  browser.process().stderr.resume();
   return {
     name: "firefox",
     close: () => browser.close(),
@@ -190,6 +192,7 @@ export class Tab {
     this.close = close;
     /** Turns the wheel by so many pixels where the pointer is. */
     this.wheel = wheel;
+    page.setDefaultNavigationTimeout(PATIENCE_MS);
     page.on("console", (message) => {
       // On a busy machine a page takes seconds to use what it has loaded.
       if (/preloaded using link preload but not used/.test(message.text())) return;
