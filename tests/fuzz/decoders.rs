@@ -20,7 +20,7 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_script::lexer;
 use splitbrain_sim::time::Time;
 
-use crate::seeds;
+use crate::{real_programs, seeds};
 
 /// Limits of a run that opens; the longest scenario would take all of the time.
 const EVENTS_MAX: u32 = 300;
@@ -34,7 +34,7 @@ pub struct Target {
     pub check: fn(&[u8], bool),
 }
 
-pub const TARGETS: [Target; 8] = [
+pub const TARGETS: [Target; 10] = [
     Target { name: "link", seeds: seeds::links_and_pictures, check: read_link_or_picture },
     Target { name: "scenario_file", seeds: seeds::files_and_faults, check: read_file_or_fault },
     Target { name: "script", seeds: seeds::scripts, check: read_script },
@@ -43,6 +43,8 @@ pub const TARGETS: [Target; 8] = [
     Target { name: "history", seeds: seeds::histories, check: read_history },
     Target { name: "worker_message", seeds: seeds::worker_messages, check: read_worker_message },
     Target { name: "node_list", seeds: seeds::node_lists, check: read_nodes },
+    Target { name: "test_link", seeds: seeds::test_links, check: real_programs::read_link },
+    Target { name: "recording", seeds: seeds::recordings, check: real_programs::read_recording },
 ];
 
 fn read_link_or_picture(bytes: &[u8], run: bool) {

@@ -1,6 +1,7 @@
 //! Connects the checks in `decoders.rs` to libFuzzer. `tools/fuzz.sh` runs the targets.
 
 mod decoders;
+mod real_programs;
 mod seeds;
 
 use std::env;

@@ -2,6 +2,7 @@
 //! `make fuzz` runs the same checks under libFuzzer. `FUZZ_SECONDS` and `FUZZ_SEED` apply to both.
 
 mod decoders;
+mod real_programs;
 mod seeds;
 
 use std::collections::BTreeMap;

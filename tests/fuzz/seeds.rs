@@ -8,6 +8,8 @@ use splitbrain_import::trace::read::{self as imported_trace, Rule, Source, Trace
 use splitbrain_presentation::search_job::{
     Budget, Escape, JobRequest, Limits, Outcome, Report, SearchTask, Share,
 };
+use splitbrain_runner::Recording;
+use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file;
 use splitbrain_scenario::link::{self, compressed};
 use splitbrain_scenario::scenario::Scenario;
@@ -132,4 +134,18 @@ pub fn worker_messages() -> Vec<Vec<u8>> {
 
 pub fn node_lists() -> Vec<Vec<u8>> {
     bytes(["a:1 2 r1\nb 3\n# c\né:80\n"])
+}
+
+/// A link, and the JSON inside it.
+pub fn test_links() -> Vec<Vec<u8>> {
+    let link = fs::read_to_string(repo_path("tests/compat/test/failure.link")).expect("a link");
+    let content = compressed::unpack_as(compressed::TEST, &payload_of(&link)).expect("a link");
+    bytes([content, link])
+}
+
+/// A recording, and the JSON inside it.
+pub fn recordings() -> Vec<Vec<u8>> {
+    let file = fs::read(repo_path("tests/compat/test/failure.sbrec")).expect("a readable file");
+    let recording = Recording::decode(&file).expect("a recording");
+    vec![serde_json::to_vec(&recording).expect("JSON"), file]
 }
