@@ -78,7 +78,10 @@ macro_rules! protocols {
         )*}
 
         /// Every protocol, in the order of the page.
-        pub const PROTOCOLS: &[ProtocolInfo] = &[$(ProtocolInfo::of::<$protocol>()),*];
+        pub const PROTOCOLS: &[ProtocolInfo] = &INFOS;
+
+        // The functions in a constant would be compiled again in every crate that names it.
+        static INFOS: [ProtocolInfo; PARTS.len()] = [$(ProtocolInfo::of::<$protocol>()),*];
 
         /// How people find each protocol, by the protocol's id. The page has it from
         /// `crates/page/src/gallery/index.txt`, which needs no chunk.

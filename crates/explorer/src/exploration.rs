@@ -2,6 +2,7 @@
 
 use splitbrain_sim::protocol::Protocol;
 
+use crate::erased::Erased;
 use crate::model::{Expectation, Model, Property};
 use crate::protocol_model::ProtocolModel;
 use crate::protocol_search::ProtocolSearch;
@@ -61,12 +62,24 @@ impl Finding {
 
 /// Starts to explore a model. Properties with [`Expectation::Eventually`] are not checked and get
 /// no finding; see [`explore_with_liveness`].
+///
+/// Only breadth-first search is compiled for each model. [`TypedExploration::new`] does that for
+/// every order, which makes depth-first search and random walks faster.
 pub fn explore<M>(model: M, settings: Settings) -> Box<dyn Exploration>
 where
     M: Model + Sync + 'static,
     M::State: Send + Sync,
 {
-    Box::new(TypedExploration::new(model, settings))
+    match settings.order {
+        Order::Breadth => {
+            Box::new(TypedExploration(Box::new(BreadthFirst::new(model, settings, on_threads))))
+        }
+        _ => explore_erased(Erased::new(model), settings),
+    }
+}
+
+fn explore_erased(model: Erased, settings: Settings) -> Box<dyn Exploration> {
+    Box::new(TypedExploration::on_one_thread(model, settings))
 }
 
 /// Starts to explore a model, and also checks properties with [`Expectation::Eventually`] if the
@@ -78,10 +91,10 @@ where
     M: Model + Sync + 'static,
     M::State: Send + Sync,
 {
-    Box::new(match settings.order {
-        Order::Breadth => TypedExploration(Box::new(WithLiveness::new(model, settings))),
-        _ => TypedExploration::new(model, settings),
-    })
+    match settings.order {
+        Order::Breadth => Box::new(TypedExploration(Box::new(WithLiveness::new(model, settings)))),
+        _ => explore_erased(Erased::new(model), settings),
+    }
 }
 
 /// An exploration that knows the type of its model.

@@ -7,6 +7,7 @@
 pub mod arbitrary;
 pub mod bitsets;
 pub mod budget;
+mod erased;
 pub mod exploration;
 pub mod full_budget;
 pub mod liveness;

@@ -68,238 +68,78 @@ pub struct Entry {
     pub explore: fn(&Params, Settings) -> StartResult,
 }
 
+/// The entry of a module's model, with its search. `?` says that its parameters can conflict.
+///
+/// An entry names a function, because a closure in a constant is compiled again in every crate that
+/// uses the constant.
+macro_rules! entry {
+    ($name:literal, $module:ident::$model:ident, $explore:ident $(, $try:tt)?) => {{
+        fn start(params: &Params, settings: Settings) -> StartResult {
+            Ok($explore($module::from_params(params)$($try)?, settings))
+        }
+        let symmetric = $module::$model::SYMMETRIC;
+        Entry { name: $name, params: $module::PARAMS, symmetric, explore: start }
+    }};
+}
+
 pub const MODELS: &[Entry] = &[
-    Entry {
-        name: "tcommit",
-        params: tcommit::PARAMS,
-        symmetric: tcommit::TransactionCommit::SYMMETRIC,
-        explore: |params, how| Ok(explore(tcommit::from_params(params), how)),
-    },
-    Entry {
-        name: "2pc",
-        params: two_phase::PARAMS,
-        symmetric: two_phase::TwoPhase::SYMMETRIC,
-        explore: |params, how| Ok(explore(two_phase::from_params(params), how)),
-    },
-    Entry {
-        name: "2pc-block",
-        params: two_phase_block::PARAMS,
-        symmetric: two_phase_block::TwoPhaseBlock::SYMMETRIC,
-        explore: |params, how| Ok(explore(two_phase_block::from_params(params), how)),
-    },
-    Entry {
-        name: "2pc-backup",
-        params: two_phase_backup::PARAMS,
-        symmetric: two_phase_backup::TwoPhaseBackup::SYMMETRIC,
-        explore: |params, how| Ok(explore(two_phase_backup::from_params(params), how)),
-    },
-    Entry {
-        name: "acp",
-        params: acp::PARAMS,
-        symmetric: acp::Acp::SYMMETRIC,
-        explore: |params, how| Ok(explore(acp::from_params(params), how)),
-    },
-    Entry {
-        name: "3pc",
-        params: three_phase::PARAMS,
-        symmetric: three_phase::ThreePhase::SYMMETRIC,
-        explore: |params, how| Ok(explore(three_phase::from_params(params), how)),
-    },
-    Entry {
-        name: "paxos",
-        params: paxos::PARAMS,
-        symmetric: paxos::Paxos::SYMMETRIC,
-        explore: |params, how| Ok(explore(paxos::from_params(params)?, how)),
-    },
-    Entry {
-        name: "voting",
-        params: voting::PARAMS,
-        symmetric: voting::Voting::SYMMETRIC,
-        explore: |params, how| Ok(explore(voting::from_params(params)?, how)),
-    },
-    Entry {
-        name: "paxos-commit",
-        params: paxos_commit::PARAMS,
-        symmetric: paxos_commit::PaxosCommit::SYMMETRIC,
-        explore: |params, how| Ok(explore(paxos_commit::from_params(params)?, how)),
-    },
-    Entry {
-        name: "lease",
-        params: lease::PARAMS,
-        symmetric: lease::Lease::SYMMETRIC,
-        explore: |params, how| Ok(explore(lease::from_params(params), how)),
-    },
-    Entry {
-        name: "raft-election",
-        params: raft_election::PARAMS,
-        symmetric: raft_election::RaftElection::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_election::from_params(params)?, how)),
-    },
-    Entry {
-        name: "abstract-raft",
-        params: abstract_raft::PARAMS,
-        symmetric: abstract_raft::AbstractRaft::SYMMETRIC,
-        explore: |params, how| Ok(explore(abstract_raft::from_params(params), how)),
-    },
-    Entry {
-        name: "raft-messages",
-        params: raft_messages::PARAMS,
-        symmetric: raft_messages::RaftMessages::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_messages::from_params(params), how)),
-    },
-    Entry {
-        name: "raft-snapshot",
-        params: raft_snapshot::PARAMS,
-        symmetric: raft_snapshot::RaftSnapshot::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_snapshot::from_params(params), how)),
-    },
-    Entry {
-        name: "raft-reads",
-        params: raft_reads::PARAMS,
-        symmetric: raft_reads::RaftReads::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_reads::from_params(params), how)),
-    },
-    Entry {
-        name: "raft-reconfig",
-        params: raft_reconfig::PARAMS,
-        symmetric: raft_reconfig::RaftReconfig::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_reconfig::from_params(params)?, how)),
-    },
-    Entry {
-        name: "logless-reconfiguration",
-        params: logless_reconfiguration::PARAMS,
-        symmetric: logless_reconfiguration::LoglessReconfiguration::SYMMETRIC,
-        explore: |params, how| Ok(explore(logless_reconfiguration::from_params(params), how)),
-    },
-    Entry {
-        name: "multi-paxos",
-        params: multi_paxos::PARAMS,
-        symmetric: multi_paxos::MultiPaxos::SYMMETRIC,
-        explore: |params, how| Ok(explore(multi_paxos::from_params(params), how)),
-    },
-    Entry {
-        name: "viewstamped",
-        params: viewstamped::PARAMS,
-        symmetric: viewstamped::Viewstamped::SYMMETRIC,
-        explore: |params, how| Ok(explore(viewstamped::from_params(params), how)),
-    },
-    Entry {
-        name: "quorum",
-        params: quorum::PARAMS,
-        symmetric: quorum::Quorum::SYMMETRIC,
-        explore: |params, how| Ok(explore(quorum::from_params(params)?, how)),
-    },
-    Entry {
-        name: "sloppy",
-        params: sloppy_quorum::PARAMS,
-        symmetric: sloppy_quorum::SloppyQuorum::SYMMETRIC,
-        explore: |params, how| Ok(explore(sloppy_quorum::from_params(params)?, how)),
-    },
-    Entry {
-        name: "chain",
-        params: chain::PARAMS,
-        symmetric: chain::Chain::SYMMETRIC,
-        explore: |params, how| Ok(explore(chain::from_params(params), how)),
-    },
-    Entry {
-        name: "craq",
-        params: craq::PARAMS,
-        symmetric: craq::Craq::SYMMETRIC,
-        explore: |params, how| Ok(explore(craq::from_params(params), how)),
-    },
-    Entry {
-        name: "primary-backup",
-        params: primary_backup::PARAMS,
-        symmetric: primary_backup::PrimaryBackup::SYMMETRIC,
-        explore: |params, how| Ok(explore(primary_backup::from_params(params)?, how)),
-    },
-    Entry {
-        name: "lease-drift",
-        params: lease_drift::PARAMS,
-        symmetric: lease_drift::LeaseDrift::SYMMETRIC,
-        explore: |params, how| Ok(explore(lease_drift::from_params(params), how)),
-    },
-    Entry {
-        name: "redlock",
-        params: redlock::PARAMS,
-        symmetric: redlock::Redlock::SYMMETRIC,
-        explore: |params, how| Ok(explore(redlock::from_params(params)?, how)),
-    },
-    Entry {
-        name: "abstract-pbft",
-        params: abstract_pbft::PARAMS,
-        symmetric: abstract_pbft::Pbft::SYMMETRIC,
-        explore: |params, how| Ok(explore(abstract_pbft::from_params(params)?, how)),
-    },
-    Entry {
-        name: "raft-rot",
-        params: raft_rot::PARAMS,
-        symmetric: raft_rot::RaftRot::SYMMETRIC,
-        explore: |params, how| Ok(explore(raft_rot::from_params(params), how)),
-    },
-    Entry {
-        name: "write-hole",
-        params: write_hole::PARAMS,
-        symmetric: write_hole::WriteHole::SYMMETRIC,
-        explore: |params, how| Ok(explore(write_hole::from_params(params), how)),
-    },
-    Entry {
-        name: "increment",
-        params: increment::PARAMS,
-        symmetric: increment::Increment::SYMMETRIC,
-        explore: |params, how| Ok(explore_with_liveness(increment::from_params(params), how)),
-    },
-    Entry {
-        name: "consensus",
-        params: consensus::PARAMS,
-        symmetric: consensus::Consensus::SYMMETRIC,
-        explore: |params, how| Ok(explore_with_liveness(consensus::from_params(params), how)),
-    },
-    Entry {
-        name: "equation",
-        params: equation::PARAMS,
-        symmetric: equation::Equation::SYMMETRIC,
-        explore: |params, how| Ok(explore(equation::from_params(params), how)),
-    },
-    Entry {
-        name: "idle",
-        params: idle::PARAMS,
-        symmetric: idle::Idle::SYMMETRIC,
-        explore: |params, how| Ok(explore(idle::from_params(params), how)),
-    },
-    Entry {
-        name: "ping-pong",
-        params: ping_pong::PARAMS,
-        symmetric: ping_pong::PingPong::SYMMETRIC,
-        explore: |params, how| Ok(explore_with_liveness(ping_pong::from_params(params), how)),
-    },
-    Entry {
-        name: "single-copy",
-        params: register::PARAMS,
-        symmetric: false,
-        explore: |params, how| {
-            Ok(explore(register::from_params(params, |_| single_copy::SingleCopy), how))
-        },
-    },
-    Entry {
-        name: "abd",
-        params: register::PARAMS,
-        symmetric: false,
-        explore: |params, how| {
-            let make = |servers| abd::Abd { majority: majority(servers) };
-            Ok(explore(register::from_params(params, make), how))
-        },
-    },
+    entry!("tcommit", tcommit::TransactionCommit, explore),
+    entry!("2pc", two_phase::TwoPhase, explore),
+    entry!("2pc-block", two_phase_block::TwoPhaseBlock, explore),
+    entry!("2pc-backup", two_phase_backup::TwoPhaseBackup, explore),
+    entry!("acp", acp::Acp, explore),
+    entry!("3pc", three_phase::ThreePhase, explore),
+    entry!("paxos", paxos::Paxos, explore, ?),
+    entry!("voting", voting::Voting, explore, ?),
+    entry!("paxos-commit", paxos_commit::PaxosCommit, explore, ?),
+    entry!("lease", lease::Lease, explore),
+    entry!("raft-election", raft_election::RaftElection, explore, ?),
+    entry!("abstract-raft", abstract_raft::AbstractRaft, explore),
+    entry!("raft-messages", raft_messages::RaftMessages, explore),
+    entry!("raft-snapshot", raft_snapshot::RaftSnapshot, explore),
+    entry!("raft-reads", raft_reads::RaftReads, explore),
+    entry!("raft-reconfig", raft_reconfig::RaftReconfig, explore, ?),
+    entry!("logless-reconfiguration", logless_reconfiguration::LoglessReconfiguration, explore),
+    entry!("multi-paxos", multi_paxos::MultiPaxos, explore),
+    entry!("viewstamped", viewstamped::Viewstamped, explore),
+    entry!("quorum", quorum::Quorum, explore, ?),
+    entry!("sloppy", sloppy_quorum::SloppyQuorum, explore, ?),
+    entry!("chain", chain::Chain, explore),
+    entry!("craq", craq::Craq, explore),
+    entry!("primary-backup", primary_backup::PrimaryBackup, explore, ?),
+    entry!("lease-drift", lease_drift::LeaseDrift, explore),
+    entry!("redlock", redlock::Redlock, explore, ?),
+    entry!("abstract-pbft", abstract_pbft::Pbft, explore, ?),
+    entry!("raft-rot", raft_rot::RaftRot, explore),
+    entry!("write-hole", write_hole::WriteHole, explore),
+    entry!("increment", increment::Increment, explore_with_liveness),
+    entry!("consensus", consensus::Consensus, explore_with_liveness),
+    entry!("equation", equation::Equation, explore),
+    entry!("idle", idle::Idle, explore),
+    entry!("ping-pong", ping_pong::PingPong, explore_with_liveness),
+    Entry { name: "single-copy", params: register::PARAMS, symmetric: false, explore: single_copy },
+    Entry { name: "abd", params: register::PARAMS, symmetric: false, explore: abd },
     Entry {
         name: "paxos-clients",
         params: register::PARAMS,
         symmetric: false,
-        explore: |params, how| {
-            let make = |servers| paxos_clients::PaxosServers { majority: majority(servers) };
-            Ok(explore(register::from_params(params, make), how))
-        },
+        explore: paxos_clients,
     },
 ];
+
+fn single_copy(params: &Params, settings: Settings) -> StartResult {
+    Ok(explore(register::from_params(params, |_| single_copy::SingleCopy), settings))
+}
+
+fn abd(params: &Params, settings: Settings) -> StartResult {
+    let make = |servers| abd::Abd { majority: majority(servers) };
+    Ok(explore(register::from_params(params, make), settings))
+}
+
+fn paxos_clients(params: &Params, settings: Settings) -> StartResult {
+    let make = |servers| paxos_clients::PaxosServers { majority: majority(servers) };
+    Ok(explore(register::from_params(params, make), settings))
+}
 
 fn majority(servers: u8) -> usize {
     usize::from(servers / 2 + 1)

@@ -16,6 +16,9 @@ pub struct DepthFirst<M: Model> {
     first: Vec<M::State>,
     /// The current run.
     stack: Vec<Frame<M>>,
+    /// The memory on the heap of the states in `stack`, now and at most.
+    heap: usize,
+    heap_max: usize,
     generated: u64,
     depth_max: u32,
     found: Vec<Option<Found>>,
@@ -41,6 +44,8 @@ impl<M: Model> DepthFirst<M> {
             visited: Visited::default(),
             first,
             stack: Vec::new(),
+            heap: 0,
+            heap_max: 0,
             generated: 0,
             depth_max: 0,
             found: vec![None; properties.len()],
@@ -65,6 +70,7 @@ impl<M: Model> DepthFirst<M> {
                 }
             }
             None => {
+                self.heap = self.heap.saturating_sub(self.model.heap_bytes(&frame.state));
                 self.stack.pop();
             }
         }
@@ -87,6 +93,8 @@ impl<M: Model> DepthFirst<M> {
             self.stack.len() as u32,
             &mut self.found,
         );
+        self.heap += self.model.heap_bytes(&waiting.state);
+        self.heap_max = self.heap_max.max(self.heap);
         self.stack.push(Frame { state: waiting.state, by, actions_left });
         self.depth_max = self.depth_max.max(self.stack.len() as u32);
         for (found, run) in self.found.iter().zip(&mut self.runs) {
@@ -132,7 +140,8 @@ impl<M: Model> Strategy<M> for DepthFirst<M> {
             generated: self.generated,
             depth: self.depth_max,
             waiting: (actions_left.sum::<usize>() + self.first.len()) as u64,
-            bytes: self.visited.bytes() + (self.stack.capacity() * size_of::<Frame<M>>()) as u64,
+            bytes: self.visited.bytes()
+                + (self.stack.capacity() * size_of::<Frame<M>>() + self.heap_max) as u64,
         }
     }
 

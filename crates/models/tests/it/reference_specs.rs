@@ -319,7 +319,7 @@ fn threads_that_increment() {
 #[test]
 fn of_states_that_differ_by_names_one_stands_for_all() {
     let published = [("2pc n=2", 34), ("2pc n=3", 80), ("2pc n=4", 166), ("voting", 77)];
-    // Of these no number is published; `check::models` counts the orbits of the smaller ones anew.
+    // Of these no number is published; `check::models` counts the orbits of the smaller ones again.
     let own = [
         ("paxos", 443),
         ("paxos values=1 ballots=3", 12627),
@@ -390,6 +390,28 @@ fn depth_first_sees_the_same_states() {
             findings.map(|finding| finding.is_violation()).collect::<Vec<bool>>()
         };
         assert_eq!(broken(&*breadth), broken(&*depth), "{spec}");
+    }
+}
+
+#[test]
+fn erasing_a_model_changes_no_search() {
+    use splitbrain_explorer::{TypedExploration, explore};
+    use splitbrain_models::two_phase;
+
+    let mut params = Params::default();
+    params.set(two_phase::PARAMS, "mutant", "unprepare").expect("a mutant");
+    let model = two_phase::from_params(&params);
+    let result = |search: &mut dyn Exploration| {
+        let (status, counts) = (search.run_to_end(1), search.counts());
+        assert!(search.findings().iter().any(|finding| finding.is_violation()));
+        (status, counts.distinct, counts.generated, counts.depth, search.findings())
+    };
+    for order in [Order::Depth, Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed: 1 })] {
+        for symmetry in [false, true] {
+            let settings = Settings { order, symmetry, ..Settings::default() };
+            let typed = result(&mut TypedExploration::new(model.clone(), settings));
+            assert_eq!(result(&mut *explore(model.clone(), settings)), typed);
+        }
     }
 }
 
