@@ -111,7 +111,7 @@ fn files_begin_with_what_they_are() {
 }
 
 /// For a selector such as `a:has(b) *` or `a:has(b) li`, Chromium computes the styles of all such
-/// elements anew whenever an element comes or goes. That took a third of each frame.
+/// elements again whenever an element comes or goes. That took a third of each frame.
 #[test]
 fn styles_after_has_name_a_class() {
     let mut wrong = Vec::new();
@@ -140,6 +140,12 @@ fn nothing_is_left_undone() {
     for source in sources() {
         if source.code.contains("#[ignore") || source.code.contains("allow(dead_code)") {
             wrong.push(format!("{}: ignored or dead", source.path.display()));
+        }
+        if source.path.starts_with("crates/catalog") && source.code.contains("#[test]") {
+            wrong.push(format!("{}: unit tests are not built here", source.path.display()));
+        }
+        if source.text.contains("TODO") {
+            wrong.push(format!("{}: TODO", source.path.display()));
         }
     }
     report("unfinished", &wrong);

@@ -2,13 +2,11 @@
 //! is simulated from the start.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog::{self as catalog, PROTOCOLS, ProtocolWork};
+use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate;
-use splitbrain_sim::protocol::{Configured, Protocol};
+use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
@@ -112,15 +110,11 @@ fn an_edited_run_equals_one_from_the_start() {
 
 #[test]
 fn an_edited_run_equals_one_from_the_start_for_every_protocol() {
-    struct Edits;
-    impl ProtocolWork for Edits {
-        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
-            assert_edits(info.id, slow::cases(130), |seed| {
-                registry::setup::<P>(&scenario(seed, &anything(info))).expect("well-formed")
-            });
-        }
+    for info in PROTOCOLS {
+        assert_edits(info.id, slow::cases(130), |seed| {
+            catalog::setup_of(&scenario(seed, &anything(info))).expect("well-formed")
+        });
     }
-    catalog::for_each_protocol(&mut Edits);
 }
 
 /// Everything that the page shows of a run at some moments, and the run's text.

@@ -4,7 +4,8 @@
 use std::fs;
 use std::path::Path;
 
-use splitbrain_catalog::{self as catalog, PROTOCOLS, ProtocolWork};
+use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::Playback;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::protocol_view::ProtocolView;
@@ -36,8 +37,8 @@ fn plan(info: &ProtocolInfo) -> Plan<'_> {
     Plan { until: Time::from_ms(400), ..anything(info) }
 }
 
-fn config<P: Configured>(scenario: &Scenario) -> SimulationConfig<P> {
-    registry::setup(scenario).unwrap_or_else(|error| panic!("{error}: {}", link_of(scenario)))
+fn config(scenario: &Scenario) -> SimulationConfig<DynProtocol> {
+    catalog::setup_of(scenario).unwrap_or_else(|error| panic!("{error}: {}", link_of(scenario)))
 }
 
 /// Each action of the timed run must be enabled in the untimed relation, and lead to the same
@@ -88,8 +89,7 @@ pub fn assert_faults_change_nothing_before_them<P: Protocol>(
     }
 }
 
-/// Compares the player of optimised native programs with the page's, which has forgotten the
-/// protocol's types, and which tests have.
+/// Compares a player that knows the protocol's types with the catalog's, which has erased them.
 fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
     let case = link_of(scenario);
     let untyped = finished(scenario);
@@ -101,31 +101,23 @@ fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
 
 #[test]
 fn every_timed_run_is_a_path_of_the_untimed_relation() {
-    struct Included;
-    impl ProtocolWork for Included {
-        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
-            for seed in 0..slow::cases(RUNS) {
-                let scenario = scenario(seed, &plan(info));
-                assert_included(&config::<P>(&scenario), &link_of(&scenario));
-            }
+    for info in PROTOCOLS {
+        for seed in 0..slow::cases(RUNS) {
+            let scenario = scenario(seed, &plan(info));
+            assert_included(&config(&scenario), &link_of(&scenario));
         }
     }
-    catalog::for_each_protocol(&mut Included);
 }
 
 #[test]
 fn taking_out_a_fault_changes_nothing_before_it() {
-    struct Unchanged;
-    impl ProtocolWork for Unchanged {
-        fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo) {
-            for seed in 0..slow::cases(RUNS) {
-                let scenario = scenario(seed, &plan(info));
-                let config = config::<P>(&scenario);
-                assert_faults_change_nothing_before_them(&config, &link_of(&scenario));
-            }
+    for info in PROTOCOLS {
+        for seed in 0..slow::cases(RUNS) {
+            let scenario = scenario(seed, &plan(info));
+            let config = config(&scenario);
+            assert_faults_change_nothing_before_them(&config, &link_of(&scenario));
         }
     }
-    catalog::for_each_protocol(&mut Unchanged);
 }
 
 /// Generated runs and all stories of a protocol.

@@ -1,4 +1,4 @@
-//! TODO module comment.
+//! Atomic commit: two-phase commit, three-phase commit and Paxos Commit, and the code they share.
 
 pub mod paxos_commit;
 pub mod shared;

@@ -47,15 +47,15 @@ const LATE_ONE_IN: u64 = 200;
 const LOG_LATE_ONE_IN: u64 = 1_000;
 
 /// Runs the protocol's schedules on all processors.
-fn check<P: Gallery>(late_one_in: u64) {
+fn check(protocol: &str, late_one_in: u64) {
     let count = count(USUAL);
     let [next, failed, late, replies] = [0; 4].map(AtomicU64::new);
     let work = || {
         let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let is_wanted = |seed: &u64| *seed < count && failed.load(Ordering::Relaxed) < FAILURES_MAX;
         for seed in seeds.take_while(is_wanted) {
-            let model = model_for(P::ID, seed);
-            let (scenario, verdict) = play::<P>(&model, seed);
+            let model = model_for(protocol, seed);
+            let (scenario, verdict) = play(&model, seed);
             late.fetch_add(verdict.is_late.into(), Ordering::Relaxed);
             replies.fetch_add(verdict.replies, Ordering::Relaxed);
             if seed < REPLAYED {
@@ -64,7 +64,7 @@ fn check<P: Gallery>(late_one_in: u64) {
             }
             if let Some(failure) = verdict.failure {
                 failed.fetch_add(1, Ordering::Relaxed);
-                let link = link_of(&shrink_failure::<P>(&model, scenario, &failure));
+                let link = link_of(&shrink_failure(&model, scenario, &failure));
                 println!("schedule {seed}: {}: {link}", failure.name);
             }
         }
@@ -75,24 +75,24 @@ fn check<P: Gallery>(late_one_in: u64) {
         }
     });
     let [failed, late, replies] = [failed, late, replies].map(AtomicU64::into_inner);
-    assert_eq!(failed, 0, "{}: the links of the failures are above", P::ID);
-    println!("{}: {count} schedules, no failure, {replies} replies, {late} late", P::ID);
-    assert!(late <= 1 + count / late_one_in, "{}: {late} schedules end late", P::ID);
-    assert!(replies >= 2 * count, "{}: the faults leave too little running", P::ID);
+    assert_eq!(failed, 0, "{protocol}: the links of the failures are above");
+    println!("{protocol}: {count} schedules, no failure, {replies} replies, {late} late");
+    assert!(late <= 1 + count / late_one_in, "{protocol}: {late} schedules end late");
+    assert!(replies >= 2 * count, "{protocol}: the faults leave too little running");
 }
 
 /// The schedules are hard enough: with each of these settings, one of them fails in this way.
-fn assert_noticed<P: Gallery>(broken: &[(&str, &str)]) {
+fn assert_noticed(protocol: &str, broken: &[(&str, &str)]) {
     for (settings, name) in broken {
         let noticed = (0..ATTEMPTS).find_map(|seed| {
-            let model = model_for(P::ID, seed);
+            let model = model_for(protocol, seed);
             let settings = format!("{} {settings}", model.settings);
             let model = FaultModel { settings: &settings, ..model };
-            let (scenario, verdict) = play::<P>(&model, seed);
+            let (scenario, verdict) = play(&model, seed);
             let failure = verdict.failure.filter(|failure| failure.name == *name)?;
-            Some(shrink_failure::<P>(&model, scenario, &failure))
+            Some(shrink_failure(&model, scenario, &failure))
         });
-        let shrunk = noticed.unwrap_or_else(|| panic!("{}: {settings} never fails {name}", P::ID));
+        let shrunk = noticed.unwrap_or_else(|| panic!("{protocol}: {settings} never fails {name}"));
         let shown = if *name == STALL { "Progress" } else { name };
         assert!(violated(&shrunk).contains(&shown), "{}", link_of(&shrunk));
     }
@@ -104,8 +104,8 @@ macro_rules! protocols {
         $(
             #[test]
             fn $test() {
-                check::<$protocol>($late_one_in);
-                assert_noticed::<$protocol>(&$broken);
+                check(<$protocol>::ID, $late_one_in);
+                assert_noticed(<$protocol>::ID, &$broken);
             }
         )*
 
@@ -153,7 +153,7 @@ protocols! {
 /// Returns what the clients of a protocol see under a schedule that all three tolerate.
 fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Status) {
     let model = FaultModel { lost_disks: LostDisks::Clients, ..model_for("vr", 0) };
-    let (script, _) = play::<Viewstamped>(&model, seed);
+    let (script, _) = play(&model, seed);
     let sizes = ["clients", "n"].map(|key| (key, number(&script, key).to_string()));
     let Scenario { until, network, requests, faults, .. } = script;
     let mut scenario = Scenario { seed, until, network, requests, faults, ..open(protocol) };

@@ -28,7 +28,7 @@ const HEADING: &str = "{#which-promise-by-which-protocol}";
 type Crosses = [Option<String>; SHOWN.len()];
 
 struct Row {
-    search: fn(&Row) -> Crosses,
+    protocol: &'static str,
     settings: &'static str,
     /// Whether a run is one of those that the row is about.
     covers: fn(&Scenario) -> bool,
@@ -49,7 +49,7 @@ const fn row<P: Gallery>(
     names: [&'static str; 2],
     ticks: [bool; SHOWN.len()],
 ) -> Row {
-    Row { search: crosses::<P>, settings, covers: |_| true, examples: &[], names, ticks }
+    Row { protocol: P::ID, settings, covers: |_| true, examples: &[], names, ticks }
 }
 
 const ROWS: [Row; 11] = [
@@ -129,17 +129,17 @@ fn statuses(scenario: &Scenario) -> [Status; SHOWN.len()] {
 }
 
 /// Two or three clients read and write one or two keys, under all faults of the protocol's model.
-fn crosses<P: Gallery>(row: &Row) -> Crosses {
+fn crosses(row: &Row) -> Crosses {
     let model = FaultModel {
         settings: &format!("clients=2|3 {}", row.settings),
         workload: Workload::Registers,
         liveness: Liveness::Unclaimed,
         // The judge of histories decides, so the observer must not end the run.
         unclaimed: &["Linearizable", "Fresh", "Durable", "One primary"],
-        ..model_for(P::ID, 0)
+        ..model_for(row.protocol, 0)
     };
     let mut crosses = Crosses::default();
-    let generated = (0..).map(|seed| play::<P>(&model, seed).0).filter(row.covers);
+    let generated = (0..).map(|seed| play(&model, seed).0).filter(row.covers);
     let examples = row.examples.iter().map(|link| open(link));
     for scenario in examples.chain(generated.take(count(RUNS) as usize)) {
         for (index, status) in statuses(&scenario).into_iter().enumerate() {
@@ -149,7 +149,7 @@ fn crosses<P: Gallery>(row: &Row) -> Crosses {
                     Status::Broken(at) if (row.covers)(scenario) => Some(at.time),
                     _ => None,
                 };
-                crosses[index] = Some(link_of(&shrink::<P>(scenario.clone(), &shows)));
+                crosses[index] = Some(link_of(&shrink(scenario.clone(), &shows)));
             }
         }
         if crosses.iter().all(Option::is_some) {
@@ -178,7 +178,7 @@ fn table(rows: &[(&Row, Crosses)], lang: Lang) -> String {
 
 #[test]
 fn ticks_hold_in_every_run_and_crosses_have_one_that_breaks_them() {
-    let rows = ROWS.each_ref().map(|row| (row, (row.search)(row)));
+    let rows = ROWS.each_ref().map(|row| (row, crosses(row)));
     let mut wrong = Vec::new();
     for (Row { names: [name, _], ticks, .. }, broken) in &rows {
         for ((level, is_kept), broken) in SHOWN.into_iter().zip(ticks).zip(broken) {

@@ -6,12 +6,8 @@ use std::ops::Range;
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_protocols::hash_ring::HashRing;
-use splitbrain_protocols::paxos::Paxos;
-use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_sim::protocol::{Configured, Goal, NodeId, Protocol};
+use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
@@ -31,9 +27,8 @@ use crate::memory::bytes_allocated;
 const WARM_UP: u32 = 4_096;
 const EVENTS: u32 = 8_192;
 
-fn erased<P: ProtocolView + Configured>(scenario: &Scenario) -> SimulationConfig<DynProtocol> {
-    let protocol = P::from_params(&scenario.params).expect("valid parameters");
-    registry::setup_of(DynProtocol::new(protocol), scenario).expect("a valid scenario")
+fn erased(scenario: &Scenario) -> SimulationConfig<DynProtocol> {
+    catalog::setup_of(scenario).expect("a valid scenario")
 }
 
 fn ring(nodes: u16, faults: &str) -> Scenario {
@@ -146,7 +141,7 @@ fn the_rings_observer_looks_at_as_many_nodes_in_a_large_ring_as_in_a_small_one()
     for faults in ["none", "10c0", "10x0-1-2-3-4", "10c0.10x0"] {
         let [small, large] = [10, 400].map(|nodes| {
             let events = u32::from(nodes) * 3..u32::from(nodes) * 7;
-            looks_per_100_events(&erased::<HashRing>(&ring(nodes, faults)), events)
+            looks_per_100_events(&erased(&ring(nodes, faults)), events)
         });
         assert_flat(faults, small, large);
     }
@@ -158,7 +153,7 @@ fn the_paxos_observer_looks_at_as_many_nodes_with_99_acceptors_as_with_9() {
     for settings in ["q=0-0-blue&f=none", "q2=all&q=0-0-blue.0-1-green&f=1c6.2x3"] {
         let [small, large] = [9, 99].map(|nodes| {
             let scenario = open(&format!("paxos?p=2&n={nodes}&{settings}&until=9000"));
-            looks_per_100_events(&erased::<Paxos>(&scenario), nodes * 2..nodes * 20)
+            looks_per_100_events(&erased(&scenario), nodes * 2..nodes * 20)
         });
         assert_flat(settings, small, large);
     }
@@ -186,9 +181,9 @@ fn incremental_observers_agree_with_those_that_scan_the_world() {
     let ranges = [("gossip", 20, 60), ("keys", 0, 40), ("v", 1, 3)];
     let rings = Plan { ranges: &ranges, any_rule: false, ..anything(info("ring")) };
     for seed in 0..slow::cases(100) {
-        let ring = erased::<HashRing>(&scenario(seed, &rings));
+        let ring = erased(&scenario(seed, &rings));
         assert_same_as_scanning(ring, &mut of_ring, seed);
-        let paxos = erased::<Paxos>(&scenario(seed, &anything(info("paxos"))));
+        let paxos = erased(&scenario(seed, &anything(info("paxos"))));
         assert_same_as_scanning(paxos, &mut of_paxos, seed);
     }
     for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {

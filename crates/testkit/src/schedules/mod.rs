@@ -11,13 +11,14 @@ pub mod workload;
 
 use std::fmt::{self, Display, Write};
 
+use splitbrain_catalog::setup_of;
 use splitbrain_explorer::shrink::smallest;
-use splitbrain_scenario::registry;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
 use splitbrain_sim::event::Event;
 use splitbrain_sim::fault::{Fault, MessageName};
-use splitbrain_sim::protocol::Configured;
+use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, Network};
@@ -46,7 +47,7 @@ pub fn count(usual: u64) -> u64 {
 }
 
 /// Generates a schedule, runs it and judges it.
-pub fn play<P: Configured>(model: &FaultModel, seed: u64) -> (Scenario, Verdict) {
+pub fn play(model: &FaultModel, seed: u64) -> (Scenario, Verdict) {
     let mut chance = Chance::new(seed);
     let (mut scenario, nodes) = cluster(model, &mut chance);
     let clients = clients(model, &scenario);
@@ -63,9 +64,9 @@ pub fn play<P: Configured>(model: &FaultModel, seed: u64) -> (Scenario, Verdict)
     scenario.requests = requests.planned(healed_ms);
     scenario.requests.extend(requests.last(healed + 5_000));
     validate::normalize(&mut scenario);
-    let setup = registry::setup::<P>(&scenario).expect("a valid scenario");
+    let setup = setup_of(&scenario).expect("a valid scenario");
     let (mut kinds, mut follow_ups) = (Vec::new(), *chance.pick(&[0, 4, 16]));
-    let mut react = |event: &Event<P>, setup: &mut SimulationConfig<P>| {
+    let mut react = |event: &Event<DynProtocol>, setup: &mut SimulationConfig<DynProtocol>| {
         let sent = event.sent.iter().filter(|sent| !sent.is_copy).map(|sent| {
             let kind = index_of(&mut kinds, kind_of(&sent.message));
             (MessageName { from: sent.from, to: sent.to, nth: sent.nth }, kind)
@@ -154,14 +155,10 @@ fn clients(model: &FaultModel, scenario: &Scenario) -> u16 {
 }
 
 /// Returns the schedule without everything that its failure does not need.
-pub fn shrink_failure<P: Configured>(
-    model: &FaultModel,
-    scenario: Scenario,
-    failure: &Failure,
-) -> Scenario {
+pub fn shrink_failure(model: &FaultModel, scenario: Scenario, failure: &Failure) -> Scenario {
     let judged_by = (model, clients(model, &scenario));
-    shrink::<P>(scenario, &|scenario| {
-        let setup = registry::setup::<P>(scenario).expect("a valid scenario");
+    shrink(scenario, &|scenario| {
+        let setup = setup_of(scenario).expect("a valid scenario");
         let found = verdict::run(setup, judged_by, &mut |_, _| {}).failure?;
         let is_same = found.name == failure.name && verdict::is_allowed(&scenario.faults, model);
         is_same.then_some(found.at)
@@ -170,10 +167,7 @@ pub fn shrink_failure<P: Configured>(
 
 /// Returns the scenario without everything that it does not need for `shows`, which returns the
 /// time at which a scenario shows the behavior of interest.
-pub fn shrink<P: Configured>(
-    mut scenario: Scenario,
-    shows: &dyn Fn(&Scenario) -> Option<Time>,
-) -> Scenario {
+pub fn shrink(mut scenario: Scenario, shows: &dyn Fn(&Scenario) -> Option<Time>) -> Scenario {
     // Without some of its faults, the same may happen later.
     scenario.until = scenario.until + 200_000;
     let simplifications: [fn(&mut Scenario); 3] = [
@@ -188,8 +182,8 @@ pub fn shrink<P: Configured>(
             scenario = simpler;
         }
     }
-    let whole = registry::setup::<P>(&scenario).expect("a valid scenario");
-    let to_scenario = |setup: &SimulationConfig<P>| {
+    let whole = setup_of(&scenario).expect("a valid scenario");
+    let to_scenario = |setup: &SimulationConfig<DynProtocol>| {
         let requests = setup.requests.iter().map(|(at, node, request)| {
             let index = whole.requests.iter().position(|(.., known)| known == request);
             let word = scenario.requests[index.expect("one of the requests")].word;
