@@ -27,7 +27,9 @@ fn main() {
     for judged in clients::measure(now_ms) {
         println!("judge: {}", judged.line());
     }
-    let Some(corpus) = Corpus::open_for("the recorded runs") else { return };
+    let Some(corpus) = Corpus::find() else {
+        return println!("judge: the recorded runs are left out: SPLITBRAIN_CORPUS is not set");
+    };
     let theirs = std::env::args().nth(1).map(|path| fs::read_to_string(path).expect("a file"));
     let mut theirs = theirs.map(|text| porcupine(&text)).unwrap_or_default();
     let files = fs::read_dir(corpus.path("histories/recorded")).expect("the recorded runs");

@@ -1,8 +1,7 @@
 //! The corpus: other projects' test files, which are not in the repository.
 
-use std::io::{self, Write};
 use std::path::PathBuf;
-use std::{env, fs, thread};
+use std::{env, fs};
 
 use serde_json::Value as Json;
 
@@ -16,20 +15,14 @@ pub struct Corpus {
 }
 
 impl Corpus {
-    /// Returns the corpus, or reports that the calling test is skipped if the variable is not set.
-    pub fn open() -> Option<Corpus> {
-        let thread = thread::current();
-        Corpus::open_for(thread.name().unwrap_or("a test"))
+    /// Returns the corpus, or panics. Mark its tests `#[ignore = "needs SPLITBRAIN_CORPUS"]`.
+    pub fn open() -> Corpus {
+        Corpus::find().unwrap_or_else(|| panic!("{VARIABLE} is not set; see tests/README.md"))
     }
 
-    /// Like [`Corpus::open`], but `what` names the part that is skipped.
-    pub fn open_for(what: &str) -> Option<Corpus> {
-        let Some(folder) = env::var_os(VARIABLE).filter(|folder| !folder.is_empty()) else {
-            // The test harness captures `eprintln!`, but not a direct write.
-            let line = format!("SKIPPED {what}: {VARIABLE} is not set\n");
-            io::stderr().write_all(line.as_bytes()).expect("stderr is open");
-            return None;
-        };
+    /// Returns the corpus if the variable is set.
+    pub fn find() -> Option<Corpus> {
+        let folder = env::var_os(VARIABLE).filter(|folder| !folder.is_empty())?;
         Some(Corpus { folder: repo_path(folder) })
     }
 

@@ -66,7 +66,7 @@ fn broken(hunt: &dyn ViolationSearch) -> Vec<&'static str> {
 /// A row of a protocol's `searches.txt`: a scenario with a broken rule, and how little the explorer
 /// needs to break something by it. Its columns, with `-` for nothing:
 ///
-///   scenario  budget  from  steps  states  when  mended  property
+///   scenario  budget  from  steps  states  when  fixed  property
 struct Row {
     payload: String,
     /// The faults and timers that the explorer may use.
@@ -81,7 +81,7 @@ struct Row {
     /// `slow` rows run when SLOW_TESTS is set, `quick` ones always.
     is_slow: bool,
     /// Whether nothing breaks under the same script by the right rules.
-    is_mended: bool,
+    is_fixed: bool,
     property: String,
 }
 
@@ -100,7 +100,7 @@ fn table() -> Vec<Row> {
             steps: steps.parse().expect(&line),
             states: states.parse().expect(&line),
             is_slow: when == "slow",
-            is_mended: mended == "yes",
+            is_fixed: mended == "yes",
             property: property.to_string(),
         }
     };
@@ -149,8 +149,8 @@ fn complaint(line: &Row) -> Option<String> {
     if !is_told {
         return Some(format!("{payload}: not told: {:?}, {last}", story.title.en));
     }
-    let is_mended = story.try_this.en.ends_with("the same requests and faults violate nothing.");
-    (is_mended != line.is_mended).then(|| format!("{payload}: mended is {is_mended}"))
+    let is_fixed = story.try_this.en.ends_with("the same requests and faults violate nothing.");
+    (is_fixed != line.is_fixed).then(|| format!("{payload}: mended is {is_fixed}"))
 }
 
 fn assert_found(lines: impl Iterator<Item = Row>) {
@@ -160,13 +160,7 @@ fn assert_found(lines: impl Iterator<Item = Row>) {
 
 #[test]
 fn broken_rules_are_found_within_stated_budgets_and_shown() {
-    assert_found(table().into_iter().filter(|line| !line.is_slow));
-}
-
-#[test]
-fn broken_rules_that_take_longer_are_found_too() {
-    let is_set = slow::is_asked_for();
-    assert_found(table().into_iter().filter(|line| is_set && line.is_slow));
+    assert_found(table().into_iter().filter(|line| slow::is_asked_for() || !line.is_slow));
 }
 
 /// A line of `searches.txt` that begins with this names a value of a rule that breaks no safety
@@ -299,6 +293,9 @@ fn assert_unbroken(rows: Vec<(&str, &str)>) {
 #[test]
 fn intact_protocols_are_exhausted() {
     assert_unbroken(unbroken());
+    if slow::is_asked_for() {
+        assert_unbroken(unbroken_at_length());
+    }
 }
 
 /// No lease runs out in a search, so this one begins when a server has left and joined again.
@@ -306,13 +303,6 @@ fn intact_protocols_are_exhausted() {
 fn a_chain_that_has_changed_survives_every_crash() {
     let link = "chain?net=f10000&until=900&q=500-0-wx1.546-1-rx&f=10c2.200r2";
     assert_eq!(hunted_from(link, "crash=1", 479, 100_000).status(), SearchStatus::Exhausted);
-}
-
-#[test]
-fn intact_protocols_are_exhausted_at_length() {
-    if slow::is_asked_for() {
-        assert_unbroken(unbroken_at_length());
-    }
 }
 
 #[test]

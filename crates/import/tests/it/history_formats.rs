@@ -53,8 +53,9 @@ fn written(run: &Json, line: impl Fn(usize, &str, &Json, &Json) -> String) -> (S
 
 /// As Jepsen logs them, and Porcupine's tests read them.
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn logged_runs_of_etcd_break_at_the_known_line() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let culprits = corpus.json("histories/etcd_culprits.json");
     let choices = Choices { failed_cas_found_another: true, ..Choices::default() };
     for culprit in culprits["first_unexplained"].as_array().expect("a list") {
@@ -77,8 +78,9 @@ fn logged_runs_of_etcd_break_at_the_known_line() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn logged_runs_of_a_key_value_store_break_at_the_known_keys() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     for name in ["kv-c01-ok", "kv-c01-bad", "kv-c10-ok", "kv-c10-bad"] {
         let run = corpus.json(&format!("histories/recorded/{name}.json"));
         let (log, _) = written(&run, |process, kind, input, output| {
@@ -139,8 +141,9 @@ fn histories_have_their_verdicts_when_read_as_files() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn published_histories_have_their_verdicts_when_read_as_files() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     check_operations(&corpus.json("histories/operations.json"));
     check_transactions(&corpus.json("histories/transactions.json"));
 }

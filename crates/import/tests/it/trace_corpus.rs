@@ -10,8 +10,9 @@ fn sample(corpus: &Corpus, name: &str) -> Source {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn json_lines_with_vector_clocks_have_their_messages() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let trace = read(&sample(&corpus, "ewd998.ndjson"));
     assert_eq!((trace.origin, trace.events.len()), (Origin::JsonLines, 13));
     // The first line has the number of nodes.
@@ -37,8 +38,9 @@ fn json_lines_with_vector_clocks_have_their_messages() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn spans_of_jaeger_go_to_other_services_and_back() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let trace = read(&sample(&corpus, "jaeger.json"));
     assert_eq!(
         (trace.origin, trace.hosts.clone()),
@@ -55,16 +57,18 @@ fn spans_of_jaeger_go_to_other_services_and_back() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn a_message_of_zipkin_reaches_its_consumer() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let trace = read(&sample(&corpus, "zipkin.json"));
     assert_eq!(trace.origin, Origin::Zipkin);
     assert_eq!(messages(&trace), ["frontend: publish -> backend: next-message"]);
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn a_counterexample_of_tlc_has_its_messages() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let trace = read(&sample(&corpus, "ewd998.log"));
     assert_eq!(trace.verdict, "Invariant Inv is violated");
     assert_eq!(messages(&trace), ["n3: SendMsg -> n2: RecvMsg"]);
@@ -73,8 +77,9 @@ fn a_counterexample_of_tlc_has_its_messages() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn quoted_clocks_are_read_by_shiviz_s_own_expression() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let rule = Rule {
         expression: r#"^State [0-9]+: <(?<event>\w*) .*>\n\/\\ Host = (?<host>.*)\n\/\\ Clock = "(?<clock>.*)"\n\/\\ active = (?<active>.*)"#.to_string(),
         delimiter: "^=== (?<trace>.*) ===$".to_string(),
@@ -85,8 +90,9 @@ fn quoted_clocks_are_read_by_shiviz_s_own_expression() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn a_log_with_clocks_inside_its_lines_needs_no_expression() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let trace = read(&sample(&corpus, "akka.log"));
     assert_eq!(trace.hosts, ["node0", "node1", "node2"]);
     assert_eq!(

@@ -33,8 +33,9 @@ fn generated_histories_have_their_verdicts() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn published_histories_have_their_verdicts() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let published = histories(&corpus.json("histories/operations.json"));
     assert_eq!(published.len(), 40);
     assert!(check_levels(&published) > 100);

@@ -18,8 +18,9 @@ use crate::generated::broken;
 mod recorded_runs;
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn recorded_runs_of_etcd_break_at_the_known_answer() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let culprits = corpus.json("histories/etcd_culprits.json");
     let culprits = culprits["first_unexplained"].as_array().expect("a list");
     assert_eq!(culprits.len(), 52);
@@ -41,8 +42,9 @@ fn recorded_runs_of_etcd_break_at_the_known_answer() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn recorded_runs_of_a_key_value_store_have_their_verdicts() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     for name in ["kv-c01-ok", "kv-c01-bad", "kv-c10-ok", "kv-c10-bad"] {
         let file = corpus.json(&format!("histories/recorded/{name}.json"));
         let operations = recorded_runs::key_value(&file);

@@ -122,8 +122,9 @@ fn generated_histories_have_their_verdicts_at_all_levels() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn published_histories_have_their_verdicts_at_all_levels() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     assert_eq!(check_verdicts(&corpus.json("histories/transactions.json")), 46);
 }
 

@@ -227,8 +227,9 @@ fn what_transactions_find_wrongly_has_the_verdicts_of_its_anomaly() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn what_transactions_find_wrongly_has_the_verdicts_of_published_histories() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let names = ["hermitage-g1c", "hermitage-g-single", "bank-fork"];
     check_anomalies(&corpus.json("histories/transactions.json"), names);
 }

@@ -199,8 +199,9 @@ impl Script {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn recorded_scripts_of_etcd_end_as_they_did_there() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let file = corpus.json("raft/etcd_runs.json");
     let (mut compared, mut wrong) = (0, Vec::new());
     for (name, run) in file["runs"].as_object().expect("runs") {

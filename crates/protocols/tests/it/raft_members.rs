@@ -38,8 +38,9 @@ fn a_candidate_wins_when_both_groups_vote_for_it() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn both_groups_decide_as_in_etcd() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let file = corpus.json("raft/quorums.json");
     assert!(check_commits(list(&file, "joint_commit")) > 40);
     check_votes(list(&file, "joint_vote"));
@@ -109,8 +110,9 @@ fn obstacle(text: &str) -> Obstacle {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn configurations_follow_each_other_as_in_etcd() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let file = corpus.json("raft/quorums.json");
     let sequences = file["sequences"].as_object().expect("sequences");
     assert_eq!(sequences.len(), 6);

@@ -172,8 +172,9 @@ fn leaders_commit_as_the_tables_say() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn leaders_commit_as_those_of_etcd() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     check_commits(list(&corpus.json("raft/steps.json")["published"]["leader_commit"], "cases"));
 }
 
@@ -195,8 +196,9 @@ fn check_commits(cases: &[Json]) {
 
 /// Tables of etcd's own tests.
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn etcd_says_the_same_of_logs() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let steps = corpus.json("raft/steps.json");
     let published = &steps["published"];
     for case in list(&published["first_conflict"], "cases") {
@@ -249,8 +251,9 @@ fn etcd_says_the_same_of_logs() {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn etcd_says_the_same_of_votes_in_a_common_term() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let steps = corpus.json("raft/steps.json");
     let table = &steps["published"]["vote"];
     for case in list(table, "cases") {
@@ -265,8 +268,9 @@ fn etcd_says_the_same_of_votes_in_a_common_term() {
 
 /// A follower refuses, says where the logs may agree, and the leader goes on from there.
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn leaders_go_back_as_fast_as_those_of_etcd() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let steps = corpus.json("raft/steps.json");
     let cases = list(&steps["published"]["fast_backing_up"], "cases").iter();
     for case in cases.filter(|case| case.get("compacted_up_to").is_none()) {

@@ -126,8 +126,9 @@ impl Comparison {
 }
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn scripts_of_toydb_lead_to_the_same_states() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let file = corpus.json("raft/toydb_runs.json");
     let runs = file["runs"].as_object().expect("runs");
     let (mut wrong, mut played, mut different, mut compared) = (Vec::new(), 0, 0, 0);

@@ -21,8 +21,9 @@ const ANOMALIES: [(&str, &str); 9] = [
 ];
 
 #[test]
+#[ignore = "needs SPLITBRAIN_CORPUS"]
 fn levels_forbid_the_anomalies_that_databases_prevent() {
-    let Some(corpus) = Corpus::open() else { return };
+    let corpus = Corpus::open();
     let table = corpus.json("histories/hermitage.json");
     let file = corpus.json("histories/transactions.json");
     let histories = file["histories"].as_array().expect("histories");
