@@ -70,6 +70,9 @@ function prepare() {
   };
   window.__work = { frames: 0, changes: 0 };
   const request = window.requestAnimationFrame.bind(window);
+  window.__frames = async (count) => {
+    for (let frame = 0; frame < count; frame += 1) await new Promise(request);
+  };
   window.requestAnimationFrame = (callback) =>
     request((time) => {
       window.__work.frames += 1;
@@ -251,6 +254,11 @@ export class Tab {
       before = JSON.stringify(answer);
       await pause(since);
     }
+  }
+
+  /** Waits for so many frames, in which whatever plays would move, however busy the machine is. */
+  frames(count) {
+    return this.evaluate((count) => window.__frames(count), count);
   }
 
   complained() {

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { axe, button, noOverflow, open, reach, state } from "../acts.mjs";
-import { PATIENCE_MS } from "../tab.mjs";
+import { PATIENCE_MS, pause } from "../tab.mjs";
 
 const PROGRAM = fileURLToPath(new URL("../../../target/debug/splitbrain", import.meta.url));
 /** The folder with a table of broken rules, `searches.txt`, for each protocol. */
@@ -42,11 +42,12 @@ function fill(tab, name, value) {
 
 /** What the card says once `test`, a function of it, holds. */
 async function card(tab, what, test = (text) => text) {
-  const deadline = Date.now() + PATIENCE_MS;
+  const since = Date.now();
   for (;;) {
     const text = await tab.evaluate(() => document.querySelector("dialog[open] .result")?.innerText);
     if (text && test(text)) return text;
-    if (Date.now() > deadline) throw new Error(`${what}: ${text}${tab.complained()}`);
+    if (Date.now() > since + PATIENCE_MS) throw new Error(`${what}: ${text}${tab.complained()}`);
+    await pause(since);
   }
 }
 
@@ -198,9 +199,11 @@ export default [
       const first = states(await card(tab, "states", (text) => /states\s+[1-9]/.test(text)));
       await tab.click(`${DIALOG} >> role=button|Pause`);
       await card(tab, "paused", (text) => text.includes("Paused"));
-      await new Promise((resume) => setTimeout(resume, 300));
+      // The worker ends its slice first, and may report it.
+      await Promise.all(tab.page.workers().map((worker) => worker.evaluate(() => new Promise((next) => setTimeout(next)))));
+      await tab.steady("the last report", () => window.__frames(5).then(() => document.querySelector("dialog[open] .result").innerText));
       const paused = states(await card(tab, "a card"));
-      await new Promise((resume) => setTimeout(resume, 400));
+      await tab.frames(25);
       assert.equal(states(await card(tab, "a card")), paused);
       assert.ok(paused >= first);
       await tab.click(`${DIALOG} >> role=button|Resume`);

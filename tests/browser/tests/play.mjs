@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { button, open, openTab, PAUSE, reach, simulated, state } from "../acts.mjs";
 
-const REST_MS = 700;
+const REST_FRAMES = 45;
 /** Accepting needs everybody and one is down: it never ends. Some 300,000 events. */
 const LONG = "paxos?p=2&n=5&q2=all&until=5000000&q=0-0-blue.0-1-green&f=1c6";
 
@@ -12,18 +12,18 @@ const told = (tab) =>
     [".inspector", ".properties", ".right"].map((s) => document.querySelector(s)?.textContent),
   );
 
-/** What the page did in a while of real time: frames asked for, changes of the document. */
+/** What the page did while the browser drew some frames: frames asked for, changes of the document. */
 async function work(tab) {
-  return tab.evaluate(async (ms) => {
+  return tab.evaluate(async (frames) => {
     // The last frames of what went before.
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     const before = { ...window.__work };
-    await new Promise((over) => setTimeout(over, ms));
+    await window.__frames(frames);
     return {
       frames: window.__work.frames - before.frames,
       changes: window.__work.changes - before.changes,
     };
-  }, REST_MS);
+  }, REST_FRAMES);
 }
 
 export default [

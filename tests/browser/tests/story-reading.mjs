@@ -22,7 +22,7 @@ const passed = (tab) => tab.evaluate(() => parseInt(document.querySelector(".rea
 /** Fails if the time to read goes on. */
 async function waits(tab, what) {
   const before = await passed(tab);
-  await new Promise((resume) => setTimeout(resume, 700));
+  await tab.frames(40);
   assert.equal(await passed(tab), before, what);
 }
 

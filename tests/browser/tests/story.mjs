@@ -12,7 +12,7 @@ async function openStory(tab, payload = "paxos.crash", query = STORY) {
   await open(tab, payload, query);
   await tab.until("the note", () => Boolean(document.querySelector(".told-note")));
   await tab.steady("the page", () => document.querySelector(".told-note").getBoundingClientRect().top);
-  await new Promise((resume) => setTimeout(resume, 500));
+  await tab.steady("a page at rest", () => window.__frames(2).then(() => window.__work.changes));
 }
 
 /** The text of the note, and how much of its reading time has passed. */
@@ -29,7 +29,7 @@ async function goOnUntil(tab, what, done) {
   while (Date.now() < deadline) {
     if (await tab.evaluate(done)) return;
     if ((await note(tab)).reads) await tab.press(" ");
-    await new Promise((resume) => setTimeout(resume, 250));
+    await tab.frames(4);
   }
   throw new Error(`pressed Space in vain for ${what}: ${JSON.stringify(await state(tab))}`);
 }
@@ -45,7 +45,7 @@ export default [
       const { text, place } = await note(tab);
       assert.equal(place, "1 of 7");
       assert.match(text, /P1 has promises from A1 and A3/);
-      await new Promise((resume) => setTimeout(resume, 700));
+      await tab.frames(40);
       assert.equal((await state(tab)).time, first.time, "the run waits while one reads");
       await tab.press(" ");
       await reach(tab, "the run goes on", (now, time) => now.time > time, first.time);
@@ -133,14 +133,15 @@ export default [
   },
   {
     name: "story: accessible on all sizes, with reduced motion nothing goes on by itself",
-    tab: { width: 360, height: 640, calm: true },
+    tab: { width: 360, height: 640, calm: true, shared: false },
     async run(tab) {
+      await tab.page.clock.install();
       await openStory(tab);
       await tab.press(" ");
       await tab.until("the first note", () =>
         document.querySelector(".told-note .nav b")?.textContent.startsWith("1"),
       );
-      await new Promise((resume) => setTimeout(resume, 5_000));
+      await tab.page.clock.runFor(10_000);
       assert.match((await note(tab)).place, /^1/);
       await axe(tab);
     },

@@ -45,7 +45,7 @@ export default [
       await open(tab, "paxos.crash?adopt=ignore", "?ui=story");
       for (let step = 0; step < 12 && !(await tab.count(".told-note[role=alert]")); step += 1) {
         await tab.press("PageDown");
-        await new Promise((resume) => setTimeout(resume, 100));
+        await tab.steady("the note", () => window.__frames(1).then(() => document.querySelector(".told-note")?.textContent));
       }
       const text = "This is what the rule is for.";
       await write(tab, text);
