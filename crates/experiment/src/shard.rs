@@ -121,8 +121,11 @@ pub fn merge(
         shards.first().map_or((String::new(), 1), |(name, it)| (name.clone(), it.shard.count));
     let mut files: Vec<Option<String>> = vec![None; count as usize];
     let mut table = Table::new(experiment.grid().clone(), experiment.scenario.seed);
+    // Another version's shards are accepted together, if this engine can open their runs.
+    let engine = format!("(engine {ENGINE_EPOCH})");
+    let is_mixed = shards.iter().any(|(_, it)| it.version != shards[0].1.version);
     for (file, ShardFile { shard, version: found, link, rows }) in shards {
-        if found != version() {
+        if (is_mixed && found != version()) || !found.ends_with(&engine) {
             return Err(MergeError::OtherVersion { file, found });
         }
         if link != experiment.link() {

@@ -50,6 +50,7 @@ impl Part {
     }
 
     /// What was inserted with a fingerprint.
+    #[inline]
     pub fn get(&self, fingerprint: u64) -> Option<u64> {
         let slot = self.slots[self.slot(fingerprint)];
         (slot.fingerprint == fingerprint).then_some(slot.parent)
@@ -61,6 +62,7 @@ impl Part {
     }
 
     /// The position of the fingerprint, or of the free slot where it belongs.
+    #[inline]
     fn slot(&self, fingerprint: u64) -> usize {
         let mut at = self.first_slot(fingerprint);
         loop {
@@ -76,6 +78,7 @@ impl Part {
     }
 
     /// Where the search for a fingerprint begins.
+    #[inline]
     fn first_slot(&self, fingerprint: u64) -> usize {
         // The highest bits choose the part, the bits below them the slot. A multiplication maps
         // them to any number of slots, so that the table need not double when it grows.
@@ -83,11 +86,13 @@ impl Part {
         ((spread * self.slots.len() as u64) >> 32) as usize
     }
 
+    #[inline]
     pub fn contains(&self, fingerprint: u64) -> bool {
         self.slots[self.slot(fingerprint)].fingerprint == fingerprint
     }
 
     /// Inserts a fingerprint; returns whether it was new.
+    #[inline]
     pub fn insert(&mut self, fingerprint: u64, parent: u64) -> bool {
         let at = self.slot(fingerprint);
         if self.slots[at].fingerprint == fingerprint {
@@ -128,16 +133,19 @@ impl Default for Visited {
 impl Visited {
     /// Whether the fingerprint is in the first slot where it could be, as most known ones are. This
     /// has no branch, so that the processor waits for the memory behind many fingerprints at once.
+    #[inline]
     pub fn is_in_first_slot(&self, fingerprint: u64) -> bool {
         let part = &self.parts[part_of(fingerprint)];
         part.slots[part.first_slot(fingerprint)].fingerprint == fingerprint
     }
 
+    #[inline]
     pub fn contains(&self, fingerprint: u64) -> bool {
         self.parts[part_of(fingerprint)].contains(fingerprint)
     }
 
     /// Inserts a fingerprint; returns whether it was new.
+    #[inline]
     pub fn insert(&mut self, fingerprint: u64, parent: u64) -> bool {
         self.parts[part_of(fingerprint)].insert(fingerprint, parent)
     }

@@ -48,8 +48,9 @@ impl ShardFile {
 pub fn merge(shards: &[(String, ShardFile)]) -> Result<Results, String> {
     let (first_name, first) = shards.first().ok_or("there are no shards")?;
     let mut rows: BTreeMap<u64, (&String, &Row)> = BTreeMap::new();
+    let is_mixed = shards.iter().any(|(_, shard)| shard.version != first.version);
     for (name, shard) in shards {
-        if shard.version != VERSION {
+        if is_mixed && shard.version != VERSION {
             let found = &shard.version;
             return Err(format!("{name} is from version {found}, but this is {VERSION}"));
         }
