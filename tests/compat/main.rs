@@ -1,10 +1,13 @@
-//! Programs written against the released library (commit 7313a8df) keep compiling and working.
+//! Programs written against the released library keep compiling and working.
 
 #![allow(deprecated, reason = "released names stay as deprecated aliases")]
 
+mod closed_types;
 mod paths;
 // The example as it was released; never edit it. Only its test runs here, not its `main`.
 #[expect(dead_code)]
 #[rustfmt::skip]
 mod ping;
 mod property_ids;
+#[rustfmt::skip]
+mod shapes_82d3aa43;

@@ -18,7 +18,8 @@ mod cli {
     mod render;
     mod scripts;
     mod sides;
-    mod stored_tests;
+    mod stored_data;
+    pub mod stored_tests;
     mod sweep;
     mod trace_table;
     mod traces;

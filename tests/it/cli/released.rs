@@ -98,7 +98,7 @@ fn without_prose(text: &str) -> String {
     parsed.find_iter(text).map(|found| format!("{}\n", found.as_str())).collect()
 }
 
-fn data_of(value: Value) -> Value {
+pub fn data_of(value: Value) -> Value {
     match value {
         Value::Array(items) => items.into_iter().map(data_of).collect(),
         Value::Object(fields) => {
@@ -135,7 +135,7 @@ fn has_lines(now: &str, released: &str) -> bool {
     })
 }
 
-fn has_fields(now: &Value, released: &Value) -> bool {
+pub fn has_fields(now: &Value, released: &Value) -> bool {
     match (now, released) {
         (Value::Object(now), Value::Object(released)) => {
             released.iter().all(|(key, old)| now.get(key).is_some_and(|new| has_fields(new, old)))

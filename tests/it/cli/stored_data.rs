@@ -1,0 +1,91 @@
+//! The experiments and tests in `tests/compat/82d3aa43/`, as the program of that commit wrote them.
+//! Outputs may gain fields and columns, and their prose may change.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+use splitbrain_code::link::decode;
+
+use crate::cli::commands::splitbrain;
+use crate::cli::released::{data_of, has_fields};
+
+const STORED: &str = "tests/compat/82d3aa43";
+
+fn cases(kind: &str, count: usize) -> Vec<PathBuf> {
+    let entries = fs::read_dir(Path::new(STORED).join(kind)).expect(kind);
+    let cases: Vec<_> = entries.map(|entry| entry.expect("a folder").path()).collect();
+    assert_eq!(cases.len(), count);
+    cases
+}
+
+fn path(case: &Path, name: &str) -> String {
+    case.join(name).display().to_string()
+}
+
+fn read(case: &Path, name: &str) -> String {
+    fs::read_to_string(case.join(name)).expect(name).trim_end().to_string()
+}
+
+/// An object for each row, with the names of the columns as keys. No cell here is quoted.
+fn rows(csv: &str) -> Value {
+    let (header, body) = csv.split_once('\n').expect("a header");
+    body.lines().map(|row| header.split(',').zip(row.split(',')).collect::<Value>()).collect()
+}
+
+#[track_caller]
+fn assert_json(arguments: &[&str], status: i32, released: &str) -> Value {
+    let output = splitbrain(&[arguments, &["--json"]].concat(), "");
+    assert_eq!(output.status.code(), Some(status), "{arguments:?}: {output:?}");
+    let now = serde_json::from_slice(&output.stdout).expect("JSON");
+    let released = data_of(serde_json::from_str(released).expect("JSON"));
+    assert!(has_fields(&now, &released), "{arguments:?}\nreleased: {released}\n     now: {now}");
+    released
+}
+
+#[test]
+fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
+    for case in cases("experiments", 7) {
+        let (link, csv) = (read(&case, "link.txt"), read(&case, "runs.csv"));
+        let shards = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
+        for command in [&["sweep", &link][..], &shards] {
+            assert_json(command, 0, &read(&case, "summary.json"));
+            let now = splitbrain(&[command, &["--csv", "-"]].concat(), "").stdout;
+            let now = String::from_utf8(now).expect("text");
+            assert!(has_fields(&rows(&now), &rows(&csv)), "released:\n{csv}\nnow:\n{now}");
+        }
+    }
+}
+
+#[test]
+fn the_recording_of_each_workload_replays_the_run_of_its_link() {
+    for case in cases("tests", 10) {
+        let replay = ["test", "--replay", &path(&case, "run.sbrec")];
+        let released = assert_json(&replay, 1, &read(&case, "results.json"));
+        let test = decode(&read(&case, "link.txt")).expect("a link");
+        let hash = format!("{:016x}", test.run_hash.expect("a hash"));
+        assert_eq!(released["example"]["report"]["trace"], hash);
+        assert_eq!(released["example"]["seed"], test.job.seed);
+        assert!(has_fields(&json!(test.job.options), &released["options"]), "{case:?}");
+        assert!(has_fields(&json!(test.job.program), &released["program"]), "{case:?}");
+    }
+}
+
+#[test]
+fn shards_of_a_test_merge() {
+    let case = Path::new(STORED).join("tests/broadcast");
+    let merge = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
+    assert_json(&merge, 1, &read(&case, "merged.json"));
+}
+
+#[test]
+fn shards_of_different_versions_are_not_mixed() {
+    for case in ["tests/broadcast", "experiments/election"] {
+        let case = Path::new(STORED).join(case);
+        let newer = read(&case, "shard2.json").replace("0.1.0", env!("CARGO_PKG_VERSION"));
+        let output = splitbrain(&["merge", &path(&case, "shard1.json"), "-"], &newer);
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(error.contains("shard1.json is from version 0.1.0"), "{output:?}");
+        assert!(!output.status.success() && output.stdout.is_empty(), "{output:?}");
+    }
+}
