@@ -34,6 +34,19 @@ fn a_failure_has_a_link_unless_it_needs_an_environment() {
 }
 
 #[test]
+fn a_build_that_interprets_says_so_and_how_to_get_wasmtime() {
+    for output in ["", "--json", "--shard 1/1"] {
+        let test = "splitbrain test -w echo --bin node.wasm echo --time-limit 1";
+        let ended = run(&format!("{test} {output}")).says(0, "olds");
+        for words in ["interpreting", "--features wasmtime"] {
+            assert_eq!(ended.stderr.contains(words), !cfg!(feature = "wasmtime"), "{ended:?}");
+        }
+    }
+    let recording = crate::cli::stored_tests::RECORDING;
+    assert_eq!(run(&format!("splitbrain test --replay '{recording}'")).stderr, "");
+}
+
+#[test]
 fn results_do_not_depend_on_threads_or_shards() {
     let folder = tempfile::tempdir().expect("a folder");
     let run = |script: &str| run_in(folder.path(), script);
@@ -42,8 +55,11 @@ fn results_do_not_depend_on_threads_or_shards() {
         assert!(run(&format!("{test} --shard {shard}/3 > {shard}.json")).status < 2);
     }
     let whole = run(&format!("{test} --threads 1 --json")).says(1, "violated");
-    assert_eq!(run("splitbrain merge 3.json 1.json 2.json --json"), whole);
-    assert_eq!(run("splitbrain merge ?.json"), run(&format!("{test} --threads 3")));
+    assert_eq!(run("splitbrain merge 3.json 1.json 2.json --json").result(), whole.result());
+    assert_eq!(
+        run("splitbrain merge ?.json").result(),
+        run(&format!("{test} --threads 3")).result()
+    );
     let mut traces = whole.json()["runs"].as_array().expect("runs").clone();
     traces.dedup_by_key(|run| run["trace"].clone());
     assert_eq!(traces.len(), 7);
@@ -65,7 +81,10 @@ fn a_recording_replays_without_its_module() {
     let live = run(&format!(
         "cp \"$NODES/node.wasm\" n.wasm; {test} --nemesis kill,pause --log --record r; rm n.wasm"
     ));
-    assert_eq!(run("splitbrain test --replay r --log"), live.says(0, "n4 | n4 is up"));
+    assert_eq!(
+        run("splitbrain test --replay r --log").result(),
+        live.says(0, "n4 | n4 is up").result()
+    );
     let stderr = run("splitbrain test --replay - --log-stderr < r").says(0, "n0 | n0 is up");
     let messages = run("splitbrain test --replay r --log-net-send").says(0, "init_ok");
     assert!(!stderr.stdout.contains("init_ok") && !messages.stdout.contains("is up"));

@@ -45,6 +45,11 @@ impl Ended {
         self
     }
 
+    /// The exit status and standard output.
+    pub fn result(&self) -> (i32, &str) {
+        (self.status, &self.stdout)
+    }
+
     /// The results that `--json` prints.
     #[track_caller]
     pub fn json(&self) -> Value {

@@ -6,7 +6,7 @@ mod options;
 mod output;
 mod recordings;
 
-use std::io::Write;
+use std::io::{self, Write};
 use std::ops::Range;
 
 use splitbrain_maelstrom::{Options, Plan, Verdict};
@@ -21,18 +21,29 @@ use crate::output::json_line;
 use crate::progress::Progress;
 use crate::sweep::threads::all_cores;
 
+const INTERPRETED: &str = "\
+note: this build is interpreting the module. Wasmtime gives the same runs several times as fast:
+      use a release binary or `make install`, or add `--features wasmtime` to your Cargo command";
+
 pub fn test(args: &TestArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     if let Some(path) = &args.replay {
         return args.output.print(&with_log(args, |log| recordings::replay(path, log))?, out);
     }
     let all_seeds = args.all_seeds()?;
     let seeds = args.shard.map_or(all_seeds.clone(), |shard| shard.part(args.seed, args.seeds));
-    let results = Test::new(args)?.results(seeds)?;
-    if args.shard.is_none() {
-        return args.output.print(&results, out);
-    }
+    let test = Test::new(args)?;
+    let results = test.results(seeds)?;
     let outcome = output::outcome(&results);
-    json_line(&ShardFile::new(all_seeds, results), out)?;
+    if args.shard.is_some() {
+        json_line(&ShardFile::new(all_seeds, results), out)?;
+    } else {
+        args.output.print(&results, out)?;
+    }
+    if test.is_repeatable() && !cfg!(feature = "wasmtime") {
+        out.flush()?;
+        // Standard output is the same on every engine, and after a merge or a replay.
+        let _ = writeln!(io::stderr(), "{INTERPRETED}");
+    }
     Ok(outcome)
 }
 
