@@ -1,7 +1,7 @@
 # The two commands: `make serve` and `make test`. All of them install what is missing, and a step
 # that is already done takes no time. The scripts in tools/ say what each does.
 
-.PHONY: serve dev build offline package install docs test test-docs test-itf fuzz schedules bench clean help
+.PHONY: serve dev build offline package install docs check test test-all test-docs test-itf fuzz schedules bench clean help
 
 serve: ## build the page and open it in a browser, rebuilt when a source changes
 	@tools/serve.sh
@@ -25,8 +25,15 @@ install: ## the program `splitbrain`, with the page inside it
 docs: ## the documentation alone, in dist/docs/ beside the page
 	@tools/site.sh
 
-test: ## every check and every test, native and in the browsers
+check: ## for daily work: format, Clippy and the native tests
+	@tools/test.sh format clippy native
+
+test: ## everything that a change can break, natively and in the browsers
 	@tools/test.sh
+
+test-all: ## that with more generated cases, then other engines, benchmarks and fuzz targets
+	@SLOW_TESTS=1 tools/test.sh
+	@tools/test.sh benches wasm wasmtime
 
 test-docs: ## figures in sites of real documentation generators
 	@tools/docs.sh

@@ -107,7 +107,7 @@ bench_wasm() {
 }
 
 part_wasm() {
-    tools/install.sh
+    tools/install.sh web_target test_runner
     need_browsers
     need_chromedriver
     # What a run takes is measured alone, in memory that nothing else has used.
@@ -118,7 +118,6 @@ part_wasm() {
 is_page_built=
 need_page() {
     [ -z "$is_page_built" ] || return 0
-    tools/install.sh
     tools/build.sh
     is_page_built=yes
 }

@@ -14,7 +14,7 @@ seed=${FUZZ_SEED:-1}
 # With 0, libFuzzer would choose a seed of its own.
 [[ $seed =~ ^[1-9][0-9]*$ ]] || fail "FUZZ_SEED is \"$seed\", expected a number from 1"
 
-tools/install.sh --fuzz
+tools/install.sh cargo_fuzz
 
 work=${CARGO_TARGET_DIR:-$ROOT/target}/fuzz
 # Sanitizers need a nightly compiler, and the parsers have no unsafe code for them to check.

@@ -1,14 +1,18 @@
 #!/usr/bin/env bash
 # Installs what building the page needs, into a cache directory of its own: the user's tools and
-# their versions stay as they are. What is there already is left alone. `--to-see` leaves out what
-# only tests and the small download need, and `--rust` all but what cargo needs. `--fuzz` installs
-# only cargo-fuzz.
+# their versions stay as they are. What is there already is left alone. Arguments choose what, and the
+# default is all that `make build` needs:
+#
+#     tools/install.sh web_target wasi_target trunk wasm_bindgen std_source wasm_split small
+#     tools/install.sh checkers test_runner cargo_fuzz
 . "$(dirname "$0")/env.sh"
 
-need_rust() {
-    have cargo || fail "cargo is missing: install Rust from https://rustup.rs and try again"
+need_web_target() {
     have npm || fail "npm is missing: install Node 20 or newer from https://nodejs.org and try again"
+    need_target "$WASM_TARGET"
 }
+
+need_wasi_target() { need_target "$WASI_TARGET"; }
 
 # rustup's minimal profile, which CI runners use, has neither.
 need_checkers() {
@@ -30,7 +34,16 @@ need_std_source() {
 prebuilt() {
     have cargo-binstall || return 1
     say "fetching $1"
-    CARGO_INSTALL_ROOT=$TOOLS cargo binstall --no-confirm --disable-strategies compile "$1"
+    CARGO_INSTALL_ROOT=$TOOLS cargo binstall --no-confirm --force --disable-strategies compile "$1"
+}
+
+# The same with micromamba. Arguments: the tool and its version.
+from_conda_forge() {
+    have micromamba || return 1
+    say "fetching $1 $2"
+    rm -rf "${TOOLS:?}/$1"
+    micromamba create --quiet --yes --prefix "$TOOLS/$1" --channel conda-forge "$1==$2" &&
+        mkdir -p "$TOOLS/bin" && ln -sf "$TOOLS/$1/bin/$1" "$TOOLS/bin/$1"
 }
 
 # Builds a tool; the first argument is how far to optimise it. Tools work for seconds, and optimising
@@ -38,9 +51,9 @@ prebuilt() {
 build_tool() {
     local opt_level=$1
     shift
-    CARGO_TARGET_DIR=$TOOLS/build CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 \
+    CARGO_TARGET_DIR=$BUILD CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 CARGO_PROFILE_DEV_LTO=off \
         CARGO_PROFILE_DEV_OPT_LEVEL=$opt_level CARGO_PROFILE_DEV_DEBUG_ASSERTIONS=false \
-        cargo install --quiet --debug --root "$TOOLS" "$@"
+        cargo install --quiet --debug --force --root "$TOOLS" "$@"
 }
 
 has_trunk() { [ "$(trunk --version 2>/dev/null)" = "trunk $TRUNK_VERSION" ]; }
@@ -48,30 +61,33 @@ has_trunk() { [ "$(trunk --version 2>/dev/null)" = "trunk $TRUNK_VERSION" ]; }
 need_trunk() {
     if has_trunk; then return; fi
     if prebuilt "trunk@$TRUNK_VERSION" && has_trunk; then return; fi
-    say "building trunk $TRUNK_VERSION: some minutes, once"
+    if from_conda_forge trunk "$TRUNK_VERSION" && has_trunk; then return; fi
+    say "building trunk $TRUNK_VERSION: some minutes, once (cargo-binstall or micromamba would fetch it)"
     # Without TLS: it only needs that to fetch tools, and all of them are installed here.
     build_tool 0 --locked --no-default-features "trunk@$TRUNK_VERSION"
 }
 
-has_wasm_bindgen() {
-    [ "$(wasm-bindgen --version 2>/dev/null)" = "wasm-bindgen $WASM_BINDGEN_VERSION" ] &&
-        [ "$(wasm-bindgen-test-runner --version 2>/dev/null)" = \
-            "wasm-bindgen-test-runner $WASM_BINDGEN_VERSION" ]
+# Whether this program of wasm-bindgen is there, or can be fetched.
+finds_bindgen() {
+    is_bindgen "$1" || { prebuilt "wasm-bindgen-cli@$WASM_BINDGEN_VERSION" && is_bindgen "$1"; }
 }
 
+is_bindgen() { [ "$("$1" --version 2>/dev/null | cut -d' ' -f2)" = "$WASM_BINDGEN_VERSION" ]; }
+
 need_wasm_bindgen() {
-    if has_wasm_bindgen; then return; fi
-    if prebuilt "wasm-bindgen-cli@$WASM_BINDGEN_VERSION" && has_wasm_bindgen; then return; fi
-    say "building wasm-bindgen $WASM_BINDGEN_VERSION: some minutes, once"
-    # Not --locked: its lock file names a version that was withdrawn. Without TLS, too: the runner of
-    # tests speaks to a browser on the same machine.
-    # It works after every change of the page, so the crates that do this work are optimised.
-    local crate optimised=()
-    for crate in wasm-bindgen-cli-support walrus wasmparser wasm-encoder rustc-demangle; do
-        optimised+=(--config "profile.dev.package.$crate.opt-level=2")
-    done
-    build_tool 0 "${optimised[@]}" --no-default-features \
-        --bin wasm-bindgen --bin wasm-bindgen-test-runner "wasm-bindgen-cli@$WASM_BINDGEN_VERSION"
+    if finds_bindgen wasm-bindgen; then return; fi
+    say "building wasm-bindgen $WASM_BINDGEN_VERSION: a minute, once"
+    # It runs after every change of the page, and is four times as fast when optimised.
+    build_tool 1 --locked --path tools/wasm-bindgen
+    is_bindgen wasm-bindgen || fail "tools/wasm-bindgen/Cargo.toml needs version $WASM_BINDGEN_VERSION"
+}
+
+need_test_runner() {
+    if finds_bindgen wasm-bindgen-test-runner; then return; fi
+    say "building wasm-bindgen-test-runner $WASM_BINDGEN_VERSION: some minutes, once"
+    # Not --locked: its lock file names a version that was withdrawn. Without TLS, too: it speaks to a
+    # browser on the same machine.
+    build_tool 0 --no-default-features --bin wasm-bindgen-test-runner "wasm-bindgen-cli@$WASM_BINDGEN_VERSION"
 }
 
 need_wasm_split() {
@@ -104,19 +120,8 @@ need_cargo_fuzz() {
     build_tool 0 --locked "cargo-fuzz@$CARGO_FUZZ_VERSION"
 }
 
-trap 'rm -rf "$TOOLS/build"' EXIT
-need_rust
-if [ "${1:-}" = --fuzz ]; then
-    need_cargo_fuzz
-    exit
-fi
-need_target "$WASM_TARGET"
-if [ "${1:-}" = --rust ]; then exit; fi
-need_target "$WASI_TARGET"
-need_trunk
-need_wasm_bindgen
-if [ "${1:-}" = --to-see ]; then exit; fi
-need_checkers
-need_std_source
-need_wasm_split
-need_small
+BUILD=$TOOLS/build-$$
+trap 'rm -rf "$BUILD"' EXIT
+have cargo || fail "cargo is missing: install Rust from https://rustup.rs and try again"
+if [ $# = 0 ]; then set -- web_target wasi_target trunk wasm_bindgen std_source wasm_split small; fi
+for tool in "$@"; do "need_$tool"; done

@@ -8,4 +8,8 @@ page=${1:-$TRUNK_STAGING_DIR}
 if [ -d target/site ]; then
     rm -rf "$page/docs"
     cp -R target/site "$page/docs"
+elif [ -n "${SPLITBRAIN_DEFERRED:-}" ]; then
+    # tools/serve.sh is building it.
+    mkdir -p "$page/docs/zh"
+    for source in docs/*.md docs/zh/*.md; do cp tools/docs-building.html "$page/${source%.md}.html"; done
 fi

@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # Serves the page at home, opens it, and rebuilds it when a source changes; with --dev it loads itself
-# again, too. Built without optimisation, to be there sooner. PORT chooses another port. The
-# documentation is built as soon as the page is there.
+# again, too. PORT chooses another port. What the first page doesn't need follows in the background.
 . "$(dirname "$0")/env.sh"
 
 desktop() {
@@ -11,34 +10,49 @@ desktop() {
     esac
 }
 
+# A job of a script would otherwise ignore Ctrl+C.
+in_background() { (trap - INT && "$@") & }
+
 # Ends early if the server does, which has the number of this script.
-add_docs() {
+add_the_rest() {
     until [ -e "$page/index.html" ]; do
         sleep 1
         kill -0 $$ 2>/dev/null || return 0
     done
+    say "the page is ready: http://127.0.0.1:${PORT:-8080}/"
+    say "building the worker for real programs and its example in the background"
+    if tools/install.sh wasi_target && SPLITBRAIN_DEFERRED= nice tools/real-code.mjs build; then
+        rm "$SPLITBRAIN_DEFERRED"
+        tools/real-code.mjs place "$page"
+        say "the worker and the example are ready"
+    else
+        # Trunk's next build tries again.
+        rm "$SPLITBRAIN_DEFERRED"
+        say "the worker or the example could not be built: see the error above"
+    fi
     nice tools/site.sh "$page"
 }
 
-if [ ! -d "target/$WASM_TARGET" ]; then
-    say "building the page: some minutes the first time, seconds after a change"
-    tools/install.sh --rust
-    # This builds the program as Trunk will. It uses one core for long, so the tools are built meanwhile.
-    cargo build --quiet --target "$WASM_TARGET" --profile quick -p splitbrain-page &
-fi
-tools/install.sh --to-see
-wait
-options=(--port "${PORT:-8080}")
-if desktop; then options+=(--open); fi
 # In folders of their own: dist/ is the small page of `make build`.
 if [ "${1:-}" = --dev ]; then
-    page=target/dev
-    options+=(--cargo-profile quick --dist "$page")
+    page=target/dist-dev profile=quick
+    options=(--dist "$page")
 else
-    page=target/serve
-    options+=(--release --minify=false --cargo-profile quick --dist "$page")
+    page=target/dist-serve profile=serve
+    options=(--dist "$page" --release --minify=false)
 fi
-say "http://127.0.0.1:${PORT:-8080}/"
+if desktop; then options+=(--open); fi
+
+tools/install.sh web_target
+say "building the page: some minutes the first time, seconds after a change"
+# This builds the program as Trunk will, and Trunk reports its errors again. The tools fill the gaps.
+in_background cargo build --quiet --target "$WASM_TARGET" --profile $profile -p splitbrain-page
+nice tools/install.sh trunk wasm_bindgen
+wait
+
+export SPLITBRAIN_DEFERRED=$ROOT/$page.deferred
+mkdir -p "$page"
 rm -f "$page/index.html"
-add_docs &
-exec trunk serve "${options[@]}"
+touch "$SPLITBRAIN_DEFERRED"
+in_background add_the_rest
+exec trunk serve --port "${PORT:-8080}" --cargo-profile $profile "${options[@]}"

@@ -1,29 +1,45 @@
 #!/usr/bin/env bash
-# Every check and every test. Arguments choose some of the steps, in any order:
+# The steps of `make test`. Arguments choose some of them, in any order, and each installs what it needs:
 #
-#     tools/test.sh format lint native tools browser docs wasm wasmtime size
+#     tools/test.sh format clippy lint native tools browser docs size
+#
+# `make test-all` adds these:
+#
+#     tools/test.sh benches wasm wasmtime
 . "$(dirname "$0")/env.sh"
 
 . "$ROOT/tools/browsers.sh"
 
 step_format() {
-    cargo fmt --check
-    cargo fmt --check --manifest-path benches/Cargo.toml
-    cargo fmt --check --manifest-path tests/fuzz/Cargo.toml
-    cargo fmt --check --manifest-path tests/nodes/rust/Cargo.toml
-    cargo fmt --check --manifest-path www/example-node/Cargo.toml
+    local workspace
+    tools/install.sh checkers
+    cargo fmt --check --all
+    for workspace in benches tests/fuzz tests/nodes/rust tools/wasm-bindgen www/example-node; do
+        cargo fmt --check --manifest-path $workspace/Cargo.toml
+    done
 }
 
-step_lint() {
+step_clippy() {
+    tools/install.sh checkers
     cargo clippy --locked --workspace --all-targets -- -D warnings
-    # What only browsers compile.
-    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-page --features split -- -D warnings
-    cargo clippy --locked --target "$WASM_TARGET" --no-default-features --test wasm -- -D warnings
-    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain-code-worker -- -D warnings
+}
+
+# Benchmarks and fuzz targets. They are workspaces of their own, so each checks the crates again.
+step_benches() {
+    tools/install.sh checkers
     cargo clippy --locked --manifest-path benches/Cargo.toml --target-dir target -- -D warnings
     # Nothing is linked, so libFuzzer need not be compiled.
     CUSTOM_LIBFUZZER_PATH=target/libunused.a \
         cargo clippy --locked --manifest-path tests/fuzz/Cargo.toml --target-dir target -- -D warnings
+}
+
+# What is not native Rust of this workspace.
+step_lint() {
+    tools/install.sh checkers web_target wasi_target
+    # In one command, so that features unify and each crate is checked once.
+    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain -p splitbrain-page -p splitbrain-code-worker \
+        --no-default-features --features splitbrain-page/split --lib --bins --test wasm -- -D warnings
+    cargo clippy --locked --manifest-path tools/wasm-bindgen/Cargo.toml --target-dir target -- -D warnings
     cargo clippy --locked --target "$WASI_TARGET" --manifest-path www/example-node/Cargo.toml \
         --target-dir target/example-node -- -D warnings
     tools/nodes.sh lint
@@ -33,7 +49,7 @@ step_lint() {
 step_native() {
     # The tests would do it too, but without showing what is being installed.
     tools/nodes.sh build
-    cargo test --locked --workspace
+    cargo test --locked --workspace -- ${SPLITBRAIN_CORPUS:+--include-ignored}
 }
 
 step_tools() {
@@ -41,8 +57,9 @@ step_tools() {
 }
 
 # The core alone in a browser. The page's tests compare whole runs with the native program, so this
-# is one of the longer tests. Without optimisation, as `make serve` builds the page.
+# is one of the longer tests. Without optimisation, as `make dev` builds the page.
 step_wasm() {
+    tools/install.sh web_target test_runner
     need_chromedriver
     CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER=wasm-bindgen-test-runner \
         WASM_BINDGEN_TEST_TIMEOUT=120 \
@@ -52,6 +69,7 @@ step_wasm() {
 # Releases include Wasmtime. It takes minutes to build, so this step runs only when it is named. With
 # both engines, each test of crates/wasi also checks that they agree.
 step_wasmtime() {
+    tools/install.sh checkers
     cargo clippy --locked -p splitbrain-wasi --features wasmtime --all-targets -- -D warnings
     cargo test --locked -p splitbrain-wasi --features wasmtime
 }
@@ -73,6 +91,8 @@ PAGE_LOG=$ROOT/target/page.log
 # Linking and splitting the page take minutes on one core, so they run beside the other steps.
 begin_page() {
     mkdir -p "$ROOT/target"
+    # Two rustups at a time would undo each other's work.
+    tools/install.sh checkers web_target wasi_target std_source
     say "building the page beside the next steps"
     { need_node_packages && tools/build.sh; } >"$PAGE_LOG" 2>&1 &
     PAGE_BUILD=$!
@@ -101,13 +121,11 @@ step_size() {
     fi
 }
 
-tools/install.sh
 steps=("$@")
 if [ $# = 0 ]; then
-    steps=(format lint native tools browser docs size)
-    if [ -n "${SLOW_TESTS:-}" ]; then steps+=(wasm); fi
-    # Incremental builds take longer the first time, and their tests run slower.
-    export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}
+    steps=(format clippy lint native tools browser docs size)
+    # Incremental builds take longer the first time, so only one that is there already is continued.
+    if [ -z "$(ls target/debug/incremental 2>/dev/null)" ]; then export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}; fi
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 

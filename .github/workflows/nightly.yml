@@ -6,13 +6,13 @@ on:
 permissions:
   contents: read
 jobs:
-  slow-tests:
+  test-all:
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
-      - run: SLOW_TESTS=1 make test
+      - run: make test-all
   fuzz:
     runs-on: ubuntu-latest
     timeout-minutes: 60

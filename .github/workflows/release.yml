@@ -8,6 +8,13 @@ on:
 permissions:
   contents: read
 jobs:
+  test-all:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - run: make test-all
   page:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -62,7 +69,7 @@ jobs:
           path: packages
           if-no-files-found: error
   release:
-    needs: [page, native]
+    needs: [test-all, page, native]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:

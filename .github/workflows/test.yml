@@ -8,14 +8,24 @@ permissions:
 concurrency:
   group: test-${{ github.ref }}
   cancel-in-progress: true
+env:
+  CARGO_INCREMENTAL: 0
 jobs:
+  # The steps of `make test`. The browser tests need the native build, so they share its job.
+  lint:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/prepare
+      - run: tools/test.sh format clippy lint tools
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
-      - run: make test
+      - run: tools/test.sh native browser docs size
   wasmtime:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -194,6 +194,27 @@ export default [
     },
   },
   {
+    name: "code seeds: what `make serve` is still building says so, and works later without a reload",
+    tab: { shared: false },
+    async run(tab, { server }) {
+      await tab.page.addInitScript(() =>
+        document.addEventListener("DOMContentLoaded", () => document.querySelector("link[data-example]").toggleAttribute("data-building")),
+      );
+      await tab.goto(`${BASE}#code`);
+      for (const file of ["example-", "code-worker-"]) {
+        server.refused.push(file);
+        await runExample(tab);
+        await reach(tab, file, (now) => now.problem?.includes("still being built"));
+        await tab.click(button("Close"));
+        await reach(tab, "no problem", (now) => !now.problem);
+        server.refused.length = 0;
+      }
+      await runExample(tab);
+      await says(tab, VERDICT, "Violated");
+      tab.complaints = tab.complaints.filter((complaint) => !/503|code-worker-/.test(complaint));
+    },
+  },
+  {
     name: "offline: the example of a real program runs",
     everywhere: true,
     tab: { shared: false },

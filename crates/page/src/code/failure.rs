@@ -19,6 +19,10 @@ impl Failure {
             Failure::NoDownload => {
                 LocalizedText::new("Check your connection and try again.", "请检查网络连接后重试。")
             }
+            Failure::NotBuilt => LocalizedText::new(
+                "The worker and the example are still being built. Try again when the terminal of “make serve” says that they are ready.",
+                "Worker 和示例仍在构建中。等“make serve”的终端提示它们已就绪后再试。",
+            ),
             Failure::Refused(reason) => LocalizedText::new(reason.clone(), reason.clone()),
             Failure::Crashed(reason) => LocalizedText::new(
                 format!("The worker failed, so there is no verdict: {reason}"),

@@ -161,7 +161,7 @@ pub fn example(state: &mut State, build: Build) -> Vec<Cmd> {
     vec![Command::Cancel(Channel::Main).into(), Command::FetchExample(build).into()]
 }
 
-pub fn downloaded(model: &mut Model, fetched: Build, bytes: Option<Rc<[u8]>>) -> Vec<Cmd> {
+pub fn downloaded(model: &mut Model, fetched: Build, bytes: Result<Rc<[u8]>, Failure>) -> Vec<Cmd> {
     let Some(state) = State::of_mut(model) else { return Vec::new() };
     let job = match state.work.as_ref().map(|work| &work.stage) {
         Some(Stage::Downloading { build, job }) if *build == fetched => Job::clone(job),
@@ -171,8 +171,8 @@ pub fn downloaded(model: &mut Model, fetched: Build, bytes: Option<Rc<[u8]>>) ->
     match bytes {
         // The example's address asks for the download before this is known.
         _ if state.lacks_jspi => example(state, fetched),
-        Some(bytes) => load(state, fetched.file_name().into(), bytes, Some(job)),
-        None => runs::complain(model, both(example::NOT_DOWNLOADED), &Failure::NoDownload),
+        Ok(bytes) => load(state, fetched.file_name().into(), bytes, Some(job)),
+        Err(failure) => runs::complain(model, both(example::NOT_DOWNLOADED), &failure),
     }
 }
 

@@ -76,6 +76,8 @@ pub enum Failure {
     NoWorker,
     /// The example could not be downloaded.
     NoDownload,
+    /// `make serve` has not built the worker and the example yet.
+    NotBuilt,
     /// The module, the job or the recording is invalid, for this reason in English.
     Refused(String),
     /// The worker ran out of memory or panicked. A run is undecided.
@@ -147,7 +149,7 @@ pub enum Event {
         file: Option<(String, Rc<[u8]>)>,
     },
     /// `None` if the download has failed.
-    ExampleFetched(Build, Option<Rc<[u8]>>),
+    ExampleFetched(Build, Result<Rc<[u8]>, Failure>),
 }
 
 impl Channel {

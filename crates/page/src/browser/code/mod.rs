@@ -19,7 +19,7 @@ use crate::code::Opaque;
 use crate::code::msg::CodeMsg;
 use crate::code::pool::{Action, Pool, TICK_MS, WorkerId};
 use crate::code::route::CODE_FILE;
-use crate::code::work::{Build, Channel, Command, Event};
+use crate::code::work::{Build, Channel, Command, Event, Failure};
 use crate::store::Store;
 
 /// Progress and the results of seeds wait this long, so that the page is not drawn for each.
@@ -83,7 +83,7 @@ fn receive(id: WorkerId, message: Option<(Reply, Vec<u8>)>) {
     });
 }
 
-/// Selects the `<link>` that `tools/example-node.mjs` adds to the page.
+/// Selects the `<link>` that `tools/real-code.mjs` adds to the page.
 fn example_link(build: Build) -> &'static str {
     match build {
         Build::Buggy => r#"link[data-example="broadcast"]"#,
@@ -91,12 +91,19 @@ fn example_link(build: Build) -> &'static str {
     }
 }
 
+/// Whether this page was served before the worker and the example were built.
+fn is_building() -> bool {
+    web::href("link[data-building]").is_some()
+}
+
 impl Host {
     fn new() -> Host {
         let cores = web_sys::window().map_or(1.0, |it| it.navigator().hardware_concurrency());
+        let mut pool = Pool::new(cores as usize, worker::has_jspi());
+        pool.is_building = is_building();
         Host {
             store: Weak::new(),
-            pool: Pool::new(cores as usize, worker::has_jspi()),
+            pool,
             workers: BTreeMap::new(),
             is_tick_due: false,
             is_batch_due: false,
@@ -126,7 +133,9 @@ impl Host {
                 document().and_then(|document| files::save_bytes(&document, &name, &bytes));
             }
             Command::FetchExample(build) => report(async move {
-                Event::ExampleFetched(build, web::download(example_link(build)).await)
+                let bytes = web::download(example_link(build)).await;
+                let failure = if is_building() { Failure::NotBuilt } else { Failure::NoDownload };
+                Event::ExampleFetched(build, bytes.ok_or(failure))
             }),
         }
     }

@@ -32,6 +32,8 @@ pub enum Action {
 #[derive(Default)]
 pub struct Pool {
     has_jspi: bool,
+    /// Whether a worker that doesn't start is not built yet.
+    pub is_building: bool,
     cores: usize,
     /// How many workers may be busy when another seed starts.
     busy_max: usize,
@@ -145,7 +147,8 @@ impl Pool {
             if self.workers[index].channel().is_some_and(Channel::is_seed) {
                 self.queue.retain(|channel, _| !channel.is_seed());
             }
-            self.finish(index, Err(Failure::NoWorker));
+            let failure = if self.is_building { Failure::NotBuilt } else { Failure::NoWorker };
+            self.finish(index, Err(failure));
             self.terminate(index);
         }
         self.schedule();
