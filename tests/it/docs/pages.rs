@@ -2,7 +2,7 @@
 //! hash of its run, and what can be written from the catalog is written from the catalog.
 //!
 //! With `UPDATE=1` links that are new or were edited get their seals, and the reference of the
-//! protocols is written anew. A link that shows another run than before is never sealed again.
+//! protocols is written again. A link that shows another run than before is never sealed again.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -181,6 +181,16 @@ fn links_from_page_to_page_lead_to_a_heading() {
 fn the_reference_of_the_protocols_is_that_of_the_catalog() {
     for lang in [Lang::En, Lang::Zh] {
         assert_snapshot(path("models", lang), &reference::page(lang, sealed));
+    }
+}
+
+#[test]
+fn the_index_links_every_page() {
+    for lang in [Lang::En, Lang::Zh] {
+        let index = page("index", lang);
+        for name in pages().into_iter().filter(|name| name != "index") {
+            assert!(index.contains(&format!("](./{name}.md)")), "{lang:?}: no link to {name}");
+        }
     }
 }
 
