@@ -98,7 +98,7 @@ pub struct LoadedViews {
     pub log_rows: Option<DrawPicture>,
     pub stripe: Option<&'static StripeViews>,
     pub imported_trace: Option<&'static ImportedTraceViews>,
-    /// The front door.
+    /// The front page.
     pub start: Option<&'static DrawSide>,
     pub gallery: Option<&'static DrawGallery>,
     pub search: Option<&'static SearchViews>,

@@ -139,7 +139,7 @@ chunk! {
             page: experiments::page::page,
             way_back: experiments::way_back::way_back,
         };
-    /// The front door.
+    /// The front page.
     static START: DrawSide = "start" of gallery::start::start;
     static GALLERY: DrawGallery = "gallery" of gallery::stories::stories;
     /// The index of the search, and the list of its results.

@@ -76,7 +76,7 @@ pub struct Model {
 /// What the page shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
-    /// The front door, with a run to begin with.
+    /// The front page, with a run to begin with.
     Start,
     Gallery,
     /// What clients of another system saw.

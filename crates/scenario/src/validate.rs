@@ -260,7 +260,7 @@ pub fn moment(time: Time) -> Result<(), Problem> {
 
 pub fn link(config: &LinkConfig) -> Result<(), Problem> {
     latency(&config.latency)?;
-    // With a latency of 0, two nodes could exchange messages for ever without time going on.
+    // With a latency of 0, two nodes could exchange messages forever without time going on.
     let longest_us = match config.latency {
         // The scheduler limits the messages of one instant on such a link.
         Latency::INSTANT => 1,

@@ -43,7 +43,7 @@ pub struct Mistake {
     pub range: TextRange,
     pub en: String,
     pub zh: String,
-    /// A text that mends the script if it takes the place of `range`.
+    /// A text that fixes the script if it takes the place of `range`.
     pub mend: Option<String>,
 }
 
@@ -90,7 +90,7 @@ pub trait Complaint: Sized {
 
     fn at(range: TextRange, en: impl Display, zh: impl Display) -> Self;
 
-    /// The same error with a text that mends it.
+    /// The same error with a text that fixes it.
     fn mended_by(self, mend: impl Display) -> Self;
 
     /// An error that takes some work to put into words.

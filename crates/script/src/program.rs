@@ -101,7 +101,7 @@ pub(super) enum On {
     Call(u16),
 }
 
-/// A script with a mistake to mend. Texts are in English and in Chinese.
+/// A script with a mistake to fix. Texts are in English and in Chinese.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exercise {
     pub question: [String; 2],
@@ -178,7 +178,7 @@ pub struct Property {
     pub condition: Formula,
 }
 
-/// A value that is computed anew after each step of a run.
+/// A value that is computed again after each step of a run.
 #[derive(Debug)]
 pub struct Remembered {
     pub first: Formula,

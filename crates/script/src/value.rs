@@ -238,7 +238,7 @@ impl Value {
         }
     }
 
-    /// The flat sizes of all items together, which is the work of making the value anew.
+    /// The flat sizes of all items together, which is the work of making the value again.
     pub fn breadth(&self) -> u32 {
         match self {
             Value::List(items) | Value::Set(items) => items.breadth,

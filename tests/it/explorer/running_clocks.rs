@@ -25,7 +25,7 @@ fn found(scenario: &Scenario, budget: &str, events: u32) -> Option<TimedFind> {
 }
 
 #[test]
-fn rules_that_need_time_are_found_and_the_rule_mends_the_run() {
+fn rules_that_need_time_are_found_and_the_rule_fixes_the_run() {
     let lines = protocol_files::lines("searches.txt");
     let rows: Vec<&str> = lines.iter().filter_map(|(_, line)| line.strip_prefix(TIMED)).collect();
     assert!(!rows.is_empty());

@@ -1,4 +1,4 @@
-//! The root of the page: a view of the store, drawn anew after every message. Views whose data is
+//! The root of the page: a view of the store, drawn again after every message. Views whose data is
 //! the same are not drawn again.
 
 mod desktop;

@@ -103,7 +103,7 @@ fn use_code(props: &CodeProps) -> Html {
     };
     let can_type = is_shown && ui.editable;
     let constants = can_type.then(|| props.constants.clone());
-    // All three always have a place. Otherwise the field would be made anew, without its focus and
+    // All three always have a place. Otherwise the field would be made again, without its focus and
     // its undo history, when one of the others comes or goes.
     html! {
         <>{ constants.unwrap_or_default() }{ field }{ mistakes(ui, script, errors, can_type) }</>

@@ -1,4 +1,4 @@
-//! An exercise: what is to be mended, what has to hold, and whether it does.
+//! An exercise: what is to be fixed, what has to hold, and whether it does.
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::player::{Moment, PropertyView, Verdict};

@@ -11,7 +11,7 @@ use crate::editor::scripts::SCRIPTS;
 const LINES_MAX: usize = 1_000;
 /// The number of words that have a colour. It is several times what long scripts have.
 const COLOURED_MAX: usize = 1_500;
-/// So many lines are drawn anew together when one of them changes, with so many words in colour.
+/// So many lines are drawn again together when one of them changes, with so many words in colour.
 pub const BLOCK_LINES: usize = 25;
 const BLOCK_COLOURED_MAX: usize = 250;
 

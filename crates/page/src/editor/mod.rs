@@ -112,7 +112,7 @@ pub struct Draft {
     pub text: String,
     /// The script that ran when it was written. The draft of another script means nothing.
     pub running: String,
-    /// The link to the last run, by which the front door leads back; empty before there is one.
+    /// The link to the last run, by which the front page leads back; empty before there is one.
     pub link: String,
     pub errors: Vec<ScriptError>,
     /// The number of changes since the run was opened.

@@ -33,7 +33,7 @@ pub fn search(context: &RenderContext, task: Option<&Task>, wrong_line: Option<u
                     </button>
                 }
                 if let Some(line) = wrong_line {
-                    <span class="hint">{ words::when_mended(line, ui.lang) }</span>
+                    <span class="hint">{ words::when_fixed(line, ui.lang) }</span>
                 } else {
                     <kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
                     <button type="button" class="quiet small" onclick={ui.on_click(bounds)}>

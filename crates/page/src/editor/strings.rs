@@ -88,7 +88,7 @@ pub fn long_script(lines: usize, lang: Lang) -> String {
     }
 }
 
-pub fn when_mended(line: u32, lang: Lang) -> String {
+pub fn when_fixed(line: u32, lang: Lang) -> String {
     match lang {
         Lang::En => format!("fix line {line} first"),
         Lang::Zh => format!("请先修复第 {line} 行"),

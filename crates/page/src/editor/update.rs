@@ -146,7 +146,7 @@ fn hidden(scripts: &Scripts, draft: Option<&Draft>, running: &str) -> usize {
 }
 
 /// Keeps what is written. A mistake is told only when nothing more is written; one that is told is
-/// looked for at once, so that it goes as soon as it is mended.
+/// looked for at once, so that it goes as soon as it is fixed.
 fn write(model: &mut Model, scripts: &Scripts, running: String, text: String) -> Vec<Cmd> {
     let before = model.editor.draft.as_deref();
     let shown = before.filter(|draft| draft.running == running);

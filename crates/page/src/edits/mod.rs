@@ -53,7 +53,7 @@ pub enum EditMsg {
     /// The experiment that the story proposes was asked for.
     ExperimentMade,
     /// The default values of all rules were asked for in the explanation of a violation.
-    RulesMended,
+    RulesFixed,
     /// The same run with every rule kept is to stand beside the broken one.
     RulesCompared,
     /// All edits are taken back, so that the author's notes hold again.

@@ -37,7 +37,7 @@ pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
         EditMsg::StageEmptied => empty_stage(model),
         EditMsg::ParamChanged { key, value } => switch_rule(model, key, &value),
         EditMsg::ExperimentMade => make_experiment(model),
-        EditMsg::RulesMended => mend_rules(model),
+        EditMsg::RulesFixed => fix_rules(model),
         EditMsg::RulesCompared => compare_rules(model),
         EditMsg::OriginalRestored => restore_original(model),
         EditMsg::SeedChanged { seed } => play_out(model, |scenario| scenario.seed = seed),
@@ -160,7 +160,7 @@ fn make_experiment(model: &mut Model) -> Vec<Cmd> {
 }
 
 /// Sets every rule to its default, and plays on from the event at which that makes a difference.
-fn mend_rules(model: &mut Model) -> Vec<Cmd> {
+fn fix_rules(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
     let defaults = rules.map(|spec| (spec.key, spec.default)).collect();

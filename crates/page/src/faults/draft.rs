@@ -61,7 +61,7 @@ impl Draft {
         draft
     }
 
-    /// The fault, or what to mend.
+    /// The fault, or what to fix.
     pub fn finish(&self, nodes: usize) -> Result<TimedFault, StaticText> {
         let at = parse_ms(&self.at).ok_or(words::BAD_TIME)?;
         let spec = self.kind.spec();

@@ -50,12 +50,12 @@ pub fn topics() -> Vec<Topic> {
     read(INDEX)
 }
 
-/// The topics with what the front door shows of them.
+/// The topics with what the front page shows of them.
 pub fn topics_of_front_door() -> Vec<Topic> {
     read(FRONT_DOOR)
 }
 
-/// The number of all stories, which the front door's file begins with.
+/// The number of all stories, which the front page's file begins with.
 pub fn story_count() -> usize {
     FRONT_DOOR.lines().next().and_then(|line| line.parse().ok()).unwrap_or_default()
 }

@@ -63,7 +63,7 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
     state.explained = chosen.or_else(|| promises.into_iter().find(is_broken));
 }
 
-/// What an operation of this side costs in peace, measured anew if that may have changed.
+/// What an operation of this side costs in peace, measured again if that may have changed.
 fn prices(state: &mut LaneState, side: &Scenario, client: NodeId) -> Option<Prices> {
     let scenario = in_peace(side, client);
     if let Some((_, prices)) = state.prices.as_ref().filter(|(known, _)| *known == scenario) {

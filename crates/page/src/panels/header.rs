@@ -142,7 +142,7 @@ pub fn modes(ui: &UiContext, shown: Option<Mode>) -> Html {
     segmented(ui, story::strings::MODES, choices)
 }
 
-/// The name of the page, which leads to the front door.
+/// The name of the page, which leads to the front page.
 pub fn mark(ui: &UiContext, narrow: bool) -> Html {
     html! {
         <a class="mark" href="#" aria-label={ui.t(words::BRAND)}>

@@ -15,7 +15,7 @@ use crate::playback::PlaybackMsg;
 use crate::store::Store;
 use crate::store::draw_queue::{self, DrawQueue};
 use crate::story::narrator;
-use crate::story::telling::Telling;
+use crate::story::telling::Narrator;
 
 /// The time of a task after which it leaves further work to another one.
 const TASK_MS: f64 = 3.0;
@@ -48,7 +48,7 @@ pub struct Tasks {
     waiting: RefCell<VecDeque<Cmd>>,
     /// Whether the story is up to date with the last message.
     is_story_synced: Cell<bool>,
-    telling: RefCell<Option<Telling>>,
+    telling: RefCell<Option<Narrator>>,
     pub draw_queue: DrawQueue,
 }
 
@@ -100,7 +100,7 @@ fn follow_chunk(store: &Store) {
 }
 
 /// Works for a frame once the browser has painted it. The run goes on only when the page shows all
-/// of it as it is, so that no view waits for ever.
+/// of it as it is, so that no view waits forever.
 fn script_frame(store: &Store, now_ms: f64) {
     // The last task asks for the next frame. Where timers are slower than frames, a new task in
     // every frame would keep the page from ever being idle.

@@ -25,14 +25,14 @@ use crate::model::{Model, Place, Run};
 use crate::msg::{Cmd, PageCmd};
 use crate::story::state::{GalleryFacts, LitKey, ReadingPace, StoryState, ViolationStage};
 use crate::story::strings as words;
-use crate::story::telling::{Subject, Telling, Told};
+use crate::story::telling::{Narrator, Subject, Told};
 use crate::story::update;
 
 /// Brings the notes up to date with the run and the playhead. If the time ends before the run is
 /// told, `telling` keeps what is done for the next call.
 pub fn sync(
     model: &mut Model,
-    telling: &mut Option<Telling>,
+    telling: &mut Option<Narrator>,
     has_time: &dyn Fn() -> bool,
 ) -> Vec<Cmd> {
     let begun = telling.take().filter(|telling| telling.generation == model.generation);
@@ -40,7 +40,7 @@ pub fn sync(
     let Some(run) = model.run() else { return cmds };
     if model.story.told != Some(model.generation) && model.finished() {
         let switched = switched(model, run);
-        let begin = || Telling::new(model.generation, subject(model, run, &switched));
+        let begin = || Narrator::new(model.generation, subject(model, run, &switched));
         let mut begun = begun.unwrap_or_else(begin);
         let Some(Told { narration, highlights, schedule, endings, has_ending_note }) =
             begun.go_on(has_time)

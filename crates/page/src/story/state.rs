@@ -366,7 +366,7 @@ pub enum StoryMsg {
 pub enum WritingMsg {
     /// A note is to be written at the playhead.
     NoteBegun,
-    /// This note is to be written anew, at the playhead.
+    /// This note is to be written again, at the playhead.
     NoteOpened {
         old: StoryNote,
     },

@@ -64,19 +64,19 @@ pub struct Told {
 }
 
 /// The work of telling one run.
-pub struct Telling {
+pub struct Narrator {
     pub generation: u32,
     work: Pin<Box<dyn Future<Output = Told>>>,
 }
 
-impl Telling {
+impl Narrator {
     /// Without a subject there are no notes.
-    pub fn new(generation: u32, subject: Option<Subject>) -> Telling {
+    pub fn new(generation: u32, subject: Option<Subject>) -> Narrator {
         let work = async move {
             let Some(subject) = subject else { return Default::default() };
             tell(&subject).await
         };
-        Telling { generation, work: Box::pin(work) }
+        Narrator { generation, work: Box::pin(work) }
     }
 
     /// Works until the run is told; `None` if the time ends before.
@@ -91,7 +91,7 @@ impl Telling {
     }
 }
 
-/// Returns to [`Telling::go_on`] once.
+/// Returns to [`Narrator::go_on`] once.
 fn pause() -> impl Future<Output = ()> {
     let mut is_over = false;
     std::future::poll_fn(move |_| match std::mem::replace(&mut is_over, true) {

@@ -164,8 +164,8 @@ fn mend(context: &RenderContext, violation: &ViolationStory) -> Html {
     let broken = run.cluster.rules_off(&run.scenario.params);
     let act = match (violation.is_mended_by_rules, broken.count()) {
         _ if !ui.editable => None,
-        (true, 1) => Some((ui.t(words::MEND_RULE).to_string(), Msg::Edit(EditMsg::RulesMended))),
-        (true, _) => Some((ui.t(words::MEND_RULES).to_string(), Msg::Edit(EditMsg::RulesMended))),
+        (true, 1) => Some((ui.t(words::FIX_RULE).to_string(), Msg::Edit(EditMsg::RulesFixed))),
+        (true, _) => Some((ui.t(words::FIX_RULES).to_string(), Msg::Edit(EditMsg::RulesFixed))),
         // The last edit was to open it.
         (false, _) if is_found_run(&run.scenario.story) => None,
         (false, _) => undo::undo(context).map(|label| (label, Msg::Edit(EditMsg::Undone))),

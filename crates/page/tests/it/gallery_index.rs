@@ -1,4 +1,4 @@
-//! What the front door and the gallery tell of all stories, in files that the page has without any
+//! What the front page and the gallery tell of all stories, in files that the page has without any
 //! protocol: `index.txt`, `details.txt` and `front_door.txt` in `crates/page/src/gallery/`.
 //!
 //! `UPDATE=1 cargo test -p splitbrain-page gallery_index` rewrites them; read the diff.

@@ -174,7 +174,7 @@ impl Logs {
         let has_copy = |server: &&ServerLog| {
             let entry = server.entry(index);
             let is_same = |entry: &LogEntry| {
-                // Where a new leader numbers old entries anew, the number says nothing.
+                // Where a new leader numbers old entries again, the number says nothing.
                 let is_wanted = match self.keeps_terms {
                     true => entry.term == wanted.term,
                     false => entry.command == wanted.command,

@@ -47,9 +47,9 @@ impl<P: ProtocolView> Subject<P> {
             .collect();
         let mended =
             Scenario { params: with_all_rules(&scenario.params, params), ..scenario.clone() };
-        let is_mended = setup(&mended, self.make)
+        let is_fixed = setup(&mended, self.make)
             .is_ok_and(|setup| finished(setup).violations(Lang::En).is_empty());
-        let story = counterexample_story::tell(&player, property, &rules, is_mended, how_found);
+        let story = counterexample_story::tell(&player, property, &rules, is_fixed, how_found);
         Scenario { story, ..scenario }
     }
 

@@ -180,7 +180,7 @@ impl State {
     /// Another node has this version, and what is older here gives way to it; whether it did. A
     /// write that still waits to be acknowledged does not: what others say of the higher version
     /// says nothing of this one, which would be gone with the next merge. Its owner numbers it
-    /// anew, above what it knows by now. Who no longer owns the key lets go of the put: the
+    /// again, above what it knows by now. Who no longer owns the key lets go of the put: the
     /// coordinator asks again, and asks the owner.
     fn learn(&mut self, ring: &HashRing, me: NodeId, key: RequestText, version: Version) -> bool {
         let Some(own) = self.version(key).filter(|_| self.waits(key)) else {

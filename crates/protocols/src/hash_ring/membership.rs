@@ -247,7 +247,7 @@ impl State {
         true
     }
 
-    /// Places the keys anew when the members have changed, and starts what follows from it.
+    /// Places the keys again when the members have changed, and starts what follows from it.
     fn refresh(&mut self, ring: &HashRing, me: NodeId, fx: &mut Effects<HashRing>) -> bool {
         let members = ring.members_in(&self.record.view);
         if members.is_empty() {

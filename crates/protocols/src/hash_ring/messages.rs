@@ -13,7 +13,7 @@ use crate::hash_ring::membership::{Delta, Entry};
 use crate::hash_ring::name;
 
 /// The version of a key. Versions are totally ordered, and no two writes share one unless a disk is
-/// lost: an owner that has forgotten its numbers begins anew.
+/// lost: an owner that has forgotten its numbers begins again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The number of the write, from 1. A key stored from the start has 0 until a client writes it.

@@ -30,7 +30,7 @@
 //! 7. Any member coordinates a request. The owner numbers a write and spreads it over the
 //!    preference list; it is acknowledged when W of these (`w`) have it on disk and take themselves
 //!    for one of them. A write that still waits when its owner hears of a higher number is numbered
-//!    anew, above that. A get goes to one of the list (R = 1), the owner first or, where reads are
+//!    again, above that. A get goes to one of the list (R = 1), the owner first or, where reads are
 //!    spread, all in turn. So R + W > N only when W is all: then, while all members see one ring, a
 //!    get finds what was acknowledged before it was asked.
 //! 8. With a bound no node owns more than its share and a given percentage of the keys: a full
@@ -59,7 +59,7 @@
 //!   the members that follow by number; rendezvous on those that score next.
 //! - An anchor needs one order in which nodes came and went. It is told with the view, and of two
 //!   orders the longer one counts: who takes over another one may move more keys, once.
-//! - With a bound, the keys stored from the start count, under each view anew, and not those that
+//! - With a bound, the keys stored from the start count, under each view again, and not those that
 //!   clients write; a full node may pass on keys that were not on changed arcs. Keys on one place
 //!   stay together: with a poor hash a node may own more than the bound.
 //! - The bound is on keys. Of one key that everybody asks for it takes nothing: replicas that are

@@ -11,7 +11,7 @@ use crate::lock::{
 /// Above two message delays and a forced write of the usual network.
 const RETRY_US: u64 = 50_000;
 /// A client that found no majority tries again after a random time, so that two of them do not meet
-/// for ever.
+/// forever.
 const BACK_OFF: Span = Span::between(20_000, 60_000);
 /// The time from the look at the lease to the write that follows it.
 const WRITE_US: u64 = 2_000;

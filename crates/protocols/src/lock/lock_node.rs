@@ -56,7 +56,7 @@ impl LockNode {
             }
             node.reserve_tokens(fx);
         }
-        // Nobody knows how long the node was down, so every lease begins anew.
+        // Nobody knows how long the node was down, so every lease begins again.
         (0..node.places.len()).for_each(|index| node.extend(lock, index, fx));
         node
     }

@@ -22,7 +22,7 @@
 //!
 //! - Members don't change. That is what the window is for: slot i decides who decides slot i +
 //!   window.
-//! - Votes stay on disk for ever.
+//! - Votes stay on disk forever.
 //! - Disks are assumed to survive. A server that loses its disk forgets its promises and votes, so
 //!   a second value can be chosen. A client that loses its disk gets a new identity.
 //! - Reads go through the log like writes.

@@ -307,7 +307,7 @@ impl Judgement<'_> {
         }
     }
 
-    /// Computes every `remember` anew, and returns whether one has changed.
+    /// Computes every `remember` again, and returns whether one has changed.
     fn remember(&mut self, seen: &mut Memory) -> bool {
         let mut next = seen.remembered.clone();
         let mut size = 0;

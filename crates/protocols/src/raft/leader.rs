@@ -80,7 +80,7 @@ impl Leader {
         self.with(|follower| follower.confirmed >= Some(round))
     }
 
-    /// Rule 3: whom it still hears. Begins to count anew.
+    /// Rule 3: whom it still hears. Begins to count again.
     pub fn heard(&mut self) -> Servers {
         let heard = self.with(|follower| follower.is_heard);
         self.followers.iter_mut().for_each(|follower| follower.is_heard = false);

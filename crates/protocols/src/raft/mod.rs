@@ -53,7 +53,7 @@
 //!   never ends.
 //! - A new leader does not know of changes that the last one was asked for and had not begun.
 //! - A snapshot is sent in one piece.
-//! - Servers remember every client for ever (6.3 lets sessions expire by the log).
+//! - Servers remember every client forever (6.3 lets sessions expire by the log).
 //! - Disks are assumed to survive. The leader refills the log of a server that loses its disk, but
 //!   that server has forgotten its vote and its acknowledgments, so committed entries can be lost.
 //!   A client that loses its disk gets a new identity.

@@ -1,6 +1,6 @@
 //! The client: sends its operations to the server that it takes for the leader, and tries another
 //! one when nobody answers. Hints may lead in a circle, for instance among servers that were
-//! removed long ago, so it does not follow them for ever.
+//! removed long ago, so it does not follow them forever.
 
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;

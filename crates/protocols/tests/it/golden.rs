@@ -46,7 +46,7 @@ fn runs_are_what_they_were() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n\n"));
 }
 
-/// Links name gallery entries for ever. These files keep the ids: a file is never removed, and one
+/// Links name gallery entries forever. These files keep the ids: a file is never removed, and one
 /// whose id is gone cannot be played.
 #[test]
 fn every_gallery_entry_has_a_golden_file() {

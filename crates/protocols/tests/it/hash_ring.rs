@@ -136,7 +136,7 @@ fn while_the_ring_stands_every_write_knows_those_before_it() {
 }
 
 /// A node that has slept through two writes numbers one of its own below them: it learns of them
-/// from the answers, which do not count, and numbers it anew.
+/// from the answers, which do not count, and numbers it again.
 #[test]
 fn answers_that_tell_of_another_write_are_no_acknowledgement() {
     for more in [
@@ -177,9 +177,9 @@ fn random_search_catches_every_broken_rule() {
     }
 }
 
-/// The gallery's runs and each rule's golden run, as told and with the rule mended.
+/// The gallery's runs and each rule's golden run, as told and with the rule fixed.
 #[test]
-fn a_broken_rule_is_blamed_and_the_mended_one_is_not() {
+fn a_broken_rule_is_blamed_and_the_fixed_one_is_not() {
     let told = [
         ("ring.join?handover=after", FRESHNESS, "ring.join"),
         ("ring.join?apart=off", DISTINCT, "ring.join"),
@@ -488,7 +488,7 @@ fn anchors_that_were_apart_come_to_one_order() {
     }
 }
 
-/// A bound does not mend lists that may name a node twice.
+/// A bound does not fix lists that may name a node twice.
 #[test]
 fn doubled_replicas_stay_doubled_with_a_bound() {
     let link = "ring?spare=0&apart=off&bound=25&q=5-0-gkey1&until=100";

@@ -114,8 +114,8 @@ fn random_search_catches_every_broken_rule() {
 }
 
 #[test]
-fn a_broken_rule_is_blamed_and_the_mended_one_is_not() {
-    // The gallery's runs, as told and with the rule mended.
+fn a_broken_rule_is_blamed_and_the_fixed_one_is_not() {
+    // The gallery's runs, as told and with the rule fixed.
     let told = [
         ("paxos.forget", AGREEMENT, "paxos.forget?store=forced"),
         ("paxos.gap", AGREEMENT, "paxos.gap?q1=3"),

@@ -144,7 +144,7 @@ fn random_search_catches_every_broken_rule() {
     }
 }
 
-/// The gallery's runs, as told and with a rule broken or mended.
+/// The gallery's runs, as told and with a rule broken or fixed.
 #[test]
 fn stories_show_what_they_say() {
     for (payload, properties) in [

@@ -1,4 +1,4 @@
-//! The gallery: scenarios with a story, each with an id that links may name for ever. Every
+//! The gallery: scenarios with a story, each with an id that links may name forever. Every
 //! protocol brings its own entries; [`splitbrain_catalog`] lists them all.
 
 pub mod build;
@@ -42,7 +42,7 @@ pub struct Entry {
     pub make: fn() -> Scenario,
     /// What the reader is asked to break, if the entry is a challenge.
     pub challenge: Option<Challenge>,
-    /// Whether the reader is to mend a script, so that it is done when nothing breaks it.
+    /// Whether the reader is to fix a script, so that it is done when nothing breaks it.
     pub is_exercise: bool,
     pub lesson: Lesson,
     /// What the run of the experiment has shown. It is told at the end of that run; without it the
@@ -123,7 +123,7 @@ impl Entry {
         }
     }
 
-    /// A script with a mistake that the reader is to mend.
+    /// A script with a mistake that the reader is to fix.
     pub const fn exercise(
         id: &'static str,
         protocol: &'static str,

@@ -1,5 +1,5 @@
 //! Links that were once given out, and what they opened. `tests/links/corpus.txt` only ever grows:
-//! a link in it means the same for ever, and under the engine that made it runs the same for ever.
+//! a link in it means the same forever, and under the engine that made it runs the same forever.
 //!
 //! An entry is the link, the scenario spelled out, and a line of engine and trace hash for every
 //! engine there has been since. To add one, append its first line and run the tests with `UPDATE=1`,

@@ -117,7 +117,7 @@ fn every_changed_character_of_a_packed_link_is_refused() {
 
 /// A packed link around anything.
 fn packed(deflated: &[u8]) -> String {
-    // Length and checksum as the format has them, computed here anew.
+    // Length and checksum as the format has them, computed here again.
     let body = Base64UrlUnpadded::encode_string(deflated);
     let mut crc = u32::MAX;
     for byte in body.bytes() {

@@ -72,7 +72,7 @@ pub fn operation(operator: Operator, left: &Value, right: &Value) -> u32 {
     }
 }
 
-/// Changing the part of `target` that the keys lead to. All that it is a part of is made anew.
+/// Changing the part of `target` that the keys lead to. All that it is a part of is made again.
 pub fn change(target: &Value, keys: &[Value], change: Change, value: &Value) -> u32 {
     let (mut part, mut steps) = (target, 0);
     for key in keys {

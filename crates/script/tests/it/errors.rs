@@ -1,5 +1,5 @@
-//! What a script can get wrong: each error has its place, says what to do, and mends the script if it
-//! offers to.
+//! What a script can get wrong: each error has its place, says what to do, and fixes the script if
+//! it offers to.
 
 use splitbrain_script as script;
 use splitbrain_script::error::ScriptError;
@@ -8,7 +8,7 @@ fn error(text: &str) -> ScriptError {
     script::read(text).err().unwrap_or_else(|| panic!("this is right: {text}"))
 }
 
-/// Scripts with one mistake each, marked by `«…»`, the beginning of what is said, and what mends it.
+/// Scripts with one mistake each, marked by `«…»`, the beginning of what is said, and what fixes it.
 const MISTAKES: &[(&str, &str, Option<&str>)] = &[
     // Habits of other languages.
     ("node A { on start { if me «===» me { } } }", "use \"==\" instead of \"===\"", Some("==")),

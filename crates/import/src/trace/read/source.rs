@@ -150,7 +150,7 @@ impl Source {
             report: &report,
         };
         let read = formats::read(&input, self.origin);
-        // States can't be joined, nor logs in which the same hosts begin anew: then each file is an
+        // States can't be joined, nor logs in which the same hosts start over: then each file is an
         // execution of its own.
         let is_apart = match &read {
             Ok(trace) => {

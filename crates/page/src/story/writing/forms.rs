@@ -86,7 +86,7 @@ pub fn notes(context: &RenderContext) -> Html {
     }
 }
 
-/// A click shows the note, and opens it to be written anew.
+/// A click shows the note, and opens it to be written again.
 fn told_note(context: &RenderContext, index: usize, note: &StoryNote) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_now = model.story.note == Some(index);

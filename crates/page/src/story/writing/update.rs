@@ -62,7 +62,7 @@ pub fn after_draft(model: &mut Model, show: impl FnOnce(&mut Model) -> Vec<Cmd>)
     cmds
 }
 
-/// Begins a note at the playhead. One that was written for this very moment is written anew.
+/// Begins a note at the playhead. One that was written for this very moment is written again.
 fn begin(model: &mut Model, old: Option<StoryNote>) {
     model.playback.playing = false;
     let Some(run) = model.run() else { return };

@@ -52,7 +52,7 @@ fn what_is_written_runs_with_the_same_faults_and_playhead() {
 }
 
 #[test]
-fn a_mistake_keeps_the_last_run_until_it_is_mended() {
+fn a_mistake_keeps_the_last_run_until_it_is_fixed() {
     let mut model = opened("own");
     write(&mut model, SCRIPT);
     let before = model.generation;

@@ -145,7 +145,7 @@ fn one_side_is_kept_and_the_others_come_back() {
 
 #[test]
 fn a_comparison_goes_on_until_it_shows_the_difference() {
-    // In two-phase commit the participants ask the crashed coordinator for ever.
+    // In two-phase commit the participants ask the crashed coordinator forever.
     let mut model = opened("commit.transfer?f=26c0");
     let locked = |model: &Model, side: usize| {
         let run = &model.runs[side];

@@ -151,7 +151,7 @@ fn all_rules_are_switched_back_on_together() {
     assert!(violation.is_mended_by_rules);
     let reason = &violation.reason.en;
     assert!(reason.starts_with("A3 is down.") && reason.contains("own value, “blue”"), "{reason}");
-    update(&mut model, Msg::Edit(EditMsg::RulesMended));
+    update(&mut model, Msg::Edit(EditMsg::RulesFixed));
     assert!(run(&model).scenario.params.changed().next().is_none());
     assert_eq!(model.story.narration.violation, None);
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
@@ -202,7 +202,7 @@ fn a_story_goes_on_until_it_is_known_that_it_gets_nowhere() {
         said.en.contains("A client is waiting, and no running client holds the lock."),
         "{said:?}"
     );
-    update(&mut model, Msg::Edit(EditMsg::RulesMended));
+    update(&mut model, Msg::Edit(EditMsg::RulesFixed));
     assert_eq!(run(&model).scenario.until, until, "the run that was there before");
 }
 

@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use crate::paxos::observer::{AGREEMENT, PROGRESS};
 use crate::paxos::stories::{a, entry, params, plain};
 
-/// The figure of the front door.
+/// The figure of the front page.
 pub const FIRST: Entry = entry("paxos.first", first)
     .about(Lesson {
         rule: Some("q2"),
