@@ -54,6 +54,22 @@ function deafen() {
   };
 }
 
+/** The page says these texts while a file is missing, and runs the example once both are there. */
+async function failsThenRuns(tab, server, withoutExample, withoutWorker) {
+  await tab.goto(`${BASE}#code`);
+  for (const [file, text] of [["example-", withoutExample], ["code-worker-", withoutWorker]]) {
+    server.refused.push(file);
+    await runExample(tab);
+    await reach(tab, text, (now) => now.problem?.includes(text));
+    await tab.click(button("Close"));
+    await reach(tab, "no problem", (now) => !now.problem);
+    server.refused.length = 0;
+  }
+  await runExample(tab);
+  await says(tab, VERDICT, "Violated");
+  tab.complaints = tab.complaints.filter((complaint) => !/503|code-worker-/.test(complaint));
+}
+
 export default [
   {
     name: "code seeds: the example's bug is found, shrunk and fixed, as on the command line",
@@ -179,18 +195,7 @@ export default [
     name: "code seeds: failed downloads are explained, and can be tried again",
     tab: { shared: false },
     async run(tab, { server }) {
-      await tab.goto(`${BASE}#code`);
-      for (const [file, text] of [["example-", "Check your connection"], ["code-worker-", "could not be started"]]) {
-        server.refused.push(file);
-        await runExample(tab);
-        await reach(tab, text, (now) => now.problem?.includes(text));
-        await tab.click(button("Close"));
-        await reach(tab, "no problem", (now) => !now.problem);
-        server.refused.length = 0;
-      }
-      await runExample(tab);
-      await says(tab, VERDICT, "Violated");
-      tab.complaints = tab.complaints.filter((complaint) => !/503|code-worker-/.test(complaint));
+      await failsThenRuns(tab, server, "Check your connection", "could not be started");
     },
   },
   {
@@ -200,18 +205,7 @@ export default [
       await tab.page.addInitScript(() =>
         document.addEventListener("DOMContentLoaded", () => document.querySelector("link[data-example]").toggleAttribute("data-building")),
       );
-      await tab.goto(`${BASE}#code`);
-      for (const file of ["example-", "code-worker-"]) {
-        server.refused.push(file);
-        await runExample(tab);
-        await reach(tab, file, (now) => now.problem?.includes("still being built"));
-        await tab.click(button("Close"));
-        await reach(tab, "no problem", (now) => !now.problem);
-        server.refused.length = 0;
-      }
-      await runExample(tab);
-      await says(tab, VERDICT, "Violated");
-      tab.complaints = tab.complaints.filter((complaint) => !/503|code-worker-/.test(complaint));
+      await failsThenRuns(tab, server, "still being built", "still being built");
     },
   },
   {

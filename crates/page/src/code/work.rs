@@ -148,7 +148,6 @@ pub enum Event {
         hash: String,
         file: Option<(String, Rc<[u8]>)>,
     },
-    /// `None` if the download has failed.
     ExampleFetched(Build, Result<Rc<[u8]>, Failure>),
 }
 
