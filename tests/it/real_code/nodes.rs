@@ -45,9 +45,10 @@ impl Ended {
         self
     }
 
-    /// The exit status and standard output.
-    pub fn result(&self) -> (i32, &str) {
-        (self.status, &self.stdout)
+    /// The exit status and both outputs, without the note that recommends Wasmtime.
+    pub fn result(&self) -> (i32, &str, Vec<&str>) {
+        let stderr = self.stderr.lines().filter(|line| !line.to_lowercase().contains("wasmtime"));
+        (self.status, &self.stdout, stderr.collect())
     }
 
     /// The results that `--json` prints.
