@@ -39,9 +39,13 @@ impl StaticText {
 
     /// The name alone, of a property: what stands before the dash.
     pub fn name(self, lang: Lang) -> &'static str {
-        let text = self.get(lang);
-        text.split_once(" — ").map_or(text, |(name, _)| name)
+        name_and_meaning(self.get(lang)).0
     }
+}
+
+/// Splits the text of a property, which scripts, views and exported ids write as `name — meaning`.
+pub fn name_and_meaning(text: &str) -> (&str, Option<&str>) {
+    text.split_once(" — ").map_or((text, None), |(name, meaning)| (name, Some(meaning)))
 }
 
 /// A text made at run time or written by a user, in both languages. Either may be empty.

@@ -2,6 +2,8 @@
 //! Each protocol is a chunk, which the page loads when one of its scenarios is opened.
 
 mod experiments;
+#[doc(hidden)]
+pub mod internal;
 
 use std::any::Any;
 
@@ -84,7 +86,7 @@ macro_rules! protocols {
         static INFOS: [ProtocolInfo; PARTS.len()] = [$(ProtocolInfo::of::<$protocol>()),*];
 
         /// How people find each protocol, by the protocol's id. The page has it from
-        /// `crates/page/src/gallery/index.txt`, which needs no chunk.
+        /// `crates/page/src/state/index.txt`, which needs no chunk.
         pub const TOPICS: &[(&str, Topic)] =
             &[$((<$protocol as Gallery>::ID, <$protocol as Gallery>::TOPIC)),*];
 

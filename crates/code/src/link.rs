@@ -8,6 +8,7 @@ use base64ct::{Base64, Encoding};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_maelstrom::{Options, Workload};
 use splitbrain_runner::Invocation;
 use splitbrain_runner::worker::Job;
@@ -85,9 +86,9 @@ pub fn encode(link: &TestLink) -> Result<String, LocalizedText> {
     let payload = json.map(|json| compressed::pack_as(compressed::TEST, &json));
     payload.filter(|payload| payload.len() <= PAYLOAD_BYTES_MAX).ok_or_else(|| {
         let kib = PAYLOAD_BYTES_MAX >> 10;
-        LocalizedText::new(
-            format!("the link would be longer than {kib} KiB; send the recording as a file"),
-            format!("链接会超过 {kib} KiB；请改为发送录制文件"),
+        localized!(
+            "the link would be longer than {kib} KiB; send the recording as a file",
+            "链接会超过 {kib} KiB；请改为发送录制文件"
         )
     })
 }
@@ -104,10 +105,7 @@ pub fn decode(text: &str) -> Result<TestLink, LocalizedText> {
     }
     let json = compressed::unpack_as(compressed::TEST, payload).map_err(|error| error.message())?;
     let invalid = |cause: String| {
-        LocalizedText::new(
-            format!("the test in the link is invalid: {cause}"),
-            format!("链接中的测试无效：{cause}"),
-        )
+        localized!("the test in the link is invalid: {cause}", "链接中的测试无效：{cause}")
     };
     let json: Value = serde_json::from_str(&json).map_err(|error| invalid(error.to_string()))?;
     if json["v"].as_u64().is_some_and(|version| version > VERSION) {

@@ -1,6 +1,7 @@
 //! The verdicts, workloads and faults of a test in both languages.
 
 use splitbrain_base::lang::{LocalizedText, StaticText, grouped_by};
+use splitbrain_base::localized;
 use splitbrain_maelstrom::{FaultKind, Trace, Verdict, ViolationKind, Workload};
 use splitbrain_sim::time::Time;
 
@@ -124,11 +125,9 @@ pub fn partial_note(trace: &Trace) -> Option<LocalizedText> {
     let last = trace.events.last().filter(|_| trace.is_partial)?;
     let [shown, whole] = [last.time_us, trace.report.statistics.duration_us].map(Time);
     let count = grouped_by(trace.events.len() as u64, ',');
-    Some(LocalizedText::new(
-        format!(
-            "Only the first {count} events are shown, up to {shown} of {whole} ms. The verdict \
-             covers the whole run."
-        ),
-        format!("只显示前 {count} 个事件（到 {shown} ms，全程 {whole} ms）。判定针对完整的运行。"),
+    Some(localized!(
+        "Only the first {count} events are shown, up to {shown} of {whole} ms. The verdict \
+             covers the whole run.",
+        "只显示前 {count} 个事件（到 {shown} ms，全程 {whole} ms）。判定针对完整的运行。"
     ))
 }

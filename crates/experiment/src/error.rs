@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::syntax::SourceSpan;
 use splitbrain_scenario::problem::ScenarioError;
@@ -46,8 +47,7 @@ impl ExperimentError {
     /// Says which setting the error is about.
     pub(crate) fn in_setting(self, label: &str) -> Self {
         let LocalizedText { en, zh } = &self.cause;
-        let cause =
-            LocalizedText::new(format!("with {label}: {en}"), format!("当 {label} 时：{zh}"));
+        let cause = localized!("with {label}: {en}", "当 {label} 时：{zh}");
         ExperimentError { cause, ..self }
     }
 
@@ -55,10 +55,7 @@ impl ExperimentError {
     pub fn message(&self) -> LocalizedText {
         let LocalizedText { en, zh } = &self.cause;
         match self.position {
-            Some(at) => LocalizedText::new(
-                format!("{en} (at character {at})"),
-                format!("{zh}（第 {at} 个字符处）"),
-            ),
+            Some(at) => localized!("{en} (at character {at})", "{zh}（第 {at} 个字符处）"),
             None => self.cause.clone(),
         }
     }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
@@ -189,9 +190,9 @@ impl Clients {
             }
         }
         let words = samples.join("; ");
-        Some(LocalizedText::new(
-            format!("The load has no reads and writes here. Its requests are: {words}"),
-            format!("这里的负载不区分读写，发送的请求是：{words}"),
+        Some(localized!(
+            "The load has no reads and writes here. Its requests are: {words}",
+            "这里的负载不区分读写，发送的请求是：{words}"
         ))
     }
 

@@ -1,6 +1,7 @@
 //! What a reader of the results should know about how the experiment was set up.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::comparison::Part;
 use splitbrain_sim::fault::Fault;
@@ -21,21 +22,17 @@ pub(crate) fn of_sides(
     for ((side, Part { mapping, .. }), variables) in grid.sides.iter().zip(parts).zip(variables) {
         let (faults, requests) = (mapping.faults_left_out.len(), mapping.requests_left_out.len());
         if faults + requests > 0 {
-            notes.push(LocalizedText::new(
-                format!(
-                    "{side} leaves out what doesn't apply to it (faults: {faults}, \
-                     requests: {requests})"
-                ),
-                format!("{side} 略去了不适用的部分（故障 {faults} 个，请求 {requests} 个）"),
+            notes.push(localized!(
+                "{side} leaves out what doesn't apply to it (faults: {faults}, \
+                     requests: {requests})",
+                "{side} 略去了不适用的部分（故障 {faults} 个，请求 {requests} 个）"
             ));
         }
         for key in grid.axes.iter().map(|axis| &axis.key) {
             if vary::find(variables, key) == Ok(None) {
-                notes.push(LocalizedText::new(
-                    format!(
-                        "{side} has no parameter \"{key}\", so its runs are the same for all values"
-                    ),
-                    format!("{side} 没有参数“{key}”，因此各取值下的运行相同"),
+                notes.push(localized!(
+                    "{side} has no parameter \"{key}\", so its runs are the same for all values",
+                    "{side} 没有参数“{key}”，因此各取值下的运行相同"
                 ));
             }
         }
@@ -104,12 +101,10 @@ pub(crate) fn of_durability(
         zh.push(format!("{label}{percent}%（MTTDL {seconds} 秒）"));
     }
     let (en, zh) = (en.join("; "), zh.join("；"));
-    Some(LocalizedText::new(
-        format!(
-            "Data loss in the Markov model, where disks fail independently and a replacement is \
-             rebuilt at once: {en}"
-        ),
-        format!("马尔可夫模型（磁盘故障相互独立，换盘后立即完成重建）预测的数据丢失率：{zh}"),
+    Some(localized!(
+        "Data loss in the Markov model, where disks fail independently and a replacement is \
+             rebuilt at once: {en}",
+        "马尔可夫模型（磁盘故障相互独立，换盘后立即完成重建）预测的数据丢失率：{zh}"
     ))
 }
 

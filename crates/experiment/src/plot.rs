@@ -2,6 +2,7 @@
 //! `layout::plots`, and their components are in `draw::plots`.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_presentation::measures::{Measure, Unit};
 
 use crate::numbers::{self, count};
@@ -146,9 +147,10 @@ impl PlotData {
         let label = &self.grid.settings[mark.setting].label;
         let value = numbers::run_value(value, self.measure.unit(), lang);
         let (rank, runs) = (count(index + 1), count(self.samples[mark.setting].len()));
-        Some(match lang {
-            Lang::En => format!("{label}, seed {seed}: {value}, rank {rank} of {runs}"),
-            Lang::Zh => format!("{label}，种子 {seed}：{value}，在 {runs} 次运行中排第 {rank}"),
-        })
+        Some(text!(
+            lang,
+            "{label}, seed {seed}: {value}, rank {rank} of {runs}",
+            "{label}，种子 {seed}：{value}，在 {runs} 次运行中排第 {rank}"
+        ))
     }
 }

@@ -1,6 +1,7 @@
 //! Nodes with their badges and captions on a [`ClusterMap`]. The page uses [`crate::stage`].
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::text;
 use splitbrain_presentation::costs::LockView;
 use splitbrain_presentation::player::{ClusterInfo, NodeLook, Outline, Picture, Status};
 use splitbrain_sim::protocol::NodeId;
@@ -141,10 +142,7 @@ pub(crate) fn caption_lines(look: &NodeLook, lang: Lang) -> Vec<(String, Caption
     if let Some(since) = look.blocked {
         // Rounded to a tenth of a millisecond.
         let since = Time(since.us() / 100 * 100);
-        let text = match lang {
-            Lang::En => format!("blocked since {since} ms"),
-            Lang::Zh => format!("自 {since} ms 起阻塞"),
-        };
+        let text = text!(lang, "blocked since {since} ms", "自 {since} ms 起阻塞");
         lines.push((text, CaptionStyle::Trouble));
     }
     lines.extend(

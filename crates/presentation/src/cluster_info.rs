@@ -1,7 +1,7 @@
 //! The fixed part of a run: nodes, kinds of messages, rules and properties with their texts.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_sim::params::{ParamSpec, Params};
+use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
 use splitbrain_sim::protocol::{NodeId, Property};
 
 use crate::picture::Picture;
@@ -29,6 +29,9 @@ pub struct ClusterInfo {
     pub state_labels: &'static [StaticText],
     pub unit: Unit,
 }
+
+// With this, `Rc` compares pointers first. Views compare a cluster with itself in every frame.
+impl Eq for ClusterInfo {}
 
 impl ClusterInfo {
     /// The index of a property.
@@ -279,12 +282,32 @@ pub struct ParamText {
     pub values: Vec<(&'static str, StaticText)>,
 }
 
+/// The rules that can be kept in several ways: key, default, and the other values that keep it.
+const ALSO_ON: [(&str, &str, &[&str]); 6] = [
+    ("ack", "all", &["majority"]),
+    ("check", "secded", &["crc"]),
+    ("reads", "index", &["log", "lease"]),
+    ("reads", "tail", &["ask"]),
+    ("relays", "3", &["1", "2", "4", "5"]),
+    ("store", "disk", &["away"]),
+];
+
+/// The keys of further rules whose values are alternatives and not on and off.
+const CHOICES: [&str; 3] = ["algo", "hash", "quorum"];
+
 impl ParamText {
-    /// Whether a value breaks the rule. Some rules can be kept in several ways: the words of such a
-    /// value begin with `on`.
+    /// Whether a value breaks the rule. Some built-in rules can be kept in several ways.
     pub fn is_off(&self, value: &str) -> bool {
-        let words = self.values.iter().find(|(known, _)| *known == value);
-        value != self.spec.default && !words.is_some_and(|(_, words)| words.en.starts_with("on: "))
+        let ParamSpec { key, default, .. } = self.spec;
+        let keeps =
+            ALSO_ON.iter().any(|it| (it.0, it.1) == (key, default) && it.2.contains(&value));
+        value != default && !keeps
+    }
+
+    /// Whether the rule is on or off, and not set to one of several alternatives.
+    pub fn is_switch(&self) -> bool {
+        let is_quorum = matches!(self.spec.kind, ParamKind::Quorum { .. });
+        self.values.len() == 2 || !(is_quorum || CHOICES.contains(&self.spec.key))
     }
 }
 

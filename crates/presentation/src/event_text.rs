@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_sim::event::{Event, EventKind, LossReason, MessageId, Sent};
 use splitbrain_sim::protocol::{Effect, NodeId, Protocol};
 use splitbrain_sim::recording::run::Run;
@@ -13,16 +14,6 @@ use splitbrain_sim::world::network::Link;
 
 /// Of a choice with more options, only the first two and the last are printed.
 const CHOICES_LISTED_MAX: usize = 128;
-
-/// Formats the text of the language: `text!(lang, "English {value}", "Chinese {value}")`.
-macro_rules! text {
-    ($lang:expr, $en:literal, $zh:literal $(, $value:expr)*) => {
-        match $lang {
-            Lang::En => format!($en $(, $value)*),
-            Lang::Zh => format!($zh $(, $value)*),
-        }
-    };
-}
 
 /// Describes an event in one line, without time and node.
 pub fn summary<P: Protocol>(run: &Run<P>, event: &Event<P>, lang: Lang) -> String {

@@ -1,6 +1,7 @@
 //! The groups into which cut links divide a cluster, and whether each has a quorum.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::byzantine::{Byzantine, Twin};
@@ -34,10 +35,7 @@ impl Group {
             (Some(true), false) => (": quorum", "：达到法定人数"),
             (Some(false), false) => (": no quorum", "：不足法定人数"),
         };
-        match lang {
-            Lang::En => format!("{running} of {voters}{en}"),
-            Lang::Zh => format!("{running}/{voters}{zh}"),
-        }
+        text!(lang, "{running} of {voters}{en}", "{running}/{voters}{zh}")
     }
 }
 

@@ -19,6 +19,8 @@ mod final_state;
 pub mod grid;
 pub mod groups;
 pub mod history;
+#[doc(hidden)]
+pub mod internal;
 pub mod lanes;
 pub mod logs;
 pub mod measures;
@@ -48,7 +50,7 @@ pub mod violation_search;
 pub mod window;
 pub mod worker_message;
 
-pub use splitbrain_base::lang;
+pub use splitbrain_base::{lang, localized};
 
 /// The former path of [`replication_scheme`].
 pub mod manner {

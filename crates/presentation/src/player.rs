@@ -245,6 +245,12 @@ pub trait Player: Any {
         &NOTHING
     }
 
+    /// The responses that a node gives in an event, and whether it forces a write.
+    #[doc(hidden)]
+    fn responses_and_write(&self, _event: u32) -> (Vec<String>, bool) {
+        (Vec::new(), false)
+    }
+
     /// The client's part of an event: requests, answers, crashes.
     fn client_acts(&self, _event: u32) -> Vec<ClientAct> {
         Vec::new()

@@ -1,9 +1,14 @@
 //! The strings by which JSON, ITF and the JavaScript API identify properties. Programs match on
 //! them, so they stay the same when the text that readers see is reworded.
 
+use splitbrain_base::lang::{StaticText, name_and_meaning};
 use splitbrain_sim::protocol::PropertyKind;
 
 use crate::cluster_info::{ClusterInfo, PropertyText};
+use crate::internal::names::{
+    BACKUP, CHAIN, DISKS, DYNAMO, LOCK, MULTI_PAXOS, PAXOS, PAXOS_COMMIT, PBFT, RAFT, REGISTER,
+    RING, SWIM, THREE_PHASE, TWO_PHASE, VIEWSTAMPED,
+};
 
 const SCRIPT_RUNS: &str = "The script runs — no reaction and no property goes wrong";
 
@@ -15,9 +20,9 @@ const SHARED: &[&str] = &[
 ];
 
 /// The other ids, with the names of their protocols. Each begins with its `Property::name`.
-const BUILT_IN: &[(&[&str], &[&str])] = &[
+const BUILT_IN: &[(&[StaticText], &[&str])] = &[
     (
-        &["Paxos"],
+        &[PAXOS],
         &[
             "Agreement — one value chosen",
             "Validity — a client asked for it",
@@ -25,9 +30,9 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
             "Progress — something gets chosen",
         ],
     ),
-    (&["Paxos", "Multi-Paxos"], &["Integrity — only what is chosen is learned"]),
+    (&[PAXOS, MULTI_PAXOS], &["Integrity — only what is chosen is learned"]),
     (
-        &["Two-phase commit", "Three-phase commit", "Paxos Commit"],
+        &[TWO_PHASE, THREE_PHASE, PAXOS_COMMIT],
         &[
             "Atomicity — all commit or all abort",
             "Validity — commit only if all voted yes",
@@ -39,7 +44,7 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["Consistent hashing"],
+        &[RING],
         &[
             "Ownership — every key has an owner",
             "Monotone — only keys of the changed arcs move",
@@ -51,20 +56,11 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &[
-            "Quorum register",
-            "Primary–backup replication",
-            "Chain replication",
-            "Dynamo",
-            "Raft",
-            "Multi-Paxos",
-            "Viewstamped Replication",
-            "PBFT",
-        ],
+        &[REGISTER, BACKUP, CHAIN, DYNAMO, RAFT, MULTI_PAXOS, VIEWSTAMPED, PBFT],
         &["Progress — every operation ends"],
     ),
     (
-        &["Distributed lock"],
+        &[LOCK],
         &[
             "One holder — the service gives the lock to one at a time",
             "One believer — by the clients’ own clocks",
@@ -73,7 +69,7 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["Primary–backup replication"],
+        &[BACKUP],
         &[
             "Durable — the primary has every acknowledged write",
             "One primary — nobody answers after somebody else has taken over",
@@ -81,15 +77,15 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["Chain replication"],
+        &[CHAIN],
         &[
             "Durable — every server of the chain has each acknowledged write",
             "Propagation — a server has the beginning of what the one before it has",
         ],
     ),
-    (&["Dynamo"], &["Nothing forgotten — no change is overwritten unread"]),
+    (&[DYNAMO], &["Nothing forgotten — no change is overwritten unread"]),
     (
-        &["Raft"],
+        &[RAFT],
         &[
             "One leader — no term has two leaders",
             "Log matching — same index and term, same log up to there",
@@ -99,23 +95,23 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["Raft", "Multi-Paxos", "Viewstamped Replication", "PBFT"],
+        &[RAFT, MULTI_PAXOS, VIEWSTAMPED, PBFT],
         &[
             "State machines — all execute the same commands",
             "Exactly once — no command counts twice",
         ],
     ),
-    (&["Multi-Paxos"], &["Agreement — one value chosen in each slot"]),
+    (&[MULTI_PAXOS], &["Agreement — one value chosen in each slot"]),
     (
-        &["Viewstamped Replication"],
+        &[VIEWSTAMPED],
         &[
             "Kept — a primary has all that was committed before",
             "Honest commits — no replica is ahead of the truth",
         ],
     ),
-    (&["PBFT"], &["Validity — a client asked for it"]),
+    (&[PBFT], &["Validity — a client asked for it"]),
     (
-        &["SWIM"],
+        &[SWIM],
         &[
             "Accurate — only crashed nodes are declared dead",
             "No return — the dead come back only with a higher incarnation",
@@ -123,7 +119,7 @@ const BUILT_IN: &[(&[&str], &[&str])] = &[
         ],
     ),
     (
-        &["ECC and erasure codes"],
+        &[DISKS],
         &[
             "Intact — no read or repair produces a wrong value",
             "Durable — at least k shards are intact",
@@ -142,7 +138,7 @@ impl ClusterInfo {
         if is_script && is_own {
             return text.en;
         }
-        let rows = BUILT_IN.iter().filter(|(protocols, _)| protocols.contains(&self.protocol.en));
+        let rows = BUILT_IN.iter().filter(|(protocols, _)| protocols.contains(&self.protocol));
         let mut ids = SHARED.iter().chain(rows.flat_map(|(_, ids)| *ids));
         ids.find(|id| names(id, property.name)).unwrap_or(&text.en)
     }
@@ -160,5 +156,5 @@ impl ClusterInfo {
 }
 
 fn names(id: &str, name: &str) -> bool {
-    id.strip_prefix(name).is_some_and(|rest| rest.starts_with(" — "))
+    name_and_meaning(id).0 == name
 }

@@ -2,26 +2,8 @@
 //! matter to a reader, and how to say them.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::protocol::Protocol;
-
-/// Formats a text in both languages. Further arguments are texts in both languages, too.
-///
-/// ```
-/// use splitbrain_presentation::localized;
-///
-/// let (term, role) = (2, localized!("leader", "领导者"));
-/// let text = localized!("the {} of term {term}", "任期 {term} 的{}", role);
-/// assert_eq!([text.en, text.zh], ["the leader of term 2", "任期 2 的领导者"]);
-/// ```
-#[macro_export]
-macro_rules! localized {
-    ($en:literal, $zh:literal $(, $text:expr)* $(,)?) => {
-        $crate::lang::LocalizedText {
-            en: format!($en $(, $text.en)*),
-            zh: format!($zh $(, $text.zh)*),
-        }
-    };
-}
 
 /// What a [`Remark`] is about.
 pub enum Remarked<'a, P: Protocol> {

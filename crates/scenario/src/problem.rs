@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::params::ParamError;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world::network::Link;
@@ -128,10 +129,9 @@ impl ScenarioError {
     /// The error as a sentence without its full stop.
     pub fn message(&self) -> LocalizedText {
         match self {
-            ScenarioError::UnknownProtocol { id } => LocalizedText::new(
-                format!("unknown protocol \"{id}\""),
-                format!("没有名为“{id}”的协议"),
-            ),
+            ScenarioError::UnknownProtocol { id } => {
+                localized!("unknown protocol \"{id}\"", "没有名为“{id}”的协议")
+            }
             ScenarioError::Param(error) => say_param(error),
             ScenarioError::At { place, problem } => place.say_of(&problem.message()),
             ScenarioError::Side { side, error } => Place::Side(*side).say_of(&error.message()),
@@ -168,10 +168,7 @@ impl Place {
     /// Puts the place in front of a problem: "fault 1: node 8 does not exist".
     pub fn say_of(self, problem: &LocalizedText) -> LocalizedText {
         let place = self.message();
-        LocalizedText::new(
-            format!("{}: {}", place.en, problem.en),
-            format!("{}:{}", place.zh, problem.zh),
-        )
+        localized!("{}: {}", "{}:{}", place, problem)
     }
 
     fn message(self) -> LocalizedText {
@@ -220,37 +217,35 @@ impl Problem {
                 format!("both ends are node {}", node.0),
                 format!("两端是同一个节点 {}", node.0),
             ),
-            Problem::TooMany { found, max } => LocalizedText::new(
-                format!("{found} is too many (at most {max})"),
-                format!("数量过多：{found} 个（最多 {max} 个）"),
+            Problem::TooMany { found, max } => localized!(
+                "{found} is too many (at most {max})",
+                "数量过多：{found} 个（最多 {max} 个）"
             ),
             Problem::OutOfRange { what, found, min, max } => {
                 let (en, zh) = what.message();
-                LocalizedText::new(
-                    format!("{en} {found} is out of range ({min} to {max})"),
-                    format!("{zh} {found} 超出范围（{min} 到 {max}）"),
+                localized!(
+                    "{en} {found} is out of range ({min} to {max})",
+                    "{zh} {found} 超出范围（{min} 到 {max}）"
                 )
             }
-            Problem::Backwards { min_us, max_us } => LocalizedText::new(
-                format!("the minimum latency, {min_us} µs, is above the maximum, {max_us} µs"),
-                format!("最小延迟 {min_us} µs 大于最大延迟 {max_us} µs"),
+            Problem::Backwards { min_us, max_us } => localized!(
+                "the minimum latency, {min_us} µs, is above the maximum, {max_us} µs",
+                "最小延迟 {min_us} µs 大于最大延迟 {max_us} µs"
             ),
             Problem::OneSided => LocalizedText::new(
                 "a partition needs at least one node on each side",
                 "网络分区的每一侧至少要有一个节点",
             ),
             Problem::Unsorted => LocalizedText::new("not in order", "没有按顺序排列"),
-            Problem::OtherProtocol { id } => LocalizedText::new(
-                format!("\"{id}\" belongs to another protocol"),
-                format!("“{id}”属于另一个协议"),
-            ),
-            Problem::UnknownEntry { id } => LocalizedText::new(
-                format!("unknown scenario \"{id}\""),
-                format!("没有名为“{id}”的场景"),
-            ),
-            Problem::TextTooLong { chars } => LocalizedText::new(
-                format!("the text is too long: {chars} characters (at most {TEXT_LEN_MAX})"),
-                format!("文本过长：{chars} 个字符（最多 {TEXT_LEN_MAX} 个）"),
+            Problem::OtherProtocol { id } => {
+                localized!("\"{id}\" belongs to another protocol", "“{id}”属于另一个协议")
+            }
+            Problem::UnknownEntry { id } => {
+                localized!("unknown scenario \"{id}\"", "没有名为“{id}”的场景")
+            }
+            Problem::TextTooLong { chars } => localized!(
+                "the text is too long: {chars} characters (at most {TEXT_LEN_MAX})",
+                "文本过长：{chars} 个字符（最多 {TEXT_LEN_MAX} 个）"
             ),
             Problem::ControlCharacter => {
                 LocalizedText::new("the text contains a control character", "文本中含有控制字符")
@@ -264,9 +259,9 @@ impl Problem {
                 "the side of a twin can't include the twin or its original",
                 "孪生节点的通信对象不能包含它自己或原节点",
             ),
-            Problem::Twin(TwinProblem::TooMany) => LocalizedText::new(
-                format!("at most {TWINS_MAX} nodes can have a twin"),
-                format!("最多只能有 {TWINS_MAX} 个节点拥有孪生节点"),
+            Problem::Twin(TwinProblem::TooMany) => localized!(
+                "at most {TWINS_MAX} nodes can have a twin",
+                "最多只能有 {TWINS_MAX} 个节点拥有孪生节点"
             ),
         }
     }

@@ -16,6 +16,7 @@ mod measures;
 mod players;
 mod protocol_search;
 mod roles;
+mod rule_texts;
 mod search_jobs;
 mod simulation;
 mod state_texts;

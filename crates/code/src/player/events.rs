@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_maelstrom::{FaultKind, Loss, NodeKind, Step, Trace, TraceEffect};
 use splitbrain_presentation::player::{EventCategory, EventView};
 use splitbrain_sim::protocol::NodeId;
@@ -150,9 +151,9 @@ impl TestPlayer {
             lines.extend(message.request.map(|id| {
                 let sent_at = self.time(self.trace.messages[id as usize].sent_by);
                 let request = self.route(id);
-                LocalizedText::new(
-                    format!("in reply to {request}, sent at {sent_at} ms"),
-                    format!("回复 {sent_at} ms 时发送的 {request}"),
+                localized!(
+                    "in reply to {request}, sent at {sent_at} ms",
+                    "回复 {sent_at} ms 时发送的 {request}"
                 )
             }));
         }
@@ -162,7 +163,7 @@ impl TestPlayer {
             let line = format!("→ {} {}", self.node_name(message.to), printable(&message.body));
             match message.is_copy {
                 true => {
-                    LocalizedText::new(format!("{line} (duplicate)"), format!("{line}（重复）"))
+                    localized!("{line} (duplicate)", "{line}（重复）")
                 }
                 false => LocalizedText::same(line),
             }
@@ -210,7 +211,7 @@ fn limited<T>(
     let mut lines: Vec<LocalizedText> = items.by_ref().take(DETAILS_MAX).map(describe).collect();
     let more = items.count();
     if more > 0 {
-        lines.push(LocalizedText::new(format!("… and {more} more"), format!("……还有 {more} 条")));
+        lines.push(localized!("… and {more} more", "……还有 {more} 条"));
     }
     lines
 }

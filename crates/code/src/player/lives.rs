@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Json, NodeKind, Step, Trace, TraceEffect};
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::At;
 use splitbrain_presentation::player::Status;
 use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle};
@@ -14,10 +15,10 @@ use crate::player::cluster;
 use crate::player::faults::{NEVER, covers};
 use crate::player::text::{members, state_in};
 
-static TERM: StaticText = StaticText::new("term", "任期");
+static TERM: StaticText = names::TERM;
 const ROLES: [NodeRole; 3] = [
     NodeRole::new(RoleStyle::Leader, "Leader", "领导者"),
-    NodeRole::new(RoleStyle::Candidate, "Candidate", "候选人"),
+    NodeRole { style: RoleStyle::Candidate, name: names::CANDIDATE, term: None },
     NodeRole::new(RoleStyle::Member, "Follower", "跟随者"),
 ];
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::localized;
 use splitbrain_maelstrom::{FaultKind, NodeKind, OperationOutcome, Step, TraceOperation};
 use splitbrain_presentation::player::{Caption, Fact, Moment, NodeLook, NodeView, Outline, Status};
 
@@ -72,7 +73,7 @@ impl TestPlayer {
             Some((_, OperationOutcome::Failed)) => ("failed", "失败"),
             Some((_, OperationOutcome::Unknown)) => ("unknown", "结果未知"),
         };
-        Some(LocalizedText::new(format!("{request}: {en}"), format!("{request}：{zh}")))
+        Some(localized!("{request}: {en}", "{request}：{zh}"))
     }
 
     /// Returns a client's latest operation, without an end that is still to come.
@@ -112,7 +113,7 @@ impl TestPlayer {
         match (status, begun(&life.down, applied).last()) {
             (Status::Crashed, Some(crash)) => {
                 let since = self.time(crash.start);
-                LocalizedText::new(format!("crashed at {since} ms"), format!("{since} ms 时崩溃"))
+                localized!("crashed at {since} ms", "{since} ms 时崩溃")
             }
             (Status::Paused, _) => LocalizedText::new("paused", "已暂停"),
             (Status::Writing, _) => LocalizedText::new("waiting for fsync", "等待 fsync"),

@@ -7,6 +7,7 @@ mod threshold;
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::Measure;
 
 pub use parser::GoalError;
@@ -66,8 +67,7 @@ impl Goal {
             Direction::Most => ("Highest", "最高"),
         };
         let gap = if subject.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
-        let mut text =
-            LocalizedText::new(format!("{en} {}", subject.en), format!("{}{gap}{zh}", subject.zh));
+        let mut text = localized!("{en} {}", "{}{gap}{zh}", subject);
         for (index, limit) in self.limits.iter().map(Threshold::text).enumerate() {
             text.en += &format!("{} {}", if index == 0 { ", with" } else { " and" }, limit.en);
             text.zh += &format!("，且{}", limit.zh);

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::{Measure, Row, Unit};
 
 use crate::numbers;
@@ -20,7 +21,16 @@ impl Relation {
     pub const ALL: [Relation; 4] =
         [Relation::Below, Relation::AtMost, Relation::AtLeast, Relation::Above];
 
-    /// The English text is also the syntax.
+    /// The relation as goals and claims write it.
+    pub const fn key(self) -> &'static str {
+        match self {
+            Relation::Below => "below",
+            Relation::AtMost => "at most",
+            Relation::AtLeast => "at least",
+            Relation::Above => "above",
+        }
+    }
+
     pub const fn title(self) -> StaticText {
         match self {
             Relation::Below => StaticText::new("below", "低于"),
@@ -88,6 +98,15 @@ pub enum Verdict {
 }
 
 impl Verdict {
+    /// The verdict in JSON.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Verdict::Met => "met",
+            Verdict::NotConfirmed => "not-confirmed",
+            Verdict::Missed => "missed",
+        }
+    }
+
     pub const fn title(self) -> StaticText {
         match self {
             Verdict::Met => StaticText::new("met", "满足"),
@@ -149,7 +168,7 @@ impl Threshold {
     }
 
     fn words(&self) -> String {
-        let (statistic, relation) = (self.statistic.key(), self.relation.title().en);
+        let (statistic, relation) = (self.statistic.key(), self.relation.key());
         format!("{statistic} {} {relation} {}", self.measure.key(), self.bound)
     }
 
@@ -158,10 +177,7 @@ impl Threshold {
         let (subject, relation) = (self.statistic.of(self.measure), self.relation.title());
         let bound = format!("{}{}", self.bound, numbers::suffix(self.measure.unit()));
         let gap = if subject.zh.ends_with(|last: char| last.is_ascii()) { " " } else { "" };
-        LocalizedText::new(
-            format!("{} {} {bound}", subject.en, relation.en),
-            format!("{}{gap}{} {bound}", subject.zh, relation.zh),
-        )
+        localized!("{} {} {bound}", "{}{gap}{} {bound}", subject, relation)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Reads an experiment's link. The scenario's own reader gets the pairs that are not the
 //! experiment's; its errors are moved back to their place in the whole link.
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::repair::is_of_links;
@@ -45,12 +45,10 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         None => error,
     })?;
     Ok(match provenance.map(|made| made.epoch).filter(|epoch| *epoch != ENGINE_EPOCH) {
-        Some(epoch) => valid.with_note(LocalizedText::new(
-            format!(
-                "The link was made with engine {epoch}, and this is {ENGINE_EPOCH}: \
-                 results may differ"
-            ),
-            format!("链接由引擎 {epoch} 生成，当前引擎为 {ENGINE_EPOCH}，结果可能不同"),
+        Some(epoch) => valid.with_note(localized!(
+            "The link was made with engine {epoch}, and this is {ENGINE_EPOCH}: \
+                 results may differ",
+            "链接由引擎 {epoch} 生成，当前引擎为 {ENGINE_EPOCH}，结果可能不同"
         )),
         None => valid,
     })

@@ -1,6 +1,7 @@
 //! The values of one measure over the runs of one setting, and the statistics of those values.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::{Measure, Row, Unit};
 
 use crate::statistics::intervals::{
@@ -84,7 +85,7 @@ impl Statistic {
         let zh = format!("{}{before}的{}{zh}", title.zh, gap(zh.is_ascii()));
         match measure {
             Measure::Broken if self == Statistic::Mean => {
-                LocalizedText::new(format!("share of {}", title.en), format!("{}占比", title.zh))
+                localized!("share of {}", "{}占比", title)
             }
             // These are already statistics, of the requests of one run.
             Latency | LatencyP90 | LatencyP99 | LatencyMax => {

@@ -1,6 +1,7 @@
 //! The summary in words, in both languages.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::{Measure, Unit};
 
 use crate::numbers::{self, capitalized, count, counted};
@@ -49,13 +50,15 @@ impl Summary {
         };
         let (subject_en, subject_zh) = (&subject.en, &subject.zh);
         Some(match tied {
-            1 => LocalizedText::new(
-                format!("{label} has the {en} {subject_en}: {}.", value.en),
-                format!("{subject_zh}：{label} {zh}，为 {}。", value.zh),
+            1 => localized!(
+                "{label} has the {en} {subject_en}: {}.",
+                "{subject_zh}：{label} {zh}，为 {}。",
+                value
             ),
-            _ => LocalizedText::new(
-                format!("{tied} settings tie for the {en} {subject_en}. {label} has {}.", value.en),
-                format!("{subject_zh}：{tied} 组配置并列{zh}，其中 {label} 为 {}。", value.zh),
+            _ => localized!(
+                "{tied} settings tie for the {en} {subject_en}. {label} has {}.",
+                "{subject_zh}：{tied} 组配置并列{zh}，其中 {label} 为 {}。",
+                value
             ),
         })
     }
@@ -66,15 +69,11 @@ impl Summary {
         let (label, seed) = (&first.label, first.broken.first_seed?);
         let (some, settings) = (affected.count() + 1, self.settings.len());
         let (hits, runs) = (count(all.hits), count(all.runs));
-        Some(LocalizedText::new(
-            format!(
-                "{hits} of {runs} runs violated a property, in {some} of {settings} settings. The \
-                 first is {label}, seed {seed}."
-            ),
-            format!(
-                "{runs} 次运行中有 {hits} 次违反了性质，涉及 {settings} 组配置中的 {some} 组。\
+        Some(localized!(
+            "{hits} of {runs} runs violated a property, in {some} of {settings} settings. The \
+                 first is {label}, seed {seed}.",
+            "{runs} 次运行中有 {hits} 次违反了性质，涉及 {settings} 组配置中的 {some} 组。\
                  第一次出现在 {label}，种子 {seed}。"
-            ),
         ))
     }
 }
@@ -125,22 +124,16 @@ impl SettingSummary {
     fn nonzero_sentence(&self) -> Option<LocalizedText> {
         let is_rare = self.measure.unit() == Unit::Count && self.measure.prefers_mean();
         let (title, share) = (self.measure.title(), share_text(self.nonzero));
-        (is_rare && self.unfinished.hits == 0).then(|| {
-            LocalizedText::new(
-                format!("Runs with {}: {}.", title.en, share.en),
-                format!("{}不为零的运行：{}。", title.zh, share.zh),
-            )
-        })
+        (is_rare && self.unfinished.hits == 0)
+            .then(|| localized!("Runs with {}: {}.", "{}不为零的运行：{}。", title, share))
     }
 
     fn baseline_sentence(&self) -> Option<LocalizedText> {
         let median = self.baseline.filter(|median| median.value.is_finite())?;
         let median = numbers::value(median.value, self.measure.unit(), Lang::En);
-        Some(LocalizedText::new(
-            format!(
-                "Without faults the median is {median}: the wait for a request, and its latency."
-            ),
-            format!("无故障时中位数为 {median}，即等待下一个请求及其正常延迟。"),
+        Some(localized!(
+            "Without faults the median is {median}: the wait for a request, and its latency.",
+            "无故障时中位数为 {median}，即等待下一个请求及其正常延迟。"
         ))
     }
 
@@ -156,10 +149,7 @@ impl SettingSummary {
         let share = match (broken.hits, undecided) {
             // Undecided runs are no evidence of correctness.
             (0, _) | (_, 0) => share_text(Share { runs: self.runs - undecided, ..broken }),
-            _ => LocalizedText::new(
-                format!("at least {hits} of {runs}"),
-                format!("{runs} 次中至少 {hits} 次"),
-            ),
+            _ => localized!("at least {hits} of {runs}", "{runs} 次中至少 {hits} 次"),
         };
         let mut en = format!("Runs with a violation: {}.", share.en);
         let mut zh = format!("违反性质的运行：{}。", share.zh);
@@ -180,18 +170,15 @@ fn share_text(share: Share) -> LocalizedText {
     let ((low, high), hits, runs) = (share.interval(), count(share.hits), count(share.runs));
     if share.hits == 0 {
         let high = numbers::value(high, Unit::Flag, Lang::En);
-        return LocalizedText::new(
-            format!("none of {runs}, so below {high} (95% CI)"),
-            format!("{runs} 次中没有出现，即比例低于 {high}（95% 置信区间）"),
+        return localized!(
+            "none of {runs}, so below {high} (95% CI)",
+            "{runs} 次中没有出现，即比例低于 {high}（95% 置信区间）"
         );
     }
     let (value, low, high) = (share.hits as f64 / share.runs as f64, Some(low), Some(high));
     let estimate = Estimate { statistic: Statistic::Mean, value, low, high, seed: 0 };
     let percent = numbers::estimate_in_full(&estimate, Unit::Flag);
-    LocalizedText::new(
-        format!("{hits} of {runs}, or {}", percent.en),
-        format!("{runs} 次中有 {hits} 次，占 {}", percent.zh),
-    )
+    localized!("{hits} of {runs}, or {}", "{runs} 次中有 {hits} 次，占 {}", percent)
 }
 
 fn unfinished_sentence(share: Share, measure: Measure) -> Option<LocalizedText> {
@@ -203,7 +190,7 @@ fn unfinished_sentence(share: Share, measure: Measure) -> Option<LocalizedText> 
             "未完成的运行按最差计，含有这类运行的配置没有均值。",
         ),
     };
-    let sentence = LocalizedText::new(format!("{}.{en}", text.en), format!("{}。{zh}", text.zh));
+    let sentence = localized!("{}.{en}", "{}。{zh}", text);
     (share.hits > 0).then_some(sentence)
 }
 
@@ -234,30 +221,22 @@ pub(crate) fn comparison_sentence(
     let (seeds, p) = (count(comparison.seeds()), numbers::p_value(p));
     let (a_en, b_en, a_zh, b_zh) = (&a.en, &b.en, &a.zh, &b.zh);
     if better + worse == 0 {
-        LocalizedText::new(
-            format!("No difference between {a_en} and {b_en} on any seed."),
-            format!("{a_zh} 与 {b_zh} 在每个种子上的结果都相同。"),
+        localized!(
+            "No difference between {a_en} and {b_en} on any seed.",
+            "{a_zh} 与 {b_zh} 在每个种子上的结果都相同。"
         )
     } else if comparison.is_clear() {
-        LocalizedText::new(
-            format!(
-                "Seed by seed, {a_en} beats {b_en}: better on {wins} of {seeds}, worse on {losses} \
-                 (sign test, {p})."
-            ),
-            format!(
-                "逐个种子比较，{a_zh} 优于 {b_zh}：{seeds} 个种子中 {wins} 个更好，\
+        localized!(
+            "Seed by seed, {a_en} beats {b_en}: better on {wins} of {seeds}, worse on {losses} \
+                 (sign test, {p}).",
+            "逐个种子比较，{a_zh} 优于 {b_zh}：{seeds} 个种子中 {wins} 个更好，\
                  {losses} 个更差（符号检验，{p}）。"
-            ),
         )
     } else {
-        LocalizedText::new(
-            format!(
-                "Seed by seed, there is no clear difference between {a_en} and {b_en}: {wins} to \
-                 {losses} (sign test, {p})."
-            ),
-            format!(
-                "逐个种子比较，{a_zh} 与 {b_zh} 没有明显差异：{wins} 比 {losses}（符号检验，{p}）。"
-            ),
+        localized!(
+            "Seed by seed, there is no clear difference between {a_en} and {b_en}: {wins} to \
+                 {losses} (sign test, {p}).",
+            "逐个种子比较，{a_zh} 与 {b_zh} 没有明显差异：{wins} 比 {losses}（符号检验，{p}）。"
         )
     }
 }

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::measures::Measure;
 
 use crate::goal::{Checked, Direction, Goal, Verdict};
@@ -28,9 +29,9 @@ impl Round {
     pub fn text(&self) -> LocalizedText {
         let Round { candidates, kept, .. } = self;
         let seeds = count((self.seeds.end - self.seeds.start) as usize);
-        LocalizedText::new(
-            format!("{candidates} settings on {seeds} seeds: {kept} kept"),
-            format!("{candidates} 组配置，各 {seeds} 个种子：保留 {kept} 组"),
+        localized!(
+            "{candidates} settings on {seeds} seeds: {kept} kept",
+            "{candidates} 组配置，各 {seeds} 个种子：保留 {kept} 组"
         )
     }
 }
@@ -194,16 +195,16 @@ impl Report {
             remarks.extend(self.caveats(winner));
         }
         for Disqualified { label, seed, .. } in self.disqualified.iter().take(NAMED_MAX) {
-            remarks.push(LocalizedText::new(
-                format!("{label} is disqualified: seed {seed} violates a safety property."),
-                format!("{label} 被淘汰：种子 {seed} 违反了安全性。"),
+            remarks.push(localized!(
+                "{label} is disqualified: seed {seed} violates a safety property.",
+                "{label} 被淘汰：种子 {seed} 违反了安全性。"
             ));
         }
         if self.disqualified.len() > NAMED_MAX {
             let all = self.disqualified.len();
-            remarks.push(LocalizedText::new(
-                format!("In all, {all} settings violate a safety property."),
-                format!("共有 {all} 组配置违反了安全性。"),
+            remarks.push(localized!(
+                "In all, {all} settings violate a safety property.",
+                "共有 {all} 组配置违反了安全性。"
             ));
         }
         remarks
@@ -237,11 +238,9 @@ impl Report {
             ));
         }
         for key in winner.at_edge.iter().filter(|_| !winner.is_tied) {
-            caveats.push(LocalizedText::new(
-                format!(
-                    "Its {key} is at the edge of the range tried. A better value may lie beyond."
-                ),
-                format!("它的 {key} 位于所试范围的边缘，范围之外可能有更好的取值。"),
+            caveats.push(localized!(
+                "Its {key} is at the edge of the range tried. A better value may lie beyond.",
+                "它的 {key} 位于所试范围的边缘，范围之外可能有更好的取值。"
             ));
         }
         let tried = counted(self.candidates, "setting");

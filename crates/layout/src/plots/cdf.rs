@@ -1,6 +1,7 @@
 //! The empirical CDF of up to five settings, with a confidence band around the chosen one.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_experiment::numbers::{count, counted, decimal};
 use splitbrain_experiment::plot::{LINES_MAX, Mark};
 use splitbrain_experiment::statistics::{Sample, cdf_band, quantile_rank};
@@ -52,10 +53,7 @@ pub(super) fn layout(spec: &PlotSpec) -> Scene {
     let baseline = spec.data.baselines[chosen];
     let scale = scale(spec, &samples, baseline);
     let name = spec.data.measure.title().get(spec.lang);
-    let title = match spec.lang {
-        Lang::En => format!("CDF of {name}"),
-        Lang::Zh => format!("{name}的累积分布（CDF）"),
-    };
+    let title = text!(spec.lang, "CDF of {name}", "{name}的累积分布（CDF）");
     let mut notes = vec![common];
     notes.extend(frame::subset_note(spec, shown.len()));
     notes.extend(frame::run_notes(spec, shown.iter().map(|(setting, _)| *setting)));
@@ -102,9 +100,8 @@ fn shown(spec: &PlotSpec) -> (Vec<(usize, String)>, String) {
 
 fn band_note(spec: &PlotSpec, sample: &Sample) -> Option<String> {
     let points = decimal((cdf_band(sample.len()) * 100.0).min(100.0), 1);
-    (!sample.is_empty()).then(|| match spec.lang {
-        Lang::En => format!("95% confidence band: ±{points} points"),
-        Lang::Zh => format!("95% 置信带：±{points} 个百分点"),
+    (!sample.is_empty()).then(|| {
+        text!(spec.lang, "95% confidence band: ±{points} points", "95% 置信带：±{points} 个百分点")
     })
 }
 

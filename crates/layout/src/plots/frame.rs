@@ -1,6 +1,7 @@
 //! What all plots have around their marks: a title, notes, and axes.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_experiment::numbers::{self, capitalized, count, counted};
 use splitbrain_experiment::statistics::Sample;
 use splitbrain_presentation::measures::Unit;
@@ -52,10 +53,7 @@ pub(super) fn run_notes(spec: &PlotSpec, settings: impl Iterator<Item = usize>) 
     let unfinished: usize = samples.iter().map(|sample| sample.unfinished().len()).sum();
     if unfinished > 0 {
         let word = numbers::no_value(spec.unit(), spec.lang);
-        notes.push(match spec.lang {
-            Lang::En => format!("{} {word}", count(unfinished)),
-            Lang::Zh => format!("{} 次{word}", count(unfinished)),
-        });
+        notes.push(text!(spec.lang, "{} {word}", "{} 次{word}", count(unfinished)));
     }
     notes
 }
@@ -63,10 +61,8 @@ pub(super) fn run_notes(spec: &PlotSpec, settings: impl Iterator<Item = usize>) 
 /// The note for a plot that leaves settings out.
 pub(super) fn subset_note(spec: &PlotSpec, shown: usize) -> Option<String> {
     let all = spec.data.samples.len();
-    (shown < all).then(|| match spec.lang {
-        Lang::En => format!("{shown} of {all} settings"),
-        Lang::Zh => format!("{all} 组配置中的 {shown} 组"),
-    })
+    (shown < all)
+        .then(|| text!(spec.lang, "{shown} of {all} settings", "{all} 组配置中的 {shown} 组"))
 }
 
 /// The height of the area inside the axes.

@@ -1,6 +1,6 @@
 //! A statistic over two parameters: a grid of shaded cells, each with its number.
 
-use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_experiment::numbers::{capitalized, compact, no_value, suffix};
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::statistics::{Estimate, cost};
@@ -105,10 +105,7 @@ fn heading(spec: &PlotSpec, has_frames: bool, is_transposed: bool) -> Scene {
     let mut notes = frame::run_notes(spec, 0..samples.len());
     if samples.iter().any(|sample| !sample.unfinished().is_empty()) {
         let word = no_value(spec.unit(), spec.lang);
-        notes.push(match spec.lang {
-            Lang::En => format!("hatched: has {word} runs"),
-            Lang::Zh => format!("斜线：含{word}的运行"),
-        });
+        notes.push(text!(spec.lang, "hatched: has {word} runs", "斜线：含{word}的运行"));
     }
     notes.extend(has_frames.then(|| match is_transposed {
         true => spec.say("frame: best in its column", "方框：该列最佳"),

@@ -1,8 +1,10 @@
 //! The texts of the stage itself: the label of each group, of one-way links, and the legend.
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::text;
 use splitbrain_presentation::cluster_view::{ClusterView, KindLook};
 use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_sim::sort::sort_by_number;
@@ -111,10 +113,7 @@ pub fn one_way_labels(
     }
     let labels = one_way.filter_map(|crack| {
         let [to, from] = [crack.link.0, crack.link.1].map(|node| &cluster.nodes[node.index()].name);
-        let text = match lang {
-            Lang::En => format!("{from} to {to} only"),
-            Lang::Zh => format!("仅 {from} 到 {to}"),
-        };
+        let text = text!(lang, "{from} to {to} only", "仅 {from} 到 {to}");
         space.label_near(stage, Rect::around(crack.points[0], 22.0, 22.0), &text)
     });
     labels.collect()
@@ -153,8 +152,8 @@ fn symbols(
     view: &ClusterView,
     lang: Lang,
 ) -> Vec<(Symbol, &'static str)> {
-    let timer = match term_word(cluster).map(|word| word.en) {
-        Some("view") => VIEW_TIMEOUT,
+    let timer = match term_word(cluster) {
+        Some(&names::VIEW) => VIEW_TIMEOUT,
         Some(_) => ELECTION_TIMEOUT,
         None => TIMEOUT,
     };

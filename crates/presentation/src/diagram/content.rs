@@ -9,6 +9,7 @@ use splitbrain_sim::time::Time;
 
 use crate::diagram::hideable::{Hideable, HideableSet};
 use crate::diagram::overview::Overview;
+use crate::internal::names::CANDIDATE;
 use crate::player::{BandKind, Cone, EventCategory, Mark, Player, Window};
 use crate::roles::{MessageClass, RoleSpan, RoleStyle};
 
@@ -207,8 +208,8 @@ fn timeout(player: &dyn Player, mark: &Mark) -> Option<Timeout> {
         return None;
     }
     let begun = role_begun(player, mark.event);
-    let is_election = sends_prevote(player, mark.event)
-        || begun.is_some_and(|span| span.role.name.en == "Candidate");
+    let is_election =
+        sends_prevote(player, mark.event) || begun.is_some_and(|span| span.role.name == CANDIDATE);
     let matters = mark.kind == EventCategory::Timer && (begun.is_some() || mark.label.is_some());
     (is_election || matters).then_some(Timeout { event: mark.event, is_election })
 }

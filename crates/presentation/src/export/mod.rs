@@ -11,6 +11,7 @@ mod typed_value;
 use std::ops::Range;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
 use crate::ending::Ending;
@@ -79,14 +80,10 @@ impl Format {
         let length = text.encode_utf16().count();
         (self == Format::Mermaid && length > mermaid::LENGTH_MAX).then(|| {
             let max = mermaid::LENGTH_MAX;
-            LocalizedText::new(
-                format!(
-                    "Mermaid draws at most {max} characters unless `maxTextSize` is set, and this \
-                     diagram has {length}: export a shorter part of the run"
-                ),
-                format!(
-                    "除非设置 `maxTextSize`，Mermaid 最多绘制 {max} 个字符，而此图有 {length} 个：请导出运行中较短的一段"
-                ),
+            localized!(
+                "Mermaid draws at most {max} characters unless `maxTextSize` is set, and this \
+                     diagram has {length}: export a shorter part of the run",
+                "除非设置 `maxTextSize`，Mermaid 最多绘制 {max} 个字符，而此图有 {length} 个：请导出运行中较短的一段"
             )
         })
     }

@@ -1,6 +1,7 @@
 //! Why a level of isolation is broken, in sentences.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Violation};
 
 /// Puts the violations of one history into words.
@@ -61,33 +62,29 @@ impl<'a> Explainer<'a> {
             }
             Violation::OwnWrites { reader, key } => {
                 let (name, key) = (self.name(*reader), self.key(*key));
-                LocalizedText::new(
-                    format!("{} did not see its own write to {key}.", name.en),
-                    format!("{}没有在 {key} 中读到自己写入的内容。", name.zh),
+                localized!(
+                    "{} did not see its own write to {key}.",
+                    "{}没有在 {key} 中读到自己写入的内容。",
+                    name
                 )
             }
             Violation::DifferentLists { readers: [one, other], key } => {
                 let (one, other, key) = (self.name(*one), self.name(*other), self.key(*key));
-                LocalizedText::new(
-                    format!(
-                        "{} and {} read lists from {key}, and neither is a prefix of the other.",
-                        one.en, other.en
-                    ),
-                    format!("{}和{}在 {key} 中读到的列表互不为前缀。", one.zh, other.zh),
+                localized!(
+                    "{} and {} read lists from {key}, and neither is a prefix of the other.",
+                    "{}和{}在 {key} 中读到的列表互不为前缀。",
+                    one,
+                    other
                 )
             }
             Violation::Cycle(cycle) => return cycle.iter().map(|step| self.step(step)).collect(),
             Violation::LostUpdate { transactions: [one, other], key } => {
                 let (one, other, key) = (self.name(*one), self.name(*other), self.key(*key));
-                LocalizedText::new(
-                    format!(
-                        "Lost update: {} and {} read the same version of {key}, and both updated it. One of them should have seen the other’s write.",
-                        one.en, other.en
-                    ),
-                    format!(
-                        "更新丢失：{}和{}读到 {key} 的同一个版本，又都修改了它。其中一个本应看到另一个的写入。",
-                        one.zh, other.zh
-                    ),
+                localized!(
+                    "Lost update: {} and {} read the same version of {key}, and both updated it. One of them should have seen the other’s write.",
+                    "更新丢失：{}和{}读到 {key} 的同一个版本，又都修改了它。其中一个本应看到另一个的写入。",
+                    one,
+                    other
                 )
             }
             Violation::NoVersionOrder => LocalizedText::new(
@@ -101,10 +98,7 @@ impl<'a> Explainer<'a> {
     /// What a transaction found, and what is wrong with that.
     fn found(&self, reader: usize, key: u32, value: i64, en: &str, zh: &str) -> LocalizedText {
         let (name, key, value) = (self.name(reader), self.key(key), self.value(value));
-        LocalizedText::new(
-            format!("{} read {value} from {key}{en}.", name.en),
-            format!("{}在 {key} 中读到 {value}{zh}。", name.zh),
-        )
+        localized!("{} read {value} from {key}{en}.", "{}在 {key} 中读到 {value}{zh}。", name)
     }
 
     /// Why one transaction was before another.
@@ -148,10 +142,7 @@ impl<'a> Explainer<'a> {
                 )
             }
         };
-        capital(LocalizedText::new(
-            format!("{} precedes {later}: {en}.", before.en),
-            format!("{}先于{later_zh}：{zh}。", before.zh),
-        ))
+        capital(localized!("{} precedes {later}: {en}.", "{}先于{later_zh}：{zh}。", before))
     }
 }
 

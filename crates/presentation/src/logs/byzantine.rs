@@ -4,8 +4,6 @@
 use std::borrow::Cow;
 use std::ops::RangeInclusive;
 
-use splitbrain_base::lang::LocalizedText;
-
 use crate::byzantine::Byzantine;
 use crate::cluster_info::ClusterInfo;
 use crate::localized;
@@ -87,9 +85,9 @@ pub(super) fn conflict(
         })?;
         let (a, b) = (name(cluster, one), name(cluster, other));
         let (own, its) = (&own.command, &its.command);
-        let brief = LocalizedText::new(
-            format!("{a} has committed {own}, but {b} has {its}, which is committed too."),
-            format!("{a} 提交了 {own}，而 {b} 的 {its} 也已提交。"),
+        let brief = localized!(
+            "{a} has committed {own}, but {b} has {its}, which is committed too.",
+            "{a} 提交了 {own}，而 {b} 的 {its} 也已提交。"
         );
         let who = names(cluster, &culprits);
         Some(Explanation {

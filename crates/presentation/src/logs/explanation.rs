@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::cluster_info::ClusterInfo;
@@ -91,13 +92,10 @@ fn of_tally(Tally { headline, answer, .. }: &Tally) -> Explanation {
 fn of_committed(table: &LogTable, index: u32, status: Status) -> (Explanation, bool) {
     let (command, is_lost) = (&status.command, status.is_lost());
     let headline = match is_lost {
-        true => LocalizedText::new(
-            format!("Committed index {index} is lost."),
-            format!("已提交的索引 {index} 丢失了。"),
-        ),
-        false => LocalizedText::new(
-            format!("{command} is committed at index {index}."),
-            format!("{command} 已在索引 {index} 提交。"),
+        true => localized!("Committed index {index} is lost.", "已提交的索引 {index} 丢失了。"),
+        false => localized!(
+            "{command} is committed at index {index}.",
+            "{command} 已在索引 {index} 提交。"
         ),
     };
     let has = |server: &&ServerLog| server.entry(index).is_some_and(|entry| entry.is_committed);
@@ -132,22 +130,20 @@ fn of_uncommitted(
         (status.text(), status.rule())
     };
     let brief = match status.obstacle {
-        Obstacle::OldTerm { term, leader_term } if rule.is_some() => LocalizedText::new(
-            format!("It is from term {term}, and the leader is in term {leader_term}."),
-            format!("它属于任期 {term}，而领导者在任期 {leader_term}。"),
+        Obstacle::OldTerm { term, leader_term } if rule.is_some() => localized!(
+            "It is from term {term}, and the leader is in term {leader_term}.",
+            "它属于任期 {term}，而领导者在任期 {leader_term}。"
         ),
         _ if status.copies.iter().all(|share| share.is_majority()) => answer.clone(),
         _ => {
             let stored = status.stored();
-            LocalizedText::new(format!("{}.", stored.en), format!("{}。", stored.zh))
+            localized!("{}.", "{}。", stored)
         }
     };
     let command = &entry.command;
     let article = if command == "no-op" { "the " } else { "" };
-    let headline = LocalizedText::new(
-        format!("Why isn’t {article}{command} committed?"),
-        format!("{command} 为何尚未提交？"),
-    );
+    let headline =
+        localized!("Why isn’t {article}{command} committed?", "{command} 为何尚未提交？");
     Explanation { cell: None, headline, answer, brief, rule }
 }
 
@@ -157,13 +153,13 @@ fn replaced(table: &LogTable, index: u32, name: &dyn Fn(&ServerLog) -> String) -
         server.is_up && table.cell(server, index).is_some_and(|it| it.is_solid && !it.is_wrong)
     };
     match table.logs.leader().into_iter().chain(&table.logs.servers).find(knows).map(name) {
-        Some(server) => LocalizedText::new(
-            format!("and {server} has already committed a different entry at index {index}"),
-            format!("而 {server} 已在索引 {index} 提交了另一个条目"),
+        Some(server) => localized!(
+            "and {server} has already committed a different entry at index {index}",
+            "而 {server} 已在索引 {index} 提交了另一个条目"
         ),
-        None => LocalizedText::new(
-            format!("and a different entry is already committed at index {index}"),
-            format!("而索引 {index} 已提交了另一个条目"),
+        None => localized!(
+            "and a different entry is already committed at index {index}",
+            "而索引 {index} 已提交了另一个条目"
         ),
     }
 }

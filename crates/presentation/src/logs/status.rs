@@ -2,6 +2,7 @@
 //! sentence.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 
 use crate::logs::{LogEntry, Logs, ServerLog, Share};
 
@@ -103,15 +104,15 @@ impl Status {
         let (en, zh) = match &self.obstacle {
             Obstacle::Committed { unaware } => return unaware_text(unaware),
             Obstacle::Lost { leader: Some(leader) } => {
-                return LocalizedText::new(
-                    format!("It held {command}, which the leader, {leader}, doesn’t have."),
-                    format!("那里曾是 {command}，而领导者 {leader} 没有它。"),
+                return localized!(
+                    "It held {command}, which the leader, {leader}, doesn’t have.",
+                    "那里曾是 {command}，而领导者 {leader} 没有它。"
                 );
             }
             Obstacle::Lost { leader: None } => {
-                return LocalizedText::new(
-                    format!("It held {command}, which no server has anymore."),
-                    format!("那里曾是 {command}，现在没有服务器还存有它。"),
+                return localized!(
+                    "It held {command}, which no server has anymore.",
+                    "那里曾是 {command}，现在没有服务器还存有它。"
                 );
             }
             Obstacle::NoLeader => (
@@ -141,10 +142,7 @@ impl Status {
     /// The sentence that says on how many servers the entry is, and ends with `tail`.
     pub(super) fn stored_and(&self, tail: LocalizedText) -> LocalizedText {
         let stored = self.stored();
-        LocalizedText::new(
-            format!("{}, {}.", stored.en, tail.en),
-            format!("{}，{}。", stored.zh, tail.zh),
-        )
+        localized!("{}, {}.", "{}，{}。", stored, tail)
     }
 
     /// On how many servers the entry is.
@@ -163,9 +161,9 @@ impl Status {
         }
         let (copies, servers) = self.copies.first().map_or((0, 0), |all| (all.copies, all.servers));
         let plural = if servers == 1 { "" } else { "s" };
-        LocalizedText::new(
-            format!("It is on {copies} of {servers} server{plural}"),
-            format!("它在 {copies}/{servers} 台服务器上"),
+        localized!(
+            "It is on {copies} of {servers} server{plural}",
+            "它在 {copies}/{servers} 台服务器上"
         )
     }
 
@@ -207,5 +205,5 @@ fn unaware_text(unaware: &[String]) -> LocalizedText {
         count => (format!("{count} servers"), format!("{count} 台服务器")),
     };
     let verb = if unaware.len() == 1 { "doesn’t" } else { "don’t" };
-    LocalizedText::new(format!("{en} {verb} know yet."), format!("{zh}尚未得知。"))
+    localized!("{en} {verb} know yet.", "{zh}尚未得知。")
 }

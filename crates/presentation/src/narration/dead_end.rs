@@ -8,14 +8,9 @@ use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 
+use crate::internal::markers::{LOOP_BEGINS, begins_loop};
 use crate::localized;
 use crate::player::{Moment, NodeLook, Player, Status, ViolationView};
-
-/// Stored links are recognized by the English text, so it can't be reworded.
-const LOOP_BEGINS: StaticText = StaticText::new(
-    "The loop begins: from now on the same steps repeat forever, and the goal is never reached.",
-    "循环开始：此后相同的步骤永远重复，目标始终无法达成。",
-);
 
 /// The part of a run in which it no longer gets closer to its goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +31,7 @@ impl DeadEnd {
             let last = player.outline(player.event_count().checked_sub(1)?)?;
             return Some(DeadEnd { from: last.time, loops: false });
         }
-        let note = story.notes.iter().find(|note| note.text.en == LOOP_BEGINS.en)?;
+        let note = story.notes.iter().find(|note| begins_loop(&note.text))?;
         Some(DeadEnd { from: note.at, loops: true })
     }
 

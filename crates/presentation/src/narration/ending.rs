@@ -2,10 +2,12 @@
 //! the question that the story asked, or says that a changed rule broke nothing.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::localized;
 use splitbrain_sim::time::Time;
 
 use crate::final_state::FinalState;
 use crate::narration::ending_text::describe;
+use crate::narration::words::is_now;
 use crate::narration::{Narration, Note};
 use crate::player::{Moment, Player};
 use crate::settling::{EndState, Settling, settling_with_state};
@@ -112,17 +114,11 @@ pub fn time_of_last_news(player: &dyn Player) -> Time {
 }
 
 fn nothing_broke(title: StaticText, value: &LocalizedText) -> LocalizedText {
-    // A rule that is off begins its value with that.
-    let (is_en, en) = match value.en.strip_prefix("off: ") {
-        Some(rest) => ("is off", rest),
-        None => ("is now", value.en.as_str()),
-    };
-    let (is_zh, zh) = match value.zh.strip_prefix("关闭：") {
-        Some(rest) => ("已关闭", rest),
-        None => ("现在是", value.zh.as_str()),
-    };
-    LocalizedText::new(
-        format!("“{}” {is_en}: {en}. No invariant is violated in this run.", title.en),
-        format!("“{}”{is_zh}：{zh}。这次运行没有违反不变式。", title.zh),
+    let is = is_now(value);
+    localized!(
+        "“{}” {}. No invariant is violated in this run.",
+        "“{}”{}。这次运行没有违反不变式。",
+        title,
+        is
     )
 }

@@ -1,11 +1,13 @@
 //! Puts the final state of a run into words: settled or stuck, what waits, who leads, what failed.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::text;
 use splitbrain_judge::operation::Action;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::final_state::FinalState;
+use crate::internal::names::VIEW;
 use crate::lanes::{ClientOperation, Clients, rounded, value_word};
 use crate::player::{Player, Status};
 use crate::roles::RoleStyle;
@@ -27,23 +29,13 @@ struct Writer<'a> {
     lang: Lang,
 }
 
-/// Formats the English or the Chinese text.
-macro_rules! say {
-    ($writer:expr, $en:literal, $zh:literal) => {
-        match $writer.lang {
-            Lang::En => format!($en),
-            Lang::Zh => format!($zh),
-        }
-    };
-}
-
 impl Writer<'_> {
     fn text(&self) -> String {
         let mut sentences = vec![self.verdict()];
         let (blocked, explained) = self.blocked();
         match self.state.has_waiting() {
-            _ if self.is_livelock() => sentences.push(say!(
-                self,
+            _ if self.is_livelock() => sentences.push(text!(
+                self.lang,
                 "This is a livelock: the goal keeps being reached and lost again",
                 "这是活锁：目标反复达成又失去"
             )),
@@ -64,20 +56,20 @@ impl Writer<'_> {
         let time = rounded(self.player.progress().simulated);
         let is_full = self.end.activity.is_full || self.player.event_count() >= MEMORY_EVENTS_MAX;
         match self.end.state {
-            EndState::Settled => say!(self, "The cluster has settled", "集群已稳定"),
-            EndState::Stuck => say!(self, "The cluster is stuck", "集群已停滞"),
-            EndState::Limit if is_full => say!(
-                self,
+            EndState::Settled => text!(self.lang, "The cluster has settled", "集群已稳定"),
+            EndState::Stuck => text!(self.lang, "The cluster is stuck", "集群已停滞"),
+            EndState::Limit if is_full => text!(
+                self.lang,
                 "The run stopped at its memory limit, neither settled nor stuck",
                 "运行已达到内存上限，既未稳定，也未停滞"
             ),
-            EndState::Limit => say!(
-                self,
+            EndState::Limit => text!(
+                self.lang,
                 "The run reached its length limit, {time} ms, while still active",
                 "运行在 {time} ms 达到长度上限，此时仍在活动"
             ),
-            EndState::Unfinished => say!(
-                self,
+            EndState::Unfinished => text!(
+                self.lang,
                 "The run ends at {time} ms, too early to tell how it turns out",
                 "运行在 {time} ms 结束，还看不出最终结果"
             ),
@@ -87,7 +79,7 @@ impl Writer<'_> {
     /// What has been achieved, if nothing waits.
     fn achieved(&self) -> Option<String> {
         match self.player.clients() {
-            Clients::Nodes => Some(say!(self, "No request is waiting", "没有请求在等待")),
+            Clients::Nodes => Some(text!(self.lang, "No request is waiting", "没有请求在等待")),
             _ if self.is_script() => None,
             _ => self.goal(),
         }
@@ -101,26 +93,34 @@ impl Writer<'_> {
             let each = operations.iter().map(|(operation, key)| self.operation(operation, key));
             let count = operations.len();
             let all = match count > NAMED_MAX {
-                true => say!(self, "{count} requests", "{count} 个请求"),
+                true => text!(self.lang, "{count} requests", "{count} 个请求"),
                 false => self.list(each.collect()),
             };
             let is = if count == 1 { "is" } else { "are" };
-            sentences.push(say!(self, "{all} {is} still waiting", "{all}仍在等待"));
+            sentences.push(text!(self.lang, "{all} {is} still waiting", "{all}仍在等待"));
         } else if *is_goal_open {
             sentences.extend(match self.player.clients() {
-                _ if self.is_script() => {
-                    Some(say!(self, "The script’s goal has not been reached", "脚本的目标尚未达到"))
+                _ if self.is_script() => Some(text!(
+                    self.lang,
+                    "The script’s goal has not been reached",
+                    "脚本的目标尚未达到"
+                )),
+                Clients::Nodes => {
+                    Some(text!(self.lang, "A request is still waiting", "有请求仍在等待"))
                 }
-                Clients::Nodes => Some(say!(self, "A request is still waiting", "有请求仍在等待")),
                 Clients::Transactors => {
-                    Some(say!(self, "A transaction has not finished", "有事务尚未结束"))
+                    Some(text!(self.lang, "A transaction has not finished", "有事务尚未结束"))
                 }
                 Clients::Readers | Clients::Others => self.goal(),
             });
         }
         if operations.is_empty() && !paused_with_requests.is_empty() {
             let who = self.names(paused_with_requests);
-            sentences.push(say!(self, "A request is waiting at {who}", "有请求在 {who} 处等待"));
+            sentences.push(text!(
+                self.lang,
+                "A request is waiting at {who}",
+                "有请求在 {who} 处等待"
+            ));
         }
         sentences
     }
@@ -128,11 +128,17 @@ impl Writer<'_> {
     fn operation(&self, operation: &ClientOperation, key: &str) -> String {
         let who = self.name(operation.client);
         match operation.access.action {
-            Action::Read(_) => say!(self, "{who}’s read of {key}", "{who} 读取 {key} 的请求"),
-            Action::Update(..) => say!(self, "{who}’s update of {key}", "{who} 更新 {key} 的请求"),
+            Action::Read(_) => text!(self.lang, "{who}’s read of {key}", "{who} 读取 {key} 的请求"),
+            Action::Update(..) => {
+                text!(self.lang, "{who}’s update of {key}", "{who} 更新 {key} 的请求")
+            }
             Action::Write(value) => {
                 let value = value_word(value);
-                say!(self, "{who}’s write {key} = {value}", "{who} 写入 {key} = {value} 的请求")
+                text!(
+                    self.lang,
+                    "{who}’s write {key} = {value}",
+                    "{who} 写入 {key} = {value} 的请求"
+                )
             }
         }
     }
@@ -150,31 +156,31 @@ impl Writer<'_> {
             let awaited = state.nodes().find(|node| self.name(*node) == first.waits_for.en);
             let whom = first.waits_for.get(self.lang);
             let cause = match awaited.map(|node| state.status(node)) {
-                _ if !is_shared => say!(self, "cannot learn the outcome", "无法得知结果"),
+                _ if !is_shared => text!(self.lang, "cannot learn the outcome", "无法得知结果"),
                 Some(Status::Crashed) => {
-                    say!(self, "the coordinator {whom} is down", "协调者 {whom} 已崩溃")
+                    text!(self.lang, "the coordinator {whom} is down", "协调者 {whom} 已崩溃")
                 }
                 Some(Status::Paused) => {
-                    say!(self, "the coordinator {whom} is paused", "协调者 {whom} 已暂停")
+                    text!(self.lang, "the coordinator {whom} is paused", "协调者 {whom} 已暂停")
                 }
                 Some(_) => {
-                    say!(self, "cannot reach the coordinator {whom}", "联系不上协调者 {whom}")
+                    text!(self.lang, "cannot reach the coordinator {whom}", "联系不上协调者 {whom}")
                 }
-                None => say!(self, "cannot reach {whom}", "联系不上{whom}"),
+                None => text!(self.lang, "cannot reach {whom}", "联系不上{whom}"),
             };
             explained.extend(awaited.filter(|node| is_shared && !state.is_running(*node)));
             let (who, is) = self.subject(&blocked);
             let they = if blocked.len() == 1 { "it" } else { "they" };
-            sentences.push(say!(
-                self,
+            sentences.push(text!(
+                self.lang,
                 "{who} {is} blocked: {they} voted yes and {cause}",
                 "{who} 被阻塞：已投赞成票，但{cause}"
             ));
         }
         if !absent.is_empty() {
             let (who, is) = self.subject(&absent);
-            sentences.push(say!(
-                self,
+            sentences.push(text!(
+                self.lang,
                 "{who} voted yes and {is} still in doubt",
                 "{who} 已投赞成票，仍不知道结果"
             ));
@@ -197,10 +203,10 @@ impl Writer<'_> {
         let mut parts = Vec::new();
         for (nodes, en, zh) in kinds.iter().filter(|(nodes, ..)| !nodes.is_empty()) {
             let (who, is) = self.subject(nodes);
-            parts.push(say!(self, "{who} {is} {en}", "{who} {zh}"));
+            parts.push(text!(self.lang, "{who} {is} {en}", "{who} {zh}"));
         }
         if state.groups.len() == 1 && !state.picture.cuts.is_empty() {
-            parts.push(say!(self, "some links are cut", "部分链路被切断"));
+            parts.push(text!(self.lang, "some links are cut", "部分链路被切断"));
         }
         let failed = parts.join(if self.lang == Lang::En { "; " } else { "，" });
         if !state.lacks_quorum() {
@@ -210,13 +216,13 @@ impl Writer<'_> {
         let (en, zh) =
             if is_majority { ("majority", "多数派") } else { ("quorum", "法定人数") };
         let lack = match state.groups.len() {
-            1 => say!(self, "There is no {en}", "无法形成{zh}"),
-            _ => say!(self, "No group has a {en}", "没有任何一组达到{zh}"),
+            1 => text!(self.lang, "There is no {en}", "无法形成{zh}"),
+            _ => text!(self.lang, "No group has a {en}", "没有任何一组达到{zh}"),
         };
         Some(if failed.is_empty() {
             lack
         } else {
-            say!(self, "{lack}: {failed}", "{lack}：{failed}")
+            text!(self.lang, "{lack}: {failed}", "{lack}：{failed}")
         })
     }
 
@@ -225,8 +231,8 @@ impl Writer<'_> {
         let (state, leader) = (self.state, self.state.leader());
         if let Some(count) = self.end.churn {
             let within = rounded(Time(self.end.activity.patience_us() / 2));
-            return vec![say!(
-                self,
+            return vec![text!(
+                self.lang,
                 "Leadership is unstable: {count} leaders were elected in the final {within} ms",
                 "领导者无法稳定：最后 {within} ms 内选出了 {count} 任"
             )];
@@ -243,11 +249,12 @@ impl Writer<'_> {
             let (who, role) = (self.name(node), state.roles[node.index()]);
             let (name, term) = (role.name.get(self.lang).to_lowercase(), role.term);
             let term = term.map(|term| term.label(self.lang));
-            let term = term.map(|term| say!(self, " in {term}", "（{term}）")).unwrap_or_default();
+            let term =
+                term.map(|term| text!(self.lang, " in {term}", "（{term}）")).unwrap_or_default();
             match Some(node) == leader {
-                true => say!(self, "{who} is the {name}{term}", "{who} 是{name}{term}"),
-                false => say!(
-                    self,
+                true => text!(self.lang, "{who} is the {name}{term}", "{who} 是{name}{term}"),
+                false => text!(
+                    self.lang,
                     "{who} still believes it is the {name}{term}",
                     "{who} 仍以为自己是{name}{term}"
                 ),
@@ -271,12 +278,14 @@ impl Writer<'_> {
         let candidates: Vec<NodeId> = state.nodes().filter(tries).collect();
         let Some(first) = candidates.first() else {
             let is_leaderless = state.crowned().next().is_none();
-            return is_leaderless.then(|| say!(self, "There is no leader", "没有领导者"));
+            return is_leaderless.then(|| text!(self.lang, "There is no leader", "没有领导者"));
         };
         let who = self.names(&candidates);
-        Some(match role(first).term.is_some_and(|term| term.word.en == "view") {
-            true => say!(self, "{who} cannot complete a view change", "{who} 无法完成视图变更"),
-            false => say!(self, "{who} cannot win an election", "{who} 无法赢得选举"),
+        Some(match role(first).term.is_some_and(|term| *term.word == VIEW) {
+            true => {
+                text!(self.lang, "{who} cannot complete a view change", "{who} 无法完成视图变更")
+            }
+            false => text!(self.lang, "{who} cannot win an election", "{who} 无法赢得选举"),
         })
     }
 
@@ -305,7 +314,7 @@ impl Writer<'_> {
     fn names(&self, nodes: &[NodeId]) -> String {
         let count = nodes.len();
         if count > NAMED_MAX {
-            return say!(self, "{count} nodes", "{count} 个节点");
+            return text!(self.lang, "{count} nodes", "{count} 个节点");
         }
         self.list(nodes.iter().map(|node| self.name(*node).to_string()).collect())
     }

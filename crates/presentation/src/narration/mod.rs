@@ -15,10 +15,12 @@ mod violation;
 pub(crate) mod words;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::Property;
 
 use crate::allowance::Allowance;
+use crate::internal::markers;
 use crate::narration::highlights::{Highlights, Rank};
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
@@ -44,7 +46,7 @@ pub struct Note {
 impl Note {
     /// A question waits for the reader; the next note at the same event is its answer.
     pub fn is_question(&self) -> bool {
-        self.text.en.ends_with('?') || self.text.en.is_empty() && self.text.zh.ends_with('？')
+        markers::is_question(self.text.get(Lang::En))
     }
 }
 
@@ -147,26 +149,21 @@ fn text_of_event(
 /// A remark that stands for all that follow it.
 #[deprecated(note = "notes are ranked, and no longer cut short")]
 pub fn and_so_on(next: &LocalizedText) -> LocalizedText {
-    LocalizedText::new(format!("And so on: {}", next.en), format!("如此继续：{}", next.zh))
+    localized!("And so on: {}", "如此继续：{}", next)
 }
 
 /// The author's notes whose events happen in this run as in the author's, up to the first that is
 /// about a rule which has changed.
 fn author_notes(player: &dyn Player, story: &Story, compared: Compared) -> Vec<Note> {
     let (original, difference) = (compared.original.unwrap_or(player), compared.difference);
-    let is_true = |note: &&StoryNote| !(compared.is_here_changed && tells_what_holds_here(note));
+    let is_true =
+        |note: &&StoryNote| !(compared.is_here_changed && markers::needs_broken_rule(&note.text));
     let notes = story.notes.iter().take_while(is_true).map(|note| {
         let applied = original.events_until(note.at);
         let time = time_of(original, applied);
         Note { moment: Moment { applied, time }, text: note.text.clone(), by_author: true }
     });
     notes.take_while(|note| difference.is_none_or(|first| note.moment.applied <= first)).collect()
-}
-
-/// Whether the note is about a rule that the story has broken: such notes say “here”.
-fn tells_what_holds_here(note: &StoryNote) -> bool {
-    let mut words = note.text.en.split(|letter: char| !letter.is_alphabetic());
-    words.any(|word| word.eq_ignore_ascii_case("here")) || note.text.zh.contains("这里")
 }
 
 /// The time of the last of the first `applied` events.

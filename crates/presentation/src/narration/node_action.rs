@@ -80,13 +80,11 @@ impl Event {
                 format!("向 {} 发送 {kind}", to.zh),
             ));
         }
-        for en in &self.en.details {
-            if let Some(response) = en.strip_prefix("answers ") {
-                let LocalizedText { en, zh } = plain_answer(response).text;
-                actions.push(NodeAction::Answer(en, zh));
-            } else if en.starts_with("forces ") {
-                actions.push(NodeAction::Write);
-            }
+        let (responses, forces_write) = player.responses_and_write(self.en.index);
+        actions.extend(forces_write.then_some(NodeAction::Write));
+        for response in responses {
+            let LocalizedText { en, zh } = plain_answer(&response).text;
+            actions.push(NodeAction::Answer(en, zh));
         }
         actions
     }
@@ -279,9 +277,7 @@ fn meaning(rule: &ParamText) -> LocalizedText {
 fn with_rule(rule: &ParamText) -> LocalizedText {
     let value = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
     let value = value.map_or(StaticText::same(rule.spec.default), |(_, words)| *words);
-    let is_switch =
-        rule.values.len() == 2 || rule.values.iter().any(|(_, it)| it.en.starts_with("off"));
-    match is_switch {
+    match rule.is_switch() {
         true => localized!("With “{}” on", "如果启用“{}”", rule.title),
         false => localized!("With “{}” set to “{}”", "如果把“{}”设为“{}”", rule.title, value),
     }
@@ -306,10 +302,7 @@ fn found_with_rule(
 pub fn rule_name(rule: &ParamText) -> LocalizedText {
     let size = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
     match size.filter(|_| matches!(rule.spec.kind, ParamKind::Quorum { .. })) {
-        Some((_, size)) => LocalizedText::new(
-            format!("{}: {}", rule.title.en, size.en),
-            format!("{}：{}", rule.title.zh, size.zh),
-        ),
+        Some((_, size)) => localized!("{}: {}", "{}：{}", rule.title, size),
         None => LocalizedText::new(rule.title.en, rule.title.zh),
     }
 }
@@ -342,12 +335,12 @@ fn sentence(player: &dyn Player, event: &Event, others: &[NodeAction]) -> Locali
         Some(message) => {
             let from = name(player.cluster(), message.name.from);
             let kind = player.cluster().message_kinds[usize::from(message.kind)].name;
-            LocalizedText::new(
-                format!("{who} receives {kind} from {from} and {en}."),
-                format!("{who} 收到 {from} 的 {kind}，{zh}。"),
+            localized!(
+                "{who} receives {kind} from {from} and {en}.",
+                "{who} 收到 {from} 的 {kind}，{zh}。"
             )
         }
-        None => LocalizedText::new(format!("{who} {en}."), format!("{who} {zh}。")),
+        None => localized!("{who} {en}.", "{who} {zh}。"),
     }
 }
 

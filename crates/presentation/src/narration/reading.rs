@@ -1,6 +1,7 @@
 //! Notes as people read them: how long it takes, and the words that name something in the picture.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::player::ClusterInfo;
@@ -186,10 +187,7 @@ pub fn named_nodes(text: &str, cluster: &ClusterInfo) -> Vec<NodeId> {
 
 /// The shorter text that screen readers get: "Note 5 of 6".
 pub fn position(index: usize, count: usize, lang: Lang) -> String {
-    match lang {
-        Lang::En => format!("Note {} of {count}", index + 1),
-        Lang::Zh => format!("第 {} 条，共 {count} 条", index + 1),
-    }
+    text!(lang, "Note {} of {count}", "第 {} 条，共 {count} 条", index + 1)
 }
 
 #[cfg(test)]

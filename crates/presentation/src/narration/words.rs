@@ -1,4 +1,5 @@
-//! Small parts of sentences: names, lists, capitals and full stops.
+//! Small parts of sentences: names, lists, capitals and full stops. Some look at a text to fit
+//! words around it, which changes how something is said and never what.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
@@ -77,6 +78,24 @@ pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
     LocalizedText::new(format!("At {ms} ms, {en}"), format!("{ms} ms 时，{}", text.zh))
 }
 
+/// The value of a rule as a predicate, with one colon: "is now: a majority", "is off: no checks".
+pub(crate) fn is_now(value: &LocalizedText) -> LocalizedText {
+    match value.en.starts_with("off: ") {
+        true => localized!("is {}", "已{}", value),
+        false => localized!("is now: {}", "现在是：{}", value),
+    }
+}
+
+/// The verb that repeats a predicate in "and so does B" or "and so are B and C".
+pub(crate) fn auxiliary(predicate: &str, subjects: usize) -> &'static str {
+    let [one, many] = if predicate.starts_with("is ") { ["is", "are"] } else { ["does", "do"] };
+    if subjects == 1 { one } else { many }
+}
+
+/// Whether a word at the end of the sentence refers to all of it.
+pub(crate) fn is_one_clause(sentence: &str) -> bool {
+    !sentence.contains([',', ':'])
+}
 #[cfg(test)]
 mod tests {
     use super::capitalised;

@@ -24,6 +24,7 @@ pub struct Deferred<P: ProtocolView> {
 
 /// Whether to keep the message or event with this number.
 type Filter<'a> = &'a dyn Fn(u32) -> bool;
+type ResponsesAndWrite<P> = fn(&Playback<P>, u32) -> (Vec<String>, bool);
 type WindowBetween<P> = fn(&Playback<P>, (Time, Time), usize, Filter, Filter) -> Window;
 
 /// What the diagram and the panels need at first.
@@ -34,6 +35,7 @@ pub struct Inspection<P: ProtocolView> {
     pub(super) checks: fn(&Playback<P>, &[PropertyView], Moment) -> Vec<Check>,
     pub(super) window: WindowBetween<P>,
     pub(super) client_acts: fn(&Playback<P>, u32) -> Vec<ClientAct>,
+    pub(super) responses_and_write: ResponsesAndWrite<P>,
 }
 
 /// What narration, selection, edits and exports need.
@@ -61,6 +63,7 @@ impl<P: ProtocolView> Inspection<P> {
         checks: Playback::checks_at,
         window: Playback::window_between,
         client_acts: Playback::client_acts_at,
+        responses_and_write: Playback::responses_and_write_at,
     };
 }
 

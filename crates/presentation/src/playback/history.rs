@@ -9,6 +9,15 @@ use crate::playback::Playback;
 use crate::protocol_view::ProtocolView;
 
 impl<P: ProtocolView> Playback<P> {
+    pub(super) fn responses_and_write_at(&self, index: u32) -> (Vec<String>, bool) {
+        let Some(event) = self.run.replay(index) else { return Default::default() };
+        let responses = event.effects.iter().filter_map(|effect| match effect {
+            Effect::Reply(response) => Some(response.to_string()),
+            _ => None,
+        });
+        (responses.collect(), event.effects.iter().any(|it| matches!(it, Effect::Persist(_))))
+    }
+
     pub(super) fn client_acts_at(&self, index: u32) -> Vec<ClientAct> {
         let Some(event) = self.run.replay(index) else { return Vec::new() };
         let protocol = self.protocol();

@@ -486,6 +486,10 @@ impl<P: ProtocolView> Player for Playback<P> {
         if self.has_tainted_history() { &NOTHING } else { &self.cost_tracker.lanes.lanes }
     }
 
+    fn responses_and_write(&self, event: u32) -> (Vec<String>, bool) {
+        self.inspection().map_or_else(Default::default, |it| (it.responses_and_write)(self, event))
+    }
+
     fn client_acts(&self, event: u32) -> Vec<ClientAct> {
         self.inspection().map_or_else(Vec::new, |table| (table.client_acts)(self, event))
     }

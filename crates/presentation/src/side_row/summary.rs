@@ -2,6 +2,7 @@
 //! had to wait.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::verdict::Level;
 use splitbrain_sim::protocol::NodeId;
@@ -108,16 +109,13 @@ impl Told<'_> {
         let written = self.before(read, is_own);
         let sentence = written.map(|one| {
             let written = value_word(one.access.action.result());
-            LocalizedText::new(
-                format!("Its write {key} = {written} succeeded, then it read {found}"),
-                format!("它写入 {key} = {written} 成功，之后却读到 {found}"),
+            localized!(
+                "Its write {key} = {written} succeeded, then it read {found}",
+                "它写入 {key} = {written} 成功，之后却读到 {found}"
             )
         });
         Summary {
-            headline: LocalizedText::new(
-                format!("{who} can’t read its own write"),
-                format!("{who} 读不到自己写的值"),
-            ),
+            headline: localized!("{who} can’t read its own write", "{who} 读不到自己写的值"),
             is_bad: true,
             sentence: sentence.unwrap_or_else(|| self.outdated(index)),
         }
@@ -132,16 +130,13 @@ impl Told<'_> {
         let known = self.before(read, is_own);
         let sentence = known.map(|one| {
             let known = value_word(one.access.action.result());
-            LocalizedText::new(
-                format!("It read {key} = {known}, then {found}"),
-                format!("它先读到 {key} = {known}，之后读到 {found}"),
+            localized!(
+                "It read {key} = {known}, then {found}",
+                "它先读到 {key} = {known}，之后读到 {found}"
             )
         });
         Summary {
-            headline: LocalizedText::new(
-                format!("{who}’s reads go back in time"),
-                format!("{who} 读到的值倒退了"),
-            ),
+            headline: localized!("{who}’s reads go back in time", "{who} 读到的值倒退了"),
             is_bad: true,
             sentence: sentence.unwrap_or_else(|| self.outdated(index)),
         }
@@ -154,17 +149,17 @@ impl Told<'_> {
         let found = value_word(read.access.action.result());
         let known = self.before(read, is_write).or_else(|| self.before(read, |_| true));
         let Some(known) = known.filter(|_| !is_write(read)) else {
-            return LocalizedText::new(
-                format!("{who}’s response fits no valid order of the operations"),
-                format!("{who} 得到的响应不符合任何合法的操作顺序"),
+            return localized!(
+                "{who}’s response fits no valid order of the operations",
+                "{who} 得到的响应不符合任何合法的操作顺序"
             );
         };
         let (other, value) = (self.name(known.client), value_word(known.access.action.result()));
         let (did_en, did_zh) =
             if is_write(known) { ("written", "写入") } else { ("read", "读到") };
-        LocalizedText::new(
-            format!("{who} read {key} = {found} after {other} had already {did_en} {value}"),
-            format!("{other} 已{did_zh} {value}，之后 {who} 却读到 {key} = {found}"),
+        localized!(
+            "{who} read {key} = {found} after {other} had already {did_en} {value}",
+            "{other} 已{did_zh} {value}，之后 {who} 却读到 {key} = {found}"
         )
     }
 

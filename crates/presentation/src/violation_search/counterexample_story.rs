@@ -1,24 +1,22 @@
 //! The story of a counterexample, told by the events of its run up to the violation.
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_base::text;
 use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::{Property, PropertyKind};
 
+use crate::internal::markers;
 use crate::localized;
 use crate::narration::causes::with_causes;
 use crate::narration::own_notes;
 use crate::narration::words::sentence;
 use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
 
-pub const IN_EVERY_SCHEDULE: StaticText = StaticText::new(
-    "Found by model checking, then shrunk to a minimal run.",
-    "由模型检查找到，并已精简到最小。",
-);
+pub const IN_EVERY_SCHEDULE: StaticText = markers::FOUND;
 pub const WITH_CLOCKS: StaticText = StaticText::new(
     "Found in a random run with running clocks. Unnecessary faults were removed.",
     "在时钟正常走动的随机运行中找到，已去掉多余的故障。",
 );
-const TITLE: StaticText = StaticText::new("Counterexample: ", "反例：");
 
 /// A rule that the scenario changes.
 pub struct BrokenRule<'a> {
@@ -49,10 +47,7 @@ pub fn tell(
         // It is prose, not a list of values, and the narration may go on after it.
         evidence = sentence(&evidence);
     }
-    let verdict = LocalizedText::new(
-        format!("Violated: {}. {}", name.en, evidence.en),
-        format!("违反：{}。{}", name.zh, evidence.zh),
-    );
+    let verdict = localized!("Violated: {}. {}", "违反：{}。{}", name, evidence);
     notes.push(StoryNote { at: found_en.at, text: verdict });
     Story {
         title: title(name),
@@ -64,19 +59,19 @@ pub fn tell(
 
 /// Whether this is the story of a run that the model checker found.
 pub fn is_found_run(story: &Story) -> bool {
-    story.title.en.starts_with(TITLE.en) || story.summary.en == IN_EVERY_SCHEDULE.en
+    markers::is_found(story)
 }
 
 /// The property that the story of a counterexample is about. Its run may violate others, too.
 pub fn subject_of(story: &Story, cluster: &ClusterInfo) -> Option<Property> {
-    let name = story.title.en.strip_prefix(TITLE.en)?;
+    let name = markers::refuted_property(story)?;
     let meant = cluster.properties.iter().find(|known| known.text.name(Lang::En) == name)?;
     Some(meant.property)
 }
 
 fn title(name: StaticText) -> LocalizedText {
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| name.name(lang));
-    LocalizedText::new(format!("{}{en}", TITLE.en), format!("{}{zh}", TITLE.zh))
+    localized!("{}{en}", "{}{zh}", markers::COUNTEREXAMPLE)
 }
 
 /// Writes the story of a finished run in which the negation of the `sometimes` `name` is violated.
@@ -110,10 +105,7 @@ fn summary(name: StaticText, rules: &[BrokenRule<'_>], how_found: StaticText) ->
         let rules = rules.iter().map(|rule| {
             let title = rule.param.title.get(lang);
             let value = shown(rule.param, rule.value, lang);
-            match lang {
-                Lang::En => format!(" Here, “{title}” is set to “{value}”."),
-                Lang::Zh => format!("这里的“{title}”设为“{value}”。"),
-            }
+            text!(lang, " Here, “{title}” is set to “{value}”.", "这里的“{title}”设为“{value}”。")
         });
         rules.collect::<String>()
     };
@@ -134,10 +126,7 @@ fn advice(rules: &[BrokenRule<'_>], mended: bool) -> LocalizedText {
         let rules = rules.iter().map(|rule| {
             let title = rule.param.title.get(lang);
             let value = shown(rule.param, rule.param.spec.default, lang);
-            match lang {
-                Lang::En => format!("“{title}” back to “{value}”"),
-                Lang::Zh => format!("“{title}”改回“{value}”"),
-            }
+            text!(lang, "“{title}” back to “{value}”", "“{title}”改回“{value}”")
         });
         rules.collect::<Vec<_>>()
     };

@@ -156,7 +156,9 @@ impl<'a> View<'a> {
     /// is down.
     fn explain_none(&self, text: &str, is_down: &str) -> String {
         match self.read_while_down.get() {
-            Some(node) if text.contains("none") => format!("{text} ({node}{is_down}"),
+            Some(node) if text.contains(&Value::None.to_string()) => {
+                format!("{text} ({node}{is_down}")
+            }
             _ => text.to_string(),
         }
     }

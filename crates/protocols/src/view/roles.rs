@@ -5,6 +5,7 @@ use std::fmt::Display;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::value_text;
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 
@@ -13,7 +14,8 @@ use crate::replicated_log::update_text;
 
 pub const CLIENT: NodeRole = NodeRole::new(RoleStyle::Client, "Client", "客户端");
 pub const LEADER: NodeRole = NodeRole::new(RoleStyle::Leader, "Leader", "领导者");
-pub const CANDIDATE: NodeRole = NodeRole::new(RoleStyle::Candidate, "Candidate", "候选人");
+pub const CANDIDATE: NodeRole =
+    NodeRole { style: RoleStyle::Candidate, name: names::CANDIDATE, term: None };
 pub const FOLLOWER: NodeRole = NodeRole::new(RoleStyle::Member, "Follower", "跟随者");
 pub const PRIMARY: NodeRole = NodeRole::new(RoleStyle::Leader, "Primary", "主节点");
 pub const BACKUP: NodeRole = NodeRole::new(RoleStyle::Member, "Backup", "备份");
@@ -25,7 +27,7 @@ pub const NON_MEMBER: NodeRole = NodeRole::new(RoleStyle::Member, "Non-member", 
 pub const JOINING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Joining", "加入中");
 pub const RECOVERING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Recovering", "恢复中");
 
-pub const TERM: &StaticText = &StaticText::new("term", "任期");
+pub const TERM: &StaticText = &names::TERM;
 /// The number of a Paxos ballot, which two proposers can share.
 pub const ROUND: &StaticText = &StaticText::new("ballot", "编号");
 

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::params::ParamError;
 
 use crate::file::{FILE_BYTES_MAX, FILE_VERSION};
@@ -87,15 +88,11 @@ impl Shape {
             Shape::List => LocalizedText::new("a list", "列表"),
             Shape::Text => LocalizedText::new("a string", "字符串"),
             Shape::Bool => LocalizedText::new("true or false", "true 或 false"),
-            Shape::Whole { min, max } => LocalizedText::new(
-                format!("an integer from {min} to {max}"),
-                format!("{min} 到 {max} 的整数"),
-            ),
+            Shape::Whole { min, max } => {
+                localized!("an integer from {min} to {max}", "{min} 到 {max} 的整数")
+            }
         };
-        LocalizedText::new(
-            format!("{path} should be {}", expected.en),
-            format!("{path} 应为{}", expected.zh),
-        )
+        localized!("{path} should be {}", "{path} 应为{}", expected)
     }
 }
 
@@ -113,31 +110,30 @@ impl FileError {
     /// The error as a sentence without its full stop.
     pub fn message(&self) -> LocalizedText {
         match self {
-            FileError::TooLong { bytes } => LocalizedText::new(
-                format!("the file is too large: {bytes} bytes (at most {FILE_BYTES_MAX})"),
-                format!("文件过大：{bytes} 字节（最多 {FILE_BYTES_MAX} 字节）"),
+            FileError::TooLong { bytes } => localized!(
+                "the file is too large: {bytes} bytes (at most {FILE_BYTES_MAX})",
+                "文件过大：{bytes} 字节（最多 {FILE_BYTES_MAX} 字节）"
             ),
             FileError::NotAnObject => LocalizedText::new(
                 "a scenario file must be a JSON object that starts with {",
                 "场景文件是一个 JSON 对象，以 { 开头",
             ),
-            FileError::Newer { v } => LocalizedText::new(
-                format!("the file is version {v}, but this program supports up to {FILE_VERSION}"),
-                format!("文件版本为 {v}；本程序最高支持版本 {FILE_VERSION}"),
+            FileError::Newer { v } => localized!(
+                "the file is version {v}, but this program supports up to {FILE_VERSION}",
+                "文件版本为 {v}；本程序最高支持版本 {FILE_VERSION}"
             ),
-            FileError::Syntax { line, column, message } => LocalizedText::new(
-                format!("line {line}, column {column}: {message}"),
-                format!("第 {line} 行第 {column} 列：{message}"),
+            FileError::Syntax { line, column, message } => localized!(
+                "line {line}, column {column}: {message}",
+                "第 {line} 行第 {column} 列：{message}"
             ),
             FileError::UnknownField { path, known } => say_unknown(path, known),
             FileError::Missing { path } => {
-                LocalizedText::new(format!("{path} is missing"), format!("缺少 {path}"))
+                localized!("{path} is missing", "缺少 {path}")
             }
             FileError::Shape { path, expected } => expected.say_of(path),
-            FileError::UnknownScenario { id } => LocalizedText::new(
-                format!("unknown scenario \"{id}\""),
-                format!("没有名为“{id}”的场景"),
-            ),
+            FileError::UnknownScenario { id } => {
+                localized!("unknown scenario \"{id}\"", "没有名为“{id}”的场景")
+            }
             FileError::UnknownNode { place, name } => placed(
                 *place,
                 format!("unknown node \"{name}\""),
@@ -163,19 +159,16 @@ impl FileError {
             }
             FileError::Made { text } => {
                 let expected = Expected::Made.message();
-                LocalizedText::new(
-                    format!("made is \"{text}\", expected {}", expected.en),
-                    format!("made 为“{text}”，应为{}", expected.zh),
-                )
+                localized!("made is \"{text}\", expected {}", "made 为“{text}”，应为{}", expected)
             }
             FileError::Param(error) => say_param(error),
-            FileError::ParamKind { key } => LocalizedText::new(
-                format!("parameter \"{key}\" should be a string or a number"),
-                format!("参数“{key}”应为字符串或数字"),
+            FileError::ParamKind { key } => localized!(
+                "parameter \"{key}\" should be a string or a number",
+                "参数“{key}”应为字符串或数字"
             ),
-            FileError::RepeatedLink { from, to } => LocalizedText::new(
-                format!("the link from {from} to {to} is set twice"),
-                format!("{from} 到 {to} 的链路设置了两次"),
+            FileError::RepeatedLink { from, to } => localized!(
+                "the link from {from} to {to} is set twice",
+                "{from} 到 {to} 的链路设置了两次"
             ),
             FileError::Scenario(error) => error.message(),
         }
@@ -184,10 +177,7 @@ impl FileError {
 
 fn say_unknown(path: &str, known: &[&str]) -> LocalizedText {
     let known = known.join(", ");
-    LocalizedText::new(
-        format!("unknown field {path} (known: {known})"),
-        format!("未知字段 {path}（已知：{known}）"),
-    )
+    localized!("unknown field {path} (known: {known})", "未知字段 {path}（已知：{known}）")
 }
 
 fn placed(place: Place, en: impl Into<String>, zh: impl Into<String>) -> LocalizedText {

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::params::ParamError;
 
 use crate::file::error::FileError;
@@ -124,53 +125,50 @@ impl LinkErrorKind {
             LinkErrorKind::Empty => {
                 LocalizedText::new("the link contains no scenario", "链接中没有场景")
             }
-            LinkErrorKind::TooLong { bytes, max } => LocalizedText::new(
-                format!("the link is too long: {bytes} bytes, at most {max}"),
-                format!("链接太长：{bytes} 字节，最多 {max} 字节"),
+            LinkErrorKind::TooLong { bytes, max } => localized!(
+                "the link is too long: {bytes} bytes, at most {max}",
+                "链接太长：{bytes} 字节，最多 {max} 字节"
             ),
-            LinkErrorKind::Cut { arrived, expected: Some(expected) } => LocalizedText::new(
-                format!("the link was truncated: {arrived} of {expected} characters arrived"),
-                format!("链接被截断：应有 {expected} 个字符，只收到 {arrived} 个"),
+            LinkErrorKind::Cut { arrived, expected: Some(expected) } => localized!(
+                "the link was truncated: {arrived} of {expected} characters arrived",
+                "链接被截断：应有 {expected} 个字符，只收到 {arrived} 个"
             ),
-            LinkErrorKind::Cut { arrived, expected: None } => LocalizedText::new(
-                format!("the link was truncated: only its first {arrived} characters arrived"),
-                format!("链接被截断：只收到前 {arrived} 个字符"),
+            LinkErrorKind::Cut { arrived, expected: None } => localized!(
+                "the link was truncated: only its first {arrived} characters arrived",
+                "链接被截断：只收到前 {arrived} 个字符"
             ),
             LinkErrorKind::Changed { arrived, expected } => say_changed(*arrived, *expected, text),
-            LinkErrorKind::Newer { epoch: Some(epoch), .. } => LocalizedText::new(
-                format!(
-                    "the link was made with a newer engine ({epoch}); reload the page to update"
-                ),
-                format!("链接由更新的引擎（{epoch}）生成；请刷新页面以更新"),
+            LinkErrorKind::Newer { epoch: Some(epoch), .. } => localized!(
+                "the link was made with a newer engine ({epoch}); reload the page to update",
+                "链接由更新的引擎（{epoch}）生成；请刷新页面以更新"
             ),
             LinkErrorKind::Newer { epoch: None, .. } => LocalizedText::new(
                 "the link uses a newer format; reload the page to update",
                 "链接使用了更新的格式；请刷新页面以更新",
             ),
-            LinkErrorKind::UnknownScenario => LocalizedText::new(
-                format!("unknown scenario \"{text}\""),
-                format!("没有名为“{text}”的场景"),
-            ),
+            LinkErrorKind::UnknownScenario => {
+                localized!("unknown scenario \"{text}\"", "没有名为“{text}”的场景")
+            }
             LinkErrorKind::UnknownKey { known } => LocalizedText::new(
                 format!("unknown setting \"{text}\" (known: {})", known.join(", ")),
                 format!("未知设置项“{text}”（已知：{}）", known.join("、")),
             ),
-            LinkErrorKind::RepeatedKey => LocalizedText::new(
-                format!("\"{text}\" is set twice"),
-                format!("“{text}”设置了两次"),
-            ),
-            LinkErrorKind::NoValue => {
-                LocalizedText::new(format!("\"{text}\" has no value"), format!("“{text}”没有值"))
+            LinkErrorKind::RepeatedKey => {
+                localized!("\"{text}\" is set twice", "“{text}”设置了两次")
             }
-            LinkErrorKind::Character => LocalizedText::new(
-                format!("unexpected character \"{text}\" in the link"),
-                format!("链接中不应有字符“{text}”"),
+            LinkErrorKind::NoValue => {
+                localized!("\"{text}\" has no value", "“{text}”没有值")
+            }
+            LinkErrorKind::Character => localized!(
+                "unexpected character \"{text}\" in the link",
+                "链接中不应有字符“{text}”"
             ),
             LinkErrorKind::Value { key, expected } => {
                 let expected = expected.message();
-                LocalizedText::new(
-                    format!("in \"{key}\", \"{text}\" should be {}", expected.en),
-                    format!("“{key}”中的“{text}”应为{}", expected.zh),
+                localized!(
+                    "in \"{key}\", \"{text}\" should be {}",
+                    "“{key}”中的“{text}”应为{}",
+                    expected
                 )
             }
             LinkErrorKind::Unpacked => {
@@ -178,10 +176,7 @@ impl LinkErrorKind {
             }
             LinkErrorKind::File(error) => {
                 let said = error.message();
-                LocalizedText::new(
-                    format!("in the packed link: {}", said.en),
-                    format!("压缩链接中：{}", said.zh),
-                )
+                localized!("in the packed link: {}", "压缩链接中：{}", said)
             }
             LinkErrorKind::Param(error) => say_param(error),
             LinkErrorKind::Scenario(error) => error.message(),
@@ -193,20 +188,20 @@ fn say_changed(arrived: usize, expected: Option<usize>, text: &str) -> Localized
     if let Some(expected) = expected
         && expected != arrived
     {
-        return LocalizedText::new(
-            format!("the link was changed: {arrived} characters arrived, {expected} were sent"),
-            format!("链接被改动：发出 {expected} 个字符，收到 {arrived} 个"),
+        return localized!(
+            "the link was changed: {arrived} characters arrived, {expected} were sent",
+            "链接被改动：发出 {expected} 个字符，收到 {arrived} 个"
         );
     }
     if text.is_empty() {
-        return LocalizedText::new(
-            format!("the link was changed: its {arrived} characters do not match the checksum"),
-            format!("链接被改动：收到的 {arrived} 个字符与校验和不符"),
+        return localized!(
+            "the link was changed: its {arrived} characters do not match the checksum",
+            "链接被改动：收到的 {arrived} 个字符与校验和不符"
         );
     }
-    LocalizedText::new(
-        format!("the link was changed: \"{text}\" does not match the checksum"),
-        format!("链接被改动：“{text}”与校验和不符"),
+    localized!(
+        "the link was changed: \"{text}\" does not match the checksum",
+        "链接被改动：“{text}”与校验和不符"
     )
 }
 

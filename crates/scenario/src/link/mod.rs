@@ -25,6 +25,7 @@ pub mod syntax;
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
 
 use crate::address;
@@ -62,9 +63,9 @@ impl EncodeError {
     pub fn message(&self) -> LocalizedText {
         match self {
             EncodeError::File(error) => error.message(),
-            EncodeError::TooLong { bytes } => LocalizedText::new(
-                format!("too long for a link: {bytes} bytes, at most {PAYLOAD_BYTES_MAX}"),
-                format!("太长，放不进链接：{bytes} 字节，最多 {PAYLOAD_BYTES_MAX} 字节"),
+            EncodeError::TooLong { bytes } => localized!(
+                "too long for a link: {bytes} bytes, at most {PAYLOAD_BYTES_MAX}",
+                "太长，放不进链接：{bytes} 字节，最多 {PAYLOAD_BYTES_MAX} 字节"
             ),
         }
     }

@@ -8,6 +8,7 @@
 use std::fmt::Write;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
@@ -273,10 +274,7 @@ impl Expected {
     pub fn message(&self) -> LocalizedText {
         let (en, zh) = match self {
             Expected::Number { min, max: u64::MAX } => {
-                return LocalizedText::new(
-                    format!("a number, at least {min}"),
-                    format!("不小于 {min} 的数"),
-                );
+                return localized!("a number, at least {min}", "不小于 {min} 的数");
             }
             Expected::Number { min, max } => {
                 let en = format!("a number from {min} to {max}");
@@ -287,10 +285,7 @@ impl Expected {
                     FAULTS.iter().map(|spec| spec.letter.to_string()).collect();
                 letters.dedup();
                 let letters = letters.join(" ");
-                return LocalizedText::new(
-                    format!("one of the fault letters {letters}"),
-                    format!("故障字母 {letters} 之一"),
-                );
+                return localized!("one of the fault letters {letters}", "故障字母 {letters} 之一");
             }
             Expected::FaultFields(kind) => return say_fields(kind.spec()),
             Expected::Time => (
@@ -324,7 +319,7 @@ impl Expected {
 fn say_fields(spec: &FaultSpec) -> LocalizedText {
     let letter = spec.letter;
     if spec.fields.is_empty() {
-        return LocalizedText::new(format!("{letter} alone"), format!("单独一个 {letter}"));
+        return localized!("{letter} alone", "单独一个 {letter}");
     }
     let fields: Vec<&str> = spec.fields.iter().map(|field| field.placeholder).collect();
     let form = format!("{letter}{}", fields.join("-"));

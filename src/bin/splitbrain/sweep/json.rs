@@ -2,7 +2,7 @@
 //! and `null` stands for an unfinished run or an interval's missing end.
 
 use serde_json::{Map, Value, json};
-use splitbrain::experiment::goal::{Checked, Verdict};
+use splitbrain::experiment::goal::Checked;
 use splitbrain::experiment::numbers;
 use splitbrain::experiment::statistics::{Comparison, Estimate};
 use splitbrain::experiment::summary::{SettingSummary, Share, Summary};
@@ -87,15 +87,11 @@ fn comparison(comparison: &Comparison) -> Value {
     json!({ "better": better, "worse": worse, "ties": ties, "p": p, "clear": is_clear })
 }
 
-fn verdict(verdict: Verdict) -> String {
-    verdict.title().en.replace(' ', "-")
-}
-
 fn tuner(experiment: &ValidExperiment, report: &Report) -> Value {
     let limit = |checked: &Checked| {
         json!({
             "threshold": checked.threshold.to_string(),
-            "verdict": verdict(checked.verdict),
+            "verdict": checked.verdict.id(),
             "estimate": checked.estimate.map(|it| estimate(&it, checked.threshold.measure)),
         })
     };
@@ -111,7 +107,7 @@ fn tuner(experiment: &ValidExperiment, report: &Report) -> Value {
         json!({
             "label": winner.label,
             "values": values(experiment, winner.setting),
-            "verdict": verdict(winner.verdict()),
+            "verdict": winner.verdict().id(),
             "first_seed": winner.seeds.start,
             "runs": winner.seeds.end - winner.seeds.start,
             "found": confirmed(&winner.found),

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 
 /// Why a file is no history, with the line and the column, both from 1. The line is 0 if the
 /// problem is with the history as a whole.
@@ -33,10 +34,7 @@ impl HistoryError {
         if *line == 0 {
             return problem.clone();
         }
-        LocalizedText::new(
-            format!("line {line}, column {column}: {}", problem.en),
-            format!("第 {line} 行第 {column} 列：{}", problem.zh),
-        )
+        localized!("line {line}, column {column}: {}", "第 {line} 行第 {column} 列：{}", problem)
     }
 }
 

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_judge::search::Responses;
 use splitbrain_judge::verdict::{Break, Reason};
 use splitbrain_presentation::lanes::explanation::{OperationText, explain};
@@ -157,14 +158,14 @@ impl Wording<'_> {
         };
         let (who, list_zh) = (who(operation), others.join("、"));
         if answers.are_all {
-            return LocalizedText::new(
-                format!("{who} {en} ({when}), but the value could only have been {list}."),
-                format!("{who} {zh}（{when}），但当时的值只可能是 {list_zh}。"),
+            return localized!(
+                "{who} {en} ({when}), but the value could only have been {list}.",
+                "{who} {zh}（{when}），但当时的值只可能是 {list_zh}。"
             );
         }
-        LocalizedText::new(
-            format!("{who} {en} ({when}), but a valid value would be, for example, {list}."),
-            format!("{who} {zh}（{when}），但合法的值应是 {list_zh} 等。"),
+        localized!(
+            "{who} {en} ({when}), but a valid value would be, for example, {list}.",
+            "{who} {zh}（{when}），但合法的值应是 {list_zh} 等。"
         )
     }
 }
@@ -211,9 +212,10 @@ pub fn describe(judged: &ImportedHistory, operation: usize) -> LocalizedText {
     let value = if has_reads { &operation.output } else { value_of(operation) };
     let (who, function) = (who(operation), &operation.function);
     let value = shorten(&value.to_string(), 0);
-    LocalizedText::new(
-        format!("the response on {} ({who}, {function} {value})", place.en),
-        format!("{}的响应（{who}，{function} {value}）", place.zh),
+    localized!(
+        "the response on {} ({who}, {function} {value})",
+        "{}的响应（{who}，{function} {value}）",
+        place
     )
 }
 

@@ -1,6 +1,7 @@
 //! The violation and the loop of a counterexample, for every output.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_presentation::ending::{Ending, Lasso};
 
 use crate::trace::read::origin::Origin;
@@ -38,9 +39,9 @@ impl Trace {
                 "Stuttering: the behavior stays in its last state forever.",
                 "Stuttering：行为永远停留在最后一个状态。",
             ),
-            false => LocalizedText::new(
-                format!("Loop: the behavior continues from step {step}{en} again, forever."),
-                format!("循环：行为回到第 {step} 步{zh}，并无限重复。"),
+            false => localized!(
+                "Loop: the behavior continues from step {step}{en} again, forever.",
+                "循环：行为回到第 {step} 步{zh}，并无限重复。"
             ),
         };
         Some(Lasso { event, is_stuttering, text })

@@ -1,6 +1,7 @@
 //! What a trace names but does not show.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 
 use crate::trace::read::problem::{TraceError, shorten};
 use crate::trace::read::report::Note;
@@ -78,16 +79,14 @@ impl LeftOut {
         let file = file.map(|file| format!("{}, ", shorten(file))).unwrap_or_default();
         Some(match self.lines {
             0 => return None,
-            1 => LocalizedText::new(
-                format!("Skipped 1 line that is not part of an event: {file}line {line}."),
-                format!("已跳过 1 行不属于任何事件的内容：{file}第 {line} 行。"),
+            1 => localized!(
+                "Skipped 1 line that is not part of an event: {file}line {line}.",
+                "已跳过 1 行不属于任何事件的内容：{file}第 {line} 行。"
             ),
-            lines => LocalizedText::new(
-                format!(
-                    "Skipped {lines} lines that are not part of an event. The first: {file}line \
-                     {line}."
-                ),
-                format!("已跳过 {lines} 行不属于任何事件的内容，首次出现在{file}第 {line} 行。"),
+            lines => localized!(
+                "Skipped {lines} lines that are not part of an event. The first: {file}line \
+                     {line}.",
+                "已跳过 {lines} 行不属于任何事件的内容，首次出现在{file}第 {line} 行。"
             ),
         })
     }
@@ -96,13 +95,11 @@ impl LeftOut {
         let first = self.first.as_ref()?.message();
         Some(match self.events {
             0 => return None,
-            1 => LocalizedText::new(
-                format!("Skipped 1 invalid event. {}.", first.en),
-                format!("已跳过 1 个无效事件。{}。", first.zh),
-            ),
-            events => LocalizedText::new(
-                format!("Skipped {events} invalid events. The first: {}.", first.en),
-                format!("已跳过 {events} 个无效事件，第一个：{}。", first.zh),
+            1 => localized!("Skipped 1 invalid event. {}.", "已跳过 1 个无效事件。{}。", first),
+            events => localized!(
+                "Skipped {events} invalid events. The first: {}.",
+                "已跳过 {events} 个无效事件，第一个：{}。",
+                first
             ),
         })
     }
@@ -111,21 +108,15 @@ impl LeftOut {
         let (host, number) = self.first_unlogged.as_ref()?;
         let host = shorten(host);
         Some(match self.unlogged {
-            1 => LocalizedText::new(
-                format!(
-                    "Event {number} of {host} is not in the log, so its arrows start at the \
-                     previous event."
-                ),
-                format!("日志中没有 {host} 的第 {number} 个事件；由它发出的箭头从前一个事件画起。"),
+            1 => localized!(
+                "Event {number} of {host} is not in the log, so its arrows start at the \
+                     previous event.",
+                "日志中没有 {host} 的第 {number} 个事件；由它发出的箭头从前一个事件画起。"
             ),
-            unlogged => LocalizedText::new(
-                format!(
-                    "The clocks refer to {unlogged} events that are not in the log, starting \
-                     with event {number} of {host}. Their arrows start at the previous event."
-                ),
-                format!(
-                    "时钟引用了 {unlogged} 个日志中没有的事件，第一个是 {host} 的第 {number} 个事件；它们的箭头从前一个事件画起。"
-                ),
+            unlogged => localized!(
+                "The clocks refer to {unlogged} events that are not in the log, starting \
+                     with event {number} of {host}. Their arrows start at the previous event.",
+                "时钟引用了 {unlogged} 个日志中没有的事件，第一个是 {host} 的第 {number} 个事件；它们的箭头从前一个事件画起。"
             ),
         })
     }
@@ -134,22 +125,16 @@ impl LeftOut {
         let (service, name) = self.first_orphan.as_ref()?;
         let (service, name) = (shorten(service), shorten(name));
         Some(match self.orphans {
-            1 => LocalizedText::new(
-                format!(
-                    "The parent of span \"{name}\" in {service} is missing. Open the spans of \
-                     all services together."
-                ),
-                format!("{service} 的 span“{name}”缺少父 span。请同时打开所有服务的 span。"),
+            1 => localized!(
+                "The parent of span \"{name}\" in {service} is missing. Open the spans of \
+                     all services together.",
+                "{service} 的 span“{name}”缺少父 span。请同时打开所有服务的 span。"
             ),
-            orphans => LocalizedText::new(
-                format!(
-                    "{orphans} spans are missing their parents, starting with \"{name}\" in \
-                     {service}. Open the spans of all services together."
-                ),
-                format!(
-                    "{orphans} 个 span 缺少父 span，第一个是 {service} 的“{name}”。\
+            orphans => localized!(
+                "{orphans} spans are missing their parents, starting with \"{name}\" in \
+                     {service}. Open the spans of all services together.",
+                "{orphans} 个 span 缺少父 span，第一个是 {service} 的“{name}”。\
                      请同时打开所有服务的 span。"
-                ),
             ),
         })
     }

@@ -2,6 +2,7 @@
 //! The body is a JSON object with the text of the trace and the present search.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_scenario::address;
 use splitbrain_scenario::file::error::{FileError, Shape};
 use splitbrain_scenario::file::reader::At;
@@ -74,11 +75,9 @@ impl EncodeError {
             EncodeError::File { .. } => ("the trace's text", "轨迹文本"),
             EncodeError::Link { .. } => ("a link with the trace", "包含轨迹的链接"),
         };
-        LocalizedText::new(
-            format!(
-                "{en} is {bytes} bytes, but the limit for a link is {max}; send the file instead"
-            ),
-            format!("{zh}有 {bytes} 字节，链接最多容纳 {max} 字节；请改为发送文件"),
+        localized!(
+            "{en} is {bytes} bytes, but the limit for a link is {max}; send the file instead",
+            "{zh}有 {bytes} 字节，链接最多容纳 {max} 字节；请改为发送文件"
         )
     }
 }

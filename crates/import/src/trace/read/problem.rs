@@ -3,6 +3,7 @@
 use std::fmt;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::localized;
 
 use crate::trace::read::options::Setting;
 use crate::trace::read::pattern::{PatternError, PatternProblem, TooSlow};
@@ -192,15 +193,13 @@ impl Problem {
                 format!("the trace is larger than {} MiB; open a smaller part of it", max >> 20),
                 format!("轨迹超过 {} MiB 的上限；请截取一部分", max >> 20),
             ),
-            Problem::TooLong { bytes, max } => LocalizedText::new(
-                format!(
-                    "the trace is {bytes} bytes, but the limit is {max}; open a smaller part of it"
-                ),
-                format!("轨迹有 {bytes} 字节，最多读取 {max} 字节；请截取一部分"),
+            Problem::TooLong { bytes, max } => localized!(
+                "the trace is {bytes} bytes, but the limit is {max}; open a smaller part of it",
+                "轨迹有 {bytes} 字节，最多读取 {max} 字节；请截取一部分"
             ),
-            Problem::TooManyEvents { max } => LocalizedText::new(
-                format!("the trace has more than {max} events; open a smaller part of it"),
-                format!("轨迹中的事件多于 {max} 个；请截取一部分"),
+            Problem::TooManyEvents { max } => localized!(
+                "the trace has more than {max} events; open a smaller part of it",
+                "轨迹中的事件多于 {max} 个；请截取一部分"
             ),
             Problem::TooManyHosts { max } => LocalizedText::new(
                 format!(
@@ -212,29 +211,24 @@ impl Problem {
             ),
             Problem::NoSuchPart { part } => {
                 let part = shorten(part);
-                LocalizedText::new(
-                    format!("there is no \"{part}\" in the trace"),
-                    format!("轨迹中没有“{part}”"),
-                )
+                localized!("there is no \"{part}\" in the trace", "轨迹中没有“{part}”")
             }
             Problem::TooDeep => LocalizedText::new("a value is nested too deeply", "值的嵌套过深"),
             Problem::UnknownValue { setting, value, choices } => {
                 let (name, label, value) = (setting.name(), setting.label().zh, shorten(value));
-                LocalizedText::new(
-                    format!("{name} can't be \"{value}\" in this trace; choose from {choices}"),
-                    format!("此轨迹的“{label}”不能是“{value}”；可选值：{choices}"),
+                localized!(
+                    "{name} can't be \"{value}\" in this trace; choose from {choices}",
+                    "此轨迹的“{label}”不能是“{value}”；可选值：{choices}"
                 )
             }
-            Problem::MixedFormats { files: [(one, its), (other, theirs)] } => LocalizedText::new(
-                format!(
-                    "{one} ({its}) and {other} ({theirs}) have different formats and can't be \
-                     merged; open them separately"
-                ),
-                format!("{one}（{its}）与 {other}（{theirs}）格式不同，无法合并；请分别打开"),
+            Problem::MixedFormats { files: [(one, its), (other, theirs)] } => localized!(
+                "{one} ({its}) and {other} ({theirs}) have different formats and can't be \
+                     merged; open them separately",
+                "{one}（{its}）与 {other}（{theirs}）格式不同，无法合并；请分别打开"
             ),
-            Problem::NotATrace { file } => LocalizedText::new(
-                format!("{file} is not a trace, so it can't be opened with other files"),
-                format!("{file} 不是轨迹，不能与其他文件一起打开"),
+            Problem::NotATrace { file } => localized!(
+                "{file} is not a trace, so it can't be opened with other files",
+                "{file} 不是轨迹，不能与其他文件一起打开"
             ),
             other => other.say_of_form().unwrap_or_else(|| other.say_of_clock()),
         }
@@ -250,20 +244,22 @@ impl Problem {
                 "没有找到已知格式的事件。一个事件由一行文本和一行主机名加向量时钟组成，例如 n1 {\"n1\": 1}；其他格式请在第一行写正则表达式，例如 \
                  (?<host>\\S+) (?<event>.*)",
             ),
-            Problem::UnknownJson { fields } if is_of_clients(fields) => LocalizedText::new(
-                format!("this looks like a history of client operations; {}", HISTORY_FORM.en),
-                format!("这看起来是客户端操作的历史记录；{}", HISTORY_FORM.zh),
+            Problem::UnknownJson { fields } if is_of_clients(fields) => localized!(
+                "this looks like a history of client operations; {}",
+                "这看起来是客户端操作的历史记录；{}",
+                HISTORY_FORM
             ),
-            Problem::UnknownJson { fields } if fields.is_empty() => LocalizedText::new(
-                format!("this JSON has no fields, so it is none of the known forms: {}", KNOWN.en),
-                format!("这段 JSON 没有任何字段，不属于任何已知格式：{}", KNOWN.zh),
+            Problem::UnknownJson { fields } if fields.is_empty() => localized!(
+                "this JSON has no fields, so it is none of the known forms: {}",
+                "这段 JSON 没有任何字段，不属于任何已知格式：{}",
+                KNOWN
             ),
             Problem::UnknownJson { fields } => {
                 let fields: Vec<String> = fields.iter().map(|field| shorten(field)).collect();
                 let (fields, StaticText { en, zh }) = (fields.join(", "), KNOWN);
-                LocalizedText::new(
-                    format!("this JSON (with {fields}) is none of the known forms: {en}"),
-                    format!("这段 JSON（含 {fields}）不属于任何已知格式：{zh}"),
+                localized!(
+                    "this JSON (with {fields}) is none of the known forms: {en}",
+                    "这段 JSON（含 {fields}）不属于任何已知格式：{zh}"
                 )
             }
             Problem::Rule(error) => say_rule(error),
@@ -279,14 +275,11 @@ impl Problem {
             Problem::Json(fault) => say_json(fault.wanted),
             Problem::Shape { path, expected } => {
                 let (en, zh) = expected.message();
-                LocalizedText::new(format!("{path} should be {en}"), format!("{path} 应为{zh}"))
+                localized!("{path} should be {en}", "{path} 应为{zh}")
             }
             Problem::Number { path, text } => {
                 let text = shorten(text);
-                LocalizedText::new(
-                    format!("{path}: \"{text}\" is not an integer"),
-                    format!("{path}：“{text}”不是整数"),
-                )
+                localized!("{path}: \"{text}\" is not an integer", "{path}：“{text}”不是整数")
             }
             _ => return None,
         })
@@ -296,43 +289,36 @@ impl Problem {
         match self {
             Problem::Clock { text } => {
                 let text = shorten(text);
-                LocalizedText::new(
-                    format!("the clock {text} should map hosts to integers: {{\"n1\": 1}}"),
-                    format!("时钟 {text} 应为主机到整数的映射：{{\"n1\": 1}}"),
+                localized!(
+                    "the clock {text} should map hosts to integers: {{\"n1\": 1}}",
+                    "时钟 {text} 应为主机到整数的映射：{{\"n1\": 1}}"
                 )
             }
             Problem::NoHost => LocalizedText::new("the event has no host", "事件没有主机名"),
             Problem::NotInOwnClock { host } => {
                 let host = shorten(host);
-                LocalizedText::new(
-                    format!("{host} is missing from its own clock"),
-                    format!("{host} 不在自己的时钟里"),
-                )
+                localized!("{host} is missing from its own clock", "{host} 不在自己的时钟里")
             }
             Problem::Twice { host, count, line } => {
                 let host = shorten(host);
-                LocalizedText::new(
-                    format!(
-                        "event {count} of {host} already appears on line {line}; if the file has \
-                         several executions, set a delimiter"
-                    ),
-                    format!(
-                        "{host} 的第 {count} 个事件已在第 {line} 行出现；如果文件包含多次执行，请设置分隔符"
-                    ),
+                localized!(
+                    "event {count} of {host} already appears on line {line}; if the file has \
+                         several executions, set a delimiter",
+                    "{host} 的第 {count} 个事件已在第 {line} 行出现；如果文件包含多次执行，请设置分隔符"
                 )
             }
             Problem::GoesBack { host, of, was, is } => {
                 let (host, of) = (shorten(host), shorten(of));
-                LocalizedText::new(
-                    format!("the clock of {host} goes backward: {of} was {was} and is now {is}"),
-                    format!("{host} 的时钟倒退：{of} 原为 {was}，现为 {is}"),
+                localized!(
+                    "the clock of {host} goes backward: {of} was {was} and is now {is}",
+                    "{host} 的时钟倒退：{of} 原为 {was}，现为 {is}"
                 )
             }
             Problem::Circle { host } => {
                 let host = shorten(host);
-                LocalizedText::new(
-                    format!("the clocks form a cycle: this event on {host} happens before itself"),
-                    format!("时钟构成了环：{host} 的这个事件先于它自己发生"),
+                localized!(
+                    "the clocks form a cycle: this event on {host} happens before itself",
+                    "时钟构成了环：{host} 的这个事件先于它自己发生"
                 )
             }
             _ => LocalizedText::default(),
@@ -376,9 +362,9 @@ fn say_json(wanted: Wanted) -> LocalizedText {
         Wanted::End => ("the end of the file", "文件结尾"),
         Wanted::Less => return LocalizedText::new("a value is nested too deeply", "值的嵌套过深"),
     };
-    LocalizedText::new(
-        format!("the JSON is malformed or truncated: expected {en}"),
-        format!("JSON 格式错误或被截断：此处应为{zh}"),
+    localized!(
+        "the JSON is malformed or truncated: expected {en}",
+        "JSON 格式错误或被截断：此处应为{zh}"
     )
 }
 
@@ -400,10 +386,7 @@ fn say_rule(error: &PatternError) -> LocalizedText {
         PatternProblem::Range => ("a range ends before it begins", "范围的终点小于起点"),
         PatternProblem::TooLarge => ("the expression is too large", "表达式过大"),
     };
-    LocalizedText::new(
-        format!("invalid expression at character {at}: {en}"),
-        format!("表达式在第 {at} 个字符处有误：{zh}"),
-    )
+    localized!("invalid expression at character {at}: {en}", "表达式在第 {at} 个字符处有误：{zh}")
 }
 
 /// Makes a text fit to be quoted: not too long, and without line breaks.

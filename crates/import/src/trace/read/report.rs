@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 
 use crate::trace::read::options::{NONE, Options, Setting};
 use crate::trace::read::problem::{Problem, TraceError, shorten};
@@ -137,9 +138,9 @@ impl<'a> Reporter<'a> {
         match place(&self.files, line) {
             (Some(file), line) => {
                 let file = shorten(file);
-                LocalizedText::new(format!("{file}, line {line}"), format!("{file} 第 {line} 行"))
+                localized!("{file}, line {line}", "{file} 第 {line} 行")
             }
-            (None, line) => LocalizedText::new(format!("line {line}"), format!("第 {line} 行")),
+            (None, line) => localized!("line {line}", "第 {line} 行"),
         }
     }
 

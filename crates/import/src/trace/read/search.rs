@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 
 use crate::trace::read::pattern::{Pattern, PatternError, StepBudget};
 use crate::trace::read::{Event, Trace};
@@ -26,11 +27,9 @@ impl QueryError {
     /// The error as a sentence without its full stop.
     pub fn message(&self) -> LocalizedText {
         match self {
-            QueryError::TooLong => LocalizedText::new(
-                format!(
-                    "a search can have at most {QUERY_CHARS_MAX} characters and {TERMS_MAX} words"
-                ),
-                format!("最多可查找 {QUERY_CHARS_MAX} 个字符、{TERMS_MAX} 个词"),
+            QueryError::TooLong => localized!(
+                "a search can have at most {QUERY_CHARS_MAX} characters and {TERMS_MAX} words",
+                "最多可查找 {QUERY_CHARS_MAX} 个字符、{TERMS_MAX} 个词"
             ),
             QueryError::Unclosed => {
                 LocalizedText::new("unmatched quote or slash", "引号或斜杠没有成对")

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_base::text;
 use splitbrain_presentation::player::Fact;
 
 use crate::trace::read::{Event, Origin};
@@ -14,10 +15,7 @@ impl ImportedTracePlayer {
         if event.line > 0 {
             let (file, line) = self.trace.place(event.line);
             let file = file.map(|name| format!("{name} ")).unwrap_or_default();
-            details.push(match lang {
-                Lang::En => format!("{file}line {line}"),
-                Lang::Zh => format!("{file}第 {line} 行"),
-            });
+            details.push(text!(lang, "{file}line {line}", "{file}第 {line} 行"));
         }
         for (name, value) in &event.fields {
             details.push(format!("{name}: {}", value.trim_end()));

@@ -3,6 +3,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
+use crate::internal::names::TERM;
 use crate::lanes::At;
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
@@ -54,7 +55,7 @@ impl Highlights {
         });
         let rivals: Vec<NodeId> = rivals.map(|other| other.node).collect();
         // Promises and view changes are no votes.
-        let is_term = span.role.term.is_some_and(|term| term.word.en == "term");
+        let is_term = span.role.term.is_some_and(|term| *term.word == TERM);
         let candidacy =
             before.filter(|before| is_term && before.role.style == RoleStyle::Candidate);
         let votes = candidacy.and_then(|candidacy| votes(player, candidacy, at));

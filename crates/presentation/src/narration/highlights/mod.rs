@@ -19,7 +19,7 @@ pub(super) use crate::narration::highlights::clients::request_sentence;
 pub(super) use crate::narration::highlights::faults::fault_sentence;
 pub use crate::narration::highlights::selection::NOTE_MS_MIN;
 use crate::narration::repetition::uncounted;
-use crate::narration::words::{capitalised, joined, name, names, sentence};
+use crate::narration::words::{auxiliary, capitalised, joined, name, names, sentence};
 use crate::player::{EventCategory, Moment, Player};
 use crate::remark::{Remark, RemarkKind};
 use crate::roles::NodeRole;
@@ -220,7 +220,7 @@ impl Highlights {
         };
         let node = Some(node).filter(|_| !is_sentence);
         let told = Highlight { node, predicate, ..Highlight::new(at, rank, title, detail) };
-        if !self.is_repetition(&told) && !self.joins_last(player, &told) {
+        if !self.is_repetition(&told) && !self.joins_last(player, &told, is_timeout) {
             self.list.push(told);
         }
     }
@@ -245,7 +245,7 @@ impl Highlights {
     }
 
     /// Adds the node to the last highlight if that says the same of another node.
-    fn joins_last(&mut self, player: &dyn Player, told: &Highlight) -> bool {
+    fn joins_last(&mut self, player: &dyn Player, told: &Highlight, is_timeout: bool) -> bool {
         let is_same = |last: &&mut Highlight| {
             last.predicate == told.predicate && last.rank == told.rank && last.node != told.node
         };
@@ -257,13 +257,9 @@ impl Highlights {
         let (first, others) = (name(cluster, first), names(cluster, &last.others));
         let said = |title: &str| title.replacen(name(cluster, node), first, 1);
         let said = LocalizedText::new(said(&told.title.en), said(&told.title.zh));
-        let is_timeout = !told.title.en.ends_with(&told.predicate);
-        let verb = match (told.predicate.starts_with("is "), last.others.len()) {
-            (true, 1) => "is",
-            (true, _) => "are",
-            (false, 1) => "does",
-            (false, _) if is_timeout => "do those of",
-            (false, _) => "do",
+        let verb = match last.others.len() {
+            2.. if is_timeout => "do those of",
+            subjects => auxiliary(&told.predicate, subjects),
         };
         let s = if is_timeout && last.others.len() == 1 { "’s" } else { "" };
         last.title = localized!("{}, and so {verb} {}{s}", "{}，{} 也是如此", said, others);

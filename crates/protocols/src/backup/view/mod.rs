@@ -5,6 +5,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
@@ -230,7 +231,7 @@ impl ClientView for PrimaryBackup {
 fn term_badge(term: u16) -> NodeBadge {
     NodeBadge::explained(
         LocalizedText::same(term),
-        LocalizedText::new(format!("primary in term {term}"), format!("任期 {term} 的主节点")),
+        localized!("primary in term {term}", "任期 {term} 的主节点"),
     )
 }
 
@@ -239,7 +240,7 @@ fn monitor_caption(monitor: &Monitor) -> Option<Caption> {
         Some(_) => LocalizedText::new("failing over", "正在故障转移"),
         None => {
             let primary = monitor.primary;
-            LocalizedText::new(format!("primary: {primary}"), format!("主节点：{primary}"))
+            localized!("primary: {primary}", "主节点：{primary}")
         }
     };
     Some(Caption { text, chip: false })

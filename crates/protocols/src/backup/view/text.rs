@@ -1,6 +1,7 @@
 //! Texts of primary–backup replication.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
@@ -9,7 +10,7 @@ use crate::backup::{Acknowledge, DURABLE, Finding, Note, ONE_PRIMARY, PREFIX};
 use crate::register_clients::key_name;
 use crate::register_clients::view::{DISKS_AND_LEASES, LIMITS_OF_JUDGING, value_zh};
 
-pub const PROTOCOL: StaticText = StaticText::new("Primary–backup replication", "主备复制");
+pub const PROTOCOL: StaticText = names::BACKUP;
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 pub const MONITOR: StaticText = StaticText::new("monitor", "监视器");
 

@@ -1,6 +1,7 @@
 //! Texts of chain replication.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
@@ -16,7 +17,7 @@ pub const MANNER: ReplicationScheme = ReplicationScheme {
         "从链首传到链尾，由链尾确认",
     ),
 };
-pub const PROTOCOL: StaticText = StaticText::new("Chain replication", "链式复制");
+pub const PROTOCOL: StaticText = names::CHAIN;
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 pub const MASTER: StaticText = StaticText::new("master", "管理者");
 

@@ -1,6 +1,7 @@
 //! Texts of Dynamo.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords, QUORUM_VALUES};
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
@@ -9,7 +10,7 @@ use crate::dynamo::{Client, Copies, Data, ITEMS, NOTHING_FORGOTTEN, Note, Reques
 use crate::register_clients::key_name;
 use crate::register_clients::view as clients;
 
-pub const PROTOCOL: StaticText = StaticText::same("Dynamo");
+pub const PROTOCOL: StaticText = names::DYNAMO;
 pub const HOME: StaticText = StaticText::new("home server", "归属服务器");
 pub const SPARE: StaticText = StaticText::new("spare server", "备用服务器");
 

@@ -1,6 +1,7 @@
 //! Texts of the hash ring.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
@@ -8,7 +9,7 @@ use crate::hash_ring::observer::{
     BALANCE, CONVERGENCE, DISTINCT, DURABILITY, FRESHNESS, MONOTONE, OWNERSHIP,
 };
 
-pub const PROTOCOL: StaticText = StaticText::new("Consistent hashing", "一致性哈希");
+pub const PROTOCOL: StaticText = names::RING;
 pub const MEMBER: StaticText = StaticText::new("member", "成员");
 pub const SPARE: StaticText = StaticText::new("spare, may join", "备用，可加入");
 

@@ -5,6 +5,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
 use splitbrain_presentation::lanes::Holding;
@@ -160,10 +161,7 @@ impl ProtocolView for DistributedLock {
                 let lease = client.lease?;
                 let token = lease.token;
                 Some(Holding {
-                    text: LocalizedText::new(
-                        format!("assumes lock · {token}"),
-                        format!("自认持有 · {token}"),
-                    ),
+                    text: localized!("assumes lock · {token}", "自认持有 · {token}"),
                     value: Some(token.into()),
                     is_belief: true,
                     term: None,
@@ -253,9 +251,9 @@ impl DistributedLock {
 }
 
 fn token_badge(token: Token) -> NodeBadge {
-    let meaning = LocalizedText::new(
-        format!("thinks it holds the lock, with token {token}"),
-        format!("认为自己持有锁，令牌为 {token}"),
+    let meaning = localized!(
+        "thinks it holds the lock, with token {token}",
+        "认为自己持有锁，令牌为 {token}"
     );
     NodeBadge::explained(LocalizedText::same(token), meaning)
 }
@@ -265,9 +263,9 @@ fn client_caption(client: &Client) -> Option<Caption> {
     let value = client.tasks.first()?;
     let text = match client.phase {
         Phase::Acquiring { .. } => {
-            LocalizedText::new(format!("waits to write “{value}”"), format!("等待写入 “{value}”"))
+            localized!("waits to write “{value}”", "等待写入 “{value}”")
         }
-        _ => LocalizedText::new(format!("writes “{value}”"), format!("写 “{value}”")),
+        _ => localized!("writes “{value}”", "写 “{value}”"),
     };
     Some(Caption { text, chip: false })
 }

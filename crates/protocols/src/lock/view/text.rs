@@ -1,6 +1,7 @@
 //! Texts of distributed locks.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
@@ -8,7 +9,7 @@ use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 use crate::lock::Note;
 use crate::lock::observer::{NO_STALE_WRITE, ONE_BELIEVER, ONE_HOLDER, PROGRESS};
 
-pub const PROTOCOL: StaticText = StaticText::new("Distributed lock", "分布式锁");
+pub const PROTOCOL: StaticText = names::LOCK;
 pub const CLIENT: StaticText = StaticText::new("client", "客户端");
 pub const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
 pub const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");

@@ -1,6 +1,7 @@
 //! Texts of Multi-Paxos.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
@@ -10,7 +11,7 @@ use crate::replicated_log::view::timeouts;
 use crate::replicated_log::view::{self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words};
 
 pub const WORDS: Words = Words {
-    protocol: StaticText::same("Multi-Paxos"),
+    protocol: names::MULTI_PAXOS,
     server: shared::SERVER,
     properties: &PROPERTIES,
     caveats: &CAVEATS,

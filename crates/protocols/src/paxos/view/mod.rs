@@ -8,6 +8,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::history::{Edn, Operation};
 use splitbrain_presentation::message_kinds;
@@ -181,16 +182,16 @@ impl ProtocolView for Paxos {
     fn finding(&self, finding: &Finding) -> LocalizedText {
         let zh = match finding {
             Finding::Chosen(Proposal { ballot, value }) => {
-                return LocalizedText::new(
-                    format!("“{value}” is chosen in ballot {ballot}"),
-                    format!("“{value}” 以编号 {ballot} 被选定"),
+                return localized!(
+                    "“{value}” is chosen in ballot {ballot}",
+                    "“{value}” 以编号 {ballot} 被选定"
                 );
             }
             // Acceptors may hold the second one only.
             Finding::TwoChosen { first, second } => {
-                return LocalizedText::new(
-                    format!("two values are chosen, first “{first}” and now “{second}”"),
-                    format!("选定了两个值，先是 “{first}”，现在是 “{second}”"),
+                return localized!(
+                    "two values are chosen, first “{first}” and now “{second}”",
+                    "选定了两个值，先是 “{first}”，现在是 “{second}”"
                 );
             }
             Finding::NoLongerAlone { first, second } => {
@@ -312,7 +313,7 @@ impl Paxos {
             .ballot()
             .map(|ballot| NodeBadge::explained(LocalizedText::same(ballot), explained(ballot)));
         let says = |en: &str, zh: &str, value: &str| {
-            let text = LocalizedText::new(format!("{en} “{value}”"), format!("{zh} “{value}”"));
+            let text = localized!("{en} “{value}”", "{zh} “{value}”");
             Some(Caption { text, chip: false })
         };
         let caption = match (proposer.learner.learned, &proposer.phase, proposer.wishes.first()) {
@@ -330,16 +331,16 @@ impl Paxos {
 /// Spells out a ballot for readers who don't know the short form `1·P2`.
 fn explained(ballot: Ballot) -> LocalizedText {
     let (round, proposer) = (ballot.round, ballot.proposer.0 + 1);
-    LocalizedText::new(
-        format!("ballot {ballot}: round {round}, proposer P{proposer}"),
-        format!("提案编号 {ballot}：第 {round} 轮，提议者 P{proposer}"),
+    localized!(
+        "ballot {ballot}: round {round}, proposer P{proposer}",
+        "提案编号 {ballot}：第 {round} 轮，提议者 P{proposer}"
     )
 }
 
 fn promised(ballot: Ballot) -> NodeBadge {
-    let meaning = LocalizedText::new(
-        format!("promised to reject ballots below {ballot}"),
-        format!("已承诺拒绝编号低于 {ballot} 的提案"),
+    let meaning = localized!(
+        "promised to reject ballots below {ballot}",
+        "已承诺拒绝编号低于 {ballot} 的提案"
     );
     NodeBadge::explained(LocalizedText::same(ballot), meaning)
 }

@@ -1,12 +1,13 @@
 //! Texts of Paxos.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords, QUORUM_VALUES};
 
 use crate::paxos::observer::{AGREEMENT, INTEGRITY, PROGRESS, STABILITY, VALIDITY};
 
-pub const PROTOCOL: StaticText = StaticText::new("Paxos", "Paxos");
+pub const PROTOCOL: StaticText = names::PAXOS;
 pub const PROPOSER: StaticText = StaticText::new("proposer", "提议者");
 pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");
 pub const LEARNER: StaticText = StaticText::new("learner", "学习者");

@@ -7,6 +7,7 @@ mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Outline,
@@ -29,7 +30,7 @@ use crate::view::measures::LeaderMeasures;
 use crate::view::roles::{BACKUP, CLIENT, PRIMARY, request_payload};
 use crate::view::unchecked;
 
-const VIEW: &StaticText = &StaticText::new("view", "视图");
+const VIEW: &StaticText = &names::VIEW;
 const VIEW_CHANGE: NodeRole = NodeRole::new(RoleStyle::Candidate, "View change", "视图变更");
 
 message_kinds! {

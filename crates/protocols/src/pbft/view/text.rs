@@ -1,6 +1,7 @@
 //! Texts of PBFT.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::ParamWords;
 
@@ -9,7 +10,7 @@ use crate::register_clients::view::{self as clients, LIMITS_OF_JUDGING};
 use crate::replicated_log::view::{self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words};
 
 pub const WORDS: Words = Words {
-    protocol: StaticText::same("PBFT"),
+    protocol: names::PBFT,
     server: StaticText::new("replica", "副本"),
     properties: &[STATE_MACHINES_TEXT, EXACTLY_ONCE_TEXT, VALIDITY_TEXT],
     caveats: CAVEATS,

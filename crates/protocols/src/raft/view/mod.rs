@@ -9,6 +9,7 @@ pub mod rules;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::lanes::{Clients, Holding};
@@ -177,8 +178,7 @@ impl ProtocolView for Raft {
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
         let server = state?.server()?;
         let (leads, term) = (matches!(server.role, Role::Leader(_)), server.term);
-        let text =
-            || LocalizedText::new(format!("leader, term {term}"), format!("任期 {term} 领导者"));
+        let text = || localized!("leader, term {term}", "任期 {term} 领导者");
         Some(shared::holding(term, leads.then(text)))
     }
 

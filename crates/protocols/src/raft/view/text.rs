@@ -1,6 +1,7 @@
 //! Texts of Raft.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::NODES_ONLY_STOP;
 
@@ -13,7 +14,7 @@ use crate::register_clients::view::LIMITS_OF_JUDGING;
 use crate::replicated_log::view::{self as shared, EXACTLY_ONCE_TEXT, STATE_MACHINES_TEXT, Words};
 
 pub const WORDS: Words = Words {
-    protocol: StaticText::same("Raft"),
+    protocol: names::RAFT,
     server: shared::SERVER,
     properties: &PROPERTIES,
     caveats: &CAVEATS,
@@ -188,7 +189,7 @@ fn members_zh(members: Members) -> String {
 /// As in the run's text, but the commonest entries have their commands or their terms in words.
 pub fn finding_en(finding: &Finding) -> String {
     match finding {
-        Finding::Committed(entries) => format!("{} is committed", last_of(entries)),
+        Finding::Committed(entries) => format!("entry {} is committed", last_of(entries)),
         Finding::NotCommitted { server, entry: Position { index, term } } => {
             format!("{server} treats entry {index} from term {term} as committed, but it is not")
         }
@@ -204,10 +205,10 @@ pub fn finding_en(finding: &Finding) -> String {
     }
 }
 
-/// For instance `entry 2 (x=1)`.
+/// For instance `2 (x=1)`.
 fn last_of(entries: &Entries) -> String {
     let command = entries.last().map(ToString::to_string).unwrap_or_default();
-    format!("entry {} ({command})", entries.end().index)
+    format!("{} ({command})", entries.end().index)
 }
 
 /// What the servers did wrong. Wrong answers have texts of their own.
@@ -215,7 +216,7 @@ pub fn finding_zh(finding: &Finding) -> String {
     match finding {
         Finding::Answer(_) => String::new(),
         Finding::Committed(entries) => {
-            format!("{} 已提交", last_of(entries).replace("entry", "条目"))
+            format!("条目 {} 已提交", last_of(entries))
         }
         Finding::TwoLeaders { term, first, second } => {
             format!("{first} 和 {second} 都是任期 {term} 的领导者")

@@ -5,6 +5,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
@@ -203,7 +204,7 @@ fn client_caption(client: &Client) -> Option<Caption> {
                 heard.collect::<Vec<_>>().join(", ")
             };
             let (en, zh) = (heard(value_text), heard(value_zh));
-            LocalizedText::new(format!("got {en}"), format!("收到 {zh}"))
+            localized!("got {en}", "收到 {zh}")
         }
         _ => clients::doing(&client.workload.session)?,
     };

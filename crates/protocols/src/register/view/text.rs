@@ -1,11 +1,12 @@
 //! Texts of the quorum register.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords, QUORUM_VALUES};
 
 use crate::register_clients::view::LIMITS_OF_JUDGING;
 
-pub const PROTOCOL: StaticText = StaticText::new("Quorum register", "Quorum 读写");
+pub const PROTOCOL: StaticText = names::REGISTER;
 pub const REPLICA: StaticText = StaticText::new("replica", "副本");
 
 /// The labels of the state's rows.

@@ -4,6 +4,7 @@
 #![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_judge::clients::{Broken, IllegalResponse};
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::{Access, Session};
@@ -108,18 +109,17 @@ pub fn doing(session: &Session) -> Option<LocalizedText> {
     let Some(Access { key, action }) = session.open else { return done(session.answered?) };
     let key = key_name(key);
     Some(match action {
-        Action::Read(_) => LocalizedText::new(format!("reads {key}"), format!("读 {key}")),
+        Action::Read(_) => localized!("reads {key}", "读 {key}"),
         Action::Write(value) => {
             let value = value_text(value);
-            LocalizedText::new(format!("writes {key} = {value}"), format!("写 {key} = {value}"))
+            localized!("writes {key} = {value}", "写 {key} = {value}")
         }
         Action::Update(Update::Add(addend), _) => {
-            LocalizedText::new(format!("adds {addend} to {key}"), format!("给 {key} 加 {addend}"))
+            localized!("adds {addend} to {key}", "给 {key} 加 {addend}")
         }
-        Action::Update(Update::Swap { from, to }, _) => LocalizedText::new(
-            format!("writes {key} = {to} if it is {from}"),
-            format!("若 {key} 为 {from} 则写 {to}"),
-        ),
+        Action::Update(Update::Swap { from, to }, _) => {
+            localized!("writes {key} = {to} if it is {from}", "若 {key} 为 {from} 则写 {to}")
+        }
     })
 }
 
@@ -133,7 +133,7 @@ fn done(Access { key, action }: Access) -> Option<LocalizedText> {
         ),
         true => {
             let value = value_text(value);
-            LocalizedText::new(format!("wrote {key} = {value}"), format!("已写入 {key} = {value}"))
+            localized!("wrote {key} = {value}", "已写入 {key} = {value}")
         }
     })
 }

@@ -7,6 +7,7 @@ mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::message_kinds;
@@ -32,7 +33,7 @@ use crate::viewstamped::{
     Command, Finding, Log, Message, Node, Note, Record, State, Status, Viewstamped,
 };
 
-const VIEW: &StaticText = &StaticText::new("view", "视图");
+const VIEW: &StaticText = &names::VIEW;
 
 message_kinds! {
     /// The kinds of messages between replicas.

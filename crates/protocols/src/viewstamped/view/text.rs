@@ -1,6 +1,7 @@
 //! Texts of Viewstamped Replication.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
@@ -10,7 +11,7 @@ use crate::replicated_log::view::{self as shared, EXACTLY_ONCE_TEXT, STATE_MACHI
 use crate::viewstamped::{ClientNote, Finding, HONEST, KEPT, Note};
 
 pub const WORDS: Words = Words {
-    protocol: StaticText::same("Viewstamped Replication"),
+    protocol: names::VIEWSTAMPED,
     server: StaticText::new("replica", "副本"),
     properties: &PROPERTIES,
     caveats: &CAVEATS,

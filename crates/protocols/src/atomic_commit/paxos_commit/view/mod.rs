@@ -4,6 +4,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::lanes::Clients;
@@ -276,10 +277,7 @@ fn look_down(disk: &Log) -> NodeAppearance {
 
 fn ballot_badge(id: Id, ballot: Ballot) -> NodeBadge {
     let number = ballot.number(id);
-    NodeBadge::new(LocalizedText::new(
-        format!("{id} ballot {number}"),
-        format!("{id} 编号 {number}"),
-    ))
+    NodeBadge::new(localized!("{id} ballot {number}", "{id} 编号 {number}"))
 }
 
 fn accepted_text(proposal: &Proposal) -> LocalizedText {

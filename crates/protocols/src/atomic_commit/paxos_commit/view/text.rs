@@ -1,11 +1,12 @@
 //! Texts of Paxos Commit.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
 use crate::atomic_commit::shared::view::text as shared;
 
-pub const PROTOCOL: StaticText = StaticText::new("Paxos Commit", "Paxos Commit");
+pub const PROTOCOL: StaticText = names::PAXOS_COMMIT;
 pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");
 
 pub const CAVEATS: [StaticText; 8] = [

@@ -10,6 +10,7 @@ pub(crate) mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
 use splitbrain_presentation::player::{
@@ -112,7 +113,7 @@ pub fn prepare_label(transaction: &Transaction) -> String {
 pub fn badge(id: Id, state: &str) -> NodeBadge {
     let known = words::STATE_LABELS.iter().find(|known| known.en == state);
     let zh = known.map_or(state, |known| known.zh);
-    NodeBadge::new(LocalizedText::new(format!("{id} {state}"), format!("{id} {zh}")))
+    NodeBadge::new(localized!("{id} {state}", "{id} {zh}"))
 }
 
 /// The transaction that a message, a response or the note of its end belongs to.

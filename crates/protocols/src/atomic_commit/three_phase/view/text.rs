@@ -1,11 +1,12 @@
 //! Texts of three-phase commit.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
 use crate::atomic_commit::shared::view::text as shared;
 
-pub const PROTOCOL: StaticText = StaticText::new("Three-phase commit", "三阶段提交");
+pub const PROTOCOL: StaticText = names::THREE_PHASE;
 
 pub const CAVEATS: [StaticText; 7] = [
     StaticText::new(

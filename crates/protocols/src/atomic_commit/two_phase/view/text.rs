@@ -1,11 +1,12 @@
 //! Texts of two-phase commit, and the Chinese texts of its notes and findings.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords};
 
 use crate::atomic_commit::shared::view::text as shared;
 
-pub const PROTOCOL: StaticText = StaticText::new("Two-phase commit", "两阶段提交");
+pub const PROTOCOL: StaticText = names::TWO_PHASE;
 pub const CAVEATS: [StaticText; 10] = [
     StaticText::new(
         "Prepare carries the transaction’s operations, with no separate execution phase. A participant takes all its locks at once, and holds none for that transaction while it waits.",

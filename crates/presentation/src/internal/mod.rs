@@ -1,0 +1,4 @@
+//! What the workspace shares beside the released API.
+
+pub mod markers;
+pub mod names;

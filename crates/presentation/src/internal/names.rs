@@ -1,0 +1,27 @@
+//! Names that also identify what they name, because released types have no field for an id. Code
+//! compares with these constants, so rewording one changes only the text.
+
+use splitbrain_base::words;
+
+words! {
+    TERM: "term", "任期";
+    VIEW: "view", "视图";
+    CANDIDATE: "Candidate", "候选人";
+
+    PAXOS: "Paxos", "Paxos";
+    MULTI_PAXOS: "Multi-Paxos", "Multi-Paxos";
+    TWO_PHASE: "Two-phase commit", "两阶段提交";
+    THREE_PHASE: "Three-phase commit", "三阶段提交";
+    PAXOS_COMMIT: "Paxos Commit", "Paxos Commit";
+    RING: "Consistent hashing", "一致性哈希";
+    REGISTER: "Quorum register", "Quorum 读写";
+    LOCK: "Distributed lock", "分布式锁";
+    BACKUP: "Primary–backup replication", "主备复制";
+    CHAIN: "Chain replication", "链式复制";
+    DYNAMO: "Dynamo", "Dynamo";
+    RAFT: "Raft", "Raft";
+    VIEWSTAMPED: "Viewstamped Replication", "Viewstamped Replication";
+    PBFT: "PBFT", "PBFT";
+    SWIM: "SWIM", "SWIM";
+    DISKS: "ECC and erasure codes", "纠错码与纠删码";
+}
