@@ -1,6 +1,7 @@
 //! Texts of the drawings, in both languages.
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::text;
 use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::player::{ClusterInfo, EventCategory, InFlightMessage, Mark, Unit};
 use splitbrain_sim::protocol::NodeId;
@@ -23,10 +24,7 @@ pub const CROWDED: StaticText =
 pub fn cut_at(since: Time, lang: Lang) -> String {
     // Tenths of a millisecond are precise enough to read.
     let since = Time(since.us() / 100 * 100);
-    match lang {
-        Lang::En => format!("cut at {since} ms"),
-        Lang::Zh => format!("{since} ms 时切断"),
-    }
+    text!(lang, "cut at {since} ms", "{since} ms 时切断")
 }
 
 fn name(cluster: &ClusterInfo, node: NodeId) -> &str {
@@ -35,10 +33,7 @@ fn name(cluster: &ClusterInfo, node: NodeId) -> &str {
 
 pub fn cut_link(cluster: &ClusterInfo, from: NodeId, to: NodeId, lang: Lang) -> String {
     let (from, to) = (name(cluster, from), name(cluster, to));
-    match lang {
-        Lang::En => format!("Cut the link {from} – {to}"),
-        Lang::Zh => format!("切断链路 {from} – {to}"),
-    }
+    text!(lang, "Cut the link {from} – {to}", "切断链路 {from} – {to}")
 }
 
 /// A group with its nodes, for screen readers.
@@ -77,10 +72,7 @@ pub fn message(
 
 pub fn position(time: Time, until: Time, unit: Unit, lang: Lang) -> String {
     let unit = unit.suffix();
-    match lang {
-        Lang::En => format!("{time} of {until}{unit}"),
-        Lang::Zh => format!("{time}{unit}，共 {until}{unit}"),
-    }
+    text!(lang, "{time} of {until}{unit}", "{time}{unit}，共 {until}{unit}")
 }
 
 /// An event, for screen readers and as a tooltip.
@@ -124,10 +116,9 @@ fn what(kind: EventCategory) -> StaticText {
 
 pub fn share(share: ViolationShare, lang: Lang) -> String {
     let ViolationShare { from, broken, of, .. } = share;
-    match lang {
-        Lang::En => {
-            format!("from {from} ms: {broken} of {of} random continuations end in a violation")
-        }
-        Lang::Zh => format!("自 {from} ms：{of} 次随机后续运行中有 {broken} 次违反不变式"),
-    }
+    text!(
+        lang,
+        "from {from} ms: {broken} of {of} random continuations end in a violation",
+        "自 {from} ms：{of} 次随机后续运行中有 {broken} 次违反不变式"
+    )
 }

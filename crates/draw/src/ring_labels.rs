@@ -2,6 +2,7 @@
 
 pub use splitbrain_base::lang::grouped_by;
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::text;
 use splitbrain_layout::drag_preview::{Outcome, Plan};
 use splitbrain_layout::ring::{Hit, keys_in, range};
 use splitbrain_presentation::player::ClusterInfo;
@@ -119,19 +120,13 @@ pub fn planned(
 
 fn point(cluster: &ClusterInfo, plan: &Plan, lang: Lang) -> String {
     let (owner, number) = (name(cluster, plan.owner), plan.number + 1);
-    match lang {
-        Lang::En => format!("vnode {number} of {owner}"),
-        Lang::Zh => format!("{owner} 的第 {number} 个虚拟节点"),
-    }
+    text!(lang, "vnode {number} of {owner}", "{owner} 的第 {number} 个虚拟节点")
 }
 
 /// The effect of a dragged point, in one line.
 pub fn plan(cluster: &ClusterInfo, plan: &Plan, outcome: &Outcome, lang: Lang) -> String {
     let (point, to, moved) = (point(cluster, plan, lang), plan.to, keys(outcome.moved, lang));
-    match lang {
-        Lang::En => format!("{point} → {to:08x}: {moved} would move"),
-        Lang::Zh => format!("{point} → {to:08x}：将迁移 {moved}"),
-    }
+    text!(lang, "{point} → {to:08x}: {moved} would move", "{point} → {to:08x}：将迁移 {moved}")
 }
 
 /// Says which nodes have another member list than the viewer, and so place keys differently.

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 /// The number of shapes up to which each is an element of its own. A browser lays out and paints
 /// one long path sooner than many short ones.
-const SINGLE_MAX: usize = 60;
+pub const SINGLE_MAX: usize = 60;
 
 /// A group of paths.
 pub struct Shape {

@@ -1,7 +1,7 @@
 //! Shapes that several drawings use: glyphs, crosses, texts, numbers as attributes.
 
 use splitbrain_layout::label_placer::{Anchor, Label};
-use splitbrain_layout::{Point, Rect};
+use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::logs::term_hue;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue};
 use yew::prelude::*;
@@ -148,6 +148,25 @@ pub fn text(label: &Label, class: Classes) -> Html {
             { &label.text }
         </text>
     }
+}
+
+/// A label that changes its place in every frame while `is_moving`. A browser lays text out again
+/// when its coordinates change, but not when a group around it moves.
+pub fn moving_text(label: &Label, class: Classes, is_moving: bool) -> Html {
+    if !is_moving {
+        return text(label, class);
+    }
+    let still = Label { at: Point::default(), ..label.clone() };
+    html! { <g transform={translation(label.at)}>{ text(&still, class) }</g> }
+}
+
+pub fn translation(to: Point) -> String {
+    format!("translate({})", at(to))
+}
+
+/// A layer of a drawing, which is laid out and painted apart from the others.
+pub fn layer(size: Size, content: Html) -> Html {
+    html! { <svg class="layer" width={px(size.width)} height={px(size.height)}>{ content }</svg> }
 }
 
 pub fn area(rect: &Rect, class: Classes) -> Html {

@@ -1,9 +1,10 @@
 //! The moving layer of the cluster: messages in flight and running timers.
 
-use splitbrain_layout::Point;
+use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::stage::captions::shows_timer;
 use splitbrain_layout::stage::flights::{Flight, HEAD};
 use splitbrain_layout::stage::{FONT_PX, Stage};
+use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::picture::CROWD;
 use splitbrain_presentation::player::{InFlightMessage, Status};
 use splitbrain_presentation::roles::RoleStyle;
@@ -16,11 +17,13 @@ use crate::cluster::shapes::{
 use crate::labels;
 use crate::shapes::{Shape, class_if, draw_joined};
 use crate::svg::{
-    cross, has_many_nodes, head, hue_class, hue_of, is_press, line, polyline, px, screen, text,
+    cross, has_many_nodes, head, hue_class, hue_of, is_press, line, moving_text, polyline, screen,
+    translation,
 };
 
 /// While a large cluster plays, so many messages are a crowd already.
 const CROWD_IN_MOTION: usize = 12;
+const TIMER_STEPS: f32 = 240.0;
 const HIT: f64 = 12.0;
 /// The distance between the ends of a dotted line and what it joins.
 const GAP: f64 = 4.0;
@@ -31,6 +34,8 @@ pub fn timers(props: &ClusterProps, stage: &Stage) -> Html {
     let timers = nodes.filter_map(|((node, look), role)| {
         let is_shown = look.status != Status::Crashed && shows_timer(&props.cluster, role);
         let left = look.timer.filter(|_| is_shown)?;
+        // The node is painted again with its ring, so the ring waits for a visible step.
+        let left = if props.playing { (left * TIMER_STEPS).ceil() / TIMER_STEPS } else { left };
         let is_round = !role.style.is_client() && role.style != RoleStyle::Service;
         let is_small = !is_round || stage.radius < 16.0;
         let ring = match is_round {
@@ -61,6 +66,7 @@ pub fn messages(
             || props.selected_message == Some(message.message)
     };
     let (alone, together): (Vec<_>, Vec<_>) = all.partition(is_alone);
+    let worded = alone.iter().filter(|(it, _)| it.payload.is_some() || it.label.is_some());
     html! {
         <>
             if is_crowd {
@@ -69,7 +75,7 @@ pub fn messages(
             <g>{ for alone.iter().map(|(flight, flying)| trail(props, flight, flying)) }</g>
             <g>{ for alone.iter().map(|(flight, flying)| message(props, flight, flying)) }</g>
             <g aria-hidden="true">
-                { for alone.iter().map(|(flight, flying)| words(props, stage, flight, flying)) }
+                { for worded.map(|(flight, flying)| words(props, stage, flight, flying)) }
             </g>
         </>
     }
@@ -158,7 +164,11 @@ fn trail(props: &ClusterProps, flight: &Flight, message: &InFlightMessage) -> Ht
 }
 
 fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> Html {
-    let (id, rect) = (flying.message, flight.rect);
+    let (id, place) = (flying.message, flight.rect.centre());
+    // One attribute moves all shapes of a message.
+    let transform = props.playing.then(|| translation(place));
+    let at_origin = Rect::around(Point::default(), flight.rect.width(), flight.rect.height());
+    let rect = if props.playing { at_origin } else { flight.rect };
     let (at, half) = (rect.centre(), rect.height() / 2.0);
     let selected = props.selected_message == Some(id);
     let is_lie = props.view.byzantine.lies.contains(&id);
@@ -175,7 +185,7 @@ fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> H
     let (on_click, on_key) = (props.on_message.clone(), props.on_message.clone());
     html! {
         <g
-            key={id} {class} role="button" tabindex="0"
+            key={id} {class} {transform} role="button" tabindex="0"
             aria-label={label}
             aria-pressed={selected.to_string()}
             onclick={move |event: MouseEvent| on_click.emit((id, Some(screen(&event))))}
@@ -190,7 +200,7 @@ fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> H
             if !flying.lost {
                 { path("glyph", message_outline(flight.class, rect)) }
             } else {
-                if at == flight.end && flight.ends_at_crack {
+                if place == flight.end && flight.ends_at_crack {
                     { path("burst", burst(at, half)) }
                 }
                 { loss(at, half) }
@@ -211,25 +221,22 @@ fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> H
 /// The payload and the label of a message. They lie outside of its button, whose name would have
 /// to repeat them letter for letter.
 fn words(props: &ClusterProps, stage: &Stage, flight: &Flight, flying: &InFlightMessage) -> Html {
-    if flight.payload.is_none() && flight.label.is_none() {
-        return Html::default();
-    }
-    let at = flight.rect.centre();
+    let at = flight.rect.centre().along(Point::new(0.0, 1.0), FONT_PX * 0.36);
+    let payload = flight.payload.clone().map(|text| Label {
+        text,
+        at,
+        anchor: Anchor::Middle,
+        rect: flight.rect,
+    });
     let label = flight.label.as_ref().map_or(flight.rect, |label| label.rect);
     let mut areas = stage.areas.iter().zip(&props.view.groups);
     let beneath = areas.find(|(area, _)| area.cell.overlaps(&label)).map(|(_, group)| tone(group));
     let hollow = is_hollow(flight.class).then_some("hollow");
     html! {
-        <g class={classes!(hue(props, flying), beneath, hollow)}>
-            if let Some(payload) = &flight.payload {
-                <text
-                    class="payload" x={px(at.x)} y={px(at.y + FONT_PX * 0.36)} text-anchor="middle"
-                >
-                    { payload }
-                </text>
-            }
+        <g key={flying.message} class={classes!(hue(props, flying), beneath, hollow)}>
+            { for payload.map(|it| moving_text(&it, classes!("payload"), props.playing)) }
             if let Some(label) = &flight.label {
-                { text(label, classes!("message-label")) }
+                { moving_text(label, classes!("message-label"), props.playing) }
             }
         </g>
     }

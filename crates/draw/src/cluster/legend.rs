@@ -1,5 +1,7 @@
 //! The legend at the foot of the cluster picture.
 
+use std::rc::Rc;
+
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::stage::captions::{LegendEntry, Symbol};
 use splitbrain_layout::{Point, Rect};
@@ -9,7 +11,9 @@ use yew::prelude::*;
 use crate::cluster::shapes::{DISK, is_hollow, loss, message_outline, path, sign, timer};
 use crate::svg::{head, hue_class, hue_of, text};
 
-pub fn legend(cluster: &ClusterInfo, entries: &[LegendEntry], lang: Lang) -> Html {
+pub type LegendProps = (Rc<ClusterInfo>, Vec<LegendEntry>, Lang);
+
+pub fn legend((cluster, entries, lang): &LegendProps) -> Html {
     let entry = |LegendEntry { symbol, at, label }: &LegendEntry| {
         let (class, shape, meaning) = match *symbol {
             Symbol::Timer => (classes!("term-0", "small"), timer(*at, 6.0, 0.8), ""),
@@ -25,7 +29,7 @@ pub fn legend(cluster: &ClusterInfo, entries: &[LegendEntry], lang: Lang) -> Htm
                 (
                     classes!(hue_class(hue), is_hollow(look.class).then_some("hollow")),
                     path("glyph", message_outline(look.class, Rect::around(*at, 11.0, 11.0))),
-                    kind.map_or("", |kind| kind.meaning.get(lang)),
+                    kind.map_or("", |kind| kind.meaning.get(*lang)),
                 )
             }
         };

@@ -28,10 +28,11 @@ use yew::prelude::*;
 use crate::cluster::byzantine::DrawByzantine;
 use crate::cluster::gesture::CutGesture;
 use crate::cluster::ground::{GroundProps, ground};
+use crate::cluster::legend::{LegendProps, legend};
 use crate::cluster::nodes::{NodesProps, nodes};
 use crate::memo::{memo, memo_with_hooks};
 use crate::surface::{SurfaceHandle, use_size};
-use crate::svg::{moving_class, px};
+use crate::svg::{layer, moving_class, px};
 
 /// A longer step of the playhead is a seek, even while the run plays.
 const STEP_MAX_US: u64 = 40_000;
@@ -113,7 +114,7 @@ impl PartialEq for ClusterProps {
     }
 }
 
-/// Two layers that stay while messages move, and one for the messages between them.
+/// Layers that stay while messages move, and one for the messages between them.
 pub fn cluster(props: ClusterProps) -> Html {
     memo_with_hooks("cluster".into(), |props, ctx| use_cluster(props).run(ctx), props)
 }
@@ -122,12 +123,12 @@ pub fn cluster(props: ClusterProps) -> Html {
 pub fn figure(props: &ClusterProps) -> Html {
     let stage = Rc::new(Stage::new(&props.cluster, &plan(props, props.size)));
     let scene = Scene::new(&stage, &props.cluster, &texts(props), &props.view.groups, props.lang);
-    let motion = Motion::default();
+    let (motion, legend) = (Motion::default(), legend(&legend_props(props, &stage)));
     html! {
         <div class={class(props, &motion)}>
             { ground(&ground_props(props, &stage, &scene, &motion)) }
             { byzantine_layer(props, &stage) }
-            { moving(props, &stage, &scene, &motion, &NodeRef::default()) }
+            { moving(props, &stage, &scene, &motion, &NodeRef::default(), legend) }
             { nodes(&nodes_props(props, &stage, &scene)) }
         </div>
     }
@@ -157,7 +158,8 @@ fn use_cluster(props: &ClusterProps) -> Html {
         >
             { memo(ground, ground_props(props, &stage, &scene, &motion)) }
             { byzantine_layer(props, &stage) }
-            { moving(props, &stage, &scene, &motion, &element) }
+            { layer(stage.size, memo(legend, legend_props(props, &stage))) }
+            { moving(props, &stage, &scene, &motion, &element, Html::default()) }
             { memo(nodes, nodes_props(props, &stage, &scene)) }
             { pointer.preview() }
         </div>
@@ -255,6 +257,11 @@ fn ground_props(
     }
 }
 
+fn legend_props(props: &ClusterProps, stage: &Stage) -> LegendProps {
+    let entries = captions::legend(stage, &props.cluster, &props.picture, &props.view, props.lang);
+    (props.cluster.clone(), entries, props.lang)
+}
+
 fn byzantine_layer(props: &ClusterProps, stage: &Stage) -> Html {
     let draw = props.byzantine.filter(|_| !props.view.byzantine.nodes.is_empty());
     draw.map(|draw| draw(stage, &props.view.byzantine)).unwrap_or_default()
@@ -279,6 +286,7 @@ fn moving(
     scene: &Scene,
     motion: &Motion,
     element: &NodeRef,
+    beneath: Html,
 ) -> Html {
     let (cluster, picture, view) = (&*props.cluster, &*props.picture, &*props.view);
     let (still, selected) = (props.still, props.selected_message);
@@ -290,10 +298,9 @@ fn moving(
         </g>
     };
     let Size { width, height } = stage.size;
-    let entries = captions::legend(stage, cluster, picture, view, props.lang);
     html! {
         <svg class={moving_class(cluster)} width={px(width)} height={px(height)}>
-            { legend::legend(cluster, &entries, props.lang) }
+            { beneath }
             { flying::timers(props, stage) }
             <g>{ for [messages] }</g>
         </svg>

@@ -13,10 +13,8 @@ use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::cluster::Pressed;
-use crate::cluster::shapes::{
-    DISK, disc, path, rounded, sign, sized_text, sliding, symbol, translation,
-};
-use crate::svg::{at, head, is_press, polyline, px, screen, value_class};
+use crate::cluster::shapes::{DISK, disc, path, rounded, sign, sized_text, sliding, symbol};
+use crate::svg::{at, head, is_press, polyline, px, screen, translation, value_class};
 use crate::symbols::{BOLT, CROWN, PAUSE};
 
 /// The radius of a target for a finger, in pixels. In a crowd it is less, so that targets keep

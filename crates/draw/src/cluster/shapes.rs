@@ -7,7 +7,7 @@ use splitbrain_presentation::player::Glyph;
 use splitbrain_presentation::roles::MessageClass;
 use yew::prelude::*;
 
-use crate::svg::{anchor_name, at, circle, cross, glyph, px};
+use crate::svg::{anchor_name, at, circle, cross, glyph, px, translation};
 
 /// A disk, 9 units wide. To be stroked.
 pub const DISK: &str = "M-4.5-4.5h9v9h-9zM-4.5 0h9";
@@ -27,10 +27,6 @@ pub fn path(class: &'static str, d: impl Into<AttrValue>) -> Html {
 
 pub fn disc(class: &'static str, centre: Point, radius: f64) -> Html {
     html! { <circle {class} cx={px(centre.x)} cy={px(centre.y)} r={px(radius)} /> }
-}
-
-pub fn translation(to: Point) -> String {
-    format!("translate({})", at(to))
 }
 
 /// A path that is centred on the origin, moved and scaled.

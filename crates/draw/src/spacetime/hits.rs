@@ -17,7 +17,7 @@ const BLOCK: u32 = 32;
 #[derive(PartialEq)]
 pub struct HitsProps {
     pub draw_queue: DrawQueueHandle,
-    /// The playhead, if what comes after it is hidden.
+    /// The time after which everything is hidden, if anything is.
     pub seen: Option<Time>,
     pub diagram: LaidOut,
     pub selected_message: Option<u32>,

@@ -5,19 +5,21 @@ mod breaks;
 mod hits;
 pub mod laid_out;
 pub mod lane_layer;
+mod layers;
 mod lit;
 mod playhead;
 mod pointer;
 mod static_layer;
+mod timed;
 mod violation;
 
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::Size;
 use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::lanes::LanePlan;
 use splitbrain_layout::diagram::{Detail, Highlight};
-use splitbrain_layout::{Point, Size};
 use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
@@ -29,19 +31,13 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::labels;
-use crate::memo::{DrawQueueHandle, memo, memo_with_hooks};
-use crate::spacetime::bars::{BarsProps, bars};
-use crate::spacetime::breaks::breaks;
-use crate::spacetime::hits::{HitsProps, hits};
+use crate::memo::{DrawQueueHandle, memo_with_hooks};
 use crate::spacetime::laid_out::{LaidOut, Source};
 use crate::spacetime::lane_layer::LaneLayer;
-use crate::spacetime::lit::{named_lanes, told_arrows};
-use crate::spacetime::playhead::{clip, halves, messages_in_flight, time_axis};
+pub use crate::spacetime::layers::figure;
 use crate::spacetime::pointer::{DragState, PointerCallbacks, Viewport};
-use crate::spacetime::static_layer::{arrows, front, ground};
-use crate::spacetime::violation::{culprit_arrows, dead_end};
 use crate::surface::{SurfaceHandle, use_size};
-use crate::svg::{area, cover, has_many_nodes, line, moving_class, px};
+use crate::svg::px;
 
 /// The number of marks above which a diagram shows density instead of events.
 pub const MARKS_MAX: usize = 2_000;
@@ -91,6 +87,9 @@ pub struct SpacetimeProps {
     pub told: Option<Rc<Vec<MessageView>>>,
     /// The playhead.
     pub time: Time,
+    /// While the run plays, the time to show as text.
+    #[prop_or_default]
+    pub clock: Option<Time>,
     /// Returns the events and messages between two times. Called again when the times or `revision`
     /// change.
     pub window: Callback<WindowRequest, Rc<Content>>,
@@ -159,7 +158,7 @@ impl PartialEq for SpacetimeProps {
             && self.lang == other.lang
             && Rc::ptr_eq(&self.cluster, &other.cluster)
             && (&self.overview, &self.revealed) == (&other.overview, &other.revealed)
-            && (self.until, self.time) == (other.until, other.time)
+            && (self.until, self.time, self.clock) == (other.until, other.time, other.clock)
             && (&self.scale, self.hides_future) == (&other.scale, other.hides_future)
             && self.named == other.named
             && self.revision == other.revision
@@ -218,6 +217,9 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
         lanes: props.lanes.clone(),
     };
     let diagram = use_memo(source, |source| LaidOut::new(source.clone()));
+    let batches = use_memo((*diagram).clone(), timed::batches);
+    let Size { width, height } = diagram.axes.size;
+    let style = format!("width:{}px;height:{}px", px(width), px(height));
     let callbacks = PointerCallbacks {
         props,
         layers: &layers,
@@ -237,7 +239,9 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
                 onpointerdown={callbacks.down()} onpointermove={callbacks.moved()}
                 onpointerup={callbacks.up()} onpointercancel={callbacks.up()}
             >
-                <div ref={layers.clone()} class="layers">{ draw_layers(props, &diagram) }</div>
+                <div ref={layers.clone()} class="layers" {style}>
+                    { layers::draw(props, &diagram, &batches) }
+                </div>
             </div>
             if diagram.scene.shapes.detail == Detail::Density {
                 <p class="crowded">{ labels::CROWDED.get(props.lang) }</p>
@@ -265,128 +269,4 @@ fn highlight(props: &SpacetimeProps) -> Highlight {
         covered: None,
         on_bars: props.lanes.as_ref().map(|lanes| lanes.judged.lanes.named()).unwrap_or_default(),
     }
-}
-
-fn draw_layers(props: &SpacetimeProps, diagram: &LaidOut) -> Html {
-    let axes = &diagram.axes;
-    let (width, height) = (px(axes.size.width), px(axes.size.height));
-    let (_, future) = halves(axes, props.time);
-    let is_covered = has_many_nodes(&props.cluster);
-    let seen = if props.hides_future { axes.along(props.time) } else { f64::MAX };
-    let seen = diagram.scene.latest_change(axes, seen);
-    let so_far = BarsProps { diagram: diagram.clone(), seen, on_event: props.on_event.clone() };
-    let targets = HitsProps {
-        draw_queue: props.draw_queue.clone(),
-        seen: props.hides_future.then_some(props.time),
-        diagram: diagram.clone(),
-        selected_message: props.selected_message,
-        on_event: props.on_event.clone(),
-        on_message: props.on_message.clone(),
-    };
-    let reached = props.dead_end.filter(|end| !props.hides_future || end.from <= props.time);
-    html! {
-        <>
-            { memo(ground, diagram.clone()) }
-            { arrow_layer(props, diagram, &so_far, is_covered) }
-            { memo(front, diagram.clone()) }
-            { memo(hits, targets) }
-            if is_covered {
-                { cover(Point::new(future.left, future.top), props.hides_future) }
-            }
-            <svg class={moving_class(&props.cluster)} {width} {height}>
-                if props.hides_future && !is_covered {
-                    { area(&future, classes!("unseen")) }
-                }
-                { for reached.map(|reached| dead_end(diagram, reached)) }
-                { faults(props, axes) }
-                { time_axis(diagram, Some(props.time), seen) }
-                { messages_in_flight(diagram, props.time) }
-                { memo(bars::labels, so_far) }
-            </svg>
-            // An element of its own, because fingers seek on the time axis and scroll the page
-            // elsewhere.
-            <div class="axis" />
-        </>
-    }
-}
-
-/// Bars and arrows. Future arrows are dashed, which takes painting all of them in every frame. If
-/// `is_covered`, a sheet makes them pale instead, and this layer ignores the playhead.
-fn arrow_layer(
-    props: &SpacetimeProps,
-    diagram: &LaidOut,
-    so_far: &BarsProps,
-    is_covered: bool,
-) -> Html {
-    let (id, axes) = (&props.id, &diagram.axes);
-    let (past, future) = halves(axes, if is_covered { Time(u64::MAX) } else { props.time });
-    let in_view = axes.rect((axes.start, axes.end), (0.0, axes.size.width.max(axes.size.height)));
-    html! {
-        <svg class="layer" width={px(axes.size.width)} height={px(axes.size.height)}>
-            <defs>
-                { clip(format!("{id}-past"), &past) }
-                { clip(format!("{id}-future"), &future) }
-                { clip(format!("{id}-view"), &in_view) }
-            </defs>
-            { named_lanes(props, diagram) }
-            { area(&future, classes!("veil")) }
-            { memo(bars, so_far.clone()) }
-            { memo(breaks, diagram.clone()) }
-            <g clip-path={format!("url(#{id}-past)")}>
-                { memo(arrows, diagram.clone()) }
-                { culprit_arrows(diagram) }
-            </g>
-            <g clip-path={format!("url(#{id}-view)")}>
-                if !is_covered {
-                    <g class="future" clip-path={format!("url(#{id}-future)")}>
-                        <use href={format!("#{id}-arrows")} />
-                    </g>
-                }
-                { told_arrows(props, diagram) }
-            </g>
-            { for props.lanes.iter().map(|it| memo(it.drawing.draw, diagram.overlay.clone())) }
-        </svg>
-    }
-}
-
-/// The diagram for a saved figure: without playhead and without targets for a pointer.
-pub fn figure(diagram: LaidOut) -> Html {
-    let axes = &diagram.axes;
-    let in_view = axes.rect((axes.start, axes.end + 4.0), (0.0, axes.size.height));
-    let all = BarsProps { diagram: diagram.clone(), seen: axes.end, on_event: Callback::noop() };
-    html! {
-        <div class="spacetime drawing">
-            { ground(&diagram) }
-            <svg class="layer">
-                { bars(&all) }
-                { clip("in-view".into(), &in_view) }
-                <g clip-path="url(#in-view)">{ arrows(&diagram) }</g>
-                { for diagram.lanes.iter().map(|lanes| (lanes.drawing.draw)(&diagram.overlay)) }
-            </svg>
-            { front(&diagram) }
-            <svg class="layer">
-                { time_axis(&diagram, None, all.seen) }
-                { bars::labels(&all) }
-            </svg>
-        </div>
-    }
-}
-
-/// Marks of the injected faults on the time axis.
-fn faults(props: &SpacetimeProps, axes: &Axes) -> Html {
-    let is_seen = |at: Time| !props.hides_future || at <= props.time;
-    let faults = props.faults.iter().filter(|fault| is_seen(fault.at));
-    let shown = faults.filter_map(|fault| {
-        let along = axes.along(fault.at);
-        let (near, far) = if axes.down { (37.0, 42.0) } else { (20.0, 25.0) };
-        (axes.start..=axes.end).contains(&along).then(|| {
-            let d = line(axes.place(along, near), axes.place(along, far));
-            html! {
-                <path class="fault-tick" {d}>
-                    <title>{ format!("{} · {} ms", fault.word, fault.at) }</title>
-                </path>
-            }
-        })
-    });
-    html! { <g>{ for shown }</g> }
 }

@@ -8,7 +8,7 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::spacetime::laid_out::LaidOut;
-use crate::svg::{area, circle, hue_class, hue_of, line, px, text};
+use crate::svg::{area, circle, hue_class, hue_of, line, moving_text, px, text};
 
 const PILL_HEIGHT: f64 = 20.0;
 /// In a longer view, the playhead's time is rounded to whole milliseconds.
@@ -43,38 +43,42 @@ pub fn messages_in_flight(diagram: &LaidOut, time: Time) -> Html {
     html! { <g>{ for dots }</g> }
 }
 
-/// The labels of the time axis, and the playhead: a line, with its time in a pill that takes the
-/// place of the labels near it.
-pub fn time_axis(diagram: &LaidOut, playhead: Option<Time>, seen: f64) -> Html {
-    let axes = &diagram.axes;
-    let is_in_view = |time: &Time| (axes.start - 0.5..=axes.end + 0.5).contains(&axes.along(*time));
-    let playhead = playhead.filter(is_in_view).map(|time| (axes.along(time), pill(axes, time)));
-    let is_free =
-        |label: &&Label| playhead.iter().all(|(_, pill)| !pill.rect.overlaps(&label.rect));
-    let labels = diagram.scene.axis_labels.iter().filter(|text| text.is_shown(seen));
-    let labels = labels.map(|text| &text.label).filter(is_free);
+/// The positions of the axis labels that are shown. The playhead's pill takes the place of those
+/// near it.
+pub fn shown_ticks(diagram: &LaidOut, pill: Option<&Label>, seen: f64) -> Vec<usize> {
+    let labels = &diagram.scene.axis_labels;
+    let is_free = |label: &Label| pill.is_none_or(|pill| !pill.rect.overlaps(&label.rect));
+    (0..labels.len())
+        .filter(|&nth| labels[nth].is_shown(seen) && is_free(&labels[nth].label))
+        .collect()
+}
+
+pub fn time_axis(diagram: &LaidOut, shown: &[usize]) -> Html {
+    let tick = |nth: &usize| text(&diagram.scene.axis_labels[*nth].label, classes!("tick"));
+    html! { <g>{ for shown.iter().map(tick) }</g> }
+}
+
+/// A line, with the time in a pill.
+pub fn playhead(axes: &Axes, time: Time, pill: &Label) -> Html {
+    let now = axes.along(time);
     let breadth = if axes.down { axes.size.width } else { axes.size.height };
     html! {
-        <>
-            <g>{ for labels.map(|label| text(label, classes!("tick"))) }</g>
-            if let Some((now, pill)) = &playhead {
-                <g class="playhead">
-                    <path class="now" d={line(axes.place(*now, 12.0), axes.place(*now, breadth))} />
-                    <rect
-                        class="grip" x={px(pill.rect.left)} y={px(pill.rect.top)} rx="6"
-                        width={px(pill.rect.width())} height={px(PILL_HEIGHT)}
-                    />
-                    { text(pill, classes!("now-time")) }
-                </g>
-            }
-        </>
+        <g class="playhead">
+            <path class="now" d={line(axes.place(now, 12.0), axes.place(now, breadth))} />
+            <rect
+                class="grip" x={px(pill.rect.left)} y={px(pill.rect.top)} rx="6"
+                width={px(pill.rect.width())} height={px(PILL_HEIGHT)}
+            />
+            { moving_text(pill, classes!("now-time"), true) }
+        </g>
     }
 }
 
-/// The playhead's time, with the box of its pill.
-fn pill(axes: &Axes, time: Time) -> Label {
+/// The pill at `time` that reads `clock`, if it is in view.
+pub fn pill(axes: &Axes, time: Time, clock: Time) -> Option<Label> {
     let is_exact = axes.view.span <= EXACT_SPAN_MAX_US && axes.unit.worth() <= 1.0;
-    let shown = if is_exact { time } else { Time::from_ms(time.us().saturating_add(500) / 1_000) };
+    let shown =
+        if is_exact { clock } else { Time::from_ms(clock.us().saturating_add(500) / 1_000) };
     let text = format!("{shown}{}", if axes.down { "" } else { axes.unit.suffix() });
     let half = text_width(&text, 13.0) / 2.0 + 5.0;
     let centre = match axes.down {
@@ -82,5 +86,7 @@ fn pill(axes: &Axes, time: Time) -> Label {
         false => Point::new(axes.along(time).min(axes.size.width - half).max(half), 11.5),
     };
     let rect = Rect::around(centre, 2.0 * half, PILL_HEIGHT);
-    Label { text, at: Point::new(centre.x, centre.y + 4.2), anchor: Anchor::Middle, rect }
+    let at = Point::new(centre.x, centre.y + 4.2);
+    let is_in_view = (axes.start - 0.5..=axes.end + 0.5).contains(&axes.along(time));
+    is_in_view.then_some(Label { text, at, anchor: Anchor::Middle, rect })
 }

@@ -122,9 +122,10 @@ impl Viewport {
 }
 
 fn follow(props: &SpacetimeProps, view: View, playhead: Time, until: Time) -> View {
-    match (props.hides_future, props.down) {
+    match (props.hides_future, props.down && props.clock.is_none()) {
         (true, _) => view.trailing(playhead, until),
         (false, true) => view.keeping(playhead, until),
+        // A playing view turns pages, because a new view is laid out and painted as a whole.
         (false, false) => view.following(playhead, until),
     }
 }

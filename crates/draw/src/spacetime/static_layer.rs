@@ -1,6 +1,8 @@
 //! The layers of the diagram that stay while the run plays: grid, partitions, lanes, arrows and
 //! dots.
 
+use std::ops::Range;
+
 use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::partitions::Tint;
 use splitbrain_layout::diagram::{Arrow, ArrowEnd, ConeSide, Detail, Dot, DotShape, byzantine};
@@ -8,7 +10,7 @@ use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue};
 use yew::prelude::*;
 
-use crate::shapes::{Shape, class_if, draw_shapes};
+use crate::shapes::{SINGLE_MAX, Shape, class_if, draw_joined, draw_shapes};
 use crate::spacetime::breaks::cracks;
 use crate::spacetime::laid_out::LaidOut;
 use crate::svg::{area, circle, cross, glyph, head, hue_class, hue_of, line, polyline, px, text};
@@ -75,19 +77,24 @@ fn pattern(id: &str, name: &'static str) -> Html {
     }
 }
 
-/// Every message. The group is drawn twice: once for the past and once, paler, for the future.
+/// Every message.
 pub fn arrows(diagram: &LaidOut) -> Html {
+    let all = some_arrows(diagram, 0..diagram.scene.shapes.arrows.len());
+    html! { <g id={format!("{}-arrows", diagram.id)} class="arrows">{ all }</g> }
+}
+
+pub fn some_arrows(diagram: &LaidOut, part: Range<usize>) -> Html {
     let all = &diagram.scene.shapes;
     let draw = if all.detail == Detail::Full { arrow } else { thin_line };
-    let shapes = all.arrows.iter().map(|shown| {
+    let shapes = all.arrows[part].iter().map(|shown| {
         let mut shape = draw(&diagram.cluster, shown);
         if diagram.overview.byzantine.lies.contains(&shown.message) {
             shape.add("lie", circle(shown.from.towards(shown.to, 0.5), 4.0));
         }
         shape
     });
-    let shapes = shapes.collect();
-    html! { <g id={format!("{}-arrows", diagram.id)} class="arrows">{ draw_shapes(shapes) }</g> }
+    let draw = if all.arrows.len() > SINGLE_MAX { draw_joined } else { draw_shapes };
+    draw(shapes.collect())
 }
 
 pub fn arrow(cluster: &ClusterInfo, arrow: &Arrow) -> Shape {

@@ -1,6 +1,7 @@
 //! Texts of the stripe picture, in both languages.
 
 use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::text;
 use splitbrain_layout::stripe::StripeTexts;
 use splitbrain_presentation::stripe::{Bit, BitColumn, CodeCost, ReadOutcome, Shard};
 
@@ -95,16 +96,14 @@ pub(super) fn bit(disk: &str, column: &BitColumn, bit: Bit, lang: Lang) -> Strin
     };
     let flipped =
         if bit.is_flipped { StaticText::new(", flipped", "，已翻转").get(lang) } else { "" };
-    match lang {
-        Lang::En => format!("{disk}, {kind} {name}: {value}{flipped}"),
-        Lang::Zh => format!("{disk}，{kind} {name}：{value}{flipped}"),
-    }
+    text!(
+        lang,
+        "{disk}, {kind} {name}: {value}{flipped}",
+        "{disk}，{kind} {name}：{value}{flipped}"
+    )
 }
 
 /// The accessible name of the checkbox that selects a share.
 pub(super) fn share(disk: &str, lang: Lang) -> String {
-    match lang {
-        Lang::En => format!("Use the share on {disk}"),
-        Lang::Zh => format!("使用 {disk} 上的份额"),
-    }
+    text!(lang, "Use the share on {disk}", "使用 {disk} 上的份额")
 }

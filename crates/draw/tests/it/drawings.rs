@@ -342,6 +342,7 @@ fn spacetime_props(size: (f64, f64), down: bool) -> SpacetimeProps {
     let fault =
         |ms: u64, word: &str| FaultMark { at: Time::from_ms(ms), node: None, word: word.into() };
     SpacetimeProps {
+        clock: None,
         dead_end: None,
         draw_queue: DrawQueueHandle::default(),
         overview: Rc::default(),
@@ -403,8 +404,8 @@ fn the_present_moves_without_the_rest() {
         render(spacetime(props))
     };
     let (before, after) = (at(132), at(140));
-    let moved = before.lines().zip(after.lines()).filter(|(old, new)| old != new).count();
-    assert!(moved < 12, "{moved} lines of {}", before.lines().count());
+    let moved = after.lines().filter(|line| !before.contains(line)).count();
+    assert!((1..12).contains(&moved), "{moved} lines of {}", before.lines().count());
 }
 
 #[test]
@@ -426,22 +427,26 @@ fn notes_keep_clear_of_each_other_and_of_arrows() {
 
 #[test]
 fn many_arrows_are_a_few_paths_with_the_same_lines() {
-    let drawn = |times: usize| {
+    let drawn = |times: usize, acceptors| {
         let mut shown = window();
         shown.messages = vec![shown.messages; times].concat();
         let ids = shown.messages.iter_mut().zip(0..);
         ids.for_each(|(message, id)| message.id = id);
         let shown = Rc::new(Content::from(shown));
         let window = Callback::from(move |_| shown.clone());
-        let props = SpacetimeProps { window, ..spacetime_props((2_000.0, 300.0), false) };
+        let (cluster, hides_future) = (Rc::new(cluster_info(acceptors)), true);
+        let props = SpacetimeProps {
+            window,
+            cluster,
+            hides_future,
+            ..spacetime_props((2_000.0, 300.0), false)
+        };
         let text = render(spacetime(props));
         let arrows = &text[text.find("class=\"arrows\"").expect("arrows")..];
-        let arrows = &arrows[..arrows.find("class=\"future\"").expect("their end")];
-        // The messages behind a violation are drawn once more, one by one.
-        arrows.split("class=\"arrows lit culprit\"").next().unwrap_or(arrows).to_string()
+        arrows[..arrows.find("</svg>").expect("their end")].to_string()
     };
-    let (few, many) = (drawn(1), drawn(10));
-    assert!(many.matches("<path").count() < few.matches("<path").count());
+    let (few, many) = (drawn(1, 3), drawn(10, 3));
+    assert!(drawn(10, 11).matches("<path").count() < few.matches("<path").count());
     let outlines: Vec<&str> =
         few.split(" d=\"").skip(1).filter_map(|d| d.split('"').next()).collect();
     assert!(outlines.len() > 10);
