@@ -7,6 +7,7 @@
 # available is reported as left out. These variables add comparisons:
 #
 #     SPLITBRAIN_CORPUS   the recorded runs for the judge and Porcupine (see tests/README.md)
+#     RAFTSCOPE           a checkout of RaftScope, with its submodules
 #     SHIVIZ              the folder of an installed ShiViz, with its index.html
 . "$(dirname "$0")/env.sh"
 . "$ROOT/tools/browsers.sh"
@@ -133,6 +134,7 @@ in_browser() {
 }
 
 part_frames() {
+    in_browser frame-cost.mjs
     in_browser frames.mjs
     in_browser front-loop.mjs
 }
