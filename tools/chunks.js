@@ -1,19 +1,9 @@
 // Goes to the end of the program's JavaScript half (tools/split.mjs), where `wasm` is what the
-// program exports. Each chunk is linked from the page by its name.
+// program exports and `needs` the chunk graph. Each chunk is linked from the page by its name.
 const chunks = {};
 /** A worker is told the links (www/worker.js), perhaps after this was read. */
 const links = () => globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
-/** What a chunk waits for: code that it shares with others. */
-const usual = ["shared", "common", "clients", "behind"];
-const forScripts = [...usual, "interpreter"];
-const needs = {
-    paxos: [], shared: [], around: ["shared"],
-    clients: ["shared"], backup: ["shared", "clients"], start: ["shared", "clients"],
-    common: ["shared"], viewing: ["shared", "common"], behind: ["shared", "common", "clients"],
-    own: forScripts, scripts: forScripts, editor: forScripts,
-};
-const needed = (name) =>
-    links().filter((link) => (needs[name] ?? usual).includes(link.dataset.chunk));
+const needed = (name) => links().filter((link) => needs[name]?.includes(link.dataset.chunk));
 
 /** Fetches a chunk once; after a failure it may be asked for again. */
 function chunk(link) {

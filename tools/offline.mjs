@@ -23,7 +23,7 @@ const local = '"?\\./([^" >]+)"?';
 let html = readFileSync(join(SITE, "index.html"), "utf8");
 html = every(`<link href=${local} rel=stylesheet>`, (name) => `<style>${file(name)}</style>`);
 html = every(`<link href=${local} rel=icon>`, (name) => `<link href="${data(name, "image/svg+xml")}" rel=icon>`);
-html = every(`<link href=${local} data-chunk="?(\\w+)"?>`, (name, chunk) =>
+html = every(`<link href=${local} data-chunk="?(\\w+)[^>]*>`, (name, chunk) =>
   `<link href="${data(name, "application/wasm")}" data-chunk="${chunk}">`);
 // The documentation is in files of its own.
 html = every(`<link href=${local} rel=help>`, () => "");

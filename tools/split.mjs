@@ -8,6 +8,7 @@ import { mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSy
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { chunkGraph } from "./chunk-graph.mjs";
 
 // Binaryen as a library: each start of one of its programs takes seconds.
 const require = createRequire(join(process.env.NODE_TOOLS, "/"));
@@ -40,23 +41,6 @@ binaryen.addPassToSkip("merge-similar-functions");
 // The lowest memory is the end of the stack, which a program that goes on never reaches.
 binaryen.setLowMemoryUnused(true);
 
-/**
- * As tools/chunks.js has them: the chunk of a figure without a link, the page around the picture, and
- * what it shares with others; the front page and its protocol, and what they share, mostly the clients
- * and their checker; the chunk that every figure fetches, and what it shares; the chunks for scripts, and the
- * interpreter that they share; and what the rest have in common.
- */
-const ALONE = "paxos";
-const AROUND = "around";
-const SHARED = "shared";
-const FRONT_PAGE = ["backup", "start"];
-const CLIENTS = "clients";
-const VIEWING = "viewing";
-const COMMON = "common";
-const FOR_SCRIPTS = ["own", "scripts", "editor"];
-const INTERPRETER = "interpreter";
-const BEHIND = "behind";
-
 const HEADER_BYTES = 8;
 
 const site = "dist";
@@ -68,9 +52,7 @@ run("wasm-split-cli", join(target, "wasm32-unknown-unknown/page/page.wasm"), wor
 const made = readdirSync(work).filter((name) => name.endsWith(".wasm"));
 for (const name of made) writeFileSync(at(name), withFunctionNamesOnly(readFileSync(at(name))));
 const chunks = made.filter((name) => name.startsWith("split_"));
-// What several chunks share comes in many small files. Of these, what one needs that a page may open
-// on is with the page from the start, and the rest in five chunks that others wait for.
-const { early, ...later } = sharedOf(readFileSync(at("__wasm_split.js"), "utf8"));
+const { early, later, needs } = chunkGraph(readFileSync(at("__wasm_split.js"), "utf8"));
 run(
   "wasm-bindgen", at("main.wasm"), "--target", "web", "--no-typescript",
   // The chunks use its table.
@@ -88,7 +70,7 @@ let html = readFileSync(join(site, "index.html"), "utf8");
 const links = chunks.map((name) => {
   shrink(at(name));
   const chunk = name.slice("split_".length, -".wasm".length);
-  return `<link href="./${place(at(name), chunk, "wasm")}" data-chunk="${chunk}">`;
+  return `<link href="./${place(at(name), chunk, "wasm")}" data-chunk="${chunk}" data-needs="${needs[chunk]?.join(" ") ?? ""}">`;
 });
 shrink(at("all"));
 const { program, names } = withShortImports(readFileSync(at("all")), "./page_bg.js");
@@ -107,23 +89,6 @@ rmSync(work, { recursive: true });
 
 function run(program, ...args) {
   execFileSync(program, args, { stdio: ["ignore", "ignore", "inherit"], env: quiet() });
-}
-
-/** The names of the shared files, by the chunks that need them. */
-function sharedOf(loader) {
-  const found = [...loader.matchAll(/^\/\* ([\w, ]+) \*\/\nconst __(chunk_\d+) = /gm)];
-  if (!found.length) throw new Error("wasm-split does not tell of what chunks share as it used to");
-  const groups = { early: [], [SHARED]: [], [CLIENTS]: [], [COMMON]: [], [INTERPRETER]: [], [BEHIND]: [] };
-  for (const [, list, name] of found) groups[groupOf(list.split(", "))].push(name);
-  return groups;
-}
-
-function groupOf(users) {
-  if (users.includes(ALONE)) return "early";
-  if (users.includes(AROUND)) return SHARED;
-  if (users.some((user) => FRONT_PAGE.includes(user))) return users.includes(VIEWING) ? SHARED : CLIENTS;
-  if (users.includes(VIEWING)) return COMMON;
-  return users.every((user) => FOR_SCRIPTS.includes(user)) ? INTERPRETER : BEHIND;
 }
 
 /** A module that passes on what such a file takes of the program: merged, they take it once. */
@@ -278,5 +243,5 @@ function linked(js, count) {
   let linked = js.replace(imports, "");
   for (const name of names) linked = linked.replace(`"./__wasm_split.js": ${name},`, "");
   linked = linked.replace(/("\.\/page_bg\.js": \w+,)/, '$1\n        "./__wasm_split.js": loaders(),');
-  return `${linked}\n${loader}`;
+  return `${linked}\nconst needs = ${JSON.stringify(needs)};\n${loader}`;
 }

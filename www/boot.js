@@ -20,19 +20,13 @@ const chunks = [
   isHistory ? "lanes" : protocol || (isFrontPage ? "backup" : "paxos"),
   (more || isFigure) && "viewing",
   more && !isFigure && "editing",
-  !isFigure && !isHistory && !isFrontPage && !isExperiment && "around",
+  !isFigure && !isHistory && !isFrontPage && !isExperiment && "full_page",
   isFrontPage && "start",
   isExperiment && "experiment",
 ];
-// What chunks share they wait for (tools/chunks.js).
-if (chunks.some((name) => name && name !== "paxos")) chunks.push("shared");
-const needsMore = (...names) => chunks.some((name) => name && !["paxos", "around", "start", "shared", ...names].includes(name));
-if (needsMore("backup")) chunks.push("common");
-if (needsMore("viewing", "common")) chunks.push("clients");
-if (needsMore("viewing", "common", "backup", "clients")) chunks.push("behind");
-if (protocol === "own") chunks.push("interpreter");
-for (const name of chunks) {
-  const chunk = document.querySelector(`link[data-chunk="${name}"]`);
+const linkOf = (name) => document.querySelector(`link[data-chunk="${name}"]`);
+for (const name of new Set(chunks.flatMap((name) => [name, ...(linkOf(name)?.dataset.needs?.split(" ") ?? [])]))) {
+  const chunk = linkOf(name);
   if (chunk && !chunk.href.startsWith("data:")) Object.assign(chunk, { crossOrigin: "", as: "fetch", rel: "preload" });
 }
 

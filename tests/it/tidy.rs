@@ -16,6 +16,11 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
     "splitbrain_sim::scheduler",
 ];
 
+/// From the lowest.
+const PAGE_LAYERS: [&str; 4] = ["state", "ui", "features", "shell"];
+/// The markers in stored stories, and grammar.
+const READ_PROSE: [&str; 2] = ["internal::markers", "narration::words"];
+
 const LINES_PER_FUNCTION: usize = 70;
 const COLUMNS: usize = 100;
 /// Files that may import each other in a circle. A protocol's own folder is left out: there the
@@ -42,6 +47,61 @@ fn protocols_know_neither_views_nor_the_scheduler() {
         }
     }
     report("imports that belong in a view", &wrong);
+}
+
+/// Tests may drive a feature through the router.
+#[test]
+fn no_layer_of_the_page_imports_from_a_higher_one() {
+    let level = |name: &str| PAGE_LAYERS.iter().position(|layer| *layer == name);
+    let mut wrong = Vec::new();
+    for source in sources() {
+        let module = module_of(&source);
+        let Some(path) = module.strip_prefix("crates/page/src::") else { continue };
+        if ["lib", "main"].contains(&path) || path.split("::").any(|part| part == "tests") {
+            continue;
+        }
+        let own = path.split("::").next().and_then(level);
+        let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
+        let upward =
+            imports(code).into_iter().filter(|it| it.split("::").next().and_then(level) > own);
+        wrong.extend(upward.map(|import| format!("{path}: {import}")));
+        if own.is_none() || code.contains("super::") {
+            wrong.push(format!("{path}: is in no layer, or imports by a relative path"));
+        }
+        if code.contains("chunk!") && !path.starts_with("shell::chunks") {
+            wrong.push(format!("{path}: declares a chunk outside of shell/chunks"));
+        }
+    }
+    report("against the page's layers", &wrong);
+}
+
+/// Decide on data and render last, so that rewording a text changes nothing else.
+#[test]
+fn nothing_branches_on_english_text() {
+    let tests = [
+        " == \"",
+        " != \"",
+        ".contains(",
+        ".starts_with(",
+        ".ends_with(",
+        ".strip_prefix(",
+        ".replace(",
+    ];
+    let mut wrong = Vec::new();
+    for source in sources() {
+        let module = module_of(&source);
+        if module.contains("::tests") || READ_PROSE.iter().any(|it| module.ends_with(it)) {
+            continue;
+        }
+        let lines = source.text.lines().take_while(|line| *line != "mod tests {");
+        // A field in braces is no prose.
+        for line in lines.filter(|line| !line.contains("(\"{")) {
+            if tests.iter().any(|test| line.contains(&format!(".en{test}"))) {
+                wrong.push(format!("{}: {}", source.path.display(), line.trim()));
+            }
+        }
+    }
+    report("tests of English text", &wrong);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    splitbrain_page::browser::start();
+    splitbrain_page::shell::browser::start();
 }
 
 /// The page runs in browsers only. The native program is `splitbrain`, the command line.

@@ -23,7 +23,7 @@ export default [
     name: "chunks: what is done to a run is fetched behind it, other protocols when they are shown",
     async run(tab) {
       await open(tab);
-      assert.deepEqual(fetched(tab).sort(), ["around", "behind", "clients", "common", "editing", "page", "paxos", "shared", "viewing"]);
+      assert.deepEqual(fetched(tab).sort(), ["clients", "common", "editing", "full_page", "page", "paxos", "shared", "shared_editing", "shared_page", "viewing"]);
       await open(tab, "ring.join");
       assert.ok(fetched(tab).includes("ring"));
       assert.ok(!fetched(tab).includes("commit"));
@@ -35,7 +35,7 @@ export default [
       await open(tab, "paxos.duel?seed=42", "?embed=1&ui=player");
       await tab.evaluate(() => window.splitbrain.play());
       await reach(tab, "playing", (now) => now.time > 0);
-      assert.ok(!fetched(tab).some((name) => ["editing", "behind", "clients"].includes(name)), fetched(tab).join(" "));
+      assert.ok(!fetched(tab).some((name) => ["editing", "shared_editing", "clients"].includes(name)), fetched(tab).join(" "));
       assert.equal(tab.requests.filter((url) => url.endsWith(".css")).length, 1);
       await tab.press("Tab");
       await reach(tab, "the download", (now) => now.drawn && fetched(tab).includes("editing"));
@@ -143,7 +143,7 @@ export default [
         return (await state(tab)).ending;
       };
       const alone = await ending("?embed=1&ui=player");
-      assert.ok(!fetched(tab).includes("around"), fetched(tab).join(" "));
+      assert.ok(!fetched(tab).includes("full_page"), fetched(tab).join(" "));
       assert.deepEqual(alone, await ending("?ui=full"));
     },
   },

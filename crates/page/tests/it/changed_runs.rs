@@ -2,18 +2,18 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_page::edits::EditMsg;
-use splitbrain_page::model::{Dialog, Model};
-use splitbrain_page::msg::Msg;
-use splitbrain_page::options::{Options, Theme};
-use splitbrain_page::playback::{self, PlaybackMsg};
-use splitbrain_page::settings::System;
-use splitbrain_page::sharing::import_export;
-use splitbrain_page::sharing::paper::paper;
-use splitbrain_page::story;
-use splitbrain_page::story::note_list::lines;
-use splitbrain_page::story::state::{Mode, StoryMsg, ViolationStage, WritingMsg};
-use splitbrain_page::update;
+use splitbrain_page::features::sharing::paper::paper;
+use splitbrain_page::features::story::note_list::lines;
+use splitbrain_page::features::{playback, story};
+use splitbrain_page::shell::chunks::{current_link, loaded_drawings};
+use splitbrain_page::shell::router;
+use splitbrain_page::state::edits::EditMsg;
+use splitbrain_page::state::model::{Dialog, Model};
+use splitbrain_page::state::msg::Msg;
+use splitbrain_page::state::options::{Options, Theme};
+use splitbrain_page::state::playback::PlaybackMsg;
+use splitbrain_page::state::settings::System;
+use splitbrain_page::state::story::{Mode, StoryMsg, ViolationStage, WritingMsg};
 use splitbrain_presentation::player::{EventCategory, Moment, Verdict};
 use splitbrain_sim::protocol::PropertyKind;
 
@@ -22,10 +22,7 @@ const STALLED_LOCK: &str = "lock.first?ephemeral=off&until=500&f=30c0";
 
 /// Applies a message as the store does.
 fn send(model: &mut Model, msg: Msg) {
-    let left = story::update::update(model, msg).or_else(|msg| update::update(model, msg));
-    if let Err(msg) = left {
-        update::editing::update(model, msg);
-    }
+    router::update(model, msg);
     if !model.finished() {
         for run in &model.runs {
             while !run.player.borrow_mut().advance(10_000).finished {}
@@ -126,7 +123,8 @@ fn a_round_in_vain_is_told_once_and_what_the_rule_would_do_is_no_fact() {
 
 #[test]
 fn the_authors_summary_is_printed_only_with_the_authors_run() {
-    let has_summary = |model: &Model| paper(model).expect("a run").contains("Nothing fails");
+    let has_summary =
+        |model: &Model| paper(model, loaded_drawings()).expect("a run").contains("Nothing fails");
     assert!(has_summary(&opened("paxos.first")));
     assert!(!has_summary(&opened("paxos.first?f=0c1.0c2")));
 }
@@ -155,8 +153,8 @@ fn the_note_that_is_being_typed_is_shared_and_presented() {
         send(&mut model, Msg::Writing(WritingMsg::NoteTyped { text: "Watch A2.".into() }));
         send(&mut model, msg);
         assert!(model.dialog == Some(Dialog::Share) || model.story.is_presented);
-        let link = import_export::current_link(&model).expect("a link");
-        let printed = paper(&opened(&link)).expect("a run");
+        let link = current_link(&model).expect("a link");
+        let printed = paper(&opened(&link), loaded_drawings()).expect("a run");
         assert!(printed.contains("Watch A2.") && !printed.contains("Nothing fails"));
     }
 }

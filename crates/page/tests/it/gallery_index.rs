@@ -1,5 +1,5 @@
 //! What the front page and the gallery tell of all stories, in files that the page has without any
-//! protocol: `index.txt`, `details.txt` and `front_door.txt` in `crates/page/src/gallery/`.
+//! protocol: `index.txt`, `details.txt` and `front_door.txt` under `crates/page/src/`.
 //!
 //! `UPDATE=1 cargo test -p splitbrain-page gallery_index` rewrites them; read the diff.
 
@@ -7,10 +7,10 @@ use std::fs;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, TOPICS};
-use splitbrain_page::explorer;
-use splitbrain_page::gallery::incidents::{FEATURED, INCIDENTS};
-use splitbrain_page::gallery::{EXPERIMENT_PATH, STORAGE_PATH_END};
-use splitbrain_page::strings::sentences;
+use splitbrain_page::features::explorer;
+use splitbrain_page::features::gallery::incidents::{FEATURED, INCIDENTS};
+use splitbrain_page::state::gallery::{EXPERIMENT_PATH, STORAGE_PATH_END};
+use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::narration::reading;
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::gallery::{Entry, Topic};
@@ -39,9 +39,9 @@ fn the_files_tell_of_every_story() {
             details.push(row(&[entry.id, &summary.en, &summary.zh]));
         }
     }
-    is_kept("index.txt", &index);
-    is_kept("front_door.txt", &front_door(&index));
-    is_kept("details.txt", &details);
+    is_kept("state/index.txt", &index);
+    is_kept("state/front_door.txt", &front_door(&index));
+    is_kept("features/gallery/details.txt", &details);
 }
 
 /// The number of stories, then the topics with their paths and challenges, without any text.
@@ -147,7 +147,7 @@ fn row(columns: &[&str]) -> String {
 }
 
 pub fn is_kept(name: &str, rows: &[String]) {
-    let path = repo_path("crates/page/src/gallery").join(name);
+    let path = repo_path("crates/page/src").join(name);
     assert_snapshot(path, &(rows.join("\n") + "\n"));
 }
 

@@ -5,7 +5,7 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, TOPICS};
-use splitbrain_page::editor::OWN;
+use splitbrain_page::state::editor::OWN;
 use splitbrain_scenario::gallery::{Entry, Topic};
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;

@@ -1,5 +1,5 @@
 //! The gallery's thumbnails: an outline of a whole run, or its hash ring, as the few numbers that
-//! `crates/page/src/gallery/small_picture.rs` draws.
+//! `crates/page/src/features/gallery/small_picture.rs` draws.
 //!
 //! `UPDATE=1 cargo test -p splitbrain-page small_pictures` rewrites `pictures.txt` beside it.
 
@@ -41,7 +41,7 @@ fn the_gallery_index_has_a_different_picture_for_every_story() {
         rows.push(format!("{}\t{picture}", entry.id));
         owners.entry(picture).or_insert_with(Vec::new).push(entry.id);
     }
-    is_kept("pictures.txt", &rows);
+    is_kept("features/gallery/pictures.txt", &rows);
     let alike: Vec<_> = owners.values().filter(|stories| stories.len() > 1).collect();
     assert!(alike.is_empty(), "{alike:?}");
 }

@@ -1,0 +1,79 @@
+//! What the tools do to a plan. Its faults are intervals, so a crash begins one and a restart ends
+//! it.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_maelstrom::{Fault, FaultKind, Plan};
+
+use crate::features::code::strings as words;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Act {
+    /// Begins a fault that lasts until the end of the plan. A lost disk takes a millisecond.
+    Begin(FaultKind),
+    Restart(u16),
+    Resume(u16),
+    FullSpeed(u16),
+    HealCuts,
+    HealAll,
+}
+
+impl Act {
+    /// Whether it ends a fault of this kind.
+    pub fn ends(&self, kind: &FaultKind) -> bool {
+        use FaultKind::{DiskLoss, Kill, Pause, SlowNode};
+        match (self, kind) {
+            (Act::Restart(node), Kill(of) | DiskLoss(of))
+            | (Act::Resume(node), Pause(of))
+            | (Act::FullSpeed(node), SlowNode(of, _)) => node == of,
+            (Act::HealCuts, _) => kind.cuts_links(),
+            (Act::HealAll, _) => true,
+            _ => false,
+        }
+    }
+}
+
+pub fn applies_at(fault: &Fault, at_ms: u64) -> bool {
+    (fault.from_ms..fault.until_ms).contains(&at_ms)
+}
+
+/// Acts at a time of the plan. Returns the time from which all of it has taken effect.
+pub fn apply(plan: &mut Plan, act: &Act, at_ms: u64) -> Result<u64, StaticText> {
+    if at_ms >= plan.end_ms {
+        return Err(words::TOO_LATE);
+    }
+    let Act::Begin(kind) = act else {
+        let ended = plan.faults.iter_mut().filter(|it| applies_at(it, at_ms) && act.ends(&it.kind));
+        // A crash and a restart at the same time still have to reboot the node.
+        let ends = ended.map(|fault| {
+            fault.until_ms = at_ms.max(fault.from_ms + 1);
+            fault.until_ms
+        });
+        return ends.max().ok_or(words::NOTHING_TO_HEAL);
+    };
+    let kind = among_servers(kind, plan.options.node_count)?;
+    let is_cumulative = matches!(kind, FaultKind::ClockJump(..));
+    if !is_cumulative && plan.faults.iter().any(|it| it.kind == kind && applies_at(it, at_ms)) {
+        return Err(words::IN_EFFECT);
+    }
+    let until_ms = if matches!(kind, FaultKind::DiskLoss(_)) { at_ms + 1 } else { plan.end_ms };
+    insert(plan, Fault { kind, from_ms: at_ms, until_ms });
+    Ok(at_ms)
+}
+
+/// Adds a fault after those that begin no later.
+pub fn insert(plan: &mut Plan, fault: Fault) {
+    let later = plan.faults.iter().position(|other| other.from_ms > fault.from_ms);
+    plan.faults.insert(later.unwrap_or(plan.faults.len()), fault);
+}
+
+/// The fault without clients and services, which faults spare. Servers have the lowest numbers.
+fn among_servers(kind: &FaultKind, servers: u16) -> Result<FaultKind, StaticText> {
+    let nodes = kind.nodes();
+    let kept: Vec<u16> = nodes.iter().copied().filter(|node| *node < servers).collect();
+    match kind {
+        FaultKind::Partition(_) if kept.len() == usize::from(servers) => Err(words::BAD_SIDE),
+        FaultKind::Partition(_) if !kept.is_empty() => Ok(FaultKind::Partition(kept)),
+        _ if kept == nodes => Ok(kind.clone()),
+        _ => Err(words::SPARED),
+    }
+}

@@ -1,0 +1,108 @@
+//! The seeds from 1 to some number on one module, and their results so far.
+
+use splitbrain_runner::worker::Job;
+use splitbrain_runner::{Row, Status};
+
+use crate::features::code::work::Failure;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Batch {
+    /// The job of seed 0, from which the others differ only in their seed.
+    pub job: Job,
+    /// `None` for a seed that has not finished.
+    results: Vec<Option<Result<Row, Failure>>>,
+    pub is_running: bool,
+    /// Why the remaining seeds can't run.
+    pub failure: Option<Failure>,
+    /// The results of the build before this one.
+    pub before: Option<Tally>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tally {
+    pub holds: usize,
+    pub violated: usize,
+    pub undecided: usize,
+    /// All seeds, finished or not.
+    pub total: usize,
+}
+
+impl Tally {
+    pub fn finished(self) -> usize {
+        self.holds + self.violated + self.undecided
+    }
+}
+
+/// What all seeds of a job have in common.
+pub fn without_seed(job: &Job) -> Job {
+    Job { seed: 0, plan: None, ..job.clone() }
+}
+
+impl Batch {
+    pub fn new(job: &Job, before: Option<Tally>) -> Batch {
+        let job = without_seed(job);
+        Batch { job, results: Vec::new(), is_running: false, failure: None, before }
+    }
+
+    /// Makes it a batch of `count` seeds, and returns those that have yet to run. A seed whose
+    /// worker failed runs again, because that may not be the module's fault.
+    pub fn start(&mut self, count: usize) -> Vec<u64> {
+        self.results.resize(count, None);
+        self.results.iter_mut().for_each(|result| drop(result.take_if(|it| it.is_err())));
+        let missing: Vec<u64> = self.seeds().filter(|seed| self.result(*seed).is_none()).collect();
+        (self.is_running, self.failure) = (!missing.is_empty(), None);
+        missing
+    }
+
+    pub fn finish(&mut self, seed: u64, result: Result<Row, Failure>) {
+        match result {
+            Ok(_) | Err(Failure::Crashed(_) | Failure::Unresponsive) => {
+                if let Some(slot) = index(seed).and_then(|index| self.results.get_mut(index)) {
+                    *slot = Some(result);
+                }
+                self.is_running &= self.results.iter().any(Option::is_none);
+            }
+            Err(failure) => (self.is_running, self.failure) = (false, Some(failure)),
+        }
+    }
+
+    pub fn last_seed(&self) -> u64 {
+        self.results.len() as u64
+    }
+
+    pub fn seeds(&self) -> impl Iterator<Item = u64> + use<> {
+        1..=self.last_seed()
+    }
+
+    pub fn result(&self, seed: u64) -> Option<&Result<Row, Failure>> {
+        self.results.get(index(seed)?)?.as_ref()
+    }
+
+    pub fn status(&self, seed: u64) -> Option<Status> {
+        Some(self.result(seed)?.as_ref().map_or(Status::Undecided, |row| row.verdict))
+    }
+
+    pub fn tally(&self) -> Tally {
+        let count = |status| self.seeds().filter(|seed| self.status(*seed) == Some(status)).count();
+        Tally {
+            holds: count(Status::Holds),
+            violated: count(Status::Violated),
+            undecided: count(Status::Undecided),
+            total: self.results.len(),
+        }
+    }
+
+    /// The availability in hundredths of a percent and the messages per hundred operations, both
+    /// rounded down as on the command line. `None` before the first operation.
+    pub fn statistics(&self) -> Option<(u64, u64)> {
+        let rows = || self.results.iter().flatten().flatten();
+        let operations = rows().map(|row| u64::from(row.operations)).sum();
+        let ok: u64 = rows().map(|row| u64::from(row.ok)).sum();
+        let messages: u64 = rows().map(|row| row.server_messages).sum();
+        (ok * 10_000).checked_div(operations).zip((messages * 100).checked_div(operations))
+    }
+}
+
+fn index(seed: u64) -> Option<usize> {
+    usize::try_from(seed.checked_sub(1)?).ok()
+}

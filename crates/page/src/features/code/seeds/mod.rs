@@ -1,0 +1,61 @@
+//! Trying many seeds of the shown test, and shrinking its violation.
+
+mod batch;
+mod grid;
+mod panel;
+pub mod route;
+mod strings;
+#[cfg(test)]
+mod tests;
+mod update;
+
+use std::rc::Rc;
+
+use splitbrain_maelstrom::Plan;
+use splitbrain_runner::worker::{Job, Progress};
+
+use crate::features::code::seeds::batch::Batch;
+use crate::features::code::work::Failure;
+
+/// The most seeds at a time. The command line has no limit.
+const SEEDS_MAX: usize = 1_000;
+
+pub struct Seeds {
+    /// The number in the form.
+    count: usize,
+    batch: Option<Rc<Batch>>,
+    /// The seed at which the Tab key enters the grid.
+    focused: u64,
+    shrinking: Option<Shrinking>,
+}
+
+impl Default for Seeds {
+    fn default() -> Seeds {
+        Seeds { count: 20, batch: None, focused: 1, shrinking: None }
+    }
+}
+
+/// The shrinking of one job. It is forgotten when another job is shown, other than its result.
+struct Shrinking {
+    job: Job,
+    stage: ShrinkStage,
+}
+
+enum ShrinkStage {
+    Running(Progress),
+    /// The job is the result, and this is the plan that it was shrunk from.
+    Shrunk(Box<Plan>),
+    NoSmallerPlan,
+    Failed(Failure),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum SeedsMsg {
+    CountChanged(usize),
+    Started,
+    Canceled,
+    Focused(u64),
+    Opened(u64),
+    ShrinkAsked,
+    ShrinkCanceled,
+}

@@ -1,0 +1,60 @@
+//! Connects seeds and shrinking to the open test.
+
+use yew::Html;
+
+use crate::features::code::runs::open_plan;
+use crate::features::code::seeds::update::Effect;
+use crate::features::code::seeds::{Seeds, SeedsMsg, panel};
+use crate::features::code::state::{Shown, State, is_editable};
+use crate::features::code::work::Event;
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+use crate::ui::context::UiContext;
+
+pub fn update(model: &mut Model, msg: SeedsMsg) -> Vec<Cmd> {
+    apply(model, |State { seeds, module, shown, .. }| {
+        Some(seeds.update(msg, module.as_ref()?, &shown.as_ref()?.job))
+    })
+}
+
+pub fn receive(model: &mut Model, event: Event) -> Vec<Cmd> {
+    apply(model, |state| Some(state.seeds.receive(event)))
+}
+
+/// To be called whenever another run may be shown.
+pub fn follow(model: &mut Model) -> Vec<Cmd> {
+    apply(model, |State { seeds, module, shown, .. }| {
+        Some(seeds.follow(module.as_ref()?, &shown.as_ref()?.job))
+    })
+}
+
+fn apply(model: &mut Model, change: impl FnOnce(&mut State) -> Option<Vec<Effect>>) -> Vec<Cmd> {
+    let mut cmds = Vec::new();
+    for effect in State::of_mut(model).and_then(change).unwrap_or_default() {
+        match effect {
+            Effect::Command(command) => cmds.push(command.into()),
+            Effect::Open(plan) => cmds.extend(open_plan(model, &plan)),
+            Effect::Announce(text) => {
+                model.notices.announcement = text.get(model.settings.lang).into();
+            }
+        }
+    }
+    cmds
+}
+
+pub fn seed_controls(ui: &UiContext, model: &Model) -> Html {
+    let draw = |(seeds, it): (_, &Shown)| panel::seeds(ui, seeds, &it.plan, it.is_edited);
+    runnable(model).map(draw).unwrap_or_default()
+}
+
+pub fn shrink_controls(ui: &UiContext, model: &Model) -> Html {
+    let draw =
+        |(seeds, it): (_, &Shown)| panel::shrink(ui, seeds, &it.plan, &it.trace.report.verdict);
+    runnable(model).map(draw).unwrap_or_default()
+}
+
+/// The shown run, if it can run again.
+fn runnable(model: &Model) -> Option<(&Seeds, &Shown)> {
+    let state = State::of(model).filter(|_| is_editable(model))?;
+    Some((&state.seeds, state.shown.as_deref()?))
+}

@@ -1,0 +1,183 @@
+//! The toolbar and the menus of a test. They offer the faults that a plan can have.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::{memo, memo_with_hooks};
+use splitbrain_maelstrom::FaultKind;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::code::injection::{CLOCK_JUMP_MS, SLOW_LINK_MS, SLOW_STEP_MS, has_tools};
+use crate::features::code::msg::CodeMsg;
+use crate::features::code::plan_edit::{Act, applies_at};
+use crate::features::code::state::State;
+use crate::features::code::strings as words;
+use crate::features::selection::strings as tool_words;
+use crate::features::selection::toolbar::{button, heal_all};
+use crate::state::edits::EditMsg;
+use crate::state::selection::{Point, Selection, SelectionMsg, Tool};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+
+const FAULTS: [(Tool, Icon, StaticText); 6] = [
+    (Tool::Crash, Icon::Crash, strings::CRASH),
+    (Tool::Pause, Icon::PauseNode, tool_words::PAUSE_NODE),
+    (Tool::Cut, Icon::Partition, tool_words::PARTITION),
+    (Tool::Clock, Icon::Clock, tool_words::SKEW),
+    (Tool::Slow, Icon::Slow, tool_words::SLOW),
+    (Tool::LoseDisk, Icon::Disk, tool_words::LOSE_DISK),
+];
+const RESTART: (Tool, Icon, StaticText) = (Tool::Restart, Icon::Restart, tool_words::RESTART);
+
+#[derive(PartialEq)]
+struct ToolbarProps {
+    ui: UiContext,
+    tool: Tool,
+    can_undo: bool,
+    can_redo: bool,
+}
+
+#[derive(PartialEq)]
+struct MenuProps {
+    ui: UiContext,
+    title: String,
+    acts: Vec<(StaticText, Act)>,
+    at: Option<Point>,
+}
+
+pub fn toolbar(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let Some(state) = State::of(model).filter(|_| has_tools(model)) else { return Html::default() };
+    let history = state.latest_history();
+    let (can_undo, can_redo) = (!history.undo.is_empty(), !history.redo.is_empty());
+    memo(palette, ToolbarProps { ui: ui.clone(), tool: model.selection.tool, can_undo, can_redo })
+}
+
+fn palette(props: &ToolbarProps) -> Html {
+    let (ui, tool) = (&props.ui, props.tool);
+    let hint = match tool {
+        Tool::Select => None,
+        Tool::Cut => Some(tool_words::TOOL_HINT_CUT),
+        Tool::Slow => Some(tool_words::TOOL_HINT_SLOW),
+        _ => Some(strings::TOOL_HINT_NODE),
+    };
+    let step = |icon, label: StaticText, is_possible: bool, msg: EditMsg| {
+        html! {
+            <button
+                type="button" class="quiet" aria-label={ui.t(label)} title={ui.t(label)}
+                disabled={!is_possible} onclick={ui.on_click(msg)}
+            >
+                { picture(icon) }
+            </button>
+        }
+    };
+    html! {
+        <div class="toolbar">
+            <div class="palette">
+                <div class="tools" role="toolbar" aria-label={ui.t(strings::TOOLS)}>
+                    { button(ui, (Tool::Select, Icon::Select, strings::SELECT), "", tool) }
+                    <span class="gap" />
+                    { for FAULTS.map(|entry| button(ui, entry, "hurts", tool)) }
+                    <button
+                        type="button"
+                        onclick={ui.on_click(CodeMsg::FaultFormOpened { index: None })}
+                    >
+                        { ui.t(words::OTHER_FAULT) }
+                    </button>
+                    <span class="gap" />
+                    { button(ui, RESTART, "heals", tool) }
+                    { heal_all(ui) }
+                </div>
+                if let Some(hint) = hint {
+                    <p class="hint" role="status">{ ui.t(hint) }</p>
+                }
+            </div>
+            <div class="undo">
+                { step(Icon::Undo, strings::UNDO, props.can_undo, EditMsg::Undone) }
+                if props.can_redo {
+                    { step(Icon::Redo, strings::REDO, true, EditMsg::Redone) }
+                }
+            </div>
+        </div>
+    }
+}
+
+pub fn menu(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let shown = State::of(model).and_then(|state| state.shown.as_ref());
+    let (Some(menu), Some(shown)) = (model.selection.menu, shown) else { return Html::default() };
+    let now_ms = shown.trace.plan_ms(run.playhead.time.us());
+    let present = shown.plan.faults.iter().filter(|fault| applies_at(fault, now_ms));
+    let present: Vec<&FaultKind> = present.map(|fault| &fault.kind).collect();
+    let (title, acts) = match menu.of {
+        Selection::Node(node) => {
+            (format!("n{}", node.0), node_acts(node.0, &present, shown.plan.options.node_count))
+        }
+        Selection::Message(id) => {
+            let Some(message) = shown.trace.messages.get(id as usize) else {
+                return Html::default();
+            };
+            let (from, to) = (message.from, message.to);
+            let acts = [
+                (words::CUT, FaultKind::Cut(from, to)),
+                (words::ONE_WAY, FaultKind::OneWay(from, to)),
+                (words::SLOW_LINK, FaultKind::SlowLink(from, to, SLOW_LINK_MS)),
+            ];
+            (format!("n{from} → n{to}"), acts.map(|(label, kind)| (label, Act::Begin(kind))).into())
+        }
+        Selection::Nothing | Selection::Event(_) => return Html::default(),
+    };
+    let props = MenuProps { ui: ui.clone(), title, acts, at: menu.at };
+    memo_with_hooks("test-menu".into(), |props, ctx| use_menu(props).run(ctx), props)
+}
+
+/// For each kind of fault, the act that ends it if it is `present`, or else begins it.
+fn node_acts(node: u16, present: &[&FaultKind], node_count: u16) -> Vec<(StaticText, Act)> {
+    let either = |end: (StaticText, Act), (label, kind)| {
+        if present.iter().any(|it| end.1.ends(it)) { end } else { (label, Act::Begin(kind)) }
+    };
+    let is_cut = |kind: &&FaultKind| kind.cut_links(node_count).iter().any(|link| link.0 == node);
+    vec![
+        either((tool_words::RESTART, Act::Restart(node)), (words::KILL, FaultKind::Kill(node))),
+        either((words::RESUME, Act::Resume(node)), (words::PAUSE, FaultKind::Pause(node))),
+        match present.iter().any(is_cut) {
+            true => (words::HEAL_CUTS, Act::HealCuts),
+            false => (words::ISOLATE, Act::Begin(FaultKind::Partition(vec![node]))),
+        },
+        (words::DISK_LOSS, Act::Begin(FaultKind::DiskLoss(node))),
+        (words::CLOCK_AHEAD, Act::Begin(FaultKind::ClockJump(node, CLOCK_JUMP_MS))),
+        either(
+            (words::FULL_SPEED, Act::FullSpeed(node)),
+            (words::SLOW_NODE, FaultKind::SlowNode(node, SLOW_STEP_MS)),
+        ),
+    ]
+}
+
+#[hook]
+fn use_menu(props: &MenuProps) -> Html {
+    let MenuProps { ui, title, acts, at } = props;
+    let frame = use_node_ref();
+    {
+        let (frame, platform, at) = (frame.clone(), ui.platform.clone(), *at);
+        use_effect_with((title.clone(), at), move |_| platform.float(&frame, at));
+    }
+    html! {
+        <div ref={frame} class="menu" role="group" tabindex="-1" aria-label={title.clone()}>
+            <b class="title">{ title }</b>
+            <ul>
+                for (label, act) in acts {
+                    <li>
+                        <button type="button" onclick={ui.on_click(CodeMsg::Acted(act.clone()))}>
+                            { ui.t(*label) }
+                        </button>
+                    </li>
+                }
+            </ul>
+            <button
+                type="button" class="quiet small" onclick={ui.on_click(SelectionMsg::MenuClosed)}
+            >
+                { ui.t(strings::CLOSE) }
+            </button>
+        </div>
+    }
+}

@@ -1,0 +1,185 @@
+//! What a test asks of the browser, and what it hears back: tasks for workers, remembered modules,
+//! and the example's files. `browser/code/` carries out the commands.
+
+use std::rc::Rc;
+
+use splitbrain_maelstrom::Trace;
+use splitbrain_runner::Row;
+use splitbrain_runner::worker::{Job, Progress};
+
+use crate::state::msg::{Cmd, Opaque};
+
+/// How long a worker that runs a module may be silent before it is ended.
+pub const SILENCE_MAX_MS: u32 = 30_000;
+
+/// A module that a worker has accepted.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Module {
+    /// The name of its file.
+    pub name: String,
+    pub hash: String,
+    pub bytes: Rc<[u8]>,
+}
+
+/// What a task is for. A channel has one task at a time: a new one replaces the one before, of
+/// which nothing more is heard.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Channel {
+    /// The run to show, and the module or recording that leads to it.
+    Main,
+    /// A recording to save or share.
+    Record,
+    Shrink,
+    /// One of many seeds. These wait for a free core.
+    Seed(u64),
+}
+
+/// The work of one worker. It first loads the task's module unless it has it already.
+#[derive(Clone, Debug)]
+pub enum Task {
+    /// Validates and compiles a module, and remembers it: [`Outcome::Loaded`].
+    Load { name: String, bytes: Rc<[u8]> },
+    /// [`Outcome::Ran`].
+    Run(Module, Job),
+    /// [`Outcome::Tried`].
+    Try(Module, Job),
+    /// [`Outcome::Recorded`].
+    Record(Module, Job),
+    /// [`Outcome::Shrunk`].
+    Shrink(Module, Job),
+    /// Replays a recording, which needs no JSPI: [`Outcome::Ran`].
+    Replay(Rc<[u8]>),
+}
+
+#[derive(Clone, Debug)]
+pub enum Outcome {
+    Loaded(Module),
+    /// The job always has a plan.
+    Ran {
+        job: Job,
+        trace: Rc<Trace>,
+    },
+    Tried(Row),
+    /// The contents of a `.sbrec` file.
+    Recorded(Rc<[u8]>),
+    /// `None` if no smaller plan fails in the same way.
+    Shrunk(Option<Job>),
+}
+
+/// Why a task has no outcome. [`Failure::text`] says it in both languages.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Failure {
+    /// The browser can't run modules.
+    NoJspi,
+    /// The worker could not be downloaded or may not start. Trying again may help.
+    NoWorker,
+    /// The example could not be downloaded.
+    NoDownload,
+    /// `make serve` has not built the worker and the example yet.
+    NotBuilt,
+    /// The module, the job or the recording is invalid, for this reason in English.
+    Refused(String),
+    /// The worker ran out of memory or panicked. A run is undecided.
+    Crashed(String),
+    /// The worker was silent for too long, and was ended. A run is undecided.
+    Unresponsive,
+}
+
+/// A module in the browser's storage.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Remembered {
+    pub name: String,
+    pub hash: String,
+    pub size: usize,
+}
+
+/// A build of the example node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Build {
+    Buggy,
+    Fixed,
+}
+
+#[derive(Clone, Debug)]
+pub enum Command {
+    /// Leads to any number of [`Event::Progressed`], and then to [`Event::Finished`].
+    Start(Channel, Task),
+    Cancel(Channel),
+    /// Runs [`Task::Try`] on [`Channel::Seed`] for each seed, in place of all earlier seeds.
+    TrySeeds {
+        module: Module,
+        job: Job,
+        seeds: Vec<u64>,
+    },
+    CancelSeeds,
+    /// Cancels every task.
+    CancelAll,
+    /// Leads to [`Event::Probed`] and [`Event::Listed`].
+    Probe,
+    /// Looks for a remembered module: [`Event::Recalled`].
+    Recall {
+        hash: String,
+    },
+    /// Removes all modules from storage: [`Event::Listed`].
+    Forget,
+    /// Saves a file as a download.
+    Save {
+        name: String,
+        bytes: Rc<[u8]>,
+    },
+    /// Leads to [`Event::ExampleFetched`].
+    FetchExample(Build),
+}
+
+/// It always arrives in a later task than its command, as `CodeMsg::Work`.
+#[derive(Clone, Debug)]
+#[allow(clippy::large_enum_variant, reason = "only a few wait at a time")]
+pub enum Event {
+    Progressed(Channel, Progress),
+    Finished(Channel, Result<Outcome, Failure>),
+    Probed {
+        has_jspi: bool,
+    },
+    /// The remembered modules, the latest first. It also follows each change to them.
+    Listed(Vec<Remembered>),
+    /// The name and the bytes for [`Task::Load`], or `None` if the module is not remembered.
+    Recalled {
+        hash: String,
+        file: Option<(String, Rc<[u8]>)>,
+    },
+    ExampleFetched(Build, Result<Rc<[u8]>, Failure>),
+}
+
+impl Channel {
+    pub fn is_seed(self) -> bool {
+        matches!(self, Channel::Seed(_))
+    }
+}
+
+impl Task {
+    /// The module that the task runs, and how.
+    pub fn job(&self) -> Option<(&Module, &Job)> {
+        match self {
+            Task::Run(module, job)
+            | Task::Try(module, job)
+            | Task::Record(module, job)
+            | Task::Shrink(module, job) => Some((module, job)),
+            Task::Load { .. } | Task::Replay(_) => None,
+        }
+    }
+}
+
+impl Event {
+    pub fn channel(&self) -> Option<Channel> {
+        match self {
+            Event::Progressed(channel, _) | Event::Finished(channel, _) => Some(*channel),
+            _ => None,
+        }
+    }
+}
+
+impl From<Command> for Cmd {
+    fn from(command: Command) -> Cmd {
+        Cmd::Code(Opaque::new(command))
+    }
+}

@@ -1,0 +1,48 @@
+//! A choice of runs to compare with: the same protocol under another rule, or another protocol.
+
+use splitbrain_catalog as catalog;
+use splitbrain_scenario::registry::ProtocolInfo;
+use yew::prelude::*;
+
+use crate::features::comparison::strings as words;
+use crate::state::comparison::SideMsg;
+use crate::ui::context::UiContext;
+
+#[derive(PartialEq)]
+pub struct CompareProps {
+    pub ui: UiContext,
+    /// The protocol of the side with the focus.
+    pub protocol: &'static str,
+    /// Whether there is room for another side.
+    pub room: bool,
+}
+
+pub fn compare(props: &CompareProps) -> Html {
+    let ui = &props.ui;
+    let (same, others): (Vec<ProtocolInfo>, Vec<ProtocolInfo>) =
+        catalog::protocols().into_iter().partition(|info| info.id == props.protocol);
+    let offers = same.into_iter().chain(others).filter_map(|info| {
+        let name = catalog::open(&(info.plain)()).ok()?.cluster().protocol;
+        let what = if info.id == props.protocol { words::BESIDE_SAME } else { words::BESIDE_OTHER };
+        Some(html! {
+            <li key={info.id}>
+                <button
+                    type="button"
+                    onclick={ui.on_click(SideMsg::Added { protocol: info.id })}
+                >
+                    <b>{ ui.t(name) }</b>
+                    <span>{ ui.t(what) }</span>
+                </button>
+            </li>
+        })
+    });
+    if !props.room {
+        return html! { <p>{ ui.t(words::BESIDE_FULL) }</p> };
+    }
+    html! {
+        <>
+            <p>{ ui.t(words::BESIDE_HOW) }</p>
+            <ul class="offers">{ for offers }</ul>
+        </>
+    }
+}

@@ -1,0 +1,260 @@
+//! Compared runs as rows on one axis of time: what each client waited for, who was in charge, what
+//! clients could rely on, and what it costs. It comes with the protocols that have such clients.
+
+mod captions;
+mod lanes;
+
+use std::rc::Rc;
+
+use splitbrain_draw::cluster::Pressed;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_draw::surface::use_size;
+use splitbrain_layout::axes::{Axes, View};
+use splitbrain_layout::side_row::least_height;
+use splitbrain_layout::{Point, Size};
+use splitbrain_presentation::lanes::verdict::JudgedLanes;
+use splitbrain_presentation::player::{ClusterInfo, Moment};
+use splitbrain_presentation::side_row::SideRow;
+use splitbrain_scenario::comparison::SIDES_MAX;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::comparison::sides::title_of;
+use crate::features::comparison::strings as words;
+use crate::state::comparison::SideMsg;
+use crate::state::msg::Msg;
+use crate::state::panels::{LowerPane, PanelMsg};
+use crate::state::playback::PlaybackMsg;
+use crate::state::selection::{Selection, Tool};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings::sentences;
+
+/// The size of a row's drawing until it is measured.
+const SIZE: (f64, f64) = (420.0, 138.0);
+
+/// Whether the sides are shown as rows: always if they are too many for pictures.
+pub fn are_shown(contexts: &[RenderContext]) -> bool {
+    let Some(RenderContext { model, .. }) = contexts.first() else { return false };
+    let are_wanted = contexts.len() > SIDES_MAX || model.panels.lower_pane == LowerPane::Comparison;
+    let has_row = |context: &RenderContext| context.derived.lanes.row.is_some();
+    are_wanted && contexts.len() > 1 && contexts.iter().all(has_row)
+}
+
+pub fn rows(contexts: &[RenderContext]) -> Html {
+    let Some(RenderContext { ui, model, run, .. }) = contexts.first() else {
+        return Html::default();
+    };
+    let faults = run.script().faults.iter().map(|timed| timed.at);
+    let sides: Vec<Side> = contexts.iter().filter_map(side).collect();
+    let manners = || sides.iter().map(|side| side.row.manner);
+    let props = RowsProps {
+        ui: (*ui).clone(),
+        // Two sides with the same manner differ by their rules.
+        has_manners: manners().all(|one| manners().filter(|other| *other == one).count() == 1),
+        sides,
+        until: run.until(),
+        now: run.playhead.time,
+        hides_future: model.story.hides_future(),
+        faults: faults.collect(),
+        selected: model.selection.current.node(),
+        has_tool: ui.editable && model.selection.tool != Tool::Select,
+    };
+    memo_with_hooks("side-rows".into(), |props, ctx| use_rows(props).run(ctx), props)
+}
+
+/// The switch from pictures to rows, for sides that can be shown either way.
+pub fn switch(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, side, derived, .. } = *context;
+    if model.runs.len() < 2 || side > 0 || derived.lanes.row.is_none() {
+        return Html::default();
+    }
+    let pane = LowerPane::Comparison;
+    html! {
+        <button
+            type="button" class="quiet level"
+            onclick={ui.on_click(PanelMsg::LowerPanePicked { pane })}
+        >
+            { ui.t(words::ROWS) }
+        </button>
+    }
+}
+
+#[derive(PartialEq)]
+struct RowsProps {
+    ui: UiContext,
+    has_manners: bool,
+    sides: Vec<Side>,
+    until: Time,
+    now: Time,
+    hides_future: bool,
+    faults: Vec<Time>,
+    selected: Option<NodeId>,
+    /// Whether a click on a lane does something to its node.
+    has_tool: bool,
+}
+
+/// What the row of one side is drawn from.
+struct Side {
+    index: usize,
+    title: String,
+    has_focus: bool,
+    cluster: Rc<ClusterInfo>,
+    judged: Rc<JudgedLanes>,
+    row: Rc<SideRow>,
+    at: Moment,
+    selected_event: Option<u32>,
+    on_node: Callback<(NodeId, Pressed)>,
+    on_event: Callback<u32>,
+}
+
+impl PartialEq for Side {
+    fn eq(&self, other: &Side) -> bool {
+        Rc::ptr_eq(&self.cluster, &other.cluster)
+            && Rc::ptr_eq(&self.judged, &other.judged)
+            && Rc::ptr_eq(&self.row, &other.row)
+            && (self.index, &self.title, self.has_focus)
+                == (other.index, &other.title, other.has_focus)
+            && (self.at, self.selected_event) == (other.at, other.selected_event)
+    }
+}
+
+fn side(context: &RenderContext) -> Option<Side> {
+    let RenderContext { ui, model, run, side, derived, callbacks, .. } = *context;
+    Some(Side {
+        index: side,
+        title: title_of(run, model, ui.lang),
+        has_focus: context.has_focus(),
+        cluster: run.cluster.clone(),
+        judged: derived.lanes.judged.clone()?,
+        row: derived.lanes.row.clone()?,
+        at: run.playhead,
+        selected_event: match model.selection.current {
+            Selection::Event(event) if context.has_focus() => Some(event),
+            _ => None,
+        },
+        on_node: callbacks.on_node.clone(),
+        on_event: callbacks.on_event.clone(),
+    })
+}
+
+#[hook]
+fn use_rows(props: &RowsProps) -> Html {
+    let (element, axis) = (use_node_ref(), use_node_ref());
+    let size = use_size(&props.ui.surface, &element, SIZE);
+    let mut names: Vec<&str> = Vec::new();
+    for Side { cluster, row, .. } in &props.sides {
+        let nodes = row.clients.iter().chain(&row.servers);
+        names.extend(nodes.filter_map(|node| Some(cluster.nodes.get(node.index())?.name.as_str())));
+    }
+    let axes = Axes::new(&names, Size::new(size.0, 0.0), false, View::all(props.until));
+    let axes = Axes { size: Size::new(size.0, size.1), ..axes };
+    let rows = props.sides.iter().map(|side| {
+        let measured = if side.index == 0 { element.clone() } else { NodeRef::default() };
+        row(props, side, &axes, measured)
+    });
+    html! {
+        <div class={classes!("side-rows", props.has_tool.then_some("acting"))}>
+            { head(props, &axes, axis) }
+            <div class="row-list">{ for rows }</div>
+        </div>
+    }
+}
+
+/// The axis of time with the faults, and what the signs below it mean.
+fn head(props: &RowsProps, axes: &Axes, axis: NodeRef) -> Html {
+    let ui = &props.ui;
+    let (surface, send, there) = (ui.surface.clone(), ui.send.clone(), axis.clone());
+    let clicked = axes.clone();
+    let onclick = Callback::from(move |event: MouseEvent| {
+        let at = Point::new(surface.local(&there, &event).x, 0.0);
+        send.emit(Msg::Playback(PlaybackMsg::SoughtTo { time: clicked.time_at(at) }));
+    });
+    let pane = LowerPane::Diagram;
+    html! {
+        <div class="row-grid row-axis">
+            <p class="row-signs">
+                <span><i class="serves" />{ ui.t(words::IN_CHARGE) }</span>
+                <span><i class="waited" />{ ui.t(words::WAITED) }</span>
+            </p>
+            <div ref={axis} class="spacetime drawing" {onclick}>
+                { lanes::ticks(axes, &props.faults) }
+            </div>
+            <p class="row-what">
+                if props.sides.len() > SIDES_MAX {
+                    { ui.t(words::WHAT) }
+                } else {
+                    <button
+                        type="button" class="quiet small" title={ui.t(words::PICTURES_WHY)}
+                        onclick={ui.on_click(PanelMsg::LowerPanePicked { pane })}
+                    >
+                        { ui.t(words::PICTURES) }
+                    </button>
+                }
+            </p>
+        </div>
+    }
+}
+
+fn row(props: &RowsProps, side: &Side, axes: &Axes, measured: NodeRef) -> Html {
+    let (ui, index) = (&props.ui, side.index);
+    let least = least_height(side.row.clients.len(), side.row.servers.len());
+    // What tells a side from the others stands below its protocol.
+    let (name, more) = match side.row.manner.filter(|_| props.has_manners) {
+        Some(manner) => (ui.t(manner.name), ui.t(manner.order)),
+        None => side.title.split_once(" · ").unwrap_or((&side.title, "")),
+    };
+    let alone = ui.send.reform(move |()| Msg::Side(SideMsg::Kept { side: index }));
+    let on_enter = alone.clone();
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        if event.key() == "Enter" {
+            event.prevent_default();
+            on_enter.emit(());
+        }
+    });
+    let send = ui.send.clone();
+    let on_remove = Callback::from(move |event: MouseEvent| {
+        // The row below gets its place, and shall not be picked.
+        event.stop_propagation();
+        send.emit(Msg::Side(SideMsg::Removed { side: index }));
+    });
+    let remove = sentences::act_on(ui.t(words::SIDE_REMOVE), &side.title, ui.lang);
+    let class = classes!("row-grid", "side-row", side.has_focus.then_some("focused"));
+    html! {
+        <section
+            key={index} {class}
+            aria-label={side.title.clone()}
+            onclick={ui.on_click(SideMsg::Picked { side: index })}
+            ondblclick={alone.reform(|_: MouseEvent| ())}
+        >
+            <div class="row-name">
+                <h2 class="side-title">
+                    <button
+                        type="button" class="quiet" aria-pressed={side.has_focus.to_string()}
+                        title={ui.t(words::ALONE)} {onkeydown}
+                    >
+                        { name }
+                    </button>
+                </h2>
+                if ui.editable {
+                    <button
+                        type="button" class="quiet tiny" aria-label={remove}
+                        title={ui.t(words::SIDE_REMOVE)} onclick={on_remove}
+                    >
+                        { picture(Icon::Close) }
+                    </button>
+                }
+                <p>{ more }</p>
+            </div>
+            <div
+                ref={measured} class="spacetime drawing row-lanes"
+                style={format!("min-height:{least}px")}
+            >
+                { lanes::lanes(props, side, axes) }
+            </div>
+            { captions::words(ui, side) }
+        </section>
+    }
+}

@@ -1,0 +1,199 @@
+//! Several runs compared: pictures beside each other, diagrams below each other on one time axis,
+//! each with its title and verdict.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::player::{PropertyView, Verdict};
+use splitbrain_scenario::comparison::SIDES_MAX;
+use yew::prelude::*;
+
+use crate::features::comparison::strings as words;
+use crate::features::edits::param_field::value_words;
+use crate::features::panels::costs;
+use crate::features::panels::properties::verdict_sign;
+use crate::features::{pictures, ring};
+use crate::state::comparison::SideMsg;
+use crate::state::editor::OWN;
+use crate::state::model::{Model, Run};
+use crate::ui::context::RenderContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings::{self, sentences};
+
+/// The title of a side: its protocol if the sides have several, and the parameters in which it
+/// differs from others of the same protocol.
+pub fn title_of(run: &Run, model: &Model, lang: Lang) -> String {
+    let own = &run.scenario;
+    let alike: Vec<&Run> =
+        model.runs.iter().filter(|other| other.scenario.protocol == own.protocol).collect();
+    let (mut words, mut as_usual): (Vec<String>, Vec<String>) = Default::default();
+    if alike.len() < model.runs.len() {
+        words.push(run.cluster.protocol.get(lang).to_string());
+    }
+    for param in &run.cluster.params {
+        let value = own.params.get(&param.spec);
+        let differs = |other: &&Run| other.scenario.params.get(&param.spec) != value;
+        if alike.iter().any(differs) {
+            let list = if value == param.spec.default { &mut as_usual } else { &mut words };
+            let value = value_words(lang, param, value);
+            list.push(format!("{}: {value}", param.title.get(lang)));
+        }
+    }
+    if words.is_empty() && own.protocol == OWN {
+        words.extend(script_title(run, &alike, lang));
+    }
+    if words.is_empty() && as_usual.len() == 1 {
+        words = as_usual;
+    }
+    if words.is_empty() {
+        words.push(words::RULES_AS_THEY_ARE.get(lang).to_string());
+    }
+    words.join(" · ")
+}
+
+fn title(context: &RenderContext) -> String {
+    title_of(context.run, context.model, context.ui.lang)
+}
+
+/// What tells a script from the others: its title, or else its first line that they don't have.
+fn script_title(run: &Run, alike: &[&Run], lang: Lang) -> Option<String> {
+    let title = |run: &Run| run.cluster.protocol;
+    if alike.iter().filter(|other| title(other) == title(run)).count() == 1 {
+        return Some(title(run).get(lang).to_string());
+    }
+    // The text is the only parameter.
+    fn text(run: &Run) -> &str {
+        run.scenario.params.changed().next().map_or("", |(_, text)| text)
+    }
+    let others = || alike.iter().filter(|other| text(other) != text(run));
+    let is_own = |line: &&str| {
+        !line.trim().is_empty() && others().any(|other| text(other).lines().all(|one| one != *line))
+    };
+    let line = text(run).lines().find(is_own)?;
+    Some(line.split("//").next().unwrap_or(line).trim().to_string())
+}
+
+/// The properties that don't hold, or a check mark if all do.
+fn verdict(context: &RenderContext) -> Html {
+    let RenderContext { ui, derived, .. } = *context;
+    let holds = |property: &&PropertyView| property.verdict == Verdict::Holds;
+    let failing = derived.properties.iter().filter(|property| !holds(property)).map(|property| {
+        let (sign, class, word) = verdict_sign(property.verdict, property.violation.is_some());
+        let short = property.name.name(ui.lang);
+        html! {
+            <span class={classes!("inv", class)} key={property.index} title={property.text.clone()}>
+                <span class="sign" role="img" aria-label={ui.t(word)}>{ sign }</span>{ short }
+            </span>
+        }
+    });
+    let failing: Vec<Html> = failing.collect();
+    html! {
+        <span class="verdict">
+            if failing.is_empty() {
+                <span class="inv ok">
+                    <span class="sign" aria-hidden="true">{ "✓" }</span>{ ui.t(words::ALL_HOLD) }
+                </span>
+            } else {
+                { for failing }
+            }
+        </span>
+    }
+}
+
+/// The heading of a side: title, verdict, costs, and a button that removes it.
+fn head(context: &RenderContext) -> Html {
+    let RenderContext { ui, side, .. } = *context;
+    let name = title(context);
+    html! {
+        <div class="side-head">
+            <h2 class="side-title">
+                <button
+                    type="button" class="quiet" aria-pressed={context.has_focus().to_string()}
+                    onclick={ui.on_click(SideMsg::Picked { side })}
+                >
+                    { &name }
+                </button>
+            </h2>
+            if ui.editable {
+                <button
+                    type="button" class="quiet tiny"
+                    aria-label={sentences::act_on(ui.t(words::SIDE_REMOVE), &name, ui.lang)}
+                    title={ui.t(words::SIDE_REMOVE)}
+                    onclick={ui.on_click(SideMsg::Removed { side })}
+                >
+                    { picture(Icon::Close) }
+                </button>
+            }
+            { verdict(context) }
+            if let Some(costs) = &context.derived.costs {
+                <p class="side-costs mono">{ costs::summary(ui, costs) }</p>
+            }
+        </div>
+    }
+}
+
+fn class(context: &RenderContext, name: &'static str) -> Classes {
+    classes!(name, "side", context.has_focus().then_some("focused"))
+}
+
+/// Whether the sides are shown as rows. Too many for pictures wait until rows can be drawn.
+pub fn has_rows(contexts: &[RenderContext]) -> bool {
+    let lanes = contexts.first().and_then(|context| context.loaded.lanes);
+    lanes.map_or(contexts.len() > SIDES_MAX, |views| (views.has_rows)(contexts))
+}
+
+pub fn pictures(contexts: &[RenderContext]) -> Html {
+    if has_rows(contexts) {
+        let lanes = contexts.first().and_then(|context| context.loaded.lanes);
+        return lanes.map_or_else(Html::default, |views| (views.rows)(contexts));
+    }
+    let pictures = contexts.iter().map(|context| {
+        html! {
+            <section key={context.side} class={class(context, "stage")} aria-label={title(context)}>
+                { head(context) }
+                if ring::views::is_shown(context) {
+                    { context.ring(|views| views.drawing) }
+                } else {
+                    { pictures::cluster(context) }
+                }
+            </section>
+        }
+    });
+    html! { <div class="sides">{ for pictures }</div> }
+}
+
+pub fn diagrams(contexts: &[RenderContext]) -> Html {
+    if let [alone] = contexts {
+        return pictures::diagram(alone);
+    }
+    if has_rows(contexts) {
+        return Html::default();
+    }
+    let diagrams = contexts.iter().map(|context| {
+        let title = title(context);
+        let name = format!("{}: {title}", context.ui.t(strings::DIAGRAM));
+        html! {
+            <div key={context.side} class={class(context, "lanes")}>
+                <p class="side-name">{ title }</p>
+                { pictures::diagram_called(context, name.into()) }
+            </div>
+        }
+    });
+    html! { <div class="times">{ for diagrams }</div> }
+}
+
+/// The switch between sides, for pages that show one at a time.
+pub fn switch(contexts: &[RenderContext]) -> Html {
+    let Some(RenderContext { ui, .. }) = contexts.first().filter(|_| contexts.len() > 1) else {
+        return Html::default();
+    };
+    let heads =
+        contexts.iter().map(|context| html! { <li key={context.side}>{ head(context) }</li> });
+    html! { <ul class="side-switch" aria-label={ui.t(strings::SIDES)}>{ for heads }</ul> }
+}
+
+/// The title of the side that the panels below belong to.
+pub fn side_title(context: &RenderContext) -> Html {
+    if context.model.runs.len() < 2 {
+        return Html::default();
+    }
+    html! { <p class="whose">{ title(context) }</p> }
+}

@@ -1,0 +1,77 @@
+//! Texts of compared sides.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_base::words;
+use splitbrain_presentation::side_row::price::Price;
+
+words! {
+    IN_CHARGE: "serving", "提供服务";
+    WAITED: "waiting", "等待";
+    WHAT: "consistency guarantees and cost", "一致性保证与开销";
+    ROWS: "Rows", "逐行对比";
+    PICTURES: "Pictures", "图示";
+    PICTURES_WHY: "Show the cluster and diagram of each run", "显示每个运行的集群和时空图";
+    ALONE: "Press Enter or double-click to open this run on its own", "按回车或双击可单独打开";
+    TAKES: "Costs are measured in a fault-free run", "开销在无故障的运行中测得";
+    NO_VERDICT: "No verdict yet", "暂无结论";
+    WRITE: "write", "写";
+    READ: "read", "读";
+    ALL_HOLD: "all hold", "全部成立";
+    RULES_AS_THEY_ARE: "Default settings", "默认设置";
+    SIDE_REMOVE: "Remove", "移除";
+    BESIDE_SAME: "The same protocol. Turn one of its rules off to compare.",
+        "同一协议。关闭它的一条规则再对比。";
+    BESIDE_OTHER: "The same requests and faults, where they apply.",
+        "使用相同的请求和故障（不适用的除外）。";
+    BESIDE_HOW:
+        "Run another protocol under the same requests and faults. Click a run to see its rules and state.",
+        "在相同的请求和故障下运行另一个协议。点击某个运行可查看它的规则和状态。";
+    BESIDE_FULL: "The comparison is full. Remove a run first.",
+        "对比数量已达上限，请先移除一个运行。";
+}
+
+/// The promises that hold, of all that were looked at.
+pub fn promises(holding: &[&str], all: usize, lang: Lang) -> String {
+    match (holding, lang) {
+        ([], Lang::En) => String::from("No guarantee holds"),
+        ([], Lang::Zh) => String::from("没有一项保证成立"),
+        (_, Lang::En) => {
+            format!("{} of {all} guarantees hold: {}", holding.len(), holding.join(", "))
+        }
+        (_, Lang::Zh) => {
+            format!("{all} 项保证中有 {} 项成立：{}", holding.len(), holding.join("、"))
+        }
+    }
+}
+
+/// A sentence about a price, in parts: those at odd places are numbers.
+pub fn price(price: Price, lang: Lang) -> Vec<String> {
+    let Price { messages, delays, .. } = price;
+    let (delay, message) = match lang {
+        Lang::En => (
+            if delays == Some(1) { " hop, " } else { " hops, " },
+            if messages == 1 { " message" } else { " messages" },
+        ),
+        Lang::Zh => (" 跳，", " 条消息"),
+    };
+    let mut parts = vec![String::from(" ")];
+    parts.extend(delays.into_iter().flat_map(|delays| [delays.to_string(), delay.to_string()]));
+    parts.extend([messages.to_string(), message.to_string()]);
+    parts
+}
+
+/// The longest time that each client waited, in µs, in parts like those of a price.
+pub fn longest(waited: &[(&str, u64)], lang: Lang) -> Vec<String> {
+    let mut parts = Vec::new();
+    for (index, (client, us)) in waited.iter().enumerate() {
+        let before = match (index, lang) {
+            (0, Lang::En) => "longest wait ",
+            (0, Lang::Zh) => "最长等待 ",
+            (_, Lang::En) => ", ",
+            (_, Lang::Zh) => "，",
+        };
+        parts.extend([format!("{before}{client} "), ((us + 500) / 1_000).to_string()]);
+    }
+    parts.push(String::from(if lang == Lang::En { " ms" } else { " 毫秒" }));
+    parts
+}

@@ -1,0 +1,77 @@
+//! Adding and removing the sides of a comparison, and moving the focus among them.
+
+use splitbrain_catalog as catalog;
+use splitbrain_scenario::comparison::{self, Variant};
+use splitbrain_scenario::registry;
+
+use crate::features::edits::update::{edit, edit_and_grow};
+use crate::features::playback;
+use crate::state::comparison::SideMsg;
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+use crate::state::selection::Selection;
+
+pub fn update(model: &mut Model, msg: SideMsg) -> Vec<Cmd> {
+    match msg {
+        SideMsg::Picked { side } => {
+            pick_side(model, side);
+            Vec::new()
+        }
+        SideMsg::Switched => {
+            pick_side(model, (model.side + 1) % model.runs.len().max(1));
+            Vec::new()
+        }
+        _ if !model.editable() => Vec::new(),
+        SideMsg::Added { protocol } => add_side(model, protocol),
+        SideMsg::Removed { side } => remove_side(model, side),
+        SideMsg::Kept { side } => match model.runs.get(side).map(|run| run.scenario.clone()) {
+            Some(alone) => edit(model, |scenario| *scenario = (*alone).clone()),
+            None => Vec::new(),
+        },
+    }
+}
+
+/// Gives the focus to a side. A selected node stays selected, for nodes are the same on every side;
+/// events and messages are not.
+fn pick_side(model: &mut Model, side: usize) {
+    let Some(run) = model.runs.get(side).filter(|_| side != model.side) else { return };
+    match model.selection.current {
+        Selection::Node(node) if node.index() < run.cluster.nodes.len() => {}
+        _ => model.selection.current = Selection::Nothing,
+    }
+    // Where several events share a moment, all of them have happened.
+    let moment = run.moment(run.playhead.time);
+    model.side = side;
+    model.move_playhead(moment);
+    model.selection.menu = None;
+    model.panels.violation_shown = None;
+    model.panels.rule_shown = None;
+    playback::update::announce(model);
+}
+
+/// Adds a side with the parameters of the focused one, as far as it has them, and gives it the
+/// focus.
+fn add_side(model: &mut Model, protocol: &str) -> Vec<Cmd> {
+    let protocols = catalog::protocols();
+    let info = registry::find(&protocols, protocol);
+    let (Some(info), Some(run)) = (info, model.run()) else { return Vec::new() };
+    let like = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
+    let side = comparison::similar_side(&like, info, &protocols);
+    let cmds = edit_and_grow(model, |scenario| scenario.compared_with.push(side));
+    if model.notices.problem.is_none() {
+        pick_side(model, model.runs.len() - 1);
+    }
+    cmds
+}
+
+fn remove_side(model: &mut Model, side: usize) -> Vec<Cmd> {
+    if model.runs.len() < 2 || side >= model.runs.len() {
+        return Vec::new();
+    }
+    if model.side > side || model.side + 1 == model.runs.len() {
+        pick_side(model, model.side - 1);
+    }
+    edit(model, |scenario| {
+        *scenario = comparison::without_side(scenario, side, &catalog::protocols())
+    })
+}

@@ -1,0 +1,163 @@
+//! The column with the script: what it is, the field, and the search through every schedule.
+
+use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_presentation::model_check::report::WarningKind;
+use splitbrain_presentation::player::ViolationView;
+use yew::prelude::*;
+
+use crate::features::editor::code::{CodeProps, Step, code};
+use crate::features::editor::constants::{ConstantsProps, constants};
+use crate::features::editor::exercise::exercise;
+use crate::features::editor::keys::on_column_key;
+use crate::features::editor::lines::Violation;
+use crate::features::editor::search::search;
+use crate::features::editor::strings as words;
+use crate::features::editor::width::{self, Width};
+use crate::state::editor::{Draft, EditorMsg};
+use crate::state::explorer::Task;
+use crate::state::model::{Model, Run};
+use crate::state::selection::Selection;
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::strings::sentences;
+
+/// The page of the documentation about the language.
+const CHAPTER: &str = "own-protocols";
+
+/// The number of events up to which lines are marked while the run is played.
+const PLAYED_EVENTS_MAX: u32 = 10_000;
+
+/// The script that runs.
+fn running(run: &Run) -> &str {
+    SCRIPTS.get().map_or("", |scripts| (scripts.text)(&run.scenario))
+}
+
+/// What is written in the editor, if it belongs to this run.
+fn draft<'a>(model: &'a Model, run: &Run) -> Option<&'a Draft> {
+    model.editor.draft.as_deref().filter(|draft| draft.running == running(run))
+}
+
+pub fn column(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let has_error = draft(model, run).is_some_and(Draft::has_error);
+    let width = Width::of(model);
+    let style = format!("--width:{}px", width.now);
+    html! {
+        <div class="editor" {style} onkeydown={on_column_key(ui)}>
+            <div class="file">
+                <h2>{ ui.t(words::SCRIPT) }</h2>
+                <span class="hint">
+                    { ui.t(if has_error { words::MISTAKE } else { words::RUNS_AS_YOU_TYPE }) }
+                </span>
+                if ui.editable {
+                    <button
+                        type="button" class="quiet small"
+                        aria-pressed={(!model.editor.is_unwrapped).to_string()}
+                        onclick={ui.on_click(EditorMsg::WrapToggled)}
+                    >
+                        { ui.t(words::WRAP) }
+                    </button>
+                }
+                { language(ui) }
+            </div>
+            { field_and_search(context, !model.editor.is_unwrapped) }
+            if ui.editable {
+                { width::handle(ui, width) }
+            }
+        </div>
+    }
+}
+
+/// The way to the page of the documentation that says what can be written, if it was published.
+fn language(ui: &UiContext) -> Html {
+    let Some(docs) = ui.platform.docs() else { return Html::default() };
+    let address = sentences::chapter(&docs, CHAPTER, ui.lang);
+    html! { <a href={address} target="_blank" rel="noopener">{ ui.t(words::LANGUAGE) }</a> }
+}
+
+/// The script without its title bar.
+pub fn script(context: &RenderContext) -> Html {
+    html! {
+        <div class="editor" onkeydown={on_column_key(context.ui)}>
+            { field_and_search(context, true) }
+        </div>
+    }
+}
+
+fn field_and_search(context: &RenderContext, wraps: bool) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let draft = draft(model, run);
+    let whole = running(run);
+    let shown = || SCRIPTS.get().map_or(whole, |scripts| (scripts.shown)(whole));
+    let text = draft.map_or_else(shown, Draft::shown);
+    let errors = draft.map(|draft| draft.errors.clone()).unwrap_or_default();
+    let is_running = draft.is_none_or(|draft| draft.text == whole);
+    let wrong_line = errors.first().map(|error| error.line(text));
+    // A verdict goes with the first key that changes the script.
+    let task = model.explorer.search().filter(|_| is_running);
+    let constants = constants(ConstantsProps {
+        ui: ui.clone(),
+        script: whole.to_string().into(),
+        disabled: wrong_line.is_some(),
+        refusals: model.editor.refusals,
+    });
+    html! {
+        <>
+            { exercise(context, whole) }
+            {
+                code(CodeProps {
+                    ui: ui.clone(),
+                    script: text.to_string().into(),
+                    is_typed: draft.is_some_and(|draft| draft.changes > 0),
+                    errors,
+                    constants,
+                    wraps,
+                    step: step(model, run).filter(|_| is_running),
+                    violations: if is_running { violations(context) } else { Vec::new() },
+                    never_ran: task.map(never_ran).unwrap_or_default(),
+                })
+            }
+            if ui.editable {
+                { search(context, task, wrong_line) }
+            }
+        </>
+    }
+}
+
+/// The lines of the handlers and branches that the search never ran.
+fn never_ran(task: &Task) -> Vec<u32> {
+    let warnings = task.report.check.warnings.iter();
+    warnings.filter(|it| it.kind == WarningKind::NeverRan).filter_map(|it| it.line).collect()
+}
+
+/// The selected event, or the last one before the playhead. In a long run it takes a while to see
+/// what ran, so that it has to stand still.
+fn step(model: &Model, run: &Run) -> Option<Step> {
+    if model.playback.playing && run.events > PLAYED_EVENTS_MAX {
+        return None;
+    }
+    let event = match model.selection.current {
+        Selection::Event(event) => Some(event),
+        _ => run.playhead.applied.checked_sub(1),
+    };
+    Some(Step { player: run.player.clone(), event: event? })
+}
+
+/// What is broken at the playhead.
+fn violations(context: &RenderContext) -> Vec<Violation> {
+    let RenderContext { run, derived, .. } = *context;
+    let violation = |found: &ViolationView| Violation {
+        property: run.cluster.properties[found.property].text.en,
+        text: found.text.clone(),
+    };
+    let found = derived.violations.iter();
+    found.filter(|found| found.event < run.playhead.applied).map(violation).collect()
+}
+
+pub fn stale(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let has_error = draft(model, run).is_some_and(Draft::has_error);
+    if !has_error {
+        return Html::default();
+    }
+    html! { <p class="stage-stale">{ ui.t(words::LAST_THAT_RAN) }</p> }
+}

@@ -1,0 +1,121 @@
+//! An exercise: what is to be fixed, what has to hold, and whether it does.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_presentation::player::{Moment, PropertyView, Verdict};
+use yew::prelude::*;
+
+use crate::features::editor::exercises_begun::begun;
+use crate::features::editor::strings as words;
+use crate::features::story::strings::next_story;
+use crate::state::editor::EditorMsg;
+use crate::state::explorer::{Explorer, Task};
+use crate::state::gallery::has_seen;
+use crate::state::model::Run;
+use crate::ui::context::RenderContext;
+
+/// The question above the script; nothing if the script is no exercise.
+pub fn exercise(context: &RenderContext, script: &str) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let exercise = SCRIPTS.get().and_then(|scripts| (scripts.exercise)(script));
+    let Some([question, hint]) = exercise else { return Html::default() };
+    let hold = held_at_end(run);
+    let properties = run.cluster.properties.iter().enumerate();
+    let properties = properties.filter(|(_, one)| !one.text.en.is_empty()).map(|(index, one)| {
+        let mark = match hold.iter().find(|(of, _)| *of == index) {
+            Some((_, true)) => "✓ ",
+            Some((_, false)) => "✗ ",
+            None => "",
+        };
+        html! { <li>{ mark }{ ui.t(one.text) }</li> }
+    });
+    let draft = model.editor.draft.as_deref().filter(|draft| draft.running == script);
+    let is_changed = draft.is_some_and(|draft| draft.text != script);
+    let is_searched = !is_changed && is_searched(&model.explorer);
+    let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&hold)));
+    let is_proved = verdict == Some(words::SOLVED);
+    let was_solved = run.script().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
+    let next = model.story.facts.next.filter(|_| was_solved);
+    let begun = run.script().base.and_then(|id| begun(&model.editor.exercises_begun, id));
+    let begun = begun.filter(|begun| begun.text != script && draft.is_none());
+    html! {
+        <section class="exercise" aria-labelledby="exercise-title">
+            <h2 id="exercise-title">
+                { ui.t(words::EXERCISE) }
+                if was_solved {
+                    <small>{ "✓ " }{ ui.t(words::WAS_SOLVED) }</small>
+                }
+            </h2>
+            <p>{ question.get(ui.lang).to_string() }</p>
+            if begun.is_some() && ui.editable {
+                <button
+                    type="button" class="small"
+                    onclick={ui.on_click(EditorMsg::ExerciseResumed)}
+                >
+                    { ui.t(words::RESUME) }
+                </button>
+            }
+            <p class="hint">{ ui.t(words::HAS_TO_HOLD) }</p>
+            <ul>{ for properties }</ul>
+            if !hint.is_empty() {
+                <details>
+                    <summary>{ ui.t(words::HINT) }</summary>
+                    <p>{ hint.get(ui.lang).to_string() }</p>
+                </details>
+            }
+            <p class={classes!("solved", (!is_proved).then_some("unproved"))} role="status">
+                if let Some(verdict) = verdict {
+                    { if is_proved { "✓ " } else { "" } }{ ui.t(verdict) }
+                }
+            </p>
+            if let Some(next) = next {
+                <a class="button small" href={format!("#{}", next.id)}>
+                    { next_story(next.title, ui.lang) }
+                </a>
+            }
+        </section>
+    }
+}
+
+/// The verdict after a search that has found nothing. `holds` is that on the exercise's own run.
+fn verdict(explorer: &Explorer, script: &str, holds: bool) -> StaticText {
+    if !holds {
+        words::NOT_SOLVED
+    } else if SCRIPTS.get().is_some_and(|scripts| (scripts.uses_clocks)(script)) {
+        words::ACCEPTED_WITHOUT_CLOCKS
+    } else if explorer.task.as_ref().is_some_and(|task| task.report.check.holds()) {
+        words::SOLVED
+    } else {
+        words::ACCEPTED_UNFINISHED
+    }
+}
+
+/// Whether the run keeps all properties and reaches its goal, and a search from the editor has
+/// found nothing. It need not have finished: a right solution may have too many states for that.
+pub fn is_solved(explorer: &Explorer, run: &Run) -> bool {
+    is_searched(explorer) && holds(&held_at_end(run))
+}
+
+/// Whether a search from the editor is over and has found nothing.
+fn is_searched(explorer: &Explorer) -> bool {
+    let is_clean =
+        |task: &Task| task.report.outcome.is_over() && !task.has_found() && !task.has_failed();
+    explorer.draft.is_of_script() && explorer.task.as_ref().is_some_and(is_clean)
+}
+
+/// For each property by its index whether the whole run keeps or reaches it; nothing until the run
+/// is simulated to its end.
+fn held_at_end(run: &Run) -> Vec<(usize, bool)> {
+    let player = run.player.borrow();
+    if !player.progress().finished {
+        return Vec::new();
+    }
+    let at = Moment { applied: player.event_count(), time: run.scenario.until };
+    let properties = player.properties(at, Lang::En).into_iter();
+    let holds = |one: &PropertyView| one.verdict == Verdict::Holds && one.violation.is_none();
+    properties.map(|one| (one.index, holds(&one))).collect()
+}
+
+fn holds(properties: &[(usize, bool)]) -> bool {
+    !properties.is_empty() && properties.iter().all(|(_, holds)| *holds)
+}

@@ -1,0 +1,87 @@
+//! Words of the editor for protocols of one's own.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_base::{text, words};
+use splitbrain_draw::ring_labels::grouped;
+use splitbrain_script::error::ScriptError;
+
+use crate::features::explorer::strings::sentence;
+
+words! {
+    OWN_PROTOCOL: "Your own protocol", "自定义协议";
+    SCRIPT: "Script", "脚本";
+    LANGUAGE: "Reference", "语言参考";
+    RUNS_AS_YOU_TYPE: "runs as you type", "边写边运行";
+    MISTAKE: "has an error", "有错误";
+    LAST_THAT_RAN: "Showing the last valid version", "当前显示最后一个有效版本";
+    KEYS:
+        "Tab indents, Ctrl+/ toggles a comment, and Ctrl+Enter starts the model checker. To leave the editor, press Escape and then Tab.",
+        "按 Tab 键缩进，Ctrl+/ 切换注释，Ctrl+Enter 开始模型检查。要离开编辑器，先按 Esc 键，再按 Tab 键。";
+    WIDTH: "Width of the editor", "编辑器宽度";
+    WRAP: "Wrap", "自动换行";
+    CONSTANTS: "Constants", "常量";
+    SHOW_SCRIPT: "Show script", "显示脚本";
+    RAN: "Lines executed in this step", "这一步执行的代码";
+    SEARCH: "Model-check", "模型检查";
+    EXERCISE: "Exercise", "练习";
+    HINT: "Hint", "提示";
+    RESUME: "Restore your draft", "恢复草稿";
+    HAS_TO_HOLD: "These properties must hold in this run and in every checked interleaving:",
+        "以下性质在本次运行和检查的每种交错中都必须成立：";
+    NOT_SOLVED:
+        "Not solved yet: the model checker found no counterexample, but this run fails a property (✗).",
+        "尚未完成：模型检查没有找到反例，但本次运行有性质未满足（✗）。";
+    WAS_SOLVED: "solved", "已完成";
+    SOLVED: "Solved: every property holds, and the model checker found no counterexample.",
+        "完成：所有性质都成立，模型检查也没有找到反例。";
+    ACCEPTED_UNFINISHED:
+        "Accepted, but not proved: every property holds in this run, and the model checker found no counterexample but could not check everything.",
+        "通过，但未经证明：本次运行中所有性质都成立，模型检查没有找到反例，但未能检查全部内容。";
+    ACCEPTED_WITHOUT_CLOCKS:
+        "Accepted, but not proved: every property holds in this run, and the model checker found no counterexample with clocks frozen.",
+        "通过，但未经证明：本次运行中所有性质都成立，模型检查在时钟静止的前提下没有找到反例。";
+}
+
+/// The button that writes a text in place of a mistake.
+pub fn mend(text: &str, lang: Lang) -> String {
+    match (lang, text.trim()) {
+        (Lang::En, "") => "Remove it".to_string(),
+        (Lang::En, text) => format!("Change to {text}"),
+        (Lang::Zh, "") => "删除".to_string(),
+        (Lang::Zh, text) => format!("改为 {text}"),
+    }
+}
+
+/// What is wrong, as a sentence.
+pub fn error(error: &ScriptError, lang: Lang) -> String {
+    sentence(if lang == Lang::En { &error.en } else { &error.zh }, lang)
+}
+
+/// Before what is said of a line.
+pub fn at_line(line: u32, lang: Lang) -> String {
+    text!(lang, "Line {line}: ", "第 {line} 行：")
+}
+
+pub fn too_many_lines(lines: usize, lang: Lang) -> String {
+    let count = grouped(lines as u64);
+    text!(
+        lang,
+        "This script has {count} lines, too many to show here. Use “Share” to save it as a file.",
+        "这个脚本有 {count} 行，太多了，无法在这里显示。可以通过“分享”把它存为文件。"
+    )
+}
+
+pub fn long_script(lines: usize, lang: Lang) -> String {
+    let count = grouped(lines as u64);
+    match lang {
+        Lang::En if lines == 1 => {
+            "This script is one long line. Showing it may take a moment.".into()
+        }
+        Lang::En => format!("This script is long: {count} lines. Showing it may take a moment."),
+        Lang::Zh => format!("这个脚本很长，共 {count} 行，显示它可能需要一点时间。"),
+    }
+}
+
+pub fn when_fixed(line: u32, lang: Lang) -> String {
+    text!(lang, "fix line {line} first", "请先修复第 {line} 行")
+}

@@ -1,0 +1,307 @@
+//! Writing a protocol of one's own. What is written runs as soon as it can; until then the last run
+//! stays.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_catalog as catalog;
+use splitbrain_catalog::internal::{SCRIPTS, Scripts};
+use splitbrain_presentation::search_job::FullBudget;
+use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::{Place, ScenarioError};
+use splitbrain_script::error::ScriptError;
+
+use crate::features::editor::{exercises_begun, pointed_line, strings as words};
+use crate::features::sharing::import_export;
+use crate::features::{edits, explorer, open};
+use crate::state::editor::{BEGUN, Draft, EditorMsg, KEPT, OWN, Typing, WIDTH, WRAP};
+use crate::state::model::{Model, Run};
+use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
+use crate::state::story::Mode;
+
+/// A text runs when nothing was written for so long.
+const REST_MS: i32 = 300;
+
+/// Opens a file with a script, or one that was pasted. If it has a mistake, the protocol as it
+/// comes runs meanwhile.
+pub fn open(model: &mut Model, text: &str) -> Outcome {
+    let scripts = catalog::internal::script_reader()?;
+    let text = text.replace('\r', "");
+    let read = (scripts.scenario)(&text).ok().and_then(|read| catalog::validate(read).ok());
+    let errors = (scripts.errors)(&text);
+    let Some(scenario) = read.or_else(|| catalog::built_in(OWN)) else { return Ok(Vec::new()) };
+    let running = (scripts.text)(&scenario).to_string();
+    model.story.mode = Mode::Workbench;
+    let mut cmds = open::open_fresh(model, scenario, None);
+    let link = import_export::scenario_link(model).unwrap_or_default();
+    let draft = Draft { text, running, link, errors, changes: 0, hidden: 0 };
+    cmds.extend([Cmd::ShowLink, Cmd::Remember { key: KEPT, value: draft.kept() }]);
+    model.editor.draft = Some(Rc::new(draft));
+    Ok(cmds)
+}
+
+/// Whoever has the file of an exercise may see and change all of it.
+pub fn show_whole(model: &mut Model) {
+    let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return };
+    if run.script().protocol == OWN {
+        let text = (scripts.text)(run.script()).to_string();
+        let (running, link) = (text.clone(), String::new());
+        let draft = Draft { text, running, link, errors: Vec::new(), changes: 0, hidden: 0 };
+        model.editor.draft = Some(Rc::new(draft));
+    }
+}
+
+pub fn update(model: &mut Model, msg: EditorMsg) -> Vec<Cmd> {
+    let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return Vec::new() };
+    let running = (scripts.text)(&run.scenario).to_string();
+    // A draft of another script is left alone: that one was taken back, or another was opened.
+    let draft = model.editor.draft.clone().filter(|draft| draft.running == running);
+    match msg {
+        EditorMsg::LineSought { at } => vec![Cmd::Page(PageCmd::FindLine(at))],
+        EditorMsg::LinePointed { line } => {
+            let is_running = draft.is_none_or(|draft| draft.text == running);
+            pointed_line::point(model, line.filter(|_| is_running))
+        }
+        EditorMsg::LinesRead => pointed_line::read(model),
+        EditorMsg::ExerciseResumed => resume(model),
+        EditorMsg::Written { text } => {
+            let is_constant_set = model.editor.rewritten.take().is_some_and(|asked| asked == text);
+            let rest = write(model, scripts, running, text);
+            if is_constant_set { rerun(model, scripts) } else { rest }
+        }
+        EditorMsg::ConstantSet { name, value } => {
+            let text = draft.as_ref().map_or(&running, |draft| &draft.text);
+            let changed = (scripts.with_constants)(text, &[(&name, &value)]);
+            rewrite(model, changed, hidden(scripts, draft.as_deref(), &running))
+        }
+        EditorMsg::Resized { width } => {
+            model.editor.width = width;
+            vec![Cmd::Remember {
+                key: WIDTH,
+                value: width.map(|px| px.to_string()).unwrap_or_default(),
+            }]
+        }
+        EditorMsg::WrapToggled => {
+            model.editor.is_unwrapped ^= true;
+            let value = if model.editor.is_unwrapped { "off" } else { "on" };
+            vec![Cmd::Remember { key: WRAP, value: value.to_string() }]
+        }
+        EditorMsg::Rested { changes } => {
+            let draft = draft.filter(|draft| draft.changes == changes);
+            draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft))
+        }
+        EditorMsg::TypingAsked { typing } => vec![Cmd::Type(typing)],
+        EditorMsg::SearchAsked => {
+            // What was written last may not run yet.
+            let mut cmds = draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft));
+            let is_wrong = |draft: &Draft| draft.has_error() && draft.running == running;
+            if !model.editor.draft.as_deref().is_some_and(is_wrong) {
+                cmds.extend(search(model, scripts));
+            }
+            cmds
+        }
+    }
+}
+
+/// Has the field type the text with a changed constant, so that it can be undone there.
+fn rewrite(model: &mut Model, text: Result<String, ScriptError>, hidden: usize) -> Vec<Cmd> {
+    let text = match text {
+        Ok(text) => text,
+        Err(error) => {
+            let [en, zh] = [Lang::En, Lang::Zh].map(|lang| words::error(&error, lang));
+            model.notices.banner = Some(LocalizedText::new(en, zh));
+            model.editor.refusals += 1;
+            return Vec::new();
+        }
+    };
+    let shown = text.get(..text.len().saturating_sub(hidden)).unwrap_or_default().to_string();
+    model.editor.rewritten = Some(shown.clone());
+    // The focus may still be on its way from the constant's field to another control.
+    let typing = Typing::Rewrite(shown);
+    vec![Cmd::Wait(0, Box::new(Msg::Editor(EditorMsg::TypingAsked { typing })))]
+}
+
+/// Runs the draft at once. If the script had a verdict, it gets a new one.
+fn rerun(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
+    if model.explorer.task.is_some() {
+        return update(model, EditorMsg::SearchAsked);
+    }
+    let draft = model.editor.draft.clone();
+    draft.map_or_else(Vec::new, |draft| run_draft(model, scripts, &draft))
+}
+
+/// The length of the end of the script that the field does not hold.
+fn hidden(scripts: &Scripts, draft: Option<&Draft>, running: &str) -> usize {
+    draft.map_or_else(|| running.len() - (scripts.shown)(running).len(), |draft| draft.hidden)
+}
+
+/// Keeps what is written. A mistake is told only when nothing more is written; one that is told is
+/// looked for at once, so that it goes as soon as it is fixed.
+fn write(model: &mut Model, scripts: &Scripts, running: String, text: String) -> Vec<Cmd> {
+    let before = model.editor.draft.as_deref();
+    let shown = before.filter(|draft| draft.running == running);
+    let changes = before.map_or(0, |draft| draft.changes) + 1;
+    let has_error = shown.is_some_and(Draft::has_error);
+    let old = shown.map_or(&running, |draft| &draft.text);
+    let hidden = hidden(scripts, shown, &running);
+    let end = &old[old.len() - hidden..];
+    // What is hidden begins in a line of its own.
+    let goes_on = !end.is_empty() && !text.ends_with('\n') && !end.starts_with('\n');
+    let between = if goes_on { "\n" } else { "" };
+    let (text, hidden) = (text + between + end, hidden + between.len());
+    let errors = if has_error { (scripts.errors)(&text) } else { Vec::new() };
+    let link = shown.map(|draft| draft.link.clone()).unwrap_or_default();
+    model.editor.draft = Some(Rc::new(Draft { text, running, link, errors, changes, hidden }));
+    let then = Box::new(Msg::Editor(EditorMsg::Rested { changes }));
+    vec![Cmd::Wait(REST_MS, then)]
+}
+
+/// Runs what is written with the seed, the faults and the playhead of the present run.
+fn run_draft(model: &mut Model, scripts: &Scripts, draft: &Draft) -> Vec<Cmd> {
+    let (side, Some(run)) = (model.side, model.run()) else { return Vec::new() };
+    let Ok(mut changed) = changed(run, side, scripts, &draft.text) else {
+        return keep(model, Draft { errors: (scripts.errors)(&draft.text), ..draft.clone() });
+    };
+    if draft.text != draft.running && is_found_run(&changed.story) {
+        // The run may be no counterexample any more.
+        changed.story = Story::default();
+    }
+    // Every pause in writing would leave a branch.
+    model.playback.watched_until = run.playhead.time;
+    let mut cmds = edits::update::edit(model, |scenario| *scenario = changed);
+    if model.notices.problem.is_none() {
+        let running = draft.text.clone();
+        cmds.extend(keep(model, Draft { running, errors: Vec::new(), ..draft.clone() }));
+    }
+    cmds
+}
+
+/// Keeps the draft for the next visit: no link holds a text that does not run, nor who has written
+/// an exercise and may see all of it. Each exercise has a draft of its own.
+fn keep(model: &mut Model, mut draft: Draft) -> Vec<Cmd> {
+    draft.link = import_export::scenario_link(model).unwrap_or_default();
+    let mut cmds = vec![Cmd::Remember { key: KEPT, value: draft.kept() }];
+    if let Some(id) = exercise_of(model) {
+        let value = exercises_begun::with(&model.editor.exercises_begun, id, &draft);
+        model.editor.exercises_begun = value.clone();
+        cmds.push(Cmd::Remember { key: BEGUN, value });
+    }
+    model.editor.draft = Some(Rc::new(draft));
+    cmds
+}
+
+/// The id of the exercise that the run was opened as.
+fn exercise_of(model: &Model) -> Option<&'static str> {
+    let entry = model.run()?.script().base.and_then(catalog::entry);
+    entry.filter(|entry| entry.is_exercise).map(|entry| entry.id)
+}
+
+/// Goes on with what was written for the present exercise before.
+fn resume(model: &mut Model) -> Vec<Cmd> {
+    let id = exercise_of(model);
+    let begun = id.and_then(|id| exercises_begun::begun(&model.editor.exercises_begun, id));
+    let (Some(draft), Some(scripts)) = (begun, SCRIPTS.get()) else { return Vec::new() };
+    // What does not run yet stands over the last version that did.
+    let last = if (scripts.scenario)(&draft.text).is_ok() { &draft.text } else { &draft.running };
+    let (Some(run), side) = (model.run(), model.side) else { return Vec::new() };
+    let Ok(changed) = changed(run, side, scripts, last) else { return Vec::new() };
+    let running = last.clone();
+    let mut cmds = edits::update::edit(model, |scenario| *scenario = changed);
+    let errors = (scripts.errors)(&draft.text);
+    cmds.extend(keep(model, Draft { running, errors, ..draft }));
+    cmds
+}
+
+/// The present script as a file, if the run has nothing that a script can't say.
+pub fn file(model: &Model) -> Option<String> {
+    let (scripts, run) = (SCRIPTS.get()?, model.run()?);
+    let script = run.script();
+    if script.protocol != OWN {
+        return None;
+    }
+    let text = (scripts.text)(script);
+    let alone = (scripts.scenario)(text).ok()?;
+    let is_alone = Scenario { story: Story::default(), ..Scenario::clone(script) }
+        == Scenario { base: script.base, story: Story::default(), ..alone };
+    is_alone.then(|| text.to_string())
+}
+
+/// The scenario of all sides with another script for one of them.
+fn changed(run: &Run, side: usize, scripts: &Scripts, text: &str) -> Result<Scenario, ScriptError> {
+    let whole = run.script();
+    let Some(beside) = side.checked_sub(1) else {
+        return (scripts.with_text)(whole, text).map(fitting);
+    };
+    let changed = (scripts.with_text)(&run.scenario, text)?;
+    let mut whole = Scenario::clone(whole);
+    if let Some(variant) = whole.compared_with.get_mut(beside) {
+        variant.params = changed.params;
+    }
+    Ok(fitting(whole))
+}
+
+/// The scenario without the faults and requests of nodes that the script no longer has.
+fn fitting(mut scenario: Scenario) -> Scenario {
+    while let Err(ScenarioError::At { place, .. }) = catalog::validate(scenario.clone()) {
+        match place {
+            Place::Fault(index) => drop(scenario.faults.remove(index)),
+            Place::Request(index) => drop(scenario.requests.remove(index)),
+            _ => break,
+        }
+    }
+    scenario
+}
+
+/// Searches the script. An exercise is judged by its own run, too, which is shown meanwhile.
+fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
+    let Some(scenario) = searched_scenario(model) else { return Vec::new() };
+    let text = (scripts.text)(&scenario);
+    let is_exercise = (scripts.shown)(text).len() < text.len();
+    let mut cmds = Vec::new();
+    if is_exercise {
+        cmds = edits::update::edit(model, |present| *present = scenario.clone());
+    }
+    model.playback.playing = false;
+    let budget = budget(model);
+    cmds.extend(explorer::update::search_script(model, &scenario, budget, is_exercise));
+    cmds
+}
+
+/// The scenario in which a script is searched; `None` for other protocols. It has the script's own
+/// requests, as on the command line: the present run may be a counterexample, which has fewer.
+pub fn searched_scenario(model: &Model) -> Option<Scenario> {
+    let (scripts, run) = (SCRIPTS.get()?, model.run().filter(|run| run.is_script())?);
+    let text = (scripts.text)(&run.scenario);
+    let mut asked = (scripts.scenario)(text).ok()?;
+    if (scripts.shown)(text).len() < text.len() {
+        return Some(own_run(model, scripts, text).unwrap_or(asked));
+    }
+    if asked.requests.is_empty() {
+        return Some(Scenario::clone(&run.scenario));
+    }
+    asked.network.default.fifo |= run.scenario.network.default.fifo;
+    Some(asked)
+}
+
+/// The budget on the `search` line of the script that runs.
+pub fn budget(model: &Model) -> Option<FullBudget> {
+    let (scripts, run) = (SCRIPTS.get()?, model.run().filter(|run| run.is_script())?);
+    FullBudget::parse(&(scripts.budget)((scripts.text)(&run.scenario))?).ok()
+}
+
+/// The run that the exercise came with, with the present script; `None` if a counterexample has
+/// taken its place. Whoever solves it may have changed the run since it was opened.
+fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
+    let present = model.run()?.script();
+    let entry = present.base.and_then(catalog::entry);
+    if let Some(entry) = entry.filter(|entry| entry.is_exercise) {
+        return (scripts.with_text)(&(entry.make)(), text).ok();
+    }
+    let draft = model.editor.draft.as_deref().filter(|draft| draft.running == text);
+    let is_given = draft.is_none_or(|draft| draft.hidden > 0);
+    match model.edits.undo.first().filter(|_| is_given) {
+        Some(first) => (scripts.with_text)(&first.scenario, text).ok(),
+        None => (!model.explorer.has_opened()).then(|| Scenario::clone(present)),
+    }
+}

@@ -1,0 +1,100 @@
+//! What an edit changed, in words: `crash A2`, `remove “partition {A3} | rest”`.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::request_form;
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::time::Time;
+
+use crate::ui::strings::faults::describe;
+
+const CHANGE: StaticText = StaticText::new("change “{}”", "修改“{}”");
+const REMOVE: StaticText = StaticText::new("remove “{}”", "删除“{}”");
+const SWITCH_OFF: StaticText = StaticText::new("turn “{}” off", "关闭“{}”");
+const SWITCH_ON: StaticText = StaticText::new("turn “{}” on", "启用“{}”");
+const COMPARISON: StaticText = StaticText::new("change the comparison", "修改对比");
+const SEED: StaticText = StaticText::new("change the seed", "修改种子");
+const OTHER: StaticText = StaticText::new("the last change", "上一处改动");
+
+/// Two versions of a scenario, and how to name what is in them.
+pub struct Change<'a> {
+    pub cluster: &'a ClusterInfo,
+    pub before: &'a Scenario,
+    pub after: &'a Scenario,
+    /// The text of the message that a fault acts on, where it is known.
+    pub label: &'a dyn Fn(&TimedFault) -> Option<&'a str>,
+    pub lang: Lang,
+}
+
+impl Change<'_> {
+    pub fn words(&self) -> String {
+        // A script may have thousands of requests, and an edit changes few.
+        let (old, new) = differing(&self.before.requests, &self.after.requests);
+        let before = self.script(old, &self.before.faults);
+        let after = self.script(new, &self.after.faults);
+        let added = first_missing(&after, &before);
+        match (added, first_missing(&before, &after)) {
+            (Some(added), None) => added.to_string(),
+            (Some(_), Some(gone)) => self.with(CHANGE, gone),
+            (None, Some(gone)) => self.with(REMOVE, gone),
+            (None, None) => self.setting(),
+        }
+    }
+
+    /// The words of each request and fault, with its time.
+    fn script(&self, requests: &[TimedRequest], faults: &[TimedFault]) -> Vec<(Time, String)> {
+        let requests = requests.iter().map(|request| {
+            (request.at, request_form::told(self.cluster, request.node, request.word, self.lang))
+        });
+        let faults = faults.iter().map(|timed| {
+            (timed.at, describe(self.cluster, &timed.fault, (self.label)(timed), self.lang))
+        });
+        requests.chain(faults).collect()
+    }
+
+    fn setting(&self) -> String {
+        let (before, after) = (self.before, self.after);
+        let params = &self.cluster.params;
+        let changed = params
+            .iter()
+            .find(|param| before.params.get(&param.spec) != after.params.get(&param.spec));
+        if let Some(param) = changed {
+            let is_kept = after.params.get(&param.spec) == param.spec.default;
+            let sentence = match (param.spec.is_rule, is_kept) {
+                (false, _) => CHANGE,
+                (true, true) => SWITCH_ON,
+                (true, false) => SWITCH_OFF,
+            };
+            return self.with(sentence, param.title.get(self.lang));
+        }
+        let what = if before.compared_with != after.compared_with {
+            COMPARISON
+        } else if before.seed != after.seed {
+            SEED
+        } else {
+            OTHER
+        };
+        what.get(self.lang).to_string()
+    }
+
+    fn with(&self, sentence: StaticText, what: &str) -> String {
+        sentence.get(self.lang).replace("{}", what)
+    }
+}
+
+/// Two lists without their common beginning and end.
+fn differing<'a, T: PartialEq>(mut one: &'a [T], mut other: &'a [T]) -> (&'a [T], &'a [T]) {
+    while !one.is_empty() && one.first() == other.first() {
+        (one, other) = (&one[1..], &other[1..]);
+    }
+    while !one.is_empty() && one.last() == other.last() {
+        (one, other) = (&one[..one.len() - 1], &other[..other.len() - 1]);
+    }
+    (one, other)
+}
+
+/// The words of the first line that the other script does not have.
+fn first_missing<'a>(script: &'a [(Time, String)], other: &[(Time, String)]) -> Option<&'a str> {
+    script.iter().find(|line| !other.contains(line)).map(|(_, words)| words.as_str())
+}

@@ -1,0 +1,11 @@
+//! Edits of the scenario, with undo, redo and branches, and the panels for rules and setup.
+
+pub(crate) mod branches;
+mod changes;
+pub(crate) mod param_field;
+pub(crate) mod rules;
+pub(crate) mod run_length;
+pub(crate) mod setup;
+mod strings;
+pub(crate) mod undo;
+pub(crate) mod update;

@@ -1,0 +1,125 @@
+//! The rules of the protocol as switches: on follows the paper, off breaks the rule.
+
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::player::ParamControl;
+use splitbrain_search::glossary::anchor_of;
+use splitbrain_sim::params::ParamKind;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::edits::param_field::{Setting, Settings, param_field, value_words};
+use crate::features::edits::strings as words;
+use crate::state::edits::EditMsg;
+use crate::ui::context::UiContext;
+use crate::ui::controls::switch::{SwitchProps, switch};
+use crate::ui::{glossary, strings};
+
+#[derive(PartialEq)]
+pub struct RulesProps {
+    pub ui: UiContext,
+    pub settings: Settings,
+    /// The rule that is highlighted because an explanation links to it.
+    pub shown: Option<&'static str>,
+}
+
+pub fn rules(props: RulesProps) -> Html {
+    memo_with_hooks("rules".into(), |props, ctx| use_rules(props).run(ctx), props)
+}
+
+#[hook]
+fn use_rules(props: &RulesProps) -> Html {
+    let ui = &props.ui;
+    let (settings, scenario) = (props.settings.list(true), &props.settings.scenario);
+    // Rules that are off come first, but a switch does not move away when it is flipped.
+    let off = use_memo((scenario.protocol, scenario.base), |_| {
+        let off = settings.iter().filter(|rule| rule.param.is_off(&rule.value));
+        off.map(|rule| rule.param.spec.key).collect::<Vec<_>>()
+    });
+    let (first, rest): (Vec<&Setting>, Vec<&Setting>) =
+        settings.iter().partition(|rule| off.contains(&rule.param.spec.key));
+    let rules = first.into_iter().chain(rest).map(|setting| {
+        let shown = props.shown == Some(setting.param.spec.key);
+        rule(RuleProps { ui: ui.clone(), setting: setting.clone(), shown })
+    });
+    html! {
+        <section class="rules" aria-labelledby="rules-title" id="rules">
+            <h2 id="rules-title">{ ui.t(strings::RULES) }</h2>
+            <p class="hint">{ ui.t(words::BREAK_ONE) }</p>
+            <div>{ for rules }</div>
+        </section>
+    }
+}
+
+#[derive(PartialEq)]
+struct RuleProps {
+    ui: UiContext,
+    setting: Setting,
+    shown: bool,
+}
+
+fn rule(props: RuleProps) -> Html {
+    memo_with_hooks(
+        props.setting.param.spec.key.into(),
+        |props, ctx| use_rule(props).run(ctx),
+        props,
+    )
+}
+
+#[hook]
+fn use_rule(props: &RuleProps) -> Html {
+    let (ui, setting) = (&props.ui, &props.setting);
+    let Setting { param, value, offered, control } = setting;
+    let spec = param.spec;
+    let frame = use_node_ref();
+    {
+        let (frame, platform) = (frame.clone(), ui.platform.clone());
+        use_effect_with(props.shown, move |shown| {
+            if *shown {
+                platform.reveal(&frame);
+            }
+        });
+    }
+    let title = glossary::link(ui, ui.t(param.title), anchor_of(ui.t(param.title), ui.lang));
+    if *control == ParamControl::List {
+        return html! {
+            <div ref={frame} class={classes!("rule", props.shown.then_some("shown"))}>
+                <div>
+                    { title }<small>{ ui.t(param.meaning) }</small>
+                    { param_field(ui, setting) }
+                </div>
+            </div>
+        };
+    }
+    let (kept, is_default) = (!param.is_off(value), *value == spec.default);
+    // Switching off picks the first way to break the rule.
+    let other = offered.iter().find(|value| param.is_off(value)).cloned();
+    let flipped = if kept { other } else { Some(spec.default.to_string()) };
+    let flip = flipped.map(|value| ui.on_click(EditMsg::ParamChanged { key: spec.key, value }));
+    let meaning = ui.t(param.meaning).to_string();
+    let words = if is_default { meaning } else { value_words(ui.lang, param, value) };
+    let is_quorum = matches!(spec.kind, ParamKind::Quorum { .. });
+    let class = classes!("rule", (!kept).then_some("is-broken"), props.shown.then_some("shown"));
+    html! {
+        <div ref={frame} {class}>
+            {
+                switch(&SwitchProps {
+                    on: kept,
+                    alarming: true,
+                    id: format!("switch-{}", spec.key).into(),
+                    labelled_by: format!("rule-{}", spec.key).into(),
+                    disabled: !ui.editable,
+                    on_flip: flip.unwrap_or_default(),
+                })
+            }
+            <div>
+                <label for={format!("switch-{}", spec.key)}>
+                    <span id={format!("rule-{}", spec.key)}>{ title }</span>
+                    <small>{ words }</small>
+                </label>
+                if offered.len() > 2 && (!is_default || is_quorum) {
+                    { param_field(ui, setting) }
+                }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,94 @@
+//! Lengthens the open run: after an edit until every side has settled or is stuck, and in a sandbox
+//! for as long as it is played.
+
+use std::rc::Rc;
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::settling::{MEMORY_EVENTS_MAX, settling};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::TIME_MAX;
+use splitbrain_sim::time::Time;
+
+use crate::features::edits::strings;
+use crate::features::open::events_at_once;
+use crate::features::playback;
+use crate::state::model::{Model, Run};
+use crate::state::msg::Cmd;
+use crate::state::playback::ahead_of;
+
+/// An endless run is lengthened when less than this is left, so that 1 s is always simulated.
+const AHEAD_US_MIN: u64 = 1_500_000;
+
+/// Lengthens the run as far as it should be. What takes too long for this call is left to the next
+/// frames: afterwards a run that still has to grow is never finished.
+pub fn follow(model: &mut Model) -> Vec<Cmd> {
+    let (mut events_left, mut is_longer) = (events_at_once_for(model), false);
+    while model.finished()
+        && let Some(until) = next_length(model)
+    {
+        for run in &mut model.runs {
+            lengthen(run, until);
+            let mut player = run.player.borrow_mut();
+            player.advance(events_left);
+            events_left = events_left.saturating_sub(player.event_count() - run.events);
+        }
+        (model.story.told, is_longer) = (None, true);
+        playback::update::take_in_progress(model);
+    }
+    // An untouched sandbox keeps its name in the address.
+    if is_longer && !model.edits.undo.is_empty() { vec![Cmd::ShowLink] } else { Vec::new() }
+}
+
+/// One event of a script may take long, so only the store simulates it.
+fn events_at_once_for(model: &Model) -> u32 {
+    let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
+    if model.has_script() { 0 } else { events_at_once(nodes) }
+}
+
+/// The next length of a run that is simulated to its end; `None` if it is long enough.
+fn next_length(model: &mut Model) -> Option<Time> {
+    let run = model.run()?;
+    let (until, now) = (run.until(), run.playhead.time);
+    if model.playback.length.grows {
+        let sides = model.runs.iter().filter_map(|run| settling(&**run.player.borrow()));
+        let next = sides.map(|side| side.next_length.min(TIME_MAX)).max();
+        if next > Some(until) && !is_out_of_memory(model) {
+            return next;
+        }
+        model.playback.length.grows = false;
+    }
+    if !model.is_endless() || until.since(now) >= AHEAD_US_MIN {
+        return None;
+    }
+    if is_out_of_memory(model) || until >= TIME_MAX {
+        model.playback.length.is_full = true;
+        model.notices.banner = Some(strings::memory_limit(until));
+        return None;
+    }
+    Some(ahead_of(now).min(TIME_MAX))
+}
+
+/// Whether a side can hold no more events.
+pub fn is_out_of_memory(model: &Model) -> bool {
+    model.runs.iter().any(|run| run.player.borrow().is_full() || run.events >= MEMORY_EVENTS_MAX)
+}
+
+fn lengthen(run: &mut Run, until: Time) {
+    run.whole = run.whole.as_ref().map(|whole| whole.lengthened(until));
+    run.scenario = Rc::new(Scenario { until, ..Scenario::clone(&run.scenario) });
+    run.player.borrow_mut().lengthen(until);
+}
+
+/// The length of an earlier version that differs from `scenario` by nothing else, so that taking a
+/// change back gives the same run again. In a story the author's run is such a version.
+pub fn known_length(model: &Model, scenario: &Scenario) -> Option<Time> {
+    let is_same =
+        |known: &&Scenario| Scenario { until: known.until, ..scenario.clone() } == **known;
+    let entry = scenario.base.and_then(catalog::entry).filter(|_| model.story.is_story());
+    let original = entry.map(|entry| (entry.make)());
+    let earlier = model.edits.undo.iter().rev().filter(|version| !version.length.grows);
+    let earlier = earlier.map(|version| &**version.scenario.shared());
+    let mut known =
+        model.run().map(|run| &**run.script()).into_iter().chain(earlier).chain(&original);
+    known.find(is_same).map(|known| known.until)
+}

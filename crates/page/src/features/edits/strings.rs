@@ -1,0 +1,35 @@
+//! Texts of the panels for rules, setup and branches.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::{localized, words};
+use splitbrain_sim::time::Time;
+
+use crate::ui::strings::sentences::ms_whole;
+
+words! {
+    BREAK_ONE: "Turn one off and see what goes wrong", "关闭一条，看看会出什么问题";
+    SETUP: "Cluster and network", "集群与网络";
+    SEED: "Seed", "种子";
+    SEED_NEW: "New seed", "换一个种子";
+    UNTIL: "Run length (ms)", "运行时长（毫秒）";
+    LOSS: "Message loss (%)", "随机丢包率（%）";
+    UNTIL_FORMAT: "Milliseconds, such as 500 or 12.5", "毫秒数，例如 500 或 12.5";
+    LOSS_FORMAT: "A percentage from 0 to 100", "0 到 100 之间的百分数";
+    SEED_FORMAT: "An integer of up to 19 digits", "不超过 19 位的整数";
+    VALUE_MAJORITY: "majority", "多数派";
+    VALUE_ALL: "all", "全部";
+    CAVEATS: "Model assumptions", "模型的假设与简化";
+    BRANCHES: "Branches", "分支";
+    BRANCH_NOW: "this run", "当前运行";
+    BRANCH_BACK: "Switch to", "切换到";
+    BRANCH_HERE: "Branch here", "在此分支";
+}
+
+/// The banner of an endless run that has to end at `until`.
+pub fn memory_limit(until: Time) -> LocalizedText {
+    let time = ms_whole(until);
+    localized!(
+        "This run has reached its memory limit and ends at {time}. You can still replay it.",
+        "这次运行已达到内存上限，在 {time} 结束。仍然可以回放。"
+    )
+}

@@ -1,0 +1,63 @@
+//! The undo and redo buttons, named after the edit that they act on.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::fault::TimedFault;
+use yew::prelude::*;
+
+use crate::features::edits::changes::Change;
+use crate::state::edits::EditMsg;
+use crate::ui::context::RenderContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+use crate::ui::strings::sentences::act_on;
+
+pub fn buttons(context: &RenderContext) -> Html {
+    let ui = context.ui;
+    let button = |icon, act, name: Option<String>, msg: EditMsg| {
+        let disabled = name.is_none();
+        let label = name.unwrap_or_else(|| ui.t(act).to_string());
+        html! {
+            <button
+                type="button" class="quiet" aria-label={label.clone()} title={label} {disabled}
+                onclick={ui.on_click(msg)}
+            >
+                { picture(icon) }
+            </button>
+        }
+    };
+    html! {
+        <div class="undo">
+            { button(Icon::Undo, strings::UNDO, undo(context), EditMsg::Undone) }
+            if let Some(name) = redo(context) {
+                { button(Icon::Redo, strings::REDO, Some(name), EditMsg::Redone) }
+            }
+        </div>
+    }
+}
+
+/// `Undo: crash A2`; `None` if there is nothing to take back.
+pub fn undo(context: &RenderContext) -> Option<String> {
+    let before = context.model.edits.undo.last()?.scenario.shared();
+    Some(name(context, strings::UNDO, (before, context.run.script())))
+}
+
+/// `Redo: crash A2`; `None` if nothing was taken back.
+pub fn redo(context: &RenderContext) -> Option<String> {
+    let after = context.model.edits.redo.last()?.scenario.shared();
+    Some(name(context, strings::REDO, (context.run.script(), after)))
+}
+
+fn name(
+    context: &RenderContext,
+    act: StaticText,
+    (before, after): (&Scenario, &Scenario),
+) -> String {
+    let (run, lang) = (context.run, context.ui.lang);
+    let label = |timed: &TimedFault| {
+        let index = run.script().faults.iter().position(|fault| fault == timed)?;
+        context.derived.fault_labels.get(index)?.as_deref()
+    };
+    let change = Change { cluster: &run.cluster, before, after, label: &label, lang };
+    act_on(act.get(lang), &change.words(), lang)
+}

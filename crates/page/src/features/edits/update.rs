@@ -1,0 +1,359 @@
+//! Edits of the scenario. Each makes a new scenario and runs it, with the playhead where it was.
+//! Most of them let the run grow until their consequence is known, and play on.
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::player::{LocalizedText, Moment};
+use splitbrain_scenario::comparison::Variant;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::edits::run_length;
+use crate::features::faults::numbering::keeping_twins;
+use crate::features::gallery::demo;
+use crate::features::notices::problems;
+use crate::features::story::narrator;
+use crate::features::{open, playback};
+use crate::state::edits::{Branch, EditMsg, Version};
+use crate::state::model::{Model, Place};
+use crate::state::msg::Cmd;
+use crate::state::notices::Problem;
+use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
+use crate::state::selection::Selection;
+use crate::state::story::{Mode, Restart};
+use crate::ui::strings::sentences;
+
+const UNDO_MAX: usize = 200;
+
+pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
+    match msg {
+        EditMsg::Undone => undo(model),
+        EditMsg::Redone => redo(model),
+        EditMsg::Branched => branch_here(model),
+        EditMsg::BranchPicked { index } => return_to(model, index),
+        EditMsg::BranchRemoved { index } => {
+            take(&mut model.edits.branches, index);
+            Vec::new()
+        }
+        _ if !model.editable() => Vec::new(),
+        EditMsg::StageEmptied => empty_stage(model),
+        EditMsg::ParamChanged { key, value } => switch_rule(model, key, &value),
+        EditMsg::ExperimentMade => make_experiment(model),
+        EditMsg::RulesFixed => fix_rules(model),
+        EditMsg::RulesCompared => compare_rules(model),
+        EditMsg::OriginalRestored => restore_original(model),
+        EditMsg::SeedChanged { seed } => play_out(model, |scenario| scenario.seed = seed),
+        EditMsg::UntilChanged { until } => set_length(model, until),
+        EditMsg::KeptRunning => keep_running(model),
+        EditMsg::LossChanged { ppm } => {
+            play_out(model, |scenario| scenario.network.default.loss_ppm = ppm)
+        }
+    }
+}
+
+/// Gives the run the length that was asked for, even a sandbox.
+fn set_length(model: &mut Model, until: Time) -> Vec<Cmd> {
+    let cmds = edit(model, |scenario| scenario.until = until);
+    if model.notices.problem.is_none() {
+        model.playback.length = RunLength::default();
+    }
+    cmds
+}
+
+/// Lets the run go on without an end. It is an edit, so that undo restores the length.
+fn keep_running(model: &mut Model) -> Vec<Cmd> {
+    let Some(now) = model.run().map(|run| run.playhead.time) else { return Vec::new() };
+    // The future stays the same, so there is none to keep as a branch.
+    model.playback.watched_until = now;
+    let until = ahead_of(now);
+    let cmds = edit(model, |scenario| scenario.until = until.max(scenario.until));
+    model.playback.length.endless.get_or_insert(Endless::KeptRunning);
+    (model.story.reading, model.story.settling_ms) = (None, 0.0);
+    playback::update::update(model, PlaybackMsg::Played);
+    cmds
+}
+
+/// A sandbox of the protocol as it comes, without requests, faults, story and other sides.
+fn empty_stage(model: &mut Model) -> Vec<Cmd> {
+    playback::update::seek(model, Time::ZERO);
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(info) = run.whole.as_ref().map(|whole| *whole.info()) else { return Vec::new() };
+    let cmds = edit(model, |scenario| {
+        *scenario = (info.plain)();
+        scenario.requests.clear();
+        scenario.faults.clear();
+        scenario.story = Story::default();
+        scenario.base = None;
+    });
+    model.playback.length.endless = Some(Endless::Sandbox);
+    cmds
+}
+
+/// Gives a parameter another value. A story plays on from the last note before the runs part.
+fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
+    let change = with_params(model, vec![(key, value)]);
+    let change = |scenario: &mut Scenario| keeping_twins(scenario, change);
+    match model.story.mode {
+        Mode::Story => {
+            restarted(model, Restart::AtDifference, |model| edit_and_grow(model, change))
+        }
+        Mode::Workbench | Mode::Write => play_out(model, change),
+    }
+}
+
+/// Changes the scenario, and lets its run grow until it has settled or is stuck.
+pub fn edit_and_grow(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    let Some(mut changed) = model.run().map(|run| Scenario::clone(run.script())) else {
+        return Vec::new();
+    };
+    change(&mut changed);
+    let known = run_length::known_length(model, &changed);
+    changed.until = known.unwrap_or(changed.until);
+    let before = model.generation;
+    let cmds = edit(model, |scenario| *scenario = changed);
+    if model.generation != before {
+        model.playback.length.grows = known.is_none();
+        run_length::follow(model);
+    }
+    cmds
+}
+
+/// The same for an edit by the user, after which play resumes.
+pub fn play_out(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    resuming(model, |model| edit_and_grow(model, change))
+}
+
+/// Plays on from the playhead after an edit, except for a writer and with reduced motion.
+pub fn resuming(model: &mut Model, change: impl FnOnce(&mut Model) -> Vec<Cmd>) -> Vec<Cmd> {
+    let before = model.generation;
+    let cmds = change(model);
+    if model.generation != before && !model.reduced_motion() && model.story.mode != Mode::Write {
+        model.playback.playing = true;
+        (model.story.restart, model.story.settling_ms) = (Some(Restart::Here), 0.0);
+    }
+    cmds
+}
+
+/// A change that gives parameters of the focused side other values.
+fn with_params<'a>(
+    model: &Model,
+    values: Vec<(&'a str, &'a str)>,
+) -> impl FnOnce(&mut Scenario) + use<'a> {
+    let params = model.run().map(|run| run.cluster.params.iter().map(|param| param.spec));
+    let specs: Vec<_> = params.into_iter().flatten().collect();
+    let beside = model.side.checked_sub(1);
+    move |scenario| {
+        let params = match beside.and_then(|beside| scenario.compared_with.get_mut(beside)) {
+            Some(side) => &mut side.params,
+            None => &mut scenario.params,
+        };
+        for (key, value) in values {
+            // The panel offers valid values only; an invalid one changes nothing.
+            let _ = params.set(&specs, key, value);
+        }
+    }
+}
+
+/// Makes the change that the story proposes, and plays from the last note before the runs part.
+fn make_experiment(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(experiment) = narrator::lesson(run.script()).experiment else { return Vec::new() };
+    restarted(model, Restart::AtDifference, |model| edit_and_grow(model, experiment.change))
+}
+
+/// Sets every rule to its default, and plays on from the event at which that makes a difference.
+fn fix_rules(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
+    let defaults = rules.map(|spec| (spec.key, spec.default)).collect();
+    let (from, change) = (before_rule(model), with_params(model, defaults));
+    restarted(model, from, |model| edit_and_grow(model, change))
+}
+
+/// Puts the run with every rule kept beside the broken one, and plays both from there.
+fn compare_rules(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let mut kept = Variant { protocol: run.scenario.protocol, params: run.scenario.params.clone() };
+    for spec in run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule) {
+        let _ = kept.params.set(&[spec], spec.key, spec.default);
+    }
+    let change = |scenario: &mut Scenario| scenario.compared_with.push(kept);
+    let from = before_rule(model);
+    restarted(model, from, |model| edit_and_grow(model, change))
+}
+
+/// The event before the one at which the broken rule makes a difference.
+fn before_rule(model: &Model) -> Restart {
+    let violation = model.story.narration.violation.as_ref();
+    let missed = violation.and_then(|violation| violation.rule_step());
+    Restart::At(missed.map_or(0, |step| step.moment.applied.saturating_sub(1)))
+}
+
+/// Makes an edit after which the story plays on by itself, unless nothing was changed.
+fn restarted(
+    model: &mut Model,
+    restart: Restart,
+    change: impl FnOnce(&mut Model) -> Vec<Cmd>,
+) -> Vec<Cmd> {
+    let before = model.generation;
+    let mut cmds = change(model);
+    model.story.restart = (model.generation != before).then_some(restart);
+    cmds.push(Cmd::ScrollToTop);
+    cmds
+}
+
+fn restore_original(model: &mut Model) -> Vec<Cmd> {
+    let original = model.run().and_then(|run| narrator::original(model, run.script()));
+    original.map_or_else(Vec::new, |original| commit(model, original))
+}
+
+/// Removes the item at `index`, if there is one.
+pub fn take<T>(list: &mut Vec<T>, index: usize) -> Option<T> {
+    (index < list.len()).then(|| list.remove(index))
+}
+
+/// Runs a changed copy of the scenario, or says why it can't.
+pub fn edit(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    let Some(whole) = model.run().and_then(|run| run.whole.as_ref()) else { return Vec::new() };
+    let mut scenario = whole.to_scenario();
+    change(&mut scenario);
+    match catalog::validate(scenario) {
+        Ok(scenario) => commit(model, scenario),
+        Err(error) => refuse(model, problems::sentence(&error.message())),
+    }
+}
+
+/// Another run of the same protocol in place of the present one, which can be gone back to.
+/// This is also all that edits have in common.
+pub fn commit(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(before) = present_version(model) else { return Vec::new() };
+    if scenario == before.scenario {
+        return Vec::new();
+    }
+    let seen = model.playback.watched_until;
+    let name = sentences::branch_of_edit(&run.cluster, &before.scenario, &scenario);
+    // The playhead may still be on its way to where it was before the last edit.
+    let time = model.playback.seek_target.unwrap_or(before.playhead.time);
+    let cmds = replace(model, scenario, time, length_after_edit(model));
+    if model.notices.problem.is_some() {
+        return cmds;
+    }
+    keep_future(model, &before, seen, name);
+    model.edits.undo.push(before);
+    if model.edits.undo.len() > UNDO_MAX {
+        model.edits.undo.remove(0);
+    }
+    model.edits.redo.clear();
+    cmds
+}
+
+/// Only a sandbox stays endless. An edit of the notes lets a run that still grows go on growing.
+fn length_after_edit(model: &Model) -> RunLength {
+    let endless = model.is_sandbox().then_some(Endless::Sandbox);
+    RunLength { endless, grows: model.playback.length.grows, is_full: false }
+}
+
+/// Keeps the old run as a branch if it was watched beyond the edit.
+fn keep_future(model: &mut Model, before: &Version, seen: Time, name: LocalizedText) {
+    let at = before.playhead.time;
+    if seen <= at {
+        return;
+    }
+    push_branch(model, name, before.scenario.clone(), before.playhead);
+    model.playback.watched_until = at;
+}
+
+fn push_branch(model: &mut Model, name: LocalizedText, scenario: ValidScenario, playhead: Moment) {
+    if model.edits.branches.iter().any(|branch| branch.scenario == scenario) {
+        return;
+    }
+    model.edits.branches_made += 1;
+    model.edits.branches.push(Branch { name, scenario, playhead });
+}
+
+/// Runs another scenario in place of the present one; the selection stays where it still means
+/// something: events and messages are renumbered by an edit of their past, nodes are not.
+fn replace(model: &mut Model, scenario: ValidScenario, time: Time, length: RunLength) -> Vec<Cmd> {
+    let mut sides = match catalog::open_sides(&scenario) {
+        Ok(sides) => sides,
+        Err(error) => return refuse(model, problems::sentence(&error.message())),
+    };
+    // Each new run goes on from what it has in common with a present one.
+    for side in &mut sides {
+        for previous in &model.runs {
+            catalog::continue_run(&mut *side.player, &mut **previous.player.borrow_mut());
+        }
+    }
+    if std::mem::replace(&mut model.playback.length, length).is_full {
+        model.notices.banner = None;
+    }
+    open::show_sides(model, &scenario, sides, time);
+    let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
+    match model.selection.current {
+        Selection::Node(node) if node.index() < nodes => {}
+        _ => model.selection.current = Selection::Nothing,
+    }
+    model.edits.branches.retain(|branch| branch.scenario != scenario);
+    playback::update::announce(model);
+    if model.place == Place::Run {
+        return vec![Cmd::ShowLink];
+    }
+    demo::follow_edit(model)
+}
+
+/// Says why an edit is not possible; the run stays as it is.
+fn refuse(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
+    let title = problems::not_possible();
+    let payload = String::new();
+    model.notices.problem = Some(Problem { is_edit: true, title, text, arrived: None, payload });
+    Vec::new()
+}
+
+fn undo(model: &mut Model) -> Vec<Cmd> {
+    let Some(version) = model.edits.undo.pop() else { return Vec::new() };
+    let now = present_version(model);
+    let cmds = replace(model, version.scenario, version.playhead.time, version.length);
+    model.edits.redo.extend(now);
+    cmds
+}
+
+fn redo(model: &mut Model) -> Vec<Cmd> {
+    let Some(version) = model.edits.redo.pop() else { return Vec::new() };
+    let now = present_version(model);
+    let cmds = replace(model, version.scenario, version.playhead.time, version.length);
+    model.edits.undo.extend(now);
+    cmds
+}
+
+fn present_version(model: &Model) -> Option<Version> {
+    let (run, length) = (model.run()?, RunLength { is_full: false, ..model.playback.length });
+    Some(Version { scenario: run.whole.clone()?, playhead: run.playhead, length })
+}
+
+/// Keeps the present run as a branch.
+fn branch_here(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let name = sentences::branch_by_hand(model.edits.branches_made + 1, run.playhead.time);
+    let Some(version) = present_version(model) else { return Vec::new() };
+    push_branch(model, name, version.scenario, version.playhead);
+    Vec::new()
+}
+
+/// Returns to a branch and keeps the present run as one.
+fn return_to(model: &mut Model, index: usize) -> Vec<Cmd> {
+    if index >= model.edits.branches.len() {
+        return Vec::new();
+    }
+    let Some(version) = present_version(model) else { return Vec::new() };
+    let branch = model.edits.branches.remove(index);
+    let length = RunLength { grows: false, ..length_after_edit(model) };
+    let cmds = replace(model, branch.scenario, branch.playhead.time, length);
+    if model.notices.problem.is_none() {
+        let name = sentences::branch_left(version.playhead.time);
+        push_branch(model, name, version.scenario.clone(), version.playhead);
+        model.edits.undo.push(version);
+        model.edits.redo.clear();
+    }
+    cmds
+}

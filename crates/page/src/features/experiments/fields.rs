@@ -1,0 +1,106 @@
+//! The controls of the form. Each sends its text, and is marked while that has a mistake.
+
+use splitbrain_base::lang::StaticText;
+use yew::prelude::*;
+
+use crate::features::experiments::form::{Form, key_of};
+use crate::features::experiments::strings as words;
+use crate::state::experiments::{ExperimentMsg, Field};
+use crate::ui::context::UiContext;
+
+const MISTAKE_ID: &str = "experiment-mistake";
+
+/// An option of a select: its value, and its name.
+pub type Offer = (String, String);
+
+pub struct Fields<'a> {
+    pub ui: &'a UiContext,
+    pub form: &'a Form,
+}
+
+impl Fields<'_> {
+    /// The fields of one key of the link, under their heading and above their mistake.
+    pub fn group(&self, title: StaticText, key: &str, fields: Html) -> Html {
+        let ui = self.ui;
+        let mistake = self.form.mistake.as_ref().filter(|mistake| mistake.key == key);
+        html! {
+            <fieldset class="group" name={key.to_string()} disabled={!ui.editable}>
+                <legend>{ ui.t(title) }</legend>
+                { fields }
+                if let Some(mistake) = mistake {
+                    <p class="reason" id={MISTAKE_ID} role="alert">
+                        { ui.localized(&mistake.text) }
+                        <small>{ ui.t(words::LAST_VALID) }</small>
+                    </p>
+                }
+            </fieldset>
+        }
+    }
+
+    pub fn select(&self, field: Field, label: &str, offers: Vec<Offer>, chosen: &str) -> Html {
+        select(label, offers, chosen, self.on_change(field), self.mistake_id(field))
+    }
+
+    /// A field for text, which is a number unless it holds a list of values.
+    pub fn input(&self, field: Field, label: &str, value: String) -> Html {
+        let typed = self.form.mistake.as_ref().and_then(|mistake| mistake.typed.as_ref());
+        let value = typed.filter(|(at, _)| *at == field).map_or(value, |(_, text)| text.clone());
+        let mistake = self.mistake_id(field);
+        let inputmode = if matches!(field, Field::Values(_)) { "text" } else { "decimal" };
+        html! {
+            <input
+                type="text" autocomplete="off" autocapitalize="off" spellcheck="false" {inputmode}
+                aria-label={label.to_string()} aria-describedby={mistake}
+                aria-invalid={mistake.map(|_| "true")} {value} onchange={self.on_change(field)}
+            />
+        }
+    }
+
+    /// The same with its label beside it.
+    pub fn labeled(&self, field: Field, label: StaticText, value: impl ToString) -> Html {
+        let label = self.ui.t(label);
+        html! {
+            <label class="beside">
+                <span>{ label }</span>{ self.input(field, label, value.to_string()) }
+            </label>
+        }
+    }
+
+    /// The offer that leaves a row empty, followed by the others.
+    pub fn or_none(&self, none: StaticText, offers: impl Iterator<Item = Offer>) -> Vec<Offer> {
+        [(String::new(), self.ui.t(none).to_string())].into_iter().chain(offers).collect()
+    }
+
+    fn on_change(&self, field: Field) -> Callback<Event> {
+        self.ui.on_value(move |text| Some(ExperimentMsg::Edited { field, text }.into()))
+    }
+
+    fn mistake_id(&self, field: Field) -> Option<&'static str> {
+        let mistake = self.form.mistake.as_ref()?;
+        let is_here = mistake.typed.as_ref().is_none_or(|(at, _)| *at == field);
+        (is_here && mistake.key == key_of(field)).then_some(MISTAKE_ID)
+    }
+}
+
+pub fn select(
+    label: &str,
+    offers: Vec<Offer>,
+    chosen: &str,
+    onchange: Callback<Event>,
+    described_by: Option<&'static str>,
+) -> Html {
+    let place = offers.iter().position(|(value, _)| value == chosen).unwrap_or_default() as u32;
+    let options = offers.into_iter().map(|(value, name)| {
+        let selected = value == chosen;
+        html! { <option {value} {selected}>{ name }</option> }
+    });
+    // Once a person has chosen, the attribute `selected` no longer counts, but the property does.
+    html! {
+        <select
+            aria-label={label.to_string()} aria-describedby={described_by} ~selectedIndex={place}
+            {onchange}
+        >
+            { for options }
+        </select>
+    }
+}

@@ -1,0 +1,283 @@
+//! The form of an experiment: what each field changes, and where a mistake is shown.
+
+use splitbrain_base::chunk::File;
+use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_catalog::{self as catalog, ExperimentDecoding};
+use splitbrain_experiment::chaos::{Chaos, Outage};
+use splitbrain_experiment::experiment::{Experiment, Vary};
+use splitbrain_experiment::goal::{Bound, Goal, Relation, Threshold};
+use splitbrain_experiment::load::{Load, WRITES_PERCENT_DEFAULT};
+use splitbrain_experiment::statistics::Statistic;
+use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_experiment::vary::{Variable, VariableKind};
+use splitbrain_presentation::measures::{Measure, Unit};
+use splitbrain_presentation::player::ParamControl;
+use splitbrain_scenario::comparison;
+
+use crate::features::experiments::{strings as words, values};
+use crate::features::notices::problems::sentence;
+use crate::state::experiments::Field;
+use crate::state::options::parse_ms;
+
+/// The largest number that a link takes for a time in milliseconds.
+const NUMBER_MAX: u32 = 1_000_000_000;
+/// A new load has about this many requests in a run.
+const REQUESTS: u32 = 100;
+
+#[derive(Clone)]
+pub struct Form {
+    /// What the fields say. It is the open experiment unless there is a mistake.
+    pub draft: Experiment,
+    pub protocol: StaticText,
+    pub measures: Vec<Measure>,
+    pub variables: Vec<Variable>,
+    pub mistake: Option<Mistake>,
+}
+
+#[derive(Clone)]
+pub struct Mistake {
+    /// The key of the fields at which it is shown, as [`key_of`] gives it.
+    pub key: &'static str,
+    pub text: LocalizedText,
+    /// A field whose text means nothing, and so is not in the draft.
+    pub typed: Option<(Field, String)>,
+}
+
+pub enum Checked {
+    Valid(ValidExperiment),
+    Invalid(Box<Form>),
+}
+
+/// The key of the link that a field changes.
+pub fn key_of(field: Field) -> &'static str {
+    match field {
+        Field::Measure => "measure",
+        Field::Runs => "runs",
+        Field::Duration => "until",
+        Field::Variable(_) | Field::Values(_) => "vary",
+        Field::Fault(_) | Field::FaultTime(_) | Field::Downtime(_) => "chaos",
+        Field::Load | Field::Interval | Field::Writes => "load",
+        Field::Goal
+        | Field::Constraint(_)
+        | Field::ConstraintStatistic(_)
+        | Field::Relation(_)
+        | Field::Bound(_) => "goal",
+    }
+}
+
+impl Form {
+    pub fn new(experiment: &ValidExperiment) -> Form {
+        let player = catalog::open(&experiment.scenario).ok();
+        let mut variables = catalog::variables(&experiment.scenario).unwrap_or_default();
+        variables.retain(|Variable { key, kind, .. }| match (kind, &player) {
+            (VariableKind::Param(spec), Some(player)) => {
+                player.param_control(spec.key) != ParamControl::Unused
+                    || experiment.vary.iter().any(|vary| vary.key == *key)
+            }
+            _ => true,
+        });
+        let id = StaticText::same(experiment.scenario.protocol);
+        Form {
+            draft: experiment.to_experiment(),
+            protocol: player.map_or(id, |player| player.cluster().protocol),
+            measures: experiment.measures().to_vec(),
+            variables,
+            mistake: None,
+        }
+    }
+
+    pub fn variable(&self, key: &str) -> Option<&Variable> {
+        self.variables.iter().find(|variable| variable.key == key)
+    }
+
+    /// Whether there are settings for the tuner to choose from.
+    pub fn has_candidates(&self) -> bool {
+        let Experiment { scenario, vary, .. } = &self.draft;
+        comparison::count(scenario) > 1 || vary.iter().any(|vary| vary.values.len() > 1)
+    }
+
+    /// The form with a new text in one field.
+    pub fn edited(&self, field: Field, text: &str) -> Form {
+        let mistake = self.mistake.clone().filter(|mistake| mistake.typed.is_none());
+        let mut form = Form { mistake, ..self.clone() };
+        if let Err(why) = form.set(field, text.trim()) {
+            let (key, typed) = (key_of(field), Some((field, text.to_string())));
+            form.mistake = Some(Mistake { key, text: LocalizedText::new(why.en, why.zh), typed });
+        }
+        form
+    }
+
+    /// Checks the draft after an edit of `field`. The error is a chunk that the check needs.
+    pub fn check(mut self, field: Field) -> Result<Checked, &'static File> {
+        if self.mistake.as_ref().is_some_and(|mistake| mistake.typed.is_some()) {
+            return Ok(Checked::Invalid(Box::new(self)));
+        }
+        let mut checked = catalog::validate_experiment(self.draft.clone());
+        // The measure may have gone with the load or the faults that it was about.
+        if field != Field::Measure && matches!(&checked, Err(error) if error.key == Some("measure"))
+        {
+            let other = Experiment { measure: Measure::Broken, ..self.draft.clone() };
+            if let Ok(ExperimentDecoding::Done(other)) = catalog::validate_experiment(other) {
+                self.draft.measure = other.measures().first().copied().unwrap_or(Measure::Broken);
+                checked = catalog::validate_experiment(self.draft.clone());
+            }
+        }
+        let error = match checked {
+            Ok(ExperimentDecoding::Done(experiment)) => return Ok(Checked::Valid(experiment)),
+            Ok(ExperimentDecoding::NeedsChunk(file)) => return Err(file),
+            Err(error) => error,
+        };
+        // A mistake stays at the field that made it, while other fields change.
+        let text = sentence(&error.cause);
+        let key = self.mistake.filter(|old| old.text == text).map_or(key_of(field), |old| old.key);
+        self.mistake = Some(Mistake { key, text, typed: None });
+        Ok(Checked::Invalid(Box::new(self)))
+    }
+
+    fn set(&mut self, field: Field, text: &str) -> Result<(), StaticText> {
+        let draft = &mut self.draft;
+        let until_ms = u32::try_from(draft.scenario.until.us() / 1_000).unwrap_or(NUMBER_MAX);
+        match field {
+            Field::Measure => draft.measure = Measure::from_key(text).unwrap_or(draft.measure),
+            Field::Runs => draft.runs = number(text)?,
+            Field::Duration => {
+                draft.scenario.until = parse_ms(&ungrouped(text)).ok_or(words::NOT_A_TIME)?;
+            }
+            Field::Variable(_) | Field::Values(_) => self.set_vary(field, text)?,
+            Field::Fault(row) => {
+                let fault = faults(until_ms).into_iter().find(|fault| fault.key() == text);
+                replace(&mut draft.chaos, row, fault);
+            }
+            Field::FaultTime(row) => match draft.chaos.get_mut(row) {
+                Some(Chaos::Outages { up_ms: ms, .. })
+                | Some(Chaos::Heal { at_ms: ms } | Chaos::Shift { by_ms_max: ms }) => {
+                    *ms = number(text)?;
+                }
+                None => {}
+            },
+            Field::Downtime(row) => {
+                if let Some(Chaos::Outages { down_ms, .. }) = draft.chaos.get_mut(row) {
+                    *down_ms = number(text)?;
+                }
+            }
+            Field::Load => {
+                let every_ms = (until_ms / REQUESTS).max(50);
+                let load = Load { every_ms, writes_percent: WRITES_PERCENT_DEFAULT };
+                draft.load = (!text.is_empty()).then_some(load);
+            }
+            Field::Interval => {
+                let every_ms = number(text)?;
+                draft.load = draft.load.map(|load| Load { every_ms, ..load });
+            }
+            Field::Writes => {
+                let percent = text.trim_end_matches('%').parse().ok().filter(|it| *it <= 100);
+                let writes_percent = percent.ok_or(words::NOT_A_PERCENTAGE)?;
+                draft.load = draft.load.map(|load| Load { writes_percent, ..load });
+            }
+            Field::Goal => {
+                let limits = draft.goal.take().map(|goal| goal.limits).unwrap_or_default();
+                draft.goal = Goal::parse(text).ok().map(|goal| Goal { limits, ..goal });
+            }
+            _ => {
+                if let Some(goal) = &mut draft.goal {
+                    set_constraint(&mut goal.limits, field, text)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn set_vary(&mut self, field: Field, text: &str) -> Result<(), StaticText> {
+        if let Field::Variable(row) = field {
+            let vary = self.variable(text).map(|variable| self.first_values(variable));
+            replace(&mut self.draft.vary, row, vary);
+        } else if let Field::Values(row) = field
+            && let Some(vary) = self.draft.vary.get(row)
+        {
+            let kind = self.variable(&vary.key).map(|variable| &variable.kind);
+            self.draft.vary[row].values = values::parse(kind, text)?;
+        }
+        if !self.has_candidates() {
+            self.draft.goal = None;
+        }
+        Ok(())
+    }
+
+    /// The suggested values that go with the scenario.
+    fn first_values(&self, variable: &Variable) -> Vary {
+        let vary = |values| Vary { key: variable.key.clone(), values };
+        let mut values = values::suggested(variable);
+        values.retain(|value| {
+            let vary = vec![vary(vec![value.clone()])];
+            let alone = Experiment { vary, goal: None, runs: 1, ..self.draft.clone() };
+            catalog::validate_experiment(alone).is_ok()
+        });
+        vary(if values.is_empty() { vec![variable.present.clone()] } else { values })
+    }
+}
+
+/// One random fault of each kind, with times that suit a run of this length.
+pub fn faults(until_ms: u32) -> Vec<Chaos> {
+    let part = |parts: u32| (until_ms / parts).max(1);
+    let outages =
+        Outage::ALL.map(|kind| Chaos::Outages { kind, up_ms: part(5), down_ms: part(50) });
+    let others = [Chaos::Heal { at_ms: part(2) }, Chaos::Shift { by_ms_max: part(200) }];
+    outages.into_iter().chain(others).collect()
+}
+
+fn set_constraint(limits: &mut Vec<Threshold>, field: Field, text: &str) -> Result<(), StaticText> {
+    match field {
+        Field::Constraint(row) => replace(limits, row, Measure::from_key(text).map(constraint_on)),
+        Field::ConstraintStatistic(row) if row < limits.len() => {
+            limits[row].statistic = Statistic::from_key(text).unwrap_or(limits[row].statistic);
+        }
+        Field::Relation(row) if row < limits.len() => {
+            let relation = Relation::ALL.into_iter().find(|relation| relation.key() == text);
+            limits[row].relation = relation.unwrap_or(limits[row].relation);
+        }
+        Field::Bound(row) if row < limits.len() => {
+            let bound = Bound::parse(ungrouped(text).trim_end_matches('%'));
+            let bound = bound.ok_or(words::NOT_A_BOUND)?;
+            if is_share(limits[row].measure) && bound.millionths > 100_000_000 {
+                return Err(words::NOT_A_PERCENTAGE);
+            }
+            limits[row].bound = bound;
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+/// A constraint to begin with.
+fn constraint_on(measure: Measure) -> Threshold {
+    let (relation, bound) = match measure {
+        _ if measure.is_higher_better() => (Relation::AtLeast, 99),
+        _ if measure.prefers_mean() => (Relation::AtMost, 1),
+        _ if is_share(measure) => (Relation::AtMost, 50),
+        _ => (Relation::AtMost, 1_000),
+    };
+    let bound = Bound { millionths: bound * 1_000_000 };
+    Threshold { statistic: Statistic::default_for(measure), measure, relation, bound }
+}
+
+fn is_share(measure: Measure) -> bool {
+    matches!(measure.unit(), Unit::Ppm | Unit::Flag)
+}
+
+/// Replaces, removes or appends a row.
+fn replace<T>(rows: &mut Vec<T>, row: usize, item: Option<T>) {
+    let range = row.min(rows.len())..(row + 1).min(rows.len());
+    rows.splice(range, item);
+}
+
+fn number(text: &str) -> Result<u32, StaticText> {
+    ungrouped(text).parse().ok().filter(|number| *number <= NUMBER_MAX).ok_or(words::NOT_A_NUMBER)
+}
+
+/// A number without its thousands separators. Other commas stay, and make it invalid: `1,5` may be
+/// meant as one and a half.
+fn ungrouped(text: &str) -> String {
+    let whole = text.split('.').next().unwrap_or_default();
+    let is_grouped = whole.split(',').skip(1).all(|group| group.len() == 3);
+    if is_grouped { text.replace(',', "") } else { text.to_string() }
+}

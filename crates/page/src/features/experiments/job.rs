@@ -1,0 +1,272 @@
+//! The work of one experiment: its sweep, its tuner, and full runs in place of quick ones.
+//! Workers and time slices take their batches from it.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_catalog as catalog;
+use splitbrain_experiment::experiment::Experiment;
+use splitbrain_experiment::sweep::{Progress, Sweep};
+use splitbrain_experiment::table::Batch;
+use splitbrain_experiment::tuner::Tuner;
+use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
+use splitbrain_presentation::measures::{Measure, Measurement, Row};
+
+use crate::features::experiments::strings as words;
+use crate::features::notices::problems::sentence;
+use crate::state::editor::OWN;
+
+/// How long a batch should take: long enough for its message not to matter, and short enough for a
+/// live plot.
+const BATCH_MS: f64 = 40.0;
+const FIRST_BATCH_RUNS: u64 = 2;
+const BATCH_RUNS_MAX: u64 = 200;
+/// The events between two looks at the clock.
+const EVENTS_AT_ONCE: u32 = 200;
+
+pub type SharedJob = Rc<RefCell<Job>>;
+
+/// From the page to a worker.
+#[derive(Serialize, Deserialize)]
+pub enum Request {
+    Open { link: String },
+    Run { batch: Batch, wanted: Vec<Measure> },
+}
+
+/// From a worker to the page.
+#[derive(Serialize, Deserialize)]
+pub enum Reply {
+    /// The worker has started, or has opened an experiment.
+    Idle,
+    Rows(Vec<Row>),
+    /// The page has to do the work itself, and will find out what is wrong.
+    Unable,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Status {
+    Running,
+    Canceled,
+    Failed(LocalizedText),
+    Done,
+}
+
+pub struct Job {
+    pub experiment: ValidExperiment,
+    pub link: Rc<str>,
+    pub status: Status,
+    /// The runs that are plotted.
+    pub sweep: Sweep,
+    /// Whether they stop at the first leader, and so lack the other measures and all verdicts.
+    pub is_quick: bool,
+    /// It starts when the sweep is done.
+    pub tuner: Option<Tuner>,
+    /// The same runs to their end, if the reader has asked for them. They replace the quick ones.
+    full: Option<Sweep>,
+    batch_runs: u64,
+}
+
+/// What a job is doing. A stage begins when every batch of the one before has returned.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Stage {
+    Plotting,
+    Tuning,
+    Checking,
+}
+
+impl Job {
+    /// Starts with the rows of an earlier job, if one of them has simulated the same runs.
+    pub fn new(experiment: ValidExperiment, earlier: &[SharedJob]) -> Job {
+        // An election takes a small part of its run. A script runs to its end anyway.
+        let may_be_quick =
+            experiment.measure == Measure::Leader && experiment.scenario.protocol != OWN;
+        let mut earlier = earlier.iter().rev().map(|job| job.borrow());
+        let known =
+            earlier.find(|job| job.has_runs_of(&experiment) && (may_be_quick || !job.is_quick));
+        let (sweep, is_quick) = match known {
+            Some(job) => (Sweep::resume(&experiment, job.sweep.table().clone()), job.is_quick),
+            None => (Sweep::new(&experiment), may_be_quick),
+        };
+        let mut job = Job {
+            link: experiment.link().into(),
+            batch_runs: FIRST_BATCH_RUNS.min(experiment.batch_runs()),
+            status: Status::Running,
+            experiment,
+            sweep,
+            is_quick,
+            tuner: None,
+            full: None,
+        };
+        job.move_on();
+        job
+    }
+
+    fn has_runs_of(&self, other: &ValidExperiment) -> bool {
+        let Experiment { runs, measure, goal, .. } = other.to_experiment();
+        let own = Experiment { runs, measure, goal, ..self.experiment.to_experiment() };
+        own == **other && self.experiment.runs <= runs
+    }
+
+    pub fn is_script(&self) -> bool {
+        self.experiment.scenario.protocol == OWN
+    }
+
+    pub fn stage(&self) -> Stage {
+        match (&self.tuner, &self.full) {
+            _ if !self.sweep.is_done() => Stage::Plotting,
+            (Some(tuner), _) if !tuner.is_done() => Stage::Tuning,
+            (_, Some(_)) => Stage::Checking,
+            _ => Stage::Plotting,
+        }
+    }
+
+    /// The progress of the present stage.
+    pub fn progress(&self) -> Progress {
+        match (self.stage(), &self.tuner, &self.full) {
+            (Stage::Tuning, Some(tuner), _) => tuner.progress(),
+            (Stage::Checking, _, Some(full)) => full.progress(),
+            _ => self.sweep.progress(),
+        }
+    }
+
+    /// The measures that the present stage takes.
+    pub fn wanted(&self) -> Vec<Measure> {
+        match self.stage() {
+            Stage::Plotting if self.is_quick => vec![self.experiment.measure],
+            Stage::Tuning => self.experiment.needed_measures(),
+            Stage::Plotting | Stage::Checking => self.experiment.measures().to_vec(),
+        }
+    }
+
+    /// Goes on until the table has every run with every measure.
+    pub fn complete(&mut self) {
+        if self.is_quick && self.full.is_none() {
+            self.full = Some(Sweep::new(&self.experiment));
+        }
+        self.status = Status::Running;
+        self.move_on();
+    }
+
+    pub fn will_be_complete(&self) -> bool {
+        !self.is_quick || self.full.is_some()
+    }
+
+    /// Returns a batch of the size that suits the runs so far.
+    pub fn next_batch(&mut self) -> Option<Batch> {
+        self.next_batch_of(self.batch_runs)
+    }
+
+    fn next_batch_of(&mut self, runs_max: u64) -> Option<Batch> {
+        match (self.stage(), &mut self.tuner, &mut self.full) {
+            _ if self.status != Status::Running => None,
+            (Stage::Tuning, Some(tuner), _) => tuner.next_batch_of(runs_max),
+            (Stage::Checking, _, Some(full)) => full.next_batch_of(runs_max),
+            _ => self.sweep.next_batch_of(runs_max),
+        }
+    }
+
+    pub fn give_back(&mut self, batch: Batch) {
+        match (self.stage(), &mut self.tuner, &mut self.full) {
+            (Stage::Tuning, Some(tuner), _) => tuner.give_back(batch),
+            (Stage::Checking, _, Some(full)) => full.give_back(batch),
+            _ => self.sweep.give_back(batch),
+        }
+    }
+
+    /// Takes the rows of a batch that took a worker this long.
+    pub fn accept_timed(&mut self, batch: Batch, rows: Vec<Row>, took_ms: f64) {
+        let fitting = (rows.len() as f64 * BATCH_MS / took_ms.max(1.0)) as u64;
+        // Other settings may be slower, so batches grow step by step.
+        self.batch_runs = fitting.clamp(1, BATCH_RUNS_MAX.min(self.batch_runs * 2));
+        self.accept(batch, rows);
+    }
+
+    fn accept(&mut self, batch: Batch, rows: Vec<Row>) {
+        // Nothing changes on the screen after Cancel.
+        if self.status != Status::Running {
+            return self.give_back(batch);
+        }
+        let stage = self.stage();
+        match (stage, &mut self.tuner, &mut self.full) {
+            (Stage::Tuning, Some(tuner), _) => tuner.accept(&batch, rows),
+            (Stage::Checking, _, Some(full)) => full.accept(&batch, rows),
+            _ => self.sweep.accept(&batch, rows),
+        }
+        self.move_on();
+        if self.stage() != stage {
+            self.batch_runs = 1;
+        }
+    }
+
+    fn move_on(&mut self) {
+        if !self.sweep.is_done() {
+            return;
+        }
+        if let Some(goal) = self.experiment.goal.clone().filter(|_| self.tuner.is_none()) {
+            let seeds = self.experiment.seeds();
+            self.tuner = Some(match self.is_quick {
+                true => Tuner::new(goal, self.experiment.grid(), seeds),
+                false => Tuner::resume(goal, self.sweep.table().clone(), seeds),
+            });
+        }
+        if let Some(full) = self.full.take_if(|full| full.is_done()) {
+            (self.sweep, self.is_quick) = (full, false);
+        }
+        if self.stage() == Stage::Plotting {
+            self.status = Status::Done;
+        }
+    }
+
+    /// Stops, because this batch has crashed its worker.
+    pub fn crash(&mut self, batch: Batch) {
+        self.fail(batch, LocalizedText::new(words::CRASHED.en, words::CRASHED.zh));
+    }
+
+    fn fail(&mut self, batch: Batch, why: LocalizedText) {
+        self.give_back(batch);
+        self.status = Status::Failed(why);
+    }
+}
+
+/// One run that the page simulates itself, a little at a time. If it is dropped before its end, it
+/// goes back to its job.
+pub struct SlicedRun {
+    pub job: SharedJob,
+    work: Option<(Batch, Measurement<DynProtocol>)>,
+}
+
+impl SlicedRun {
+    pub fn next(shared: &SharedJob) -> Option<SlicedRun> {
+        let mut job = shared.borrow_mut();
+        let batch = job.next_batch_of(1)?;
+        let scenario = job.experiment.scenario(batch.setting, batch.seeds.start);
+        match catalog::measurement(&scenario, &job.wanted()) {
+            Ok(run) => Some(SlicedRun { job: shared.clone(), work: Some((batch, run)) }),
+            Err(error) => {
+                job.fail(batch, sentence(&error.message()));
+                None
+            }
+        }
+    }
+
+    /// Simulates some events, and returns the run unless it has ended.
+    pub fn advance(mut self) -> Option<SlicedRun> {
+        if self.work.as_mut()?.1.advance(EVENTS_AT_ONCE) {
+            return Some(self);
+        }
+        let (batch, run) = self.work.take()?;
+        self.job.borrow_mut().accept(batch, vec![run.finish()]);
+        None
+    }
+}
+
+impl Drop for SlicedRun {
+    fn drop(&mut self) {
+        if let Some((batch, _)) = self.work.take() {
+            self.job.borrow_mut().give_back(batch);
+        }
+    }
+}

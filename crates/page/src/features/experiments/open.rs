@@ -1,0 +1,172 @@
+//! The ways into the Experiments view and out of it: links, the header's switch, and points.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_catalog::{self as catalog, ExperimentDecoding};
+use splitbrain_experiment::error::ExperimentError;
+use splitbrain_experiment::experiment::Experiment;
+use splitbrain_experiment::plot::Mark;
+use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_scenario::link;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::experiments::state::State;
+use crate::features::notices::problems;
+use crate::features::open::{fail, open_fresh, show_runs};
+use crate::state::model::{Model, Place};
+use crate::state::msg::{Cmd, Outcome, PageCmd};
+use crate::state::notices::Problem;
+use crate::state::story::Mode;
+
+/// The runs of a new experiment in which each run takes long.
+const SLOW_RUNS: u32 = 100;
+
+/// Opens the link of an experiment.
+pub fn link(model: &mut Model, payload: &str) -> Outcome {
+    let experiment = match catalog::decode_experiment(payload) {
+        Ok(ExperimentDecoding::Done(experiment)) => experiment,
+        Ok(ExperimentDecoding::NeedsChunk(file)) => return Err(file),
+        Err(error) => return Ok(fail(model, problems::sentence(&error.message()), None, payload)),
+    };
+    if let Some(state) = State::of_mut(model).filter(|state| state.experiment() != experiment) {
+        state.origin = None;
+    }
+    Ok(show(model, experiment))
+}
+
+/// Shows an experiment in place of the present run or experiment.
+pub fn show(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
+    match State::of_mut(model) {
+        Some(state) => state.switch_to(experiment),
+        None => {
+            model.experiments.state = Some(Box::new(State::new(experiment, !model.options.embed)));
+        }
+    }
+    model.experiments.shown = State::of(model).map(State::shown).unwrap_or_default();
+    let mut cmds = vec![Cmd::ApplyTheme, Cmd::RunExperiment];
+    if std::mem::replace(&mut model.place, Place::Experiment) != Place::Experiment {
+        cmds.push(Cmd::ScrollToTop);
+    }
+    (model.playback.playing, model.imported_trace, model.panels.dropdown) = (false, None, None);
+    (model.notices.problem, model.notices.banner) = (None, None);
+    model.edits = Default::default();
+    model.story.reset(None);
+    show_runs(model, Vec::new(), Time::ZERO);
+    cmds
+}
+
+/// The same, with a new entry in the browser's history.
+pub fn visit(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
+    let payload = experiment.link().to_string();
+    let mut cmds = show(model, experiment);
+    cmds.push(Cmd::ShowPayload { payload, push: true });
+    cmds.push(Cmd::Page(PageCmd::ShowMode { is_story: false }));
+    cmds
+}
+
+/// Goes from the open run to the experiment that it came from, the one that its story leads to, or
+/// a new one.
+pub fn enter(model: &mut Model) -> Vec<Cmd> {
+    let Some(whole) = model.run().and_then(|run| run.whole.clone()) else { return Vec::new() };
+    let state = State::of(model);
+    let is_unchanged = |state: &&State| {
+        [&state.point, &state.left_for].into_iter().flatten().any(|known| *known == whole)
+    };
+    if let Some(state) = state.filter(is_unchanged) {
+        return visit(model, state.experiment());
+    }
+    let story = whole.base.and_then(catalog::experiment_story);
+    let story = story.filter(|story| catalog::built_in(story.story).as_ref() == Some(&whole));
+    let edited =
+        state.filter(|state| state.left_for.is_some() && state.left_for == model.story.opened);
+    let experiment = match (story, edited.and_then(|state| carried_over(state, &whole))) {
+        (Some(story), _) => catalog::read_experiment(&story.link()),
+        (None, Some(experiment)) => Ok(experiment),
+        (None, None) => first_experiment(&whole),
+    };
+    let experiment = match experiment {
+        Ok(experiment) => experiment,
+        Err(error) => return refuse(model, &error.message()),
+    };
+    let origin = story.is_none().then(|| (whole, std::mem::take(&mut model.edits)));
+    let cmds = visit(model, experiment);
+    if let Some(state) = State::of_mut(model) {
+        state.origin = origin;
+    }
+    cmds
+}
+
+/// The last experiment with an edited scenario, if it still makes sense.
+fn carried_over(state: &State, scenario: &Scenario) -> Option<ValidExperiment> {
+    let before = state.experiment().to_experiment();
+    // An edit ends a single run when it has settled, which says nothing of other seeds.
+    let scenario = Scenario { until: before.scenario.until, ..scenario.clone() };
+    let ends_early = |time: Time| time > scenario.until;
+    let is_cut = scenario.faults.iter().any(|timed| ends_early(timed.at))
+        || scenario.requests.iter().any(|request| ends_early(request.at));
+    checked(Experiment { scenario, ..before }).filter(|_| !is_cut)
+}
+
+fn first_experiment(scenario: &Scenario) -> Result<ValidExperiment, ExperimentError> {
+    let experiment = catalog::experiment_of(scenario)?;
+    let shorter = || checked(Experiment { runs: SLOW_RUNS, ..experiment.to_experiment() });
+    Ok((experiment.batch_runs() == 1).then(shorter).flatten().unwrap_or(experiment))
+}
+
+fn checked(experiment: Experiment) -> Option<ValidExperiment> {
+    match catalog::validate_experiment(experiment) {
+        Ok(ExperimentDecoding::Done(experiment)) => Some(experiment),
+        _ => None,
+    }
+}
+
+/// Opens the experiment's scenario, or the single run of its story.
+pub fn leave(model: &mut Model, mode: Mode) -> Vec<Cmd> {
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
+    let story = state.story().filter(|_| mode == Mode::Story);
+    let told = story.and_then(|story| catalog::built_in(story.texts.story));
+    let (scenario, edits) =
+        match told.map(|told| (told, Default::default())).or(state.origin.take()) {
+            Some(origin) => origin,
+            None => match catalog::validate(state.experiment().scenario.clone()) {
+                Ok(scenario) => (scenario, Default::default()),
+                Err(error) => return refuse(model, &error.message()),
+            },
+        };
+    (state.left_for, state.point) = (Some(scenario.clone()), None);
+    let cmds = open_run(model, scenario, mode);
+    model.edits = edits;
+    cmds
+}
+
+/// Opens the run of a point.
+pub fn point(model: &mut Model, mark: Mark) -> Vec<Cmd> {
+    let Some(state) = State::of_mut(model) else { return Vec::new() };
+    let scenario = match catalog::validate(state.experiment().scenario(mark.setting, mark.seed)) {
+        Ok(scenario) => scenario,
+        Err(error) => return refuse(model, &error.message()),
+    };
+    // The tuner's fresh seeds are in no plot.
+    state.selected = state.plot.find(mark).map(|_| mark).or(state.selected);
+    (state.point, state.left_for) = (Some(scenario.clone()), None);
+    open_run(model, scenario, Mode::Workbench)
+}
+
+fn open_run(model: &mut Model, scenario: ValidScenario, mode: Mode) -> Vec<Cmd> {
+    // The address names no scenario when no link can hold this one.
+    let payload = link::encode(&scenario, None, &catalog::protocols()).unwrap_or_default();
+    model.story.mode = mode;
+    let mut cmds = open_fresh(model, scenario, None);
+    if model.place == Place::Run {
+        cmds.extend([Cmd::ShowPayload { payload, push: true }, Cmd::RunExperiment]);
+    }
+    cmds
+}
+
+fn refuse(model: &mut Model, why: &LocalizedText) -> Vec<Cmd> {
+    let (title, text) = (problems::not_possible(), problems::sentence(why));
+    let payload = String::new();
+    model.notices.problem = Some(Problem { is_edit: true, title, text, arrived: None, payload });
+    Vec::new()
+}

@@ -1,0 +1,301 @@
+//! The layout of the Experiments view: the form, the plots and the selected run in three columns or
+//! in one, or a single plot as a figure.
+
+use splitbrain_draw::memo::{memo, memo_with_hooks};
+use splitbrain_experiment::limits::{RUNS_MAX, TOTAL_RUNS_MAX};
+use splitbrain_experiment::tuner::Tuner;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::experiments::form_view::{FormProps, form};
+use crate::features::experiments::job::{Job, Stage, Status};
+use crate::features::experiments::plots::{FIRST_PLOT, all_plots, band, one_plot};
+use crate::features::experiments::run_panel::{failed_runs, open_button, selected_run, summary};
+use crate::features::experiments::state::State;
+use crate::features::experiments::strings as words;
+use crate::features::experiments::tuner_panel::tuner_panel;
+use crate::features::experiments::way_back::styles;
+use crate::features::open::GALLERY;
+use crate::features::panels::header;
+use crate::state::experiments::{ExperimentMsg, Field};
+use crate::state::model::{Dialog, Model};
+use crate::state::msg::Msg;
+use crate::state::options::Layer;
+use crate::state::settings::Layout;
+use crate::state::story::Mode;
+use crate::ui::context::UiContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+
+#[derive(PartialEq)]
+struct ArrivalProps {
+    ui: UiContext,
+    /// Whether the reader comes back from one of the runs.
+    is_return: bool,
+}
+
+pub fn page(ui: &UiContext, model: &Model) -> Html {
+    let Some(state) = State::of(model) else { return Html::default() };
+    let arrival = ArrivalProps { ui: ui.clone(), is_return: state.point.is_some() };
+    html! {
+        <>
+            { styles() }
+            if model.layer() == Layer::Full {
+                { top(ui, model, state) }
+                { columns(ui, model, state) }
+                { footer(ui, model, state) }
+            } else {
+                { figure(ui, model, state) }
+            }
+            { memo_with_hooks("arrival".into(), |props, ctx| use_arrival(props).run(ctx), arrival) }
+        </>
+    }
+}
+
+/// Starts a figure when it is seen, and returns the focus to the plot.
+#[hook]
+fn use_arrival(props: &ArrivalProps) -> Html {
+    let (ui, is_return) = (props.ui.clone(), props.is_return);
+    use_effect_with((), move |()| {
+        if is_return {
+            ui.platform.focus(FIRST_PLOT);
+        }
+        let send = ui.send.clone();
+        let report = Callback::from(move |is_in_view| {
+            if is_in_view {
+                send.emit(ExperimentMsg::Seen.into());
+            }
+        });
+        let watch = ui.platform.watch_in_view("splitbrain", report);
+        move || drop(watch)
+    });
+    Html::default()
+}
+
+fn top(ui: &UiContext, model: &Model, state: &State) -> Html {
+    let layout = model.settings.layout;
+    let share = ui.on_click(Msg::DialogOpened { dialog: Dialog::Share });
+    html! {
+        <header class="top">
+            { header::mark(ui, layout != Layout::Wide) }
+            <div class="crumb">
+                <a class="protocol" href={format!("#{GALLERY}")}>{ ui.t(state.form.protocol) }</a>
+                <span class="chevron" aria-hidden="true">{ "›" }</span>
+                <b>{ ui.localized(&model.experiments.shown.title) }</b>
+            </div>
+            <span class="grow" />
+            if layout != Layout::Narrow {
+                <div class="modes">{ header::modes(ui, None) }</div>
+            }
+            if layout == Layout::Wide {
+                { header::settings(ui, model.settings.theme) }
+            }
+            { header::more(ui) }
+            if layout == Layout::Narrow {
+                <button
+                    type="button" class="quiet round" aria-label={ui.t(strings::SHARE)}
+                    onclick={share}
+                >
+                    { picture(Icon::Share) }
+                </button>
+            } else {
+                <button type="button" class="primary" onclick={share}>
+                    { ui.t(strings::SHARE) }
+                </button>
+            }
+        </header>
+    }
+}
+
+fn columns(ui: &UiContext, model: &Model, state: &State) -> Html {
+    let is_wide = model.settings.layout == Layout::Wide;
+    let props = FormProps { ui: ui.clone(), form: state.form.clone(), statistic: state.statistic };
+    let setup = html! {
+        <aside class="left" data-scroll="y" aria-label={ui.t(words::SETUP)}>
+            if is_wide {
+                { intro(ui, model, state) }
+            }
+            { try_this(ui, state) }
+            { memo(form, props) }
+            { scenario(ui, state) }
+        </aside>
+    };
+    let plots = html! {
+        <div class={classes!("center", state.form.mistake.is_some().then_some("outdated"))}>
+            if !is_wide {
+                <div class="intro">{ intro(ui, model, state) }</div>
+            }
+            { all_plots(ui, state) }
+        </div>
+    };
+    let results = html! {
+        <aside class="right" data-scroll="y" aria-label={ui.t(words::RESULTS)}>
+            { selected_run(ui, state) }
+            { tuner_panel(ui, state) }
+            { summary(ui, state) }
+        </aside>
+    };
+    html! {
+        <main>
+            if is_wide {
+                { setup }{ plots }{ results }
+            } else {
+                { plots }{ results }{ setup }
+            }
+        </main>
+    }
+}
+
+fn intro(ui: &UiContext, model: &Model, state: &State) -> Html {
+    let text = state.story().map_or(words::INTRO, |story| {
+        story.variation_in(&state.experiment()).map_or(story.texts.text, |it| it.question)
+    });
+    html! {
+        <>
+            <h1>{ ui.localized(&model.experiments.shown.title) }</h1>
+            <p>{ ui.t(text) }</p>
+        </>
+    }
+}
+
+/// The story's variation, or the way back from it.
+fn try_this(ui: &UiContext, state: &State) -> Html {
+    let Some(story) = state.story() else { return Html::default() };
+    let (Some(variation), Some(link)) = (story.texts.variation, story.texts.variation_link())
+    else {
+        return Html::default();
+    };
+    if story.variation_in(&state.experiment()).is_some() {
+        let href = format!("#{}", story.texts.link());
+        return html! { <a class="button original" {href}>{ ui.t(words::ORIGINAL) }</a> };
+    }
+    html! {
+        <section class="try-this" aria-labelledby="try-this">
+            <h2 id="try-this" class="cap">{ ui.t(words::TRY_THIS) }</h2>
+            <p>{ ui.t(variation.question) }</p>
+            <a class="button" href={format!("#{link}")}>{ ui.t(variation.button) }</a>
+        </section>
+    }
+}
+
+/// What all runs have in common.
+fn scenario(ui: &UiContext, state: &State) -> Html {
+    html! {
+        <section class="common" aria-labelledby="common">
+            <h2 id="common" class="cap">{ ui.t(words::SCENARIO) }</h2>
+            <p class="hint">{ words::scenario(&state.form.draft, ui.lang) }</p>
+            if ui.editable {
+                <button
+                    type="button" class="small"
+                    onclick={ui.on_click(ExperimentMsg::Left { mode: Mode::Workbench })}
+                >
+                    { ui.t(words::EDIT_SCENARIO) }
+                </button>
+            }
+        </section>
+    }
+}
+
+fn footer(ui: &UiContext, model: &Model, state: &State) -> Html {
+    let job = state.job.borrow();
+    html! {
+        <footer class="transport">
+            { control(ui, &job) }
+            { progress(ui, &job) }
+            <button type="button" onclick={ui.on_click(ExperimentMsg::SaveAsked { plot: None })}>
+                { ui.t(if state.saves_table { words::SAVING_CSV } else { words::SAVE_CSV }) }
+            </button>
+            if model.options.embed {
+                { open_full(ui, model) }
+            } else if model.settings.layout != Layout::Narrow {
+                <button
+                    type="button" aria-haspopup="dialog"
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Share })}
+                >
+                    { ui.t(words::EMBED) }
+                </button>
+            }
+        </footer>
+    }
+}
+
+/// One button that cancels, continues, or doubles the runs, so that it keeps the focus.
+fn control(ui: &UiContext, job: &Job) -> Html {
+    let (runs, settings) = (u64::from(job.experiment.runs), job.experiment.settings().len() as u64);
+    let more = (2 * runs).min(RUNS_MAX.into()).min(TOTAL_RUNS_MAX / settings);
+    let (label, msg) = match job.status {
+        Status::Running => (strings::CANCEL, ExperimentMsg::Canceled),
+        Status::Canceled | Status::Failed(_) => (words::CONTINUE, ExperimentMsg::Continued),
+        Status::Done => {
+            (words::RUN_MORE, ExperimentMsg::Edited { field: Field::Runs, text: more.to_string() })
+        }
+    };
+    let disabled = job.status == Status::Done && (more <= runs || !ui.editable);
+    html! {
+        <button type="button" class="control" {disabled} onclick={ui.on_click(msg)}>
+            { ui.t(label) }
+        </button>
+    }
+}
+
+fn progress(ui: &UiContext, job: &Job) -> Html {
+    let progress = job.progress();
+    let stage = match job.stage() {
+        Stage::Plotting => "",
+        Stage::Tuning => ui.t(words::TUNING),
+        Stage::Checking => ui.t(words::CHECKING),
+    };
+    let text = words::progress(progress.done, progress.total, ui.lang);
+    html! {
+        <div class="progress">
+            <progress
+                max={progress.total.to_string()} value={progress.done.to_string()}
+                aria-label={ui.t(words::PROGRESS)} aria-valuetext={text.clone()}
+            />
+            <span>{ stage }{ text }</span>
+        </div>
+    }
+}
+
+/// One plot in somebody's page, alone or with its result.
+fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
+    let (job, is_player) = (state.job.borrow(), model.layer() == Layer::Player);
+    let report = job.tuner.as_ref().and_then(Tuner::report);
+    html! {
+        <>
+            <main>
+                <h1 class="hidden">{ ui.localized(&model.experiments.shown.title) }</h1>
+                { one_plot(ui, state, is_player) }
+                if is_player {
+                    { band(ui, state) }
+                    if let Some(report) = report {
+                        <p class="tuned">
+                            <b>{ report.headline().get(ui.lang).to_string() }</b>
+                            for sentence in report.sentences() {
+                                { " " }{ sentence.get(ui.lang).to_string() }
+                            }
+                        </p>
+                    }
+                    { failed_runs(ui, state) }
+                }
+            </main>
+            <footer class="transport">
+                if job.status == Status::Done {
+                    { open_button(ui, state) }
+                    <span class="grow" />
+                } else {
+                    { control(ui, &job) }
+                    { progress(ui, &job) }
+                }
+                { open_full(ui, model) }
+            </footer>
+        </>
+    }
+}
+
+fn open_full(ui: &UiContext, model: &Model) -> Html {
+    let href = format!("{}#{}", ui.platform.address(), model.experiments.shown.link);
+    html! {
+        <a class="open-full" {href} target="_blank" rel="noopener">{ ui.t(strings::OPEN_FULL) }</a>
+    }
+}

@@ -1,0 +1,40 @@
+//! Saves the table as CSV, and plots as SVG.
+
+use splitbrain_draw::figure::WIDTH;
+use splitbrain_draw::plots::PlotFigure;
+use splitbrain_experiment::csv;
+use splitbrain_experiment::experiment::Experiment;
+use splitbrain_experiment::plot::PlotKind;
+
+use crate::features::experiments::state::State;
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+
+pub fn table(state: &State) -> Vec<Cmd> {
+    let job = state.job.borrow();
+    let text = csv::write(&job.experiment, job.sweep.table());
+    vec![Cmd::Download { name: format!("{}.csv", file_stem(&job.experiment)), text }]
+}
+
+/// Saves a plot of the runs so far, in the page's theme and language.
+pub fn plot(model: &Model, kind: PlotKind) -> Vec<Cmd> {
+    let Some(state) = State::of(model) else { return Vec::new() };
+    let (job, lang) = (state.job.borrow(), model.settings.lang);
+    let figure = PlotFigure {
+        data: &state.plot,
+        kind,
+        statistic: state.statistic,
+        selected: state.selected,
+        width: WIDTH,
+        lang,
+        theme: model.settings.shown_theme(),
+        title: state.story().map_or("", |story| story.texts.title.get(lang)),
+        payload: &job.link,
+    };
+    let name = format!("{}-{}.svg", file_stem(&job.experiment), kind.key());
+    vec![Cmd::Download { name, text: figure.svg() }]
+}
+
+fn file_stem(Experiment { scenario, measure, .. }: &Experiment) -> String {
+    format!("{}-{}", scenario.base.unwrap_or(scenario.protocol), measure.key())
+}

@@ -1,0 +1,202 @@
+//! The Experiments view without a browser.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_experiment::csv;
+use splitbrain_experiment::plot::Mark;
+use splitbrain_experiment::sweep::Sweep;
+use splitbrain_experiment::vary::VariableKind;
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::features::experiments::job::{SlicedRun, Stage};
+use crate::features::experiments::state::{State, active_job};
+use crate::features::experiments::values;
+use crate::shell::router;
+use crate::state::experiments::{ExperimentMsg, Field};
+use crate::state::faults::FaultMsg;
+use crate::state::model::{Model, Place};
+use crate::state::msg::{Cmd, Msg};
+use crate::state::options::{Options, Theme};
+use crate::state::settings::System;
+use crate::state::story::Mode;
+
+const ELECTIONS: &str = "raft?n=3&q=none&until=600&runs=6&vary=spread-50-150&measure=leader";
+
+fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Cmd> {
+    router::update(model, msg.into())
+}
+
+fn opened(payload: &str, options: Options) -> Model {
+    let mut model = Model::new(options, Lang::En, Theme::Auto, System::default());
+    send(&mut model, Msg::LinkArrived { payload: payload.to_string() });
+    assert_eq!(model.notices.problem, None, "{payload}");
+    model
+}
+
+fn state(model: &Model) -> &State {
+    State::of(model).expect("an experiment was opened")
+}
+
+/// Simulates up to `runs_max` runs as the page does without workers, and returns how many it did.
+fn work(model: &mut Model, runs_max: usize) -> (usize, Vec<Cmd>) {
+    let mut runs = 0;
+    while let Some(job) = active_job(model).filter(|_| runs < runs_max) {
+        let mut run = SlicedRun::next(&job);
+        assert!(run.is_some(), "a running job has work");
+        while let Some(unfinished) = run {
+            run = unfinished.advance();
+        }
+        runs += 1;
+    }
+    (runs, send(model, ExperimentMsg::Progressed))
+}
+
+fn finish(model: &mut Model) -> usize {
+    work(model, usize::MAX).0
+}
+
+fn edit(model: &mut Model, field: Field, text: &str) {
+    send(model, ExperimentMsg::Edited { field, text: text.to_string() });
+}
+
+fn mistake(model: &Model) -> Option<(&'static str, String)> {
+    state(model).form.mistake.as_ref().map(|mistake| (mistake.key, mistake.text.en.clone()))
+}
+
+#[test]
+fn a_point_opens_its_run_and_back_needs_no_run() {
+    let mut model = opened(ELECTIONS, Options::default());
+    assert_eq!((model.place, finish(&mut model)), (Place::Experiment, 12));
+    let (link, mark) = (model.experiments.shown.link.clone(), Mark { setting: 1, seed: 4 });
+    let cmds = send(&mut model, ExperimentMsg::RunOpened { mark });
+    let payload = state(&model).experiment().run_link(1, 4).unwrap();
+    assert!(cmds.contains(&Cmd::ShowPayload { payload, push: true }), "{cmds:?}");
+    assert_eq!((model.place, model.run().unwrap().scenario.seed), (Place::Run, 4));
+    send(&mut model, Msg::LinkArrived { payload: link });
+    assert_eq!((model.place, finish(&mut model)), (Place::Experiment, 0));
+    assert_eq!((model.experiments.shown.done, state(&model).selected), (12, Some(mark)));
+}
+
+#[test]
+fn cancel_and_more_runs_keep_the_rows_so_far() {
+    let mut model = opened(ELECTIONS, Options::default());
+    work(&mut model, 5);
+    send(&mut model, ExperimentMsg::Canceled);
+    assert_eq!((finish(&mut model), model.experiments.shown.done), (0, 5));
+    send(&mut model, ExperimentMsg::Continued);
+    assert_eq!(finish(&mut model), 7);
+    edit(&mut model, Field::Runs, "10");
+    assert_eq!((finish(&mut model), model.experiments.shown.done), (8, 20));
+}
+
+#[test]
+fn the_saved_table_has_every_measure_although_the_plotted_runs_stop_early() {
+    let mut model = opened(ELECTIONS, Options::default());
+    finish(&mut model);
+    let plotted = state(&model).plot.clone();
+    assert_eq!(send(&mut model, ExperimentMsg::SaveAsked { plot: None }), [Cmd::RunExperiment]);
+    assert_eq!(state(&model).job.borrow().stage(), Stage::Checking);
+    let (_, cmds) = work(&mut model, usize::MAX);
+    let experiment = catalog::read_experiment(ELECTIONS).unwrap();
+    let mut sweep = Sweep::new(&experiment);
+    while let Some(batch) = sweep.next_batch() {
+        sweep.accept(&batch, catalog::run_batch(&experiment, &batch).unwrap());
+    }
+    let (name, text) = ("raft-leader.csv".to_string(), csv::write(&experiment, sweep.table()));
+    assert!(cmds.contains(&Cmd::Download { name, text }), "{cmds:?}");
+    assert_eq!(state(&model).plot, plotted);
+    edit(&mut model, Field::Measure, "messages");
+    assert_eq!((finish(&mut model), model.experiments.shown.done), (0, 12));
+}
+
+#[test]
+fn a_figure_waits_until_it_is_seen() {
+    let mut model = opened(ELECTIONS, Options { embed: true, ..Options::default() });
+    assert_eq!(finish(&mut model), 0);
+    send(&mut model, ExperimentMsg::Seen);
+    assert_eq!(finish(&mut model), 12);
+}
+
+#[test]
+fn a_mistake_stays_at_its_field_and_the_last_valid_experiment_stays_open() {
+    let mut model = opened(ELECTIONS, Options::default());
+    let link = model.experiments.shown.link.clone();
+    edit(&mut model, Field::Runs, "1,5");
+    assert_eq!(mistake(&model).unwrap().0, "runs");
+    edit(&mut model, Field::Runs, "200,000");
+    edit(&mut model, Field::Duration, "700");
+    let (key, text) = mistake(&model).unwrap();
+    assert!(key == "runs" && text.contains("100,000"), "{key}: {text}");
+    assert_eq!(model.experiments.shown.link, link);
+    edit(&mut model, Field::Runs, "7");
+    assert_eq!(mistake(&model), None);
+    assert!(model.experiments.shown.link.contains("until=700&"));
+}
+
+#[test]
+fn a_measure_goes_with_the_load_that_it_is_about() {
+    let mut model = opened("raft?q=none&runs=2&load=100&measure=latency", Options::default());
+    edit(&mut model, Field::Load, "");
+    assert_eq!((mistake(&model), state(&model).experiment().measure.key()), (None, "leader"));
+}
+
+#[test]
+fn edits_of_the_scenario_carry_over_and_keep_their_undo_history() {
+    let mut model = opened(ELECTIONS, Options::default());
+    send(&mut model, ExperimentMsg::Left { mode: Mode::Workbench });
+    send(&mut model, FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } });
+    send(&mut model, ExperimentMsg::Entered);
+    let experiment = state(&model).experiment();
+    assert_eq!((experiment.scenario.faults.len(), experiment.settings().len()), (1, 2));
+    send(&mut model, ExperimentMsg::Left { mode: Mode::Workbench });
+    assert_eq!((model.place, model.edits.undo.len()), (Place::Run, 1));
+}
+
+#[test]
+fn every_protocol_has_an_experiment_in_which_every_variable_has_values_to_begin_with() {
+    for info in catalog::PROTOCOLS {
+        let mut model = opened(info.id, Options::default());
+        send(&mut model, ExperimentMsg::Entered);
+        assert_eq!(
+            (model.place, &model.notices.problem),
+            (Place::Experiment, &None),
+            "{}",
+            info.id
+        );
+        for variable in state(&model).form.variables.clone() {
+            edit(&mut model, Field::Variable(0), &variable.key);
+            assert_eq!(mistake(&model), None, "{} of {}", variable.key, info.id);
+        }
+    }
+}
+
+#[test]
+fn every_story_leads_to_its_experiment_and_knows_its_variation() {
+    for texts in catalog::experiment_stories() {
+        let mut model = opened(texts.story, Options::default());
+        send(&mut model, ExperimentMsg::Entered);
+        let finding = |model: &Model| state(model).story()?.finding(&state(model).experiment());
+        assert_eq!(finding(&model), Some(texts.finding), "{}", texts.story);
+        if let (Some(payload), Some(variation)) = (texts.variation_link(), texts.variation) {
+            send(&mut model, Msg::LinkArrived { payload });
+            assert_eq!(finding(&model), Some(variation.finding), "{}", texts.story);
+        }
+        edit(&mut model, Field::Runs, "1");
+        assert_eq!(finding(&model), None, "{}", texts.story);
+    }
+}
+
+#[test]
+fn latencies_are_typed_in_milliseconds_and_losses_in_percent() {
+    let cases = [
+        (VariableKind::Latency, "0.5, 11", ["500u", "11"]),
+        (VariableKind::Loss, "0.01, 5", ["100", "50000"]),
+    ];
+    for (kind, typed, in_link) in cases {
+        let parsed = values::parse(Some(&kind), typed).unwrap();
+        assert_eq!(parsed, in_link);
+        assert_eq!(values::print(Some(&kind), &parsed), typed);
+    }
+    assert!(values::parse(Some(&VariableKind::Loss), "101").is_err());
+}

@@ -1,0 +1,384 @@
+//! The explorer: its budget of faults, its progress, and its results.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_draw::ring_labels::grouped;
+use splitbrain_draw::violation_shares::ViolationShare;
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::search_job::{FULL_KEYS, FullBudget, Limits, Outcome, Report};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::time::Time;
+use splitbrain_sim::world::action::FaultBudget;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::explorer::strings as words;
+use crate::features::explorer::verdicts::{class_of, verdicts};
+use crate::state::editor::EditorMsg;
+use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS, Task};
+use crate::state::msg::Msg;
+use crate::ui::context::UiContext;
+use crate::ui::strings::sentences;
+
+const RESTART: &str = "restart";
+
+#[derive(PartialEq)]
+pub struct ExploreProps {
+    pub ui: UiContext,
+    pub cluster: Rc<ClusterInfo>,
+    pub scenario: Rc<Scenario>,
+    pub draft: Draft,
+    pub is_script: bool,
+    pub task: Option<Task>,
+    pub strip: Option<Rc<Vec<ViolationShare>>>,
+    /// The time of the playhead.
+    pub time: Time,
+    /// Whether the present run violates a property.
+    pub is_broken: bool,
+}
+
+pub fn explore(props: ExploreProps) -> Html {
+    memo_with_hooks("explore".into(), |props, ctx| use_explore(props).run(ctx), props)
+}
+
+#[hook]
+fn use_explore(props: &ExploreProps) -> Html {
+    let ui = &props.ui;
+    let form = use_node_ref();
+    let bad = use_state(|| false);
+    let submit = {
+        let (form, ui, bad) = (form.clone(), ui.clone(), bad.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let draft = read(&ui, &form);
+            bad.set(draft.is_none());
+            if let Some(draft) = draft {
+                ui.send.emit(Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }));
+            }
+        })
+    };
+    html! {
+        <div class="explore">
+            if let Some(task) = props.task.as_ref().filter(|task| !words::tries_futures(task)) {
+                { card(props, task) }
+            } else {
+                <p>{ ui.t(words::HOW) }</p>
+                { rules(props) }
+            }
+            { buttons(props) }
+            <details open={!has_rules(props)}>
+                <summary>{ ui.t(words::EFFORT) }</summary>
+                <form ref={form} onsubmit={submit}>
+                    { fields(props) }
+                    if *bad {
+                        <p class="reason" role="alert">{ ui.t(words::BAD_NUMBER) }</p>
+                    }
+                    <button type="submit" disabled={is_working(props)}>
+                        { ui.t(words::START_WITHIN) }
+                    </button>
+                </form>
+            </details>
+            if props.is_broken {
+                { futures(props) }
+            }
+        </div>
+    }
+}
+
+/// The draft in the form's fields; `None` if one is no number.
+fn read(ui: &UiContext, form: &NodeRef) -> Option<Draft> {
+    let field = |name: &str| ui.platform.field(form, name).trim().to_string();
+    let mut counts = [0; FULL_KEYS.len()];
+    for (key, count) in FULL_KEYS.iter().zip(&mut counts) {
+        // An empty number of restarts allows one for each crash.
+        *count = match (field(key), *key) {
+            (text, RESTART) if text.is_empty() => field("crash").parse().ok()?,
+            (text, _) => text.parse().ok()?,
+        };
+    }
+    let number = |name: &str| field(name).parse::<u64>().ok().filter(|number| *number > 0);
+    Some(Draft {
+        round: None,
+        rounds: &ROUNDS,
+        here: field("from") == "here",
+        wanted: field("wanted").parse().ok(),
+        budget: FullBudget::from_counts(counts),
+        limits: Limits {
+            states: number("states")?,
+            megabytes: number("megabytes")?.min(1 << 20),
+            seconds: number("seconds")?.min(1 << 20),
+        },
+    })
+}
+
+/// A protocol of one's own has no rules to switch. Who opens the dialog from its editor wants to
+/// say how far the search goes.
+fn has_rules(props: &ExploreProps) -> bool {
+    props.cluster.params.iter().any(|param| param.spec.is_rule)
+}
+
+/// The rules of the run; broken ones are not folded away.
+fn rules(props: &ExploreProps) -> Html {
+    let ui = &props.ui;
+    let mut rules = props.cluster.params.iter().filter(|param| param.spec.is_rule).peekable();
+    if rules.peek().is_none() {
+        return Html::default();
+    }
+    let broken = rules.filter_map(|param| {
+        let value = props.scenario.params.get(&param.spec);
+        (value != param.spec.default).then_some((param, value))
+    });
+    let broken: Vec<Html> = broken
+        .map(|(param, value)| {
+            let known = param.values.iter().find(|(known, _)| *known == value);
+            let shown = known.map_or(value.to_string(), |(_, text)| ui.t(*text).to_string());
+            html! { <li key={param.spec.key}>{ ui.t(param.title) }{ ": " }<b>{ shown }</b></li> }
+        })
+        .collect();
+    if broken.is_empty() {
+        return html! { <p>{ ui.t(words::RULES_INTACT) }</p> };
+    }
+    html! {
+        <div class="broken-rules">
+            <p>{ ui.t(words::RULES_BROKEN) }</p>
+            <ul>{ for broken }</ul>
+        </div>
+    }
+}
+
+fn is_working(props: &ExploreProps) -> bool {
+    props.task.as_ref().is_some_and(|task| !task.report.outcome.is_over())
+}
+
+/// What a person may say about the search: what to break, from where, with how many faults.
+fn fields(props: &ExploreProps) -> Html {
+    let (ui, draft) = (&props.ui, &props.draft);
+    let working = is_working(props);
+    let FaultBudget { crashes, restarts, .. } = draft.budget.benign.faults;
+    let counts = FULL_KEYS.into_iter().zip(draft.budget.counts());
+    let budget = counts.zip(words::BUDGET_WORDS).map(|((key, count), word)| {
+        let as_usual = key == RESTART && restarts == crashes;
+        let count = if as_usual { String::new() } else { count.to_string() };
+        number(ui, key, word, count)
+    });
+    let Limits { states, megabytes, seconds } = draft.limits;
+    let limits = [
+        ("states", words::STATES, states),
+        ("megabytes", words::MEGABYTES, megabytes),
+        ("seconds", words::SECONDS, seconds),
+    ];
+    let limits = limits.map(|(name, word, value)| number(ui, name, word, value.to_string()));
+    let from = |value: &'static str, label: Html, checked: bool| {
+        html! {
+            <label class="check">
+                <input type="radio" name="from" {value} {checked} />{ label }
+            </label>
+        }
+    };
+    let here = html! { <>{ ui.t(words::FROM_HERE) }{ " " }{ sentences::ms(props.time) }</> };
+    // A script without a goal has a nameless one.
+    let properties = props.cluster.properties.iter().enumerate();
+    let properties = properties.filter(|(_, known)| !known.text.en.is_empty());
+    let properties = properties.map(|(index, known)| {
+        html! {
+            <option value={index.to_string()} selected={draft.wanted == Some(index)}>
+                { ui.t(known.text) }
+            </option>
+        }
+    });
+    html! {
+        <>
+            <label class="wanted">
+                { ui.t(words::WANTED) }
+                <select name="wanted" disabled={working}>
+                    <option value="" selected={draft.wanted.is_none()}>
+                        { ui.t(words::ANY) }
+                    </option>
+                    { for properties }
+                </select>
+            </label>
+            <fieldset class="numbers" disabled={working}>
+                <legend>{ ui.t(words::BUDGET) }</legend>
+                { for budget }
+            </fieldset>
+            <fieldset disabled={working}>
+                <legend>{ ui.t(words::FROM) }</legend>
+                { from("start", html! { ui.t(words::FROM_START) }, !draft.here) }
+                { from("here", here, draft.here) }
+            </fieldset>
+            <fieldset class="numbers" disabled={working}>
+                <legend>{ ui.t(words::LIMITS) }</legend>
+                { for limits }
+            </fieldset>
+        </>
+    }
+}
+
+fn number(ui: &UiContext, name: &'static str, word: StaticText, value: String) -> Html {
+    html! {
+        <label class="number">
+            <input {name} type="number" min="0" inputmode="numeric" placeholder="=" {value} />
+            <span>{ ui.t(word) }</span>
+        </label>
+    }
+}
+
+/// The button that starts a search, or those for the search that runs.
+fn buttons(props: &ExploreProps) -> Html {
+    let ui = &props.ui;
+    let act = |msg: Msg, word: StaticText, class: &'static str| {
+        html! {
+            <button type="button" {class} onclick={ui.on_click(msg)}>
+                { ui.t(word) }
+            </button>
+        }
+    };
+    let working = props.task.as_ref().filter(|task| !task.report.outcome.is_over());
+    let Some(task) = working else {
+        let Some(draft) = Draft::default().round(0) else { return Html::default() };
+        let is_first = props.task.is_none();
+        let (word, class) = if is_first { (words::START, "primary") } else { (words::AGAIN, "") };
+        let start = match props.is_script {
+            true => Msg::Editor(EditorMsg::SearchAsked),
+            false => Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }),
+        };
+        return html! { <div class="buttons">{ act(start, word, class) }</div> };
+    };
+    let pause = Msg::Explorer(ExplorerMsg::Paused { paused: !task.paused });
+    html! {
+        <div class="buttons">
+            { act(pause, if task.paused { words::RESUME } else { words::PAUSE }, "") }
+            { act(Msg::Explorer(ExplorerMsg::Stopped), words::STOP, "") }
+        </div>
+    }
+}
+
+/// The progress and the results of a search.
+fn card(props: &ExploreProps, task: &Task) -> Html {
+    let ui = &props.ui;
+    let report = &task.report;
+    let class = if task.has_failed() { "reason" } else { class_of(task) };
+    let property = report.property.and_then(|index| props.cluster.properties.get(index));
+    html! {
+        <section class={classes!("result", class)} aria-label={ui.t(words::TITLE)}>
+            <p class="verdict" role="status">
+                if let Some(property) = property {
+                    <b>{ ui.t(property.text) }</b>{ " " }
+                }
+                { words::verdict(task, ui.lang) }
+            </p>
+            if task.has_found() && report.payload.is_some() {
+                { found(ui, report) }
+            }
+            { verdicts(ui, task, false) }
+            if report.timed_runs > 0 && !report.is_timed_find() {
+                <p class="hint">{ words::timed_runs(report.timed_runs, ui.lang) }</p>
+            }
+            if report.outcome == Outcome::Exhausted {
+                { allow_more(props) }
+            }
+            <details>
+                <summary>{ ui.t(words::NUMBERS) }</summary>
+                { counts(ui, report) }
+                { for words::reductions(&report.reductions, ui.lang).into_iter().map(|what| html! {
+                    <p class="hint">{ what }</p>
+                }) }
+            </details>
+        </section>
+    }
+}
+
+/// The way to the run that was found, and its steps.
+fn found(ui: &UiContext, report: &Report) -> Html {
+    html! {
+        <>
+            <div class="buttons">
+                <button type="button" class="primary" onclick={ui.on_click(ExplorerMsg::Opened)}>
+                    { ui.t(words::OPEN) }
+                </button>
+            </div>
+            <details hidden={report.steps.is_empty()}>
+                <summary>{ ui.t(words::STEPS) }</summary>
+                <ol class="steps mono">
+                    { for report.steps.iter().map(|step| html! { <li>{ step }</li> }) }
+                </ol>
+            </details>
+        </>
+    }
+}
+
+fn counts(ui: &UiContext, report: &Report) -> Html {
+    let counts = report.counts;
+    let rate = counts.distinct * 1_000 / report.worked_ms.max(1);
+    let megabytes = format!("{}.{} MB", counts.bytes >> 20, (counts.bytes >> 10) % 1_024 / 103);
+    let seconds = format!("{}.{} s", report.worked_ms / 1_000, report.worked_ms % 1_000 / 100);
+    let facts = [
+        (words::COUNT_STATES, grouped(counts.distinct)),
+        (words::COUNT_GENERATED, grouped(counts.generated)),
+        (words::COUNT_DEPTH, counts.depth.to_string()),
+        (words::COUNT_WAITING, grouped(counts.waiting)),
+        (words::COUNT_RATE, grouped(rate)),
+        (words::COUNT_MEMORY, megabytes),
+        (words::COUNT_TIME, seconds),
+    ];
+    let facts = facts.map(|(word, value)| {
+        html! { <div><dt>{ ui.t(word) }</dt><dd class="mono">{ value }</dd></div> }
+    });
+    html! { <dl class="counts">{ for facts }</dl> }
+}
+
+/// Buttons that allow more faults after a search without result.
+fn allow_more(props: &ExploreProps) -> Html {
+    let ui = &props.ui;
+    let more = words::MORE.map(|(key, word)| {
+        let mut draft = Draft { round: None, ..props.draft.clone() };
+        let FaultBudget { drops, crashes, restarts, .. } = &mut draft.budget.benign.faults;
+        match key {
+            "lose" => *drops = drops.saturating_add(1),
+            "timer" => draft.budget.benign.timers = draft.budget.benign.timers.saturating_add(1),
+            _ => {
+                *crashes = crashes.saturating_add(1);
+                *restarts = restarts.saturating_add(1);
+            }
+        }
+        html! {
+            <button
+                type="button" class="small"
+                onclick={ui.on_click(ExplorerMsg::Started { draft: Box::new(draft) })}
+            >
+                { ui.t(word) }
+            </button>
+        }
+    });
+    html! {
+        <div class="buttons more">
+            <span>{ ui.t(words::ALLOW_MORE) }</span>
+            { for more }
+        </div>
+    }
+}
+
+fn futures(props: &ExploreProps) -> Html {
+    let ui = &props.ui;
+    let working = props.task.as_ref().filter(|task| !task.report.outcome.is_over());
+    let is_whole = working.is_none();
+    html! {
+        <section class="futures">
+            <h3>{ ui.t(words::INEVITABLE) }</h3>
+            <p class="hint">{ ui.t(words::INEVITABLE_HOW) }</p>
+            if let Some(strip) = &props.strip {
+                <p role="status">{ words::inevitable(strip, is_whole, ui.lang) }</p>
+            }
+            <div class="buttons">
+                <button
+                    type="button" disabled={working.is_some()}
+                    onclick={ui.on_click(ExplorerMsg::FuturesAsked)}
+                >
+                    { ui.t(words::INEVITABLE) }
+                </button>
+            </div>
+        </section>
+    }
+}

@@ -1,0 +1,355 @@
+//! Texts of the explorer.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::{text, words};
+use splitbrain_draw::ring_labels::grouped;
+use splitbrain_draw::violation_shares::ViolationShare;
+use splitbrain_presentation::model_check::report::{Expectation, PropertyResult, Verdict};
+use splitbrain_presentation::model_check::words as check_words;
+use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::search_job::{
+    Budget, Escape, FullBudget, Outcome, Reductions, SearchTask,
+};
+use splitbrain_sim::world::action::FaultBudget;
+
+use crate::state::explorer::{Task, inevitable_from};
+
+words! {
+    TITLE: "Model checker", "模型检查器";
+    HOW:
+        "Tries every interleaving of messages, first without faults and then with a few, and gives each property a verdict: holds, violated or not checked.",
+        "穷举消息的所有交错，先不注入故障，再注入少量故障，然后对每条性质给出结论：成立、被违反或未检查。";
+    RULES_INTACT: "All rules are on, so there may be nothing to find. Try turning one off first.",
+        "所有规则都已启用，可能找不到反例。可以先关闭一条规则。";
+    RULES_BROKEN: "Rules turned off:", "已关闭的规则：";
+    BUDGET: "Fault budget per run", "每次运行的故障上限";
+    WANTED: "Property", "性质";
+    ANY: "all properties", "全部性质";
+    FROM: "Start from", "起点";
+    FROM_START: "the beginning", "运行开头";
+    FROM_HERE: "the current state, at", "当前状态，时间为";
+    LIMITS: "Stop after", "停止条件";
+    STATES: "states", "状态数";
+    MEGABYTES: "MB of memory", "内存（MB）";
+    SECONDS: "seconds", "秒";
+    START: "Model-check", "模型检查";
+    AGAIN: "Check again", "重新检查";
+    EFFORT: "Bounds and limits", "界限与上限";
+    START_WITHIN: "Check within these bounds", "在此界限内检查";
+    PAUSE: "Pause", "暂停";
+    RESUME: "Resume", "继续";
+    STOP: "Stop", "停止";
+    OPEN: "Open counterexample", "打开反例";
+    WORKING: "Checking…", "检查中……";
+    PAUSED: "Paused", "已暂停";
+    SHRINKING: "Found a counterexample. Shrinking it…", "已找到反例，正在精简……";
+    EXHAUSTED: "No violation within these bounds: every interleaving was checked.",
+        "在此界限内没有反例：所有交错都已检查。";
+    AT_STATES: "Incomplete: the check reached its state limit without finding a violation.",
+        "检查未完成：已达到状态数上限，尚未找到反例。";
+    AT_MEMORY: "Incomplete: the check reached its memory limit without finding a violation.",
+        "检查未完成：已达到内存上限，尚未找到反例。";
+    AT_TIME: "Incomplete: the check reached its time limit without finding a violation.",
+        "检查未完成：已达到时间上限，尚未找到反例。";
+    FOUND_WITH_CLOCKS:
+        "Violated in a random run with running clocks. A shorter counterexample may exist.",
+        "在一次时钟正常走动的随机运行中被违反。可能还有更短的反例。";
+    ALLOW_MORE: "Check again with one more", "再多允许一次，重新检查：";
+    PARTLY_CHECKED: "Incomplete: no violation was found, but not every property was checked.",
+        "检查不完整：没有找到反例，但有性质未检查。";
+    VERDICTS: "Verdicts", "检查结论";
+    WARNINGS: "Warnings", "警告";
+    PLAY: "Play", "播放";
+    PLAY_COUNTEREXAMPLE: "Play counterexample", "播放反例";
+    PLAY_EXAMPLE: "Play example", "播放示例";
+    STEPS: "Steps", "步骤";
+    NUMBERS: "Statistics", "统计";
+    COUNT_STATES: "distinct states", "不同状态数";
+    COUNT_GENERATED: "states generated", "生成的状态数";
+    COUNT_DEPTH: "depth", "深度";
+    COUNT_WAITING: "states in queue", "队列中的状态数";
+    COUNT_MEMORY: "memory", "内存";
+    COUNT_TIME: "time", "用时";
+    COUNT_RATE: "states per second", "每秒状态数";
+    INEVITABLE: "When did it become inevitable?", "从何时起不可避免？";
+    INEVITABLE_HOW:
+        "Tries random continuations from points along this run, within the same bounds. Where all of them end in a violation, it checks every interleaving for a way out.",
+        "从这次运行的各个时刻出发，在相同界限内尝试随机的后续运行。如果它们全都违反不变式，就穷举所有交错，看是否还能避免。";
+    NO_ESCAPE: " The model checker confirms it: every interleaving ends in a violation.",
+        "模型检查证实了这一点：每种交错最终都会违反不变式。";
+    ESCAPE_UNKNOWN: " There are too many interleavings to rule out a way out.",
+        "交错太多，无法确定是否还能避免。";
+    ESCAPE_BEFORE: " At the earlier point, the model checker still found a way out.",
+        "在较早的那个时刻，模型检查仍找到了避免的办法。";
+    CHALLENGE: "Challenge", "挑战";
+    TO_BREAK: "Violate:", "目标是违反：";
+    OTHER_RULES: "You changed the rules, setup or requests, so this run doesn’t count.",
+        "规则、设置或请求已被改动，这次运行不计入挑战。";
+    TOO_MUCH: "This run uses more faults than the challenge allows.",
+        "这次运行使用的故障超出了挑战的限制。";
+    NOT_YET: "Not violated yet.", "尚未违反。";
+    MET: "✓ Solved:", "✓ 成功：";
+    ANSWER: "Show solution", "查看答案";
+    ANSWER_SHOWN: "Solution shown:", "已显示答案：";
+    TOO_LONG: "this scenario is too large for a link", "场景太大，无法放入链接";
+    SCRIPT_NEEDS_WORKER:
+        "Model-checking a script needs a web worker, which the browser blocks here. Open the run in its own tab.",
+        "对脚本做模型检查需要 Web Worker，而浏览器在这里禁用了它。请在单独的标签页中打开这次运行。";
+    BAD_NUMBER: "Enter a non-negative integer in each field.", "每一项都应是非负整数。";
+}
+
+/// The labels of a fault budget, in the order of its keys.
+pub const BUDGET_WORDS: [StaticText; 13] = [
+    StaticText::new("lost messages", "丢失的消息"),
+    StaticText::new("duplicated messages", "重复的消息"),
+    StaticText::new("crashes", "崩溃"),
+    StaticText::new("torn writes", "写入途中崩溃"),
+    StaticText::new("restarts (blank: one per crash)", "重启（留空：同崩溃次数）"),
+    StaticText::new("wiped disks", "磁盘数据丢失"),
+    StaticText::new("pauses", "暂停"),
+    StaticText::new("cut links", "切断的链路"),
+    StaticText::new("timeouts", "超时"),
+    StaticText::new("twins and side changes", "孪生节点及其切换"),
+    StaticText::new("lies", "谎言"),
+    StaticText::new("bit rot", "位衰减"),
+    StaticText::new("Byzantine nodes (0: one if needed)", "拜占庭节点（0：需要时为 1）"),
+];
+
+/// The faults of a budget in the singular, in the order of its keys.
+const ALLOWED_WORDS: [StaticText; 13] = [
+    StaticText::new("message lost", "条消息丢失"),
+    StaticText::new("message duplicated", "条消息重复"),
+    StaticText::new("crash", "次崩溃"),
+    StaticText::new("crash mid-write", "次写入途中崩溃"),
+    StaticText::new("restart", "次重启"),
+    StaticText::new("disk wiped", "次磁盘数据丢失"),
+    StaticText::new("pause", "次暂停"),
+    StaticText::new("link cut", "条链路切断"),
+    StaticText::new("timeout", "次超时"),
+    StaticText::new("twin", "个孪生节点"),
+    StaticText::new("lie", "个谎言"),
+    StaticText::new("case of bit rot", "处位衰减"),
+    StaticText::new("node turning Byzantine", "个拜占庭节点"),
+];
+
+/// Suggestions of what to allow next, with their keys in the budget.
+pub const MORE: [(&str, StaticText); 3] = [
+    ("timer", StaticText::new("timeout", "超时")),
+    ("crash", StaticText::new("crash and restart", "崩溃和重启")),
+    ("lose", StaticText::new("lost message", "丢失消息")),
+];
+
+pub fn found_behind() -> LocalizedText {
+    LocalizedText::new(
+        "The model checker found a counterexample. Open it under “Model-check”.",
+        "已找到反例，可在“模型检查”中打开。",
+    )
+}
+
+/// The faults that a budget allows, as a list.
+fn allowed(budget: FullBudget, lang: Lang) -> Option<String> {
+    let counts = budget.counts().into_iter().zip(ALLOWED_WORDS);
+    let allowed = counts.filter(|(count, _)| *count > 0);
+    let allowed: Vec<String> =
+        allowed.map(|(count, word)| format!("{count} {}", counted(count, word, lang))).collect();
+    let comma = if lang == Lang::En { ", " } else { "、" };
+    (!allowed.is_empty()).then(|| allowed.join(comma))
+}
+
+/// The words for so many of something: `message lost`, `messages lost`.
+fn counted(count: u32, word: StaticText, lang: Lang) -> String {
+    let word = word.get(lang);
+    if lang == Lang::Zh || count == 1 {
+        return word.to_string();
+    }
+    let (noun, rest) = word.split_at(word.find(' ').unwrap_or(word.len()));
+    let ending = if noun.ends_with("sh") { "es" } else { "s" };
+    format!("{noun}{ending}{rest}")
+}
+
+/// What a challenge allows, after the property to break.
+pub fn with(bounds: FaultBudget, lang: Lang) -> String {
+    match (lang, allowed(Budget { faults: bounds, timers: 0 }.into(), lang)) {
+        (Lang::En, None) => "using only delays.".to_string(),
+        (Lang::En, Some(allowed)) => format!("using delays and at most {allowed}."),
+        (Lang::Zh, None) => "只能使用延迟。".to_string(),
+        (Lang::Zh, Some(allowed)) => format!("可使用延迟，以及至多 {allowed}。"),
+    }
+}
+
+/// The bounds of a search in a sentence.
+pub fn bounds(task: &Task, lang: Lang) -> String {
+    let faults = match (lang, allowed(task.request.budget, lang)) {
+        (Lang::En, None) => "Bounds: no faults".to_string(),
+        (Lang::En, Some(allowed)) => format!("Bounds: at most {allowed}"),
+        (Lang::Zh, None) => "界限：没有故障".to_string(),
+        (Lang::Zh, Some(allowed)) => format!("界限：至多 {allowed}"),
+    };
+    let check = &task.report.check;
+    // The assumptions come with the first report.
+    if check.properties.is_empty() {
+        return sentence(&faults, lang);
+    }
+    let semicolon = if lang == Lang::En { "; " } else { "；" };
+    sentence(&[faults, check_words::assumptions(&check.bounds, lang)].join(semicolon), lang)
+}
+
+/// A text with a capital letter and a full stop.
+pub fn sentence(text: &str, lang: Lang) -> String {
+    let stop = if lang == Lang::En { "." } else { "。" };
+    let stop = if text.ends_with(['?', '？']) { "" } else { stop };
+    let mut letters = text.chars();
+    let first = letters.next().map(|first| first.to_uppercase().to_string()).unwrap_or_default();
+    format!("{first}{}{stop}", letters.as_str())
+}
+
+/// `violated · after 12 steps`
+pub fn result(result: &PropertyResult, lang: Lang) -> String {
+    format!("{} · {}", check_words::verdict(result).get(lang), check_words::evidence(result, lang))
+}
+
+/// The state of a search in a few words, above the verdicts.
+pub fn summary(task: &Task, lang: Lang) -> String {
+    let (report, check) = (&task.report, &task.report.check);
+    let violated = check.properties.iter().filter(|it| it.verdict == Verdict::Violated).count();
+    let states = grouped(report.counts.distinct);
+    let (en, zh) = match &report.outcome {
+        Outcome::Failed(why) => return why.clone(),
+        Outcome::Working | Outcome::Shrinking => {
+            (format!("Checking: {states} states so far"), format!("检查中：已探索 {states} 个状态"))
+        }
+        _ if violated > 0 => {
+            let noun = if violated == 1 { "property fails" } else { "properties fail" };
+            (format!("✗ {violated} {noun}"), format!("✗ {violated} 条性质不成立"))
+        }
+        _ if check.holds() => {
+            ("✓ No violation within these bounds".into(), "✓ 在此界限内没有反例".into())
+        }
+        _ => {
+            ("Incomplete: not every property was checked".into(), "检查不完整：有性质未检查".into())
+        }
+    };
+    if lang == Lang::En { en } else { zh }
+}
+
+/// What was done for a protocol that reads clocks.
+pub fn timed_runs(runs: u32, lang: Lang) -> String {
+    text!(
+        lang,
+        "The model checker freezes clocks, so it also tried random runs with running clocks ({runs}). They found no counterexample, but that is not a proof.",
+        "模型检查时时钟静止，因此另外尝试了 {runs} 次时钟正常走动的随机运行，没有找到反例，但这不是证明。"
+    )
+}
+
+/// What was done to go through fewer states, which changes no verdict.
+pub fn reductions(reductions: &Reductions, lang: Lang) -> Vec<String> {
+    let Reductions { interchangeable, relevant_only } = reductions;
+    let mut sentences = Vec::new();
+    if let [others @ .., last] = &interchangeable[..] {
+        sentences.push(match lang {
+            Lang::En => {
+                format!("Symmetry reduction: {} and {last} are interchangeable.", others.join(", "))
+            }
+            Lang::Zh => {
+                format!("对称性约简：{} 与 {last} 可以互换。", others.join("、"))
+            }
+        });
+    }
+    if *relevant_only {
+        let left_out = StaticText::new(
+            "Messages that can no longer have an effect are ignored.",
+            "已忽略不会再起作用的消息。",
+        );
+        sentences.push(left_out.get(lang).to_string());
+    }
+    sentences
+}
+
+/// The state of a task in a sentence.
+pub fn verdict(task: &Task, lang: Lang) -> String {
+    let word = match &task.report.outcome {
+        Outcome::Failed(why) => return why.clone(),
+        Outcome::Found if task.report.is_timed_find() => FOUND_WITH_CLOCKS,
+        Outcome::Found => return found(task, lang),
+        Outcome::Working | Outcome::Shrinking if task.paused => PAUSED,
+        Outcome::Working => WORKING,
+        Outcome::Shrinking => SHRINKING,
+        Outcome::Exhausted if task.report.check.is_violated() => return summary(task, lang),
+        Outcome::Exhausted if task.report.check.holds() => EXHAUSTED,
+        Outcome::Exhausted => PARTLY_CHECKED,
+        Outcome::StoppedAtStates => AT_STATES,
+        Outcome::StoppedAtMemory => AT_MEMORY,
+        Outcome::StoppedAtTime => AT_TIME,
+        Outcome::Counted => return String::new(),
+    };
+    word.get(lang).to_string()
+}
+
+/// The first violation in a sentence.
+fn found(task: &Task, lang: Lang) -> String {
+    let report = &task.report;
+    let mut results = report.check.properties.iter();
+    let result = results.find(|result| result.index.is_some() && result.index == report.property);
+    let Some(result) = result else { return summary(task, lang) };
+    let (steps, evidence) = (report.steps.len(), check_words::evidence(result, lang));
+    let noun = if steps == 1 { "step" } else { "steps" };
+    match (result.expectation, lang) {
+        (Expectation::Eventually, Lang::En) => format!("Violated: {evidence}."),
+        (Expectation::Eventually, Lang::Zh) => format!("被违反：{evidence}。"),
+        (_, Lang::En) => format!("Violated in {steps} {noun}, the shortest counterexample."),
+        (_, Lang::Zh) => format!("{steps} 步后被违反，这是最短的反例。"),
+    }
+}
+
+/// `From 63 ms on, all 40 random continuations end in a violation. From 62 ms, 55% do.`
+pub fn inevitable(strip: &[ViolationShare], is_whole: bool, lang: Lang) -> String {
+    let found = inevitable_from(strip).filter(|_| is_whole);
+    let Some((first, before)) = found else {
+        return match (is_whole, lang) {
+            (true, Lang::En) => {
+                "The violation is not inevitable at any of the sampled points.".to_string()
+            }
+            (true, Lang::Zh) => "在抽样的各个时刻，违反都还不是必然的。".to_string(),
+            (false, _) => WORKING.get(lang).to_string(),
+        };
+    };
+    let mut text = shares_around(first, before, lang);
+    text += if first.escape == Escape::Impossible { NO_ESCAPE } else { ESCAPE_UNKNOWN }.get(lang);
+    if before.is_some_and(|before| before.escape == Escape::Exists) {
+        text += ESCAPE_BEFORE.get(lang);
+    }
+    text
+}
+
+/// How many futures break it from the first inevitable moment, and from the one before.
+fn shares_around(first: ViolationShare, before: Option<ViolationShare>, lang: Lang) -> String {
+    let share = |share: ViolationShare| share.broken * 100 / share.of.max(1);
+    match (lang, before) {
+        (Lang::En, Some(before)) => format!(
+            "From {} ms on, all {} random continuations end in a violation. From {} ms, {}% do.",
+            first.from,
+            first.of,
+            before.from,
+            share(before)
+        ),
+        (Lang::Zh, Some(before)) => format!(
+            "自 {} ms 起，{} 次随机后续运行全都违反不变式；从 {} ms 出发则有 {}%。",
+            first.from,
+            first.of,
+            before.from,
+            share(before)
+        ),
+        (Lang::En, None) => {
+            format!(
+                "From the very start, all {} random continuations end in a violation.",
+                first.of
+            )
+        }
+        (Lang::Zh, None) => format!("从一开始，{} 次随机后续运行就全都违反不变式。", first.of),
+    }
+}
+
+/// Whether the task tries random futures of each moment.
+pub fn tries_futures(task: &Task) -> bool {
+    matches!(task.request.task, SearchTask::Futures { .. })
+}

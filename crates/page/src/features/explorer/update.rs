@@ -1,0 +1,234 @@
+//! Messages about the explorer: starting searches, taking in reports, opening counterexamples.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::violation_shares::ViolationShare;
+use splitbrain_presentation::search_job::{
+    FullBudget, FullJobRequest, Outcome, Report, SearchTask,
+};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::editor::exercise::is_solved;
+use crate::features::explorer::strings as words;
+use crate::features::gallery::progress;
+use crate::features::sharing::import_export;
+use crate::features::{editor, edits, panels, playback};
+use crate::state::explorer::{Draft, ExplorerMsg, FUTURES, MOMENTS, SCRIPT_ROUNDS, Task};
+use crate::state::model::{Dialog, Model, Run};
+use crate::state::msg::Cmd;
+
+pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
+    match msg {
+        ExplorerMsg::Started { draft } => start(model, *draft),
+        ExplorerMsg::FuturesAsked => try_futures(model),
+        ExplorerMsg::Paused { paused } => {
+            let Some(task) = &mut model.explorer.task else { return Vec::new() };
+            task.paused = paused;
+            vec![Cmd::ExplorerPause(paused)]
+        }
+        ExplorerMsg::Stopped => {
+            model.explorer.task = None;
+            vec![Cmd::ExplorerStop]
+        }
+        ExplorerMsg::Reported { report } => reported(model, report),
+        ExplorerMsg::Opened => open_first(model),
+        ExplorerMsg::Played { position } => {
+            let task = model.explorer.task.as_ref();
+            let result = task.and_then(|task| task.report.check.properties.get(position));
+            let found = result.and_then(|it| Some((it.run.as_ref()?.link.clone()?, it.index)));
+            found.map_or_else(Vec::new, |(link, property)| open(model, link, property))
+        }
+    }
+}
+
+fn start(model: &mut Model, draft: Draft) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let events = if draft.here { run.playhead.applied } else { 0 };
+    model.playback.playing = false;
+    model.dialog = Some(Dialog::Explore);
+    search(model, draft, events)
+}
+
+fn search(model: &mut Model, draft: Draft, events: u32) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    // The present run may be a counterexample, which has fewer requests than what was searched.
+    let script = editor::update::searched_scenario(model);
+    let link = match (script, model.explorer.search()) {
+        (Some(script), _) if !draft.here => import_export::link_to(&script),
+        (None, Some(task)) if !draft.here && !task.has_failed() => {
+            Some(task.request.payload.clone())
+        }
+        _ => import_export::link_to(&run.scenario),
+    };
+    search_link(model, draft, events, link)
+}
+
+/// The settings that the dialog offers: the latest ones, or at first a script's own budget.
+pub fn offered_draft(model: &Model) -> Draft {
+    let own = editor::update::budget(model).filter(|_| model.explorer.task.is_none());
+    own.map_or_else(|| model.explorer.draft.clone(), |budget| Draft { budget, ..Draft::default() })
+}
+
+fn search_link(model: &mut Model, draft: Draft, events: u32, link: Option<String>) -> Vec<Cmd> {
+    let search = SearchTask::Violation { events, limits: draft.limits };
+    model.explorer.draft = draft;
+    begin(model, search, link)
+}
+
+/// Searches a script from its start, and shows the run that is found. A budget of the script's own
+/// takes the place of the rounds. It has the usual limits, unless a learner waits for the result.
+pub fn search_script(
+    model: &mut Model,
+    scenario: &Scenario,
+    budget: Option<FullBudget>,
+    is_exercise: bool,
+) -> Vec<Cmd> {
+    let rounds = Draft { rounds: &SCRIPT_ROUNDS, ..Draft::default() };
+    let draft = match budget {
+        Some(budget) => rounds.round(SCRIPT_ROUNDS.len() - 1).map(|last| {
+            let limits = if is_exercise { last.limits } else { rounds.limits };
+            Draft { budget, limits, ..last }
+        }),
+        None => rounds.round(0),
+    };
+    let link = import_export::link_to(scenario);
+    draft.map_or_else(Vec::new, |draft| search_link(model, draft, 0, link))
+}
+
+/// The next round of a search that widens by itself and has found nothing yet.
+fn next_round(model: &Model, task: &Task) -> Option<(Draft, u32)> {
+    let SearchTask::Violation { events, .. } = task.request.task else { return None };
+    let draft = &model.explorer.draft;
+    let goes_on = task.report.outcome.is_over() && !task.has_found() && !task.has_failed();
+    Some((draft.round(draft.round.filter(|_| goes_on)? + 1)?, events))
+}
+
+/// Tries random futures of moments between the start of the run and its first violation.
+fn try_futures(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let violations = run.player.borrow().violations(Lang::En);
+    let Some(end) = violations.iter().map(|violation| violation.event + 1).min() else {
+        return Vec::new();
+    };
+    let moments = end.min(MOMENTS);
+    let mut events: Vec<u32> = (0..=moments).map(|moment| moment * end / moments.max(1)).collect();
+    events.dedup();
+    let link = import_export::link_to(&run.scenario);
+    model.explorer.strip = None;
+    begin(model, SearchTask::Futures { events, futures: FUTURES }, link)
+}
+
+/// Starts a task for the scenario of a link; without a link it fails.
+fn begin(model: &mut Model, search: SearchTask, link: Option<String>) -> Vec<Cmd> {
+    let mut report = Report::default();
+    let payload = link.unwrap_or_else(|| {
+        report.outcome = Outcome::Failed(words::TOO_LONG.get(model.settings.lang).to_string());
+        String::new()
+    });
+    let draft = &model.explorer.draft;
+    let Draft { budget, wanted, .. } = *draft;
+    let request = Rc::new(FullJobRequest { task: search, payload, budget, wanted });
+    let next = following(draft, &request).map(Rc::new);
+    let is_over = report.outcome.is_over();
+    let task = Task { request: request.clone(), report: Rc::new(report), paused: false };
+    model.explorer.task = Some(task);
+    if is_over { Vec::new() } else { vec![Cmd::Explore { request, next }] }
+}
+
+/// The request of the next round, for a search that widens by itself.
+fn following(draft: &Draft, request: &FullJobRequest) -> Option<FullJobRequest> {
+    let SearchTask::Violation { events, .. } = request.task else { return None };
+    let next = draft.round(draft.round? + 1)?;
+    let task = SearchTask::Violation { events, limits: next.limits };
+    Some(FullJobRequest { task, budget: next.budget, ..request.clone() })
+}
+
+fn reported(model: &mut Model, report: Rc<Report>) -> Vec<Cmd> {
+    let Some(task) = &mut model.explorer.task else {
+        // The task belongs to a scenario that is no longer shown.
+        return vec![Cmd::ExplorerStop];
+    };
+    task.report = report;
+    let task = task.clone();
+    if let SearchTask::Futures { .. } = task.request.task {
+        show_strip(model, &task.report);
+    }
+    if let Some((draft, events)) = next_round(model, &task) {
+        return search_link(model, draft, events, Some(task.request.payload.clone()));
+    }
+    if task.report.outcome.is_over() {
+        model.notices.announcement = words::verdict(&task, model.settings.lang);
+        let is_seen = model.dialog == Some(Dialog::Explore);
+        if !is_seen && task.has_found() && model.explorer.draft.is_of_script() {
+            return open_first(model);
+        }
+        if !is_seen && task.has_found() {
+            model.notices.banner = Some(words::found_behind());
+        }
+        let exercise = model.run().filter(|_| model.story.facts.is_exercise);
+        let solved = exercise.filter(|run| is_solved(&model.explorer, run));
+        if let Some(id) = solved.and_then(|run| run.scenario.base) {
+            return progress::mark_seen(model, id);
+        }
+    }
+    Vec::new()
+}
+
+fn show_strip(model: &mut Model, report: &Report) {
+    let Some(run) = model.run() else { return };
+    let player = run.player.borrow();
+    let from = |events: u32| {
+        let last = events.checked_sub(1).and_then(|event| player.outline(event));
+        last.map_or(Time::ZERO, |event| event.time)
+    };
+    let shares = report.shares.iter().filter(|share| share.of > 0);
+    let shares = shares.map(|share| ViolationShare {
+        from: from(share.event),
+        broken: share.broken,
+        of: share.of,
+        escape: share.escape,
+    });
+    let strip = Some(Rc::new(shares.collect()));
+    drop(player);
+    model.explorer.strip = strip;
+}
+
+fn open_first(model: &mut Model) -> Vec<Cmd> {
+    let report = model.explorer.task.as_ref().map(|task| &task.report);
+    let found = report.and_then(|report| Some((report.payload.clone()?, report.property)));
+    found.map_or_else(Vec::new, |(link, property)| open(model, link, property))
+}
+
+/// Shows a run that was found in place of the present one: a story from its start, so that one sees
+/// how it comes about, and the workbench at the violation. An example has no `property`, and is
+/// shown at its last note.
+fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd> {
+    let (Some(task), Ok(found)) = (model.explorer.task.clone(), import_export::scenario(&payload))
+    else {
+        return Vec::new();
+    };
+    let is_script = model.run().is_some_and(Run::is_script);
+    let last_note = found.story.notes.last().map_or(Time::ZERO, |note| note.at);
+    let mut cmds = edits::update::commit(model, found);
+    if model.explorer.draft.is_of_script() && !cmds.is_empty() {
+        // Nobody may have asked for it to be opened: one can go back to the run before.
+        cmds.insert(0, Cmd::ShowPayload { payload, push: true });
+    }
+    // The verdicts stay below a script, and as long as they lead to other runs.
+    let runs = task.report.check.properties.iter().filter(|result| result.run.is_some()).count();
+    model.explorer.task = Some(task).filter(|_| is_script || runs > 1);
+    model.dialog = None;
+    if let Some(run) = model.run().filter(|_| is_script) {
+        // A script has not been simulated yet, and its violation is to be shown.
+        run.player.borrow_mut().advance(u32::MAX);
+        playback::update::take_in_progress(model);
+    }
+    match property {
+        _ if model.story.is_story() => playback::update::seek(model, Time::ZERO),
+        Some(property) => panels::update::show_violation(model, property),
+        None => playback::update::seek(model, last_note),
+    }
+    cmds
+}

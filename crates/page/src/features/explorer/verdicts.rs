@@ -1,0 +1,117 @@
+//! The model checker's verdict on each property, its bounds and its warnings. The dialog and the
+//! editor both show them.
+
+use splitbrain_base::lang::{StaticText, name_and_meaning};
+use splitbrain_draw::memo::memo;
+use splitbrain_presentation::checks::Check;
+use splitbrain_presentation::model_check::report::{Expectation, PropertyResult, Verdict, Warning};
+use yew::prelude::*;
+
+use crate::features::editor::mistakes::line_link;
+use crate::features::editor::strings::at_line;
+use crate::features::explorer::strings as words;
+use crate::features::panels::checks::{class_and_word, icon};
+use crate::state::explorer::{ExplorerMsg, Task};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::strings::sentences;
+
+/// The verdicts below a script, under a line that sums them up.
+pub fn below_script(context: &RenderContext) -> Html {
+    let Some(task) = context.model.explorer.search() else { return Html::default() };
+    memo(draw_below_script, (context.ui.clone(), task.clone()))
+}
+
+fn draw_below_script((ui, task): &(UiContext, Task)) -> Html {
+    html! {
+        <div
+            class={classes!("outcome", class_of(task))} data-scroll="y" tabindex="0" role="group"
+            aria-label={ui.t(words::VERDICTS)}
+        >
+            <p class="summary" role="status">{ words::summary(task, ui.lang) }</p>
+            { verdicts(ui, task, true) }
+        </div>
+    }
+}
+
+/// The CSS class of a whole search. It is green only if every property was checked.
+pub fn class_of(task: &Task) -> &'static str {
+    let report = &task.report;
+    if report.check.is_violated() || task.has_failed() {
+        "bad"
+    } else if report.outcome.is_over() && report.check.holds() {
+        "ok"
+    } else {
+        ""
+    }
+}
+
+/// One row for each property, violations first. With `has_editor`, line numbers are links.
+pub fn verdicts(ui: &UiContext, task: &Task, has_editor: bool) -> Html {
+    if task.has_failed() {
+        return Html::default();
+    }
+    let check = &task.report.check;
+    let rows = |violated: bool| {
+        let all = check.properties.iter().enumerate();
+        let rows = all.filter(move |(_, result)| (result.verdict == Verdict::Violated) == violated);
+        rows.map(|(position, result)| row(ui, position, result))
+    };
+    html! {
+        <>
+            <ul class="property-verdicts">{ for rows(true).chain(rows(false)) }</ul>
+            if !check.warnings.is_empty() {
+                <ul class="warnings" aria-label={ui.t(words::WARNINGS)}>
+                    { for check.warnings.iter().map(|one| warning(ui, one, has_editor)) }
+                </ul>
+            }
+            <p class="hint bounds">{ words::bounds(task, ui.lang) }</p>
+        </>
+    }
+}
+
+fn row(ui: &UiContext, position: usize, result: &PropertyResult) -> Html {
+    let check = match result.verdict {
+        Verdict::Holds => Check::Holds,
+        Verdict::Violated => Check::Violated,
+        Verdict::NotChecked(_) => Check::NotChecked(StaticText::default()),
+    };
+    let title = result.title.get(ui.lang);
+    let (name, _) = name_and_meaning(title);
+    let is_example = result.expectation == Expectation::Sometimes;
+    let play = ui.t(if is_example { words::PLAY_EXAMPLE } else { words::PLAY_COUNTEREXAMPLE });
+    let unplayable = result.run.as_ref().filter(|run| run.link.is_none() && !run.steps.is_empty());
+    html! {
+        <li key={position} class={class_and_word(check).0}>
+            { icon(check) }
+            <div>
+                <b title={title.to_string()}>{ name }</b>{ " " }
+                <span>{ words::result(result, ui.lang) }</span>
+                if let Some(run) = unplayable {
+                    <details>
+                        <summary>{ ui.t(words::STEPS) }</summary>
+                        <ol class="steps mono">
+                            { for run.steps.iter().map(|step| html! { <li>{ step }</li> }) }
+                        </ol>
+                    </details>
+                }
+            </div>
+            if result.run.as_ref().is_some_and(|run| run.link.is_some()) {
+                <button
+                    type="button" class="small" aria-label={sentences::act_on(play, name, ui.lang)}
+                    onclick={ui.on_click(ExplorerMsg::Played { position })}
+                >
+                    { ui.t(words::PLAY) }
+                </button>
+            }
+        </li>
+    }
+}
+
+fn warning(ui: &UiContext, warning: &Warning, has_editor: bool) -> Html {
+    let line = warning.line.map(|line| match has_editor {
+        true => line_link(ui, line),
+        false => html! { at_line(line, ui.lang) },
+    });
+    let text = words::sentence(warning.text.get(ui.lang), ui.lang);
+    html! { <li><span aria-hidden="true">{ "!" }</span><div>{ for line }{ text }</div></li> }
+}

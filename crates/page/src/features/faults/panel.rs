@@ -1,0 +1,222 @@
+//! The script of a run, in order of time: what clients ask for and what fails, as sentences whose
+//! fields can be changed.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::faults::fault_sentence::FaultSentence;
+use crate::features::faults::request_sentence::RequestSentence;
+use crate::features::faults::strings as words;
+use crate::state::edits::EditMsg;
+use crate::state::faults::FaultMsg;
+use crate::state::model::Dialog;
+use crate::state::msg::Msg;
+use crate::ui::context::UiContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::derived::FaultEffect;
+use crate::ui::strings::{self, faults, sentences};
+
+#[derive(PartialEq)]
+pub struct FaultsProps {
+    pub ui: UiContext,
+    pub cluster: Rc<ClusterInfo>,
+    /// The cluster whose numbers the faults use.
+    pub script_cluster: Rc<ClusterInfo>,
+    pub scenario: Rc<Scenario>,
+    pub fault_effects: Rc<Vec<FaultEffect>>,
+    pub requests_left_out: Vec<usize>,
+    pub labels: Rc<Vec<Option<String>>>,
+    /// The names of the buttons that take an edit back or make it again, if they do something.
+    pub undo: Option<String>,
+    pub redo: Option<String>,
+}
+
+/// So many requests, and as many faults, are shown at first. Each line has a dozen elements, and a
+/// run may have thousands of lines.
+const LINES_AT_ONCE: usize = 100;
+
+/// One line of the script.
+struct Line {
+    at: Time,
+    key: String,
+    sentence: Html,
+    /// What the line says, for the names of its buttons.
+    words: String,
+    edit: Option<Msg>,
+    remove: Msg,
+    /// Why it has no effect.
+    missed: Option<StaticText>,
+}
+
+pub fn faults(props: FaultsProps) -> Html {
+    memo_with_hooks("script".into(), |props, ctx| use_faults(props).run(ctx), props)
+}
+
+#[hook]
+fn use_faults(props: &FaultsProps) -> Html {
+    let shown = use_state(|| LINES_AT_ONCE);
+    let ui = &props.ui;
+    let mut lines = requests(props, *shown);
+    lines.extend(failures(props, *shown));
+    lines.sort_by_key(|line| line.at);
+    let left = props.scenario.requests.len() + props.scenario.faults.len() - lines.len();
+    let show_more = Callback::from(move |_: MouseEvent| shown.set(*shown + LINES_AT_ONCE));
+    let until = props.scenario.until;
+    html! {
+        <section class="faults-panel" aria-labelledby="faults-title">
+            <h2 id="faults-title">
+                { ui.t(strings::SCRIPT) }
+                if ui.editable {
+                    <span class="nav">
+                        { tool(ui, Icon::Undo, (strings::UNDO, &props.undo), EditMsg::Undone) }
+                        { tool(ui, Icon::Redo, (strings::REDO, &props.redo), EditMsg::Redone) }
+                    </span>
+                }
+            </h2>
+            <ol class="faults">{ for lines.into_iter().map(|line| row(ui, line, until)) }</ol>
+            if left > 0 {
+                <button type="button" class="small" onclick={show_more}>
+                    { sentences::more_lines(left, ui.lang) }
+                </button>
+            }
+            if props.scenario.faults.is_empty() {
+                <p class="hint">{ ui.t(words::NO_FAULTS) }</p>
+            }
+            if ui.editable {
+                { additions(props) }
+            }
+        </section>
+    }
+}
+
+/// A button with the name of what it does, or with its act alone while there is nothing to do.
+fn tool(ui: &UiContext, icon: Icon, names: (StaticText, &Option<String>), msg: EditMsg) -> Html {
+    let (act, name) = names;
+    let label = name.clone().unwrap_or_else(|| ui.t(act).to_string());
+    html! {
+        <button
+            type="button" class="quiet tiny" aria-label={label.clone()} title={label}
+            disabled={name.is_none()} onclick={ui.on_click(msg)}
+        >
+            { picture(icon) }
+        </button>
+    }
+}
+
+/// Whether nobody asks and nothing fails.
+pub fn is_empty(scenario: &Scenario) -> bool {
+    scenario.requests.is_empty() && scenario.faults.is_empty()
+}
+
+/// Buttons for a new request and a new fault, and to begin with nothing.
+fn additions(props: &FaultsProps) -> Html {
+    let ui = &props.ui;
+    let asks = props.cluster.askable.first();
+    let asks = asks.map(|node| Msg::DialogOpened { dialog: Dialog::Ask { node: *node } });
+    html! {
+        <div class="buttons">
+            if let Some(asks) = asks {
+                <button type="button" class="small" onclick={ui.on_click(asks)}>
+                    { ui.t(words::REQUEST_ADD) }
+                </button>
+            }
+            <button
+                type="button" class="small"
+                onclick={ui.on_click(FaultMsg::FaultFormOpened { index: None })}
+            >
+                { ui.t(words::FAULT_ADD) }
+            </button>
+            if !is_empty(&props.scenario) {
+                <button type="button" class="small" onclick={ui.on_click(EditMsg::StageEmptied)}>
+                    { ui.t(strings::NEW) }
+                </button>
+            }
+        </div>
+    }
+}
+
+fn requests(props: &FaultsProps, most: usize) -> Vec<Line> {
+    let FaultsProps { ui, cluster, .. } = props;
+    let requests = props.scenario.requests.iter().enumerate().take(most);
+    let line = |(index, request): (usize, &TimedRequest)| {
+        let send = ui.send.clone();
+        let on_change = Callback::from(move |request| {
+            send.emit(Msg::Fault(FaultMsg::RequestChanged { index, request }))
+        });
+        let is_left_out = props.requests_left_out.contains(&index);
+        Line {
+            at: request.at,
+            key: format!("request {index}"),
+            sentence: RequestSentence { ui, cluster, request, on_change }.draw(),
+            words: format!("{} ← “{}”", faults::node_name(cluster, request.node), request.word),
+            edit: None,
+            remove: Msg::Fault(FaultMsg::RequestRemoved { index }),
+            missed: is_left_out.then_some(words::NOT_ASKED_HERE),
+        }
+    };
+    requests.map(line).collect()
+}
+
+fn failures(props: &FaultsProps, most: usize) -> Vec<Line> {
+    let FaultsProps { ui, script_cluster: cluster, .. } = props;
+    let faults = props.scenario.faults.iter().enumerate().take(most);
+    let line = |(index, timed): (usize, &TimedFault)| {
+        let send = ui.send.clone();
+        let on_change = Callback::from(move |fault| {
+            send.emit(Msg::Fault(FaultMsg::FaultChanged { index, fault }))
+        });
+        let label = props.labels.get(index).and_then(Option::as_deref);
+        let missed = match props.fault_effects.get(index) {
+            Some(FaultEffect::NoEffect) => Some(words::FOUND_NOTHING),
+            Some(FaultEffect::NotOnThisSide) => Some(words::NOT_HERE),
+            Some(FaultEffect::Applied) | None => None,
+        };
+        Line {
+            at: timed.at,
+            key: format!("fault {index}"),
+            sentence: FaultSentence { ui, cluster, timed, label, on_change }.draw(),
+            words: faults::describe(cluster, &timed.fault, label, ui.lang),
+            edit: Some(Msg::Fault(FaultMsg::FaultFormOpened { index: Some(index) })),
+            remove: Msg::Fault(FaultMsg::FaultRemoved { index }),
+            missed,
+        }
+    };
+    faults.map(line).collect()
+}
+
+fn row(ui: &UiContext, line: Line, until: Time) -> Html {
+    let late = (line.at > until).then_some(words::AFTER_END);
+    let named = |act: StaticText| sentences::act_on(ui.t(act), &line.words, ui.lang);
+    html! {
+        <li key={line.key.clone()} class={line.edit.is_some().then_some("fault")}>
+            <span class="what">{ line.sentence.clone() }</span>
+            if let (Some(edit), true) = (line.edit.clone(), ui.editable) {
+                <button
+                    type="button" class="quiet tiny" aria-label={named(strings::EDIT)}
+                    title={ui.t(strings::EDIT)} onclick={ui.on_click(edit)}
+                >
+                    { picture(Icon::More) }
+                </button>
+            }
+            if ui.editable {
+                <button
+                    type="button" class="quiet tiny" aria-label={named(strings::DELETE)}
+                    title={ui.t(strings::DELETE)} onclick={ui.on_click(line.remove.clone())}
+                >
+                    { picture(Icon::Close) }
+                </button>
+            }
+            if let Some(missed) = line.missed.or(late) {
+                <small class="missed">{ ui.t(missed) }</small>
+            }
+        </li>
+    }
+}

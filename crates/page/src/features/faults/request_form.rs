@@ -1,0 +1,63 @@
+//! A form for a client's request: its sentence, and what a person should know who asks for that.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::request_form;
+use splitbrain_scenario::scenario::TimedRequest;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::faults::request_sentence::RequestSentence;
+use crate::state::faults::FaultMsg;
+use crate::state::msg::Msg;
+use crate::ui::context::UiContext;
+use crate::ui::strings;
+
+#[derive(PartialEq)]
+pub struct AskProps {
+    pub ui: UiContext,
+    pub cluster: Rc<ClusterInfo>,
+    pub start: TimedRequest,
+}
+
+pub fn ask(props: AskProps) -> Html {
+    memo_with_hooks("ask".into(), |props, ctx| use_ask(props).run(ctx), props)
+}
+
+#[hook]
+fn use_ask(props: &AskProps) -> Html {
+    let (ui, cluster) = (&props.ui, &props.cluster);
+    // Enter changes a field and submits the form before anything is drawn again.
+    let draft: Rc<RefCell<TimedRequest>> = use_mut_ref(|| props.start.clone());
+    let redraw = use_force_update();
+    let submit = {
+        let (ui, draft) = (ui.clone(), draft.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            ui.send.emit(Msg::Fault(FaultMsg::RequestAdded { request: draft.borrow().clone() }));
+        })
+    };
+    let request = draft.borrow().clone();
+    let (form, _) = request_form::read(&cluster.requests, request.word);
+    let on_change = Callback::from(move |changed| {
+        draft.replace(changed);
+        redraw.force_update();
+    });
+    html! {
+        <form onsubmit={submit} class="form">
+            <p class="what">
+                { RequestSentence { ui, cluster, request: &request, on_change }.draw() }
+            </p>
+            <p class="hint">{ ui.t(form.hint) }</p>
+            <div class="buttons">
+                <button type="submit" class="primary">{ ui.t(strings::APPLY) }</button>
+                <button type="button" onclick={ui.on_click(Msg::DialogClosed)}>
+                    { ui.t(strings::CANCEL) }
+                </button>
+            </div>
+        </form>
+    }
+}

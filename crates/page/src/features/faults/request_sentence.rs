@@ -1,0 +1,128 @@
+//! A client's request as a sentence: "At 26 ms a client asks P1 to propose green", where time,
+//! node and value can be changed.
+
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::request_form::{Entry, RequestForm, Requester, read, requester};
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+use yew::prelude::*;
+
+use crate::features::faults::strings as words;
+use crate::state::options::parse_ms;
+use crate::ui::context::UiContext;
+use crate::ui::controls::sentence::{Takes, input, select, sentence};
+use crate::ui::strings;
+use crate::ui::strings::faults::node_name;
+
+pub struct RequestSentence<'a> {
+    pub ui: &'a UiContext,
+    pub cluster: &'a ClusterInfo,
+    pub request: &'a TimedRequest,
+    /// Called with the request as it was changed.
+    pub on_change: Callback<TimedRequest>,
+}
+
+impl RequestSentence<'_> {
+    pub fn draw(&self) -> Html {
+        let (form, entries) = read(&self.cluster.requests, self.request.word);
+        let requester = requester(self.cluster, self.request.node, &form);
+        // The verb is the control that leads to the other forms.
+        let lacks_verb = requester == Requester::Operator && !form.sentence.en.contains("{verb}");
+        let what = if lacks_verb { words::OPERATOR_ASKS } else { form.sentence };
+        let framed = self.ui.t(requester.frame()).replace("{what}", self.ui.t(what));
+        let whole = self.ui.t(words::REQUEST_SENTENCE).replace("{what}", &framed);
+        sentence(&whole, |key| match (key, key.parse()) {
+            ("at", _) => self.time(),
+            ("node", _) => self.node(),
+            (_, Ok(index)) => self.field(&form, &entries, index),
+            (_, Err(_)) => self.verb(&form),
+        })
+    }
+
+    /// Handles an entry: `change` makes it part of the request, or refuses it.
+    fn on_entry(
+        &self,
+        change: impl Fn(&mut TimedRequest, String) -> Option<()> + 'static,
+    ) -> impl Fn(String) + 'static {
+        let (request, on_change) = (self.request.clone(), self.on_change.clone());
+        move |text| {
+            let mut changed = request.clone();
+            if change(&mut changed, text).is_some() {
+                on_change.emit(changed);
+            }
+        }
+    }
+
+    fn time(&self) -> Html {
+        let names = (self.ui.t(words::TIME_MS), self.ui.t(words::BAD_TIME));
+        let on_entry = self.on_entry(|request, text| {
+            request.at = parse_ms(&text)?;
+            Some(())
+        });
+        input(self.ui, names, Takes::Milliseconds, self.request.at.to_string(), on_entry)
+    }
+
+    /// Stories also make requests that the page offers to nobody, and those stay where they are.
+    fn node(&self) -> Html {
+        if !self.cluster.askable.contains(&self.request.node) {
+            return html! { <span>{ node_name(self.cluster, self.request.node) }</span> };
+        }
+        let nodes = self.cluster.askable.iter();
+        let nodes = nodes.map(|node| (node.0.to_string(), node_name(self.cluster, *node)));
+        let on_entry = self.on_entry(|request, text| {
+            request.node = NodeId(text.parse().ok()?);
+            Some(())
+        });
+        let chosen = self.request.node.0.to_string();
+        select(self.ui, self.ui.t(strings::NODE), nodes, &chosen, on_entry)
+    }
+
+    /// The choice among the forms. Another form begins with the best request that it offers.
+    fn verb(&self, form: &RequestForm) -> Html {
+        if form.offers.is_empty() {
+            return html! { <span>{ self.ui.t(form.verb) }</span> };
+        }
+        let forms = self.cluster.requests.iter();
+        let forms = forms.filter_map(|form| {
+            Some((form.offers.first()?.to_string(), self.ui.t(form.verb).to_string()))
+        });
+        let on_entry = self.on_entry(|request, text| {
+            request.word = RequestText::new(&text)?;
+            Some(())
+        });
+        let chosen = form.offers.first().copied().unwrap_or_default();
+        select(self.ui, self.ui.t(words::REQUEST_KIND), forms, chosen, on_entry)
+    }
+
+    fn field(&self, form: &RequestForm, entries: &[String], index: usize) -> Html {
+        let (Some(field), Some(entry)) = (form.fields.get(index), entries.get(index)) else {
+            return Html::default();
+        };
+        let name = self.ui.t(field.name);
+        let (whole, others) = (form.clone(), entries.to_vec());
+        let on_entry = self.on_entry(move |request, text| {
+            let mut entries = others.clone();
+            entries[index] = text;
+            request.word = whole.write(&entries)?;
+            Some(())
+        });
+        match &field.entry {
+            Entry::Word => {
+                let names = (name, self.ui.t(words::BAD_WORD));
+                input(self.ui, names, Takes::Word, entry.clone(), on_entry)
+            }
+            Entry::Number => {
+                let names = (name, self.ui.t(words::BAD_NUMBER));
+                input(self.ui, names, Takes::Number, entry.clone(), on_entry)
+            }
+            Entry::Choice(choices) => {
+                let is_free = |text: &String| text == entry || !entries.contains(text);
+                let choices = choices.iter().filter(|(text, _)| is_free(text));
+                let choices =
+                    choices.map(|(text, name)| (text.clone(), self.ui.localized(name).to_string()));
+                select(self.ui, name, choices, entry, on_entry)
+            }
+        }
+    }
+}

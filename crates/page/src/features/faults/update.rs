@@ -1,0 +1,113 @@
+//! Adding, changing and removing the faults and requests of the scenario.
+
+use splitbrain_presentation::player::Status;
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::protocol::NodeId;
+
+use crate::features::edits::update::{edit_and_grow, play_out, take};
+use crate::features::faults::numbering::{in_script, keeping_twins};
+use crate::state::faults::FaultMsg;
+use crate::state::model::{Dialog, Model};
+use crate::state::msg::Cmd;
+use crate::state::selection::Selection;
+
+pub fn update(model: &mut Model, msg: FaultMsg) -> Vec<Cmd> {
+    match msg {
+        FaultMsg::FaultFormOpened { index } => {
+            open_fault_form(model, index);
+            Vec::new()
+        }
+        _ if !model.editable() => Vec::new(),
+        FaultMsg::FaultInjected { fault } => inject(model, fault),
+        FaultMsg::DiskLost { node } => lose_disk(model, node),
+        FaultMsg::CutDrawn { faults } if faults.is_empty() => Vec::new(),
+        FaultMsg::CutDrawn { faults } => inject_all(model, faults),
+        FaultMsg::LinkCut { a, b } => inject(model, Fault::Cut { a, b }),
+        FaultMsg::AllHealed => inject(model, Fault::HealEverything),
+        FaultMsg::FaultAdded { fault } => change_faults(model, |scenario| insert(scenario, fault)),
+        FaultMsg::FaultSentByHost { fault } => {
+            edit_and_grow(model, |scenario| insert(scenario, fault))
+        }
+        FaultMsg::FaultChanged { index, fault } => change_faults(model, |scenario| {
+            take(&mut scenario.faults, index);
+            insert(scenario, fault);
+        }),
+        FaultMsg::FaultRemoved { index } => change_faults(model, |scenario| {
+            take(&mut scenario.faults, index);
+        }),
+        FaultMsg::RequestAdded { request } => play_out(model, |scenario| ask(scenario, request)),
+        FaultMsg::RequestChanged { index, request } => play_out(model, |scenario| {
+            take(&mut scenario.requests, index);
+            ask(scenario, request);
+        }),
+        FaultMsg::RequestRemoved { index } => play_out(model, |scenario| {
+            take(&mut scenario.requests, index);
+        }),
+    }
+}
+
+fn open_fault_form(model: &mut Model, index: Option<usize>) {
+    let Some(run) = model.run() else { return };
+    let first = run.cluster.nodes.first().map_or(NodeId(0), |node| node.id);
+    let start = index.and_then(|index| run.scenario.faults.get(index).cloned());
+    let node = model.selection.current.node().unwrap_or(first);
+    let fresh = TimedFault { at: run.playhead.time, fault: Fault::Crash { node } };
+    model.playback.playing = false;
+    model.selection.menu = None;
+    model.dialog = Some(Dialog::Fault { index, start: start.unwrap_or(fresh) });
+}
+
+/// Adds a fault at the playhead.
+pub fn inject(model: &mut Model, fault: Fault) -> Vec<Cmd> {
+    inject_all(model, vec![fault])
+}
+
+/// Adds faults at the playhead. They name nodes as the side with the focus does.
+fn inject_all(model: &mut Model, faults: Vec<Fault>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let timed = |fault| in_script(run, TimedFault { at: run.playhead.time, fault });
+    let faults: Vec<TimedFault> = faults.into_iter().map(timed).collect();
+    change_faults(model, |scenario| faults.into_iter().for_each(|fault| insert(scenario, fault)))
+}
+
+fn change_faults(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
+    play_out(model, |scenario| keeping_twins(scenario, change))
+}
+
+/// Sets the side of a node's twin at the playhead, without playing on. A side that was set at the
+/// same time is replaced.
+pub fn set_twin(model: &mut Model, node: NodeId, side: Vec<NodeId>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let timed =
+        in_script(run, TimedFault { at: run.playhead.time, fault: Fault::Twin { node, side } });
+    let set = |scenario: &mut Scenario| {
+        let mut now = scenario.faults.iter_mut().filter(|it| it.at == timed.at);
+        match now.rfind(|it| matches!(it.fault, Fault::Twin { node: known, .. } if known == node)) {
+            Some(known) => *known = timed,
+            None => insert(scenario, timed),
+        }
+    };
+    edit_and_grow(model, |scenario| keeping_twins(scenario, set))
+}
+
+/// Loses the disk of a node. The node has to be down for that: if it is up, it crashes first.
+pub fn lose_disk(model: &mut Model, node: NodeId) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let up = run.player.borrow().node(node, run.playhead).status != Status::Crashed;
+    model.selection.current = Selection::Node(node);
+    let crash = up.then_some(Fault::Crash { node });
+    inject_all(model, crash.into_iter().chain([Fault::RestartDiskLost { node }]).collect())
+}
+
+/// Keeps the list in order of time; among equals the new one comes last.
+pub fn ask(scenario: &mut Scenario, request: TimedRequest) {
+    let place = scenario.requests.partition_point(|other| other.at <= request.at);
+    scenario.requests.insert(place, request);
+}
+
+/// Keeps the list in order of time; among equals the new one comes last.
+fn insert(scenario: &mut Scenario, fault: TimedFault) {
+    let place = scenario.faults.partition_point(|other| other.at <= fault.at);
+    scenario.faults.insert(place, fault);
+}

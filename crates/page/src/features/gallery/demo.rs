@@ -1,0 +1,104 @@
+//! The run on the front page. It loops by moving the playhead over one recording, until a visitor
+//! edits it; from then on it is played as a story.
+
+use splitbrain_sim::time::Time;
+
+use crate::features::story::narrator;
+use crate::state::model::{Model, Place};
+use crate::state::msg::Cmd;
+use crate::state::selection::{Selection, Tool};
+use crate::state::story::Mode;
+
+/// The gallery entry that is shown.
+pub const RUN: &str = "backup.redis";
+/// The moment that is shown with reduced motion: both sides have a primary, and x=2 is being lost.
+pub const SPLIT_BRAIN: Time = Time::from_ms(215);
+
+/// The stretches of the loop: the simulated millisecond at which each ends, and the real
+/// milliseconds that it takes. Idle time is hurried, and the two key moments almost stand still.
+const STRETCHES: [(u32, u32); 12] = [
+    (5, 200),
+    (44, 2_600),
+    (60, 200),
+    (95, 1_100),
+    (140, 500),
+    (183, 2_400),
+    (204, 1_800),
+    (215, 1_500),
+    (216, 1_900),
+    (235, 800),
+    (312, 4_800),
+    (313, 2_200),
+];
+
+/// Turns the run that has just been opened into the front page.
+pub fn start(model: &mut Model) {
+    (model.place, model.selection.tool) = (Place::Start, Tool::Crash);
+    // A story would stop at its notes, and dim the nodes that they don't name.
+    model.story.mode = Mode::Workbench;
+    (model.playback.playing, model.playback.carry_us) = (true, 0.0);
+    follow_motion_setting(model);
+}
+
+pub fn is_looping(model: &Model) -> bool {
+    model.place == Place::Start && !model.story.is_story()
+}
+
+/// Stops the loop at the split brain if the visitor prefers reduced motion.
+pub fn follow_motion_setting(model: &mut Model) {
+    if is_looping(model) && model.reduced_motion() {
+        model.playback.playing = false;
+        move_to(model, SPLIT_BRAIN);
+    }
+}
+
+/// Moves the playhead on by so many real milliseconds.
+pub fn advance(model: &mut Model, passed_ms: f64) {
+    let Some(now) = model.run().map(|run| run.playhead.time) else { return };
+    let us = after(now.us() as f64 + model.playback.carry_us, passed_ms);
+    model.playback.carry_us = us.fract();
+    move_to(model, Time(us as u64));
+}
+
+/// The simulated microsecond that the loop reaches `passed_ms` after `us`; 0 beyond its end.
+fn after(mut us: f64, mut passed_ms: f64) -> f64 {
+    let mut from_us = 0.0;
+    for (until_ms, real_ms) in STRETCHES {
+        let until_us = f64::from(until_ms) * 1_000.0;
+        let us_per_ms = (until_us - from_us) / f64::from(real_ms);
+        let left_ms = ((until_us - us) / us_per_ms).max(0.0);
+        if passed_ms < left_ms {
+            return us + passed_ms * us_per_ms;
+        }
+        (us, passed_ms, from_us) = (us.max(until_us), passed_ms - left_ms, until_us);
+    }
+    0.0
+}
+
+fn move_to(model: &mut Model, time: Time) {
+    if let Some(moment) = model.run().map(|run| run.moment(time.min(run.simulated))) {
+        model.move_playhead(moment);
+    }
+}
+
+/// Follows an edit that was made outside the page of a run. A fault in the front page's run ends
+/// the loop and plays out in place; any other edit needs the whole page.
+pub fn follow_edit(model: &mut Model) -> Vec<Cmd> {
+    let is_same_story = matches!(&model.runs[..], [run] if run.script().base == Some(RUN));
+    if model.place != Place::Start || !is_same_story {
+        return open(model);
+    }
+    model.story.mode = Mode::Story;
+    model.selection.current = Selection::Nothing;
+    Vec::new()
+}
+
+/// Shows the page around the present run. The browser's Back button returns from it.
+pub fn open(model: &mut Model) -> Vec<Cmd> {
+    (model.place, model.selection.tool) = (Place::Run, Tool::Select);
+    model.story.mode = model.options.mode.unwrap_or(model.story.mode);
+    let new_entry = Cmd::ShowPayload { payload: RUN.to_string(), push: true };
+    let mut cmds = vec![new_entry, Cmd::ApplyTheme, Cmd::ShowLink, Cmd::ScrollToTop];
+    cmds.extend(narrator::remember_mode(model));
+    cmds
+}

@@ -1,0 +1,95 @@
+//! The gallery's sections that cut across protocols: experiments, real incidents, models of real
+//! bugs, challenges and exercises.
+
+use splitbrain_base::lang::StaticText;
+use yew::prelude::*;
+
+use crate::features::gallery::details::details;
+use crate::features::gallery::progress::Progress;
+use crate::features::gallery::{incidents, strings as words};
+use crate::state::gallery::{
+    CHALLENGES, DESIGNS, EXERCISES, EXPERIMENT_PATH, EXPERIMENTS, INCIDENTS, has_seen, section_id,
+};
+use crate::state::story_index::{self, Kind, Story, Topic};
+use crate::ui::context::UiContext;
+
+/// A story with the line above its title and the text below it.
+struct Item<'a> {
+    story: &'a Story,
+    protocol: Option<StaticText>,
+    text: StaticText,
+}
+
+pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
+    let details = details();
+    let summary = |story: &Story| {
+        let details = details.iter().find(|details| details.id == story.id);
+        details.map(|details| details.summary).unwrap_or_default()
+    };
+    let all = || {
+        topics.iter().flat_map(|topic| topic.stories.iter().map(|story| (story, Some(topic.name))))
+    };
+    let listed = |ids: &[&str]| -> Vec<Item> {
+        let stories = ids.iter().filter_map(|id| all().find(|(story, _)| story.id == *id));
+        stories.map(|(story, protocol)| Item { story, protocol, text: summary(story) }).collect()
+    };
+    let challenges = all()
+        .filter(|(story, _)| story.kind == Kind::Challenge)
+        .map(|(story, protocol)| Item { story, protocol, text: story.allowed });
+    let script = |story| Item { story, protocol: None, text: summary(story) };
+    let designs = story_index::designs(topics).into_iter().map(script);
+    let exercises = story_index::exercises(topics).into_iter().map(script);
+    let sections: [(_, _, Vec<Item>); 5] = [
+        (EXPERIMENTS, [words::EXPERIMENTS, words::EXPERIMENTS_TEXT], listed(&EXPERIMENT_PATH)),
+        (INCIDENTS, [words::INCIDENTS, words::INCIDENTS_TEXT], listed(&incidents::INCIDENTS)),
+        (DESIGNS, [words::DESIGNS, words::DESIGNS_TEXT], designs.collect()),
+        (CHALLENGES, [words::CHALLENGES, words::CHALLENGES_TEXT], challenges.collect()),
+        (EXERCISES, [words::EXERCISES, words::EXERCISES_TEXT], exercises.collect()),
+    ];
+    sections.iter().map(|(id, texts, items)| section(ui, id, *texts, items, seen)).collect()
+}
+
+fn section(
+    ui: &UiContext,
+    id: &str,
+    [title, text]: [StaticText; 2],
+    items: &[Item],
+    seen: &str,
+) -> Html {
+    let is_solvable = [CHALLENGES, EXERCISES].contains(&id);
+    let stories: Vec<&Story> = items.iter().map(|item| item.story).collect();
+    let cards = items.iter().map(|Item { story, protocol, text }| {
+        html! {
+            <li>
+                <a href={format!("#{}", story.id)}>
+                    if let Some(protocol) = protocol {
+                        <small>{ ui.t(*protocol) }</small>
+                    }
+                    <b>{ ui.t(story.title) }</b>
+                    <span>{ ui.t(*text) }</span>
+                    if has_seen(seen, story.id) {
+                        <span class="done">
+                            { ui.t(if is_solvable { words::SOLVED } else { words::SEEN }) }
+                        </span>
+                    }
+                </a>
+            </li>
+        }
+    });
+    html! {
+        <section class="family" id={section_id(id)} tabindex="-1">
+            <header>
+                <h2>{ ui.t(title) }</h2>
+                <p>{ ui.t(text) }</p>
+                if is_solvable {
+                    <span class="way">
+                        { words::solved(&Progress::of(&stories, seen), ui.lang) }
+                    </span>
+                } else if [EXPERIMENTS, DESIGNS].contains(&id) {
+                    <span class="way">{ words::way(&Progress::of(&stories, seen), ui.lang) }</span>
+                }
+            </header>
+            <ul class="story-cards">{ for cards }</ul>
+        </section>
+    }
+}

@@ -1,0 +1,151 @@
+//! The front page: the headline beside a live run, then topics, real incidents, and the tools for
+//! engineers.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::memo;
+use yew::prelude::*;
+
+use crate::features::code;
+use crate::features::gallery::cards::{cards, path_through};
+use crate::features::gallery::demo_figure::figure;
+use crate::features::gallery::icons::{self, line_icon};
+use crate::features::gallery::incidents::FEATURED;
+use crate::features::gallery::progress::Progress;
+use crate::features::gallery::top::{SANDBOX, bottom, top};
+use crate::features::gallery::{start_strings as words, strings};
+use crate::features::imported_history::open::ADDRESS;
+use crate::features::open::{GALLERY, MODEL_CHECK};
+use crate::state::editor::FIRST_SCRIPT;
+use crate::state::gallery::{DESIGNS, INCIDENTS, section_address};
+use crate::state::msg::Msg;
+use crate::state::story_index::{story_count, topics_of_front_door};
+use crate::ui::context::{RenderContext, UiContext};
+
+/// What the parts around the figure depend on. They are not drawn again while it plays.
+#[derive(Clone, PartialEq)]
+struct Visitor {
+    ui: UiContext,
+    seen: String,
+    /// The link to the script that was written last.
+    script: Option<String>,
+}
+
+pub fn start(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let script = model.editor.draft.as_ref().map(|draft| draft.link.clone());
+    let script = script.filter(|link| !link.is_empty());
+    let visitor = Visitor { ui: ui.clone(), seen: model.gallery.seen.clone(), script };
+    html! {
+        <>
+            { top(ui, model, context.loaded) }
+            <main>
+                <div class="hero">
+                    { memo(pitch, visitor.clone()) }
+                    { figure(context) }
+                </div>
+                { memo(shelves, visitor) }
+                { memo(for_engineers, ui.clone()) }
+            </main>
+            { bottom(ui, model) }
+        </>
+    }
+}
+
+fn pitch(Visitor { ui, seen, script }: &Visitor) -> Html {
+    let raft = Progress::of(&path_through(&["raft"], &topics_of_front_door()), seen);
+    let start = if raft.is_under_way() { words::CONTINUE_RAFT } else { words::START_RAFT };
+    html! {
+        <>
+            <h1>
+                { ui.t(words::HEADLINE_BEFORE) }
+                <em>{ ui.t(words::HEADLINE_VERB) }</em>
+                { ui.t(words::HEADLINE_AFTER) }
+            </h1>
+            <div class="pitch">
+                <p>{ ui.t(words::LEAD) }</p>
+                <div class="pitch-buttons">
+                    if let Some(story) = raft.entrance() {
+                        <a class="button primary" href={format!("#{story}")}>
+                            { ui.t(start) }{ line_icon(icons::ARROW) }
+                        </a>
+                    }
+                    <a class="button" href={SANDBOX}>{ ui.t(words::OPEN_SANDBOX) }</a>
+                </div>
+                <small>{ words::facts(story_count(), ui.lang) }</small>
+                if let Some(link) = script {
+                    { onward(format!("#{link}"), ui.t(words::CONTINUE_SCRIPT)) }
+                }
+            </div>
+        </>
+    }
+}
+
+/// A text link with an arrow.
+fn onward(href: String, text: &str) -> Html {
+    html! { <a class="onward" {href}>{ text }{ line_icon(icons::ARROW) }</a> }
+}
+
+fn shelves(Visitor { ui, seen, .. }: &Visitor) -> Html {
+    let incidents = FEATURED.iter().map(|incident| {
+        html! {
+            <li>
+                <a href={format!("#{}", incident.story)}>
+                    <time>{ incident.year }</time>
+                    <div><b>{ incident.system }</b><span>{ ui.t(incident.summary) }</span></div>
+                </a>
+            </li>
+        }
+    });
+    html! {
+        <div class="shelves">
+            <section class="doors" aria-labelledby="doors">
+                <div class="shelf-head">
+                    <h2 id="doors">{ ui.t(words::PICK_TOPIC) }</h2>
+                    { onward(format!("#{GALLERY}"), &words::all_stories(story_count(), ui.lang)) }
+                </div>
+                { cards(ui, &topics_of_front_door(), seen) }
+            </section>
+            <section class="featured" aria-labelledby="featured">
+                <div class="shelf-head">
+                    <h2 id="featured">{ ui.t(strings::INCIDENTS) }</h2>
+                    { onward(section_address(INCIDENTS), ui.t(words::ALL_INCIDENTS)) }
+                </div>
+                <ul>{ for incidents }</ul>
+                { onward(section_address(DESIGNS), ui.t(strings::DESIGNS)) }
+            </section>
+        </div>
+    }
+}
+
+fn for_engineers(ui: &UiContext) -> Html {
+    let entry = |icon, title: StaticText, text: StaticText| {
+        html! {
+            <>
+                { line_icon(icon) }
+                <span><b>{ ui.t(title) }</b><span>{ ui.t(text) }</span></span>
+            </>
+        }
+    };
+    let link = |address: &str, entry: Html| {
+        html! { <li><a href={format!("#{address}")}>{ entry }</a></li> }
+    };
+    let code = entry(icons::TERMINAL, words::TEST_CODE, words::TEST_CODE_TEXT);
+    let model_check = entry(icons::TREE, words::MODEL_CHECK, words::MODEL_CHECK_TEXT);
+    let history = entry(icons::HISTORY, words::CHECK_HISTORY, words::CHECK_HISTORY_TEXT);
+    let trace = entry(icons::TRACE, strings::OPEN_TRACE, words::OPEN_TRACE_TEXT);
+    let script = entry(icons::CODE, strings::WRITE_PROTOCOL, words::WRITE_PROTOCOL_TEXT);
+    html! {
+        <section class="engineers" aria-labelledby="engineers">
+            <h2 id="engineers">{ ui.t(words::FOR_ENGINEERS) }</h2>
+            <ul>
+                { link(code::address::ADDRESS, code) }
+                { link(MODEL_CHECK, model_check) }
+                { link(ADDRESS, history) }
+                <li>
+                    <button type="button" onclick={ui.on_click(Msg::FileAsked)}>{ trace }</button>
+                </li>
+                { link(FIRST_SCRIPT, script) }
+            </ul>
+        </section>
+    }
+}

@@ -1,0 +1,53 @@
+//! Opening the page of imported histories, by its address or with a file.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use splitbrain_import::Detected;
+
+use crate::features::imported_history::opened::Opened;
+use crate::state::imported_history::HistoryMsg;
+use crate::state::model::{Model, Place};
+use crate::state::msg::Cmd;
+
+/// The page's own address.
+pub const ADDRESS: &str = "history";
+
+/// A file, with its name.
+pub type File<'a> = (&'a str, &'a [u8]);
+
+pub fn is_address(payload: &str) -> bool {
+    payload.trim_start_matches('#') == ADDRESS
+}
+
+pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
+    // Who comes back to the page finds the history that was open.
+    if !files.is_empty() || model.imported_history.is_none() {
+        model.imported_history = Some(Rc::new(RefCell::new(Opened::new(files))));
+    }
+    let is_new = model.place != Place::History && !files.is_empty();
+    (model.place, model.playback.playing, model.notices.problem) = (Place::History, false, None);
+    (model.dialog, model.selection.menu, model.notices.banner) = (None, None, None);
+    let mut cmds = vec![Cmd::ApplyTheme];
+    if is_new {
+        cmds.push(Cmd::ShowPayload { payload: ADDRESS.to_string(), push: true });
+    }
+    cmds
+}
+
+/// The page of histories takes any file but a scenario, a script or a link, so that people learn
+/// what is wrong with it.
+pub fn is_history(model: &Model, file: &Detected) -> bool {
+    let takes_any = model.place == Place::History;
+    match file {
+        Detected::History(_) => true,
+        Detected::Scenario(text) => takes_any && !text.contains("\"scenario\""),
+        Detected::Trace(_) | Detected::Binary => takes_any,
+        _ => false,
+    }
+}
+
+pub fn update(model: &mut Model, msg: HistoryMsg) -> Vec<Cmd> {
+    let page = model.imported_history.clone();
+    page.map_or_else(Vec::new, |page| page.borrow_mut().update(msg))
+}

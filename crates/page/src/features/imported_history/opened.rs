@@ -1,0 +1,329 @@
+//! The state of the page of imported histories: a file that is read and judged in steps, and what
+//! of it is looked at.
+
+use std::ops::{Deref, Range};
+use std::rc::Rc;
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_import::decode_text;
+use splitbrain_import::history::read::{FileReader, Files, HISTORY_BYTES_MAX, Options};
+use splitbrain_import::history::view::judging::Judging;
+use splitbrain_import::history::view::levels::LevelStatus;
+use splitbrain_import::history::view::lines::lines_of_file;
+use splitbrain_import::history::view::proof::Proof;
+use splitbrain_import::history::view::search::find;
+use splitbrain_import::history::view::{Choices, ImportedHistory};
+
+use crate::features::imported_history::check::Check;
+use crate::features::imported_history::examples::EXAMPLES;
+use crate::features::imported_history::open::File;
+use crate::features::imported_history::search::next_of;
+use crate::features::imported_history::strings as words;
+use crate::state::imported_history::{HistoryMsg, HistoryPage};
+use crate::state::msg::Cmd;
+use crate::state::sharing::Copied;
+
+/// So much is read in a step, which takes about as long as a frame or two.
+const BYTES_AT_ONCE: usize = 512 << 10;
+
+pub struct Opened {
+    /// Empty until a file is opened. Pasted text has no name.
+    pub name: String,
+    pub files: Files,
+    /// The texts in the fields of options, by the names of the options, and what they mean.
+    pub typed: Vec<(&'static str, String)>,
+    pub choices: Choices,
+    pub options: Options,
+    pub stage: Stage,
+    pub check: Check,
+}
+
+pub enum Stage {
+    /// There is no history yet.
+    Waiting,
+    Reading(FileReader),
+    Judging(Box<Judging>),
+    Failed(LocalizedText),
+    Shown(View),
+}
+
+/// A judged history, equal to itself only.
+#[derive(Clone)]
+pub struct Judged(pub Rc<ImportedHistory>);
+
+impl PartialEq for Judged {
+    fn eq(&self, other: &Judged) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Deref for Judged {
+    type Target = ImportedHistory;
+
+    fn deref(&self) -> &ImportedHistory {
+        &self.0
+    }
+}
+
+/// What of a judged history is looked at.
+#[derive(Clone, PartialEq)]
+pub struct View {
+    pub judged: Judged,
+    /// The verdicts at all levels; `None` while the weaker ones are judged.
+    pub levels: Option<Rc<Vec<LevelStatus>>>,
+    /// Why levels are undecided.
+    pub notes: Rc<Vec<LocalizedText>>,
+    /// An option that may explain the first violation.
+    pub hint: Option<Rc<LocalizedText>>,
+    /// The place of the key.
+    pub key: usize,
+    /// The level whose break is explained, if not that of the key.
+    pub level: Option<usize>,
+    pub span: Range<u64>,
+    pub operation: Option<usize>,
+    /// What was searched for.
+    pub query: String,
+}
+
+impl View {
+    pub fn new(judged: ImportedHistory) -> View {
+        let (levels, notes) = (None, Rc::default());
+        let span = judged.span();
+        let hint = judged.status().proof().and_then(|proof| judged.hint(proof)).map(Rc::new);
+        let judged = Judged(Rc::new(judged));
+        let (level, operation, query) = (None, None, String::new());
+        let mut view = View { judged, levels, notes, hint, key: 0, level, span, operation, query };
+        view.pick_key(0);
+        view
+    }
+
+    /// Why an answer has no explanation, if one of this key has none.
+    pub fn proof(&self) -> Option<&Proof> {
+        match (self.level, &self.levels) {
+            (Some(level), Some(levels)) => levels.get(level)?.standing.proof(),
+            _ => self.judged.keys.get(self.key)?.standing.proof(),
+        }
+    }
+
+    /// The places of the keys with an answer that no order explains: the first ones.
+    pub fn breaks(&self) -> usize {
+        self.judged.keys.iter().take_while(|key| key.standing.proof().is_some()).count()
+    }
+
+    fn pick_key(&mut self, key: usize) {
+        let Some(picked) = self.judged.0.keys.get(key) else { return };
+        (self.key, self.level) = (key, None);
+        self.operation = picked.standing.proof().map(|proof| proof.operation);
+        if let Some(close_up) = self.judged.close_up(picked) {
+            self.span = close_up.span;
+        } else if self.judged.0.history.operations.len() > FEW {
+            // What holds is looked at where the reader was, or at its beginning.
+            let whole = self.judged.span();
+            if self.span == whole {
+                self.span = whole.start..whole.start + (whole.end - whole.start) / 20;
+            }
+        }
+    }
+
+    fn pick_level(&mut self, level: usize) {
+        let Some(levels) = self.levels.clone() else { return };
+        let Some(proof) = levels.get(level).and_then(|one| one.standing.proof()) else { return };
+        let has_operation =
+            |key: &usize| self.judged.keys[*key].operations.binary_search(&proof.operation).is_ok();
+        self.key = (0..self.judged.keys.len()).find(has_operation).unwrap_or(self.key);
+        (self.level, self.operation) = (Some(level), Some(proof.operation));
+        self.span = self.judged.span_around(proof);
+    }
+
+    /// Looks for a name, and goes to the first operation that has it.
+    fn search(&mut self, text: String) {
+        if let Some(found) = find(&self.judged, &text).first() {
+            self.seek(next_of(&found.operations, None));
+        }
+        self.query = text;
+    }
+
+    /// Picks an operation and moves to it in time, if it is not in view.
+    fn seek(&mut self, operation: usize) {
+        let has_it =
+            |key: &usize| self.judged.keys[*key].operations.binary_search(&operation).is_ok();
+        if !has_it(&self.key) {
+            let key = (0..self.judged.keys.len()).find(has_it);
+            (self.key, self.level) = (key.unwrap_or(self.key), None);
+        }
+        self.operation = Some(operation);
+        let (at, shown) = (self.judged.span_of(operation), &self.span);
+        if at.start < shown.start || at.end > shown.end {
+            self.show_around(&at, shown.end - shown.start);
+        }
+    }
+
+    /// Shows the picked operation with as much again on both sides.
+    fn enlarge(&mut self) {
+        if let Some(operation) = self.operation {
+            let at = self.judged.span_of(operation);
+            self.show_around(&at, 3 * (at.end - at.start).max(1));
+        }
+    }
+
+    /// Shows so much of the time, with this part in its middle.
+    fn show_around(&mut self, part: &Range<u64>, length: u64) {
+        let (whole, middle) = (self.judged.span(), part.start + (part.end - part.start) / 2);
+        let length = length.clamp(1, (whole.end - whole.start).max(1));
+        let start = middle.saturating_sub(length / 2).min(whole.end.saturating_sub(length));
+        let start = start.max(whole.start);
+        self.span = start..start + length;
+    }
+
+    fn step(&mut self, forward: bool, among: usize) {
+        if among > 0 {
+            let next = if forward { self.key + 1 } else { self.key + among - 1 };
+            self.pick_key(if self.key < among { next % among } else { 0 });
+        }
+    }
+}
+
+/// A history with so many operations is shown whole.
+const FEW: usize = 60;
+
+impl Opened {
+    pub fn new(files: &[File]) -> Opened {
+        let mut opened = Opened {
+            name: String::new(),
+            files: Files::default(),
+            typed: Vec::new(),
+            choices: Choices::default(),
+            options: Options::default(),
+            stage: Stage::Waiting,
+            check: Check::new(),
+        };
+        if !files.is_empty() {
+            opened.open(files);
+        }
+        opened
+    }
+
+    fn open(&mut self, files: &[File]) {
+        self.name = match files {
+            [(name, _)] => name.to_string(),
+            _ => format!("{} + {}", files[0].0, files.len() - 1),
+        };
+        self.typed.clear();
+        match decode(files) {
+            Ok(files) => {
+                self.files = files;
+                self.read_again();
+            }
+            Err(why) => (self.files, self.stage) = (Files::default(), Stage::Failed(why)),
+        }
+    }
+
+    fn read_again(&mut self) {
+        self.stage = match self.parse_options() {
+            Ok(()) => Stage::Reading(FileReader::new(&self.files, &self.options)),
+            Err(why) => Stage::Failed(why),
+        };
+        self.check = Check::new();
+    }
+
+    /// How much of the reading or of the check is done, in percent.
+    pub fn progress(&self) -> usize {
+        match &self.stage {
+            Stage::Reading(reading) => {
+                reading.bytes_read() / self.files.text().len().div_ceil(100).max(1)
+            }
+            _ => self.check.percent(),
+        }
+    }
+
+    /// Reads a part of the file.
+    fn step(&mut self) {
+        let Stage::Reading(mut reading) = std::mem::replace(&mut self.stage, Stage::Waiting) else {
+            return;
+        };
+        let next = match reading.read_on(self.files.text(), BYTES_AT_ONCE) {
+            Ok(true) => Ok(Stage::Reading(reading)),
+            Ok(false) => reading
+                .finish(self.files.text())
+                .and_then(|recording| Judging::of(recording, &self.choices))
+                .map(|judging| Stage::Judging(Box::new(judging))),
+            Err(error) => Err(error),
+        };
+        self.stage = next.unwrap_or_else(|error| Stage::Failed(self.files.message(&error)));
+    }
+
+    fn has_work(&self) -> bool {
+        matches!(self.stage, Stage::Reading(_))
+    }
+
+    fn look(&mut self, look: impl FnOnce(&mut View)) {
+        if let Stage::Shown(view) = &mut self.stage {
+            look(view);
+        }
+    }
+}
+
+/// A browser does not tell the folder of a file, so files of the same name are numbered.
+fn decode(files: &[File]) -> Result<Files, LocalizedText> {
+    if files.iter().map(|(_, bytes)| bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
+        return Err(words::too_long(HISTORY_BYTES_MAX >> 20));
+    }
+    let decoded = files.iter().zip(1..).map(|((name, bytes), number)| {
+        let is_unique = files.iter().filter(|(other, _)| other == name).count() == 1;
+        let name = if is_unique { name.to_string() } else { format!("{name} #{number}") };
+        let text = decode_text(bytes).ok_or_else(|| words::not_text(&name))?;
+        Ok((name, text.into_owned()))
+    });
+    Ok(Files::new(decoded.collect::<Result<Vec<_>, LocalizedText>>()?))
+}
+
+impl HistoryPage for Opened {
+    fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool {
+        while self.has_work() {
+            self.step();
+            if self.has_work() && !has_time() {
+                return false;
+            }
+        }
+        true
+    }
+
+    fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd> {
+        match msg {
+            HistoryMsg::ExampleOpened { example } => {
+                if let Some(example) = EXAMPLES.get(example) {
+                    self.open(&[(example.file, example.text.as_bytes())]);
+                }
+            }
+            HistoryMsg::OptionSet { name, value } => {
+                self.set_option(name, value);
+                self.read_again();
+            }
+            HistoryMsg::KeyPicked { key } => self.look(|view| view.pick_key(key)),
+            HistoryMsg::KeyStepped { forward } => {
+                self.look(|view| view.step(forward, view.judged.keys.len()));
+            }
+            HistoryMsg::BreakStepped { forward } => {
+                self.look(|view| view.step(forward, view.breaks()));
+            }
+            HistoryMsg::CheckAwaited => return self.request_check(),
+            HistoryMsg::CheckReplied { reply } => return self.check_replied(&reply),
+            HistoryMsg::CheckCanceled => return self.end_check(),
+            HistoryMsg::LevelPicked { level } => self.look(|view| view.pick_level(level)),
+            HistoryMsg::SpanPicked { span } => self.look(|view| view.span = span),
+            HistoryMsg::OperationPicked { operation } => {
+                self.look(|view| view.operation = operation);
+            }
+            HistoryMsg::Searched { text } => self.look(|view| view.search(text)),
+            HistoryMsg::OperationSought { operation } => self.look(|view| view.seek(operation)),
+            HistoryMsg::OperationEnlarged => self.look(View::enlarge),
+            HistoryMsg::ProofCopied => {
+                let Stage::Shown(view) = &self.stage else { return Vec::new() };
+                let Some(proof) = view.proof() else { return Vec::new() };
+                let text = lines_of_file(self.files.text(), &view.judged, &proof.operations);
+                return vec![Cmd::Copy { text, what: Copied::Test }];
+            }
+        }
+        Vec::new()
+    }
+}

@@ -1,0 +1,64 @@
+//! What the reader assumed about an imported trace, with a control to override each assumption.
+
+use splitbrain_import::trace::read::Assumption;
+use yew::prelude::*;
+
+use crate::features::imported_trace::strings as words;
+use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
+use crate::state::msg::Msg;
+use crate::ui::context::UiContext;
+
+pub fn assumptions(ui: &UiContext, opened: &ImportedTrace) -> Html {
+    let all = &opened.report.assumptions;
+    let told = all.iter().filter(|assumed| assumed.is_notable()).map(|assumed| {
+        html! {
+            <>
+                { " " }
+                <span class="assumed">
+                    { ui.t(assumed.setting.label()) }{ " " }
+                    <code>{ words::setting_value(&assumed.value, ui.lang).to_string() }</code>
+                </span>
+            </>
+        }
+    });
+    let controls =
+        all.iter().map(|assumed| control(ui, assumed, opened.options.get(assumed.setting)));
+    html! {
+        <details class="assumptions">
+            <summary>{ ui.t(words::READ_AS) }{ for told }</summary>
+            { for controls }
+        </details>
+    }
+}
+
+fn control(ui: &UiContext, assumed: &Assumption, given: Option<&str>) -> Html {
+    let setting = assumed.setting;
+    let pick = ui.on_value(move |value| {
+        Some(Msg::ImportedTrace(ImportedTraceMsg::SettingPicked { setting, value }))
+    });
+    let automatic = match given {
+        Some(_) => ui.t(words::AUTOMATIC).to_string(),
+        None => {
+            let value = words::setting_value(&assumed.value, ui.lang);
+            format!("{value} ({})", ui.t(words::AUTOMATIC))
+        }
+    };
+    // A link may hold a value that is not offered, such as two fields.
+    let other = given.filter(|given| assumed.choices.iter().all(|choice| choice != given));
+    let choices = assumed.choices.iter().map(String::as_str).chain(other).map(|choice| {
+        html! {
+            <option key={choice} value={choice.to_string()} selected={given == Some(choice)}>
+                { words::setting_value(choice, ui.lang).to_string() }
+            </option>
+        }
+    });
+    html! {
+        <label class="field" key={setting.name()}>
+            <span>{ ui.t(setting.label()) }</span>
+            <select name={setting.name()} onchange={pick}>
+                <option value="" selected={given.is_none()}>{ automatic }</option>
+                { for choices }
+            </select>
+        </label>
+    }
+}

@@ -1,0 +1,43 @@
+//! Opening and saving imported traces, and their links.
+
+use splitbrain_import::trace::read::{self as imported_trace, Options, Source, TraceLink};
+use splitbrain_presentation::player::LocalizedText;
+
+use crate::features::imported_trace::update;
+use crate::features::notices::problems::sentence;
+use crate::features::open::fail;
+use crate::state::imported_trace::{ImportedTrace, Replay};
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+
+pub fn link(model: &mut Model, link: &str) -> Vec<Cmd> {
+    match imported_trace::decode_with(link) {
+        Ok((linked, options)) => update::open(model, linked, options),
+        Err(error) => fail(model, sentence(&error.message()), error.arrived(), link),
+    }
+}
+
+pub fn source(model: &mut Model, source: Source) -> Vec<Cmd> {
+    update::open(model, TraceLink { source, ..TraceLink::default() }, Options::default())
+}
+
+/// The payload of a link to the whole trace, or why no link can hold it.
+pub fn payload(opened: &ImportedTrace) -> Result<String, LocalizedText> {
+    imported_trace::encode_with(&opened.linked(), &opened.options)
+        .map_err(|error| sentence(&error.message()))
+}
+
+/// Saves the text of the trace as it was imported.
+pub fn save(opened: &ImportedTrace) -> Vec<Cmd> {
+    let source = &opened.source;
+    let is_file = source.files.is_empty() && !source.name.is_empty();
+    let usual = || format!("trace.{}", opened.whole.origin.extension());
+    let name = if is_file { source.name.clone() } else { usual() };
+    vec![Cmd::Download { name, text: source.to_file() }]
+}
+
+/// Plays a link's whole trace without showing it.
+pub fn run(link: &str) -> Result<Replay, String> {
+    let (linked, options) = imported_trace::decode_with(link).map_err(|error| error.to_string())?;
+    update::run_whole(&linked, &options)
+}

@@ -1,0 +1,57 @@
+//! The toggle buttons that show what the diagram hides.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::diagram::hideable::Hideable;
+use yew::prelude::*;
+
+use crate::features::comparison::sides;
+use crate::features::lanes::strings as words;
+use crate::state::lanes::LaneMsg;
+use crate::state::msg::Msg;
+use crate::state::story::StoryMsg;
+use crate::ui::context::{RenderContext, UiContext};
+
+/// A chip for each thing that the diagram of one of these sides can hide.
+pub fn chips(contexts: &[RenderContext]) -> Html {
+    let Some(&RenderContext { ui, model, run, .. }) = contexts.first() else {
+        return Html::default();
+    };
+    let has_diagram =
+        !sides::has_rows(contexts) && contexts.iter().any(|side| model.has_lanes(side.run));
+    let applies = |part: &Hideable| {
+        has_diagram && contexts.iter().any(|side| side.derived.overview.hideable.contains(*part))
+    };
+    let parts = Hideable::ALL.into_iter().filter(applies).map(|part| {
+        chip(ui, part.label(), model.lanes.shown.contains(part), LaneMsg::Toggled { part }.into())
+    });
+    let mut chips: Vec<Html> = parts.collect();
+    let (story, shown) = (&model.story, model.story.shows_future);
+    // While a violation is explained, the future is shown whatever the chip says.
+    if story.is_story() && (shown || story.hides_future()) && run.playhead.time < model.end_of(run)
+    {
+        let toggled = StoryMsg::FutureShown { shown: !shown };
+        chips.push(chip(ui, words::FUTURE_EVENTS, shown, toggled.into()));
+    }
+    chips.extend(model.has_test().then(|| contexts[0].code(|views| views.chip)));
+    if chips.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <div class="diagram-chips" role="group" aria-label={ui.t(words::SHOW_IN_DIAGRAM)}>
+            { for chips }
+        </div>
+    }
+}
+
+pub fn chip(ui: &UiContext, label: StaticText, is_pressed: bool, msg: Msg) -> Html {
+    let sign = if is_pressed { "M4.5 10.5 8.5 14.5 15.5 6" } else { "M10 5v10M5 10h10" };
+    html! {
+        <button
+            key={label.en} type="button" aria-pressed={is_pressed.to_string()}
+            onclick={ui.on_click(msg)}
+        >
+            <svg viewBox="0 0 20 20" aria-hidden="true"><path d={sign} /></svg>
+            { ui.t(label) }
+        </button>
+    }
+}

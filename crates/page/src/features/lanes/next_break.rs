@@ -1,0 +1,22 @@
+//! Going to the next promise to clients that breaks.
+
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
+
+use crate::state::model::Run;
+
+pub type NextBreak = fn(&Run) -> Option<(Promise, u32)>;
+
+/// The next promise that breaks after the playhead, or else the first one, and with which event.
+pub fn next_break(run: &Run) -> Option<(Promise, u32)> {
+    let player = run.player.borrow();
+    let judged = JudgedLanes::new(player.lanes(), player.clients());
+    let broken =
+        judged.promises().into_iter().filter_map(|promise| match judged.at(promise, u32::MAX) {
+            Status::Broken(at) => Some((at.event, promise)),
+            Status::Unasked | Status::Holds | Status::NotDecided => None,
+        });
+    let mut broken: Vec<(u32, Promise)> = broken.collect();
+    broken.sort_by_key(|(event, _)| *event);
+    let next = broken.iter().find(|(event, _)| *event >= run.playhead.applied);
+    next.or(broken.first()).map(|(event, promise)| (*promise, *event))
+}

@@ -1,0 +1,27 @@
+//! Choosing what the lanes show, and the verdict that they explain.
+
+use crate::features::lanes::next_break::NextBreak;
+use crate::features::playback;
+use crate::state::lanes::LaneMsg;
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+
+/// `next_break` is `None` if no client has asked for anything that is judged.
+pub fn update(model: &mut Model, msg: LaneMsg, next_break: Option<NextBreak>) -> Vec<Cmd> {
+    match msg {
+        LaneMsg::PromisePicked { promise, event } => {
+            model.lanes.promise_chosen = Some(promise);
+            if let Some(event) = event {
+                playback::update::seek_event(model, event);
+            }
+        }
+        LaneMsg::OrderSwitched => model.lanes.shows_order = !model.lanes.shows_order,
+        LaneMsg::Toggled { part } => model.lanes.shown = model.lanes.shown.toggled(part),
+        LaneMsg::BreakSought => {
+            if let Some((promise, event)) = model.run().and_then(|run| next_break?(run)) {
+                update(model, LaneMsg::PromisePicked { promise, event: Some(event) }, None);
+            }
+        }
+    }
+    Vec::new()
+}

@@ -1,0 +1,132 @@
+//! The messages between the phone's rows.
+
+use splitbrain_draw::labels;
+use splitbrain_draw::svg::{at, circle, glyph, head, is_press, polyline, px, screen};
+use splitbrain_draw::symbols::CROSS;
+use splitbrain_layout::log_rows::{LogRows, part};
+use splitbrain_layout::{Point, text_width};
+use splitbrain_presentation::cluster_view::MessageLook;
+use splitbrain_presentation::logs::term_class;
+use splitbrain_presentation::player::{Glyph, InFlightMessage};
+use splitbrain_presentation::roles::MessageClass;
+use yew::prelude::*;
+
+use crate::features::logs::rows::RowsProps;
+use crate::state::selection::Selection;
+
+/// The widest payload that fits between two avatars, in px.
+const PAYLOAD_MAX: f64 = 54.0;
+/// More messages than these would only hide each other.
+const MESSAGES_MAX: usize = 80;
+
+pub fn messages(props: &RowsProps, layout: &LogRows) -> Html {
+    let all = || props.picture.flying.iter().zip(&props.view.messages).take(MESSAGES_MAX);
+    let has_data =
+        |link| all().any(|(it, look)| (it.from, it.to) == link && look.class == MessageClass::Data);
+    let mut labelled = Vec::new();
+    let mut shown = Vec::new();
+    for (flying, MessageLook { class, payload, .. }) in all() {
+        let link = (flying.from, flying.to);
+        if *class == MessageClass::Heartbeat && has_data(link) {
+            continue;
+        }
+        let is_cut = props.picture.cuts.contains(&link) && !flying.delivered;
+        let route = match is_cut {
+            true => layout.route_to_cut(flying.from, flying.to),
+            false => layout.route(flying.from, flying.to),
+        };
+        // Two labels between the same avatars would cover each other.
+        let pair = (link.0.min(link.1), link.0.max(link.1));
+        let has_room = route.is_direct && !is_cut && !flying.lost && !labelled.contains(&pair);
+        let payload =
+            payload.as_deref().filter(|it| has_room && text_width(it, 12.0) < PAYLOAD_MAX);
+        labelled.extend(payload.map(|_| pair));
+        let is_whole = (props.is_still || flying.delivered) && !flying.lost;
+        let share = match flying.lost {
+            true if is_cut => 1.0,
+            _ if is_whole => 0.5,
+            // A label stays clear of the avatars at both ends.
+            _ if payload.is_some() => 0.3 + 0.4 * f64::from(flying.fraction),
+            _ => f64::from(flying.fraction),
+        };
+        let done = part(&route.corners, share);
+        let Some(spot) = done.last().copied() else { continue };
+        let trail = if is_whole { &route.corners } else { &done };
+        let tip = match trail[..] {
+            [.., from, to] if is_whole && !is_cut => Some(head(from, to, 6.0)),
+            _ => None,
+        };
+        shown.push(html! {
+            <g key={flying.message} class={term_class(flying.term.unwrap_or(0))}>
+                <path class={classes!("trail", is_cut.then_some("doomed"))} d={polyline(trail)} />
+                { tip.map(|d| html! { <path class="tip" {d} /> }) }
+                { message(props, flying, spot, *class, payload) }
+            </g>
+        });
+    }
+    html! { <g>{ for shown }</g> }
+}
+
+fn message(
+    props: &RowsProps,
+    flying: &InFlightMessage,
+    spot: Point,
+    class: MessageClass,
+    payload: Option<&str>,
+) -> Html {
+    let (id, logs, on_key) = (flying.message, &props.logs, props.on_message.clone());
+    let is_selected = props.selection == Selection::Message(id);
+    let mut label = labels::message(&logs.cluster, flying, 1, logs.ui.lang);
+    // A button's name has to contain its visible text.
+    if let Some(payload) = payload {
+        label = format!("{payload}: {label}");
+    }
+    let is_odd = flying.corrupt || flying.duplicate || flying.delayed;
+    html! {
+        <g
+            class={classes!("message", is_odd.then_some("odd"))} role="button" tabindex="0"
+            transform={format!("translate({})", at(spot))} aria-pressed={is_selected.to_string()}
+            aria-label={label}
+            onclick={props.on_message.reform(move |event: MouseEvent| (id, Some(screen(&event))))}
+            onkeydown={move |event: KeyboardEvent| {
+                if is_press(&event) {
+                    on_key.emit((id, None));
+                }
+            }}
+        >
+            <circle class="hit" r="22" />
+            <circle class="focus" r="11" />
+            { shape(flying, class, payload) }
+        </g>
+    }
+}
+
+/// The shape of a message, around the origin.
+fn shape(flying: &InFlightMessage, class: MessageClass, payload: Option<&str>) -> Html {
+    if flying.lost {
+        return html! {
+            <g class="lost"><circle r="9" /><path d={CROSS} transform="scale(.8)" /></g>
+        };
+    }
+    if let Some(payload) = payload {
+        let width = text_width(payload, 12.0) + 10.0;
+        return html! {
+            <>
+                <rect
+                    class="packet" x={px(-width / 2.0)} y="-9" width={px(width)} height="18" rx="5"
+                />
+                <text y="4" text-anchor="middle">{ payload }</text>
+            </>
+        };
+    }
+    let origin = Point::default();
+    let (is_hollow, d) = match class {
+        MessageClass::Data => (false, glyph(Glyph::Square, origin, 6.5)),
+        MessageClass::Vote | MessageClass::PreVote => (false, glyph(Glyph::Diamond, origin, 5.5)),
+        MessageClass::DeniedVote => (true, glyph(Glyph::Diamond, origin, 4.5)),
+        MessageClass::Heartbeat => (false, circle(origin, 4.5)),
+        MessageClass::HeartbeatReply | MessageClass::Reply => (true, circle(origin, 4.0)),
+        MessageClass::Request => (true, String::from("M-4-4h8a4 4 0 0 1 0 8h-8a4 4 0 0 1 0-8z")),
+    };
+    html! { <path class={classes!("packet", is_hollow.then_some("hollow"))} {d} /> }
+}

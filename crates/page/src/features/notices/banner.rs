@@ -1,0 +1,46 @@
+//! Banners: messages above the page that leave it usable.
+
+use yew::prelude::*;
+
+use crate::features::notices::strings as words;
+use crate::state::model::Model;
+use crate::state::notices::NoticeMsg;
+use crate::ui::context::UiContext;
+use crate::ui::strings;
+
+pub fn banner(ui: &UiContext, model: &Model) -> Html {
+    let Some(text) = &model.notices.banner else { return Html::default() };
+    html! {
+        <div class="banner" role="status">
+            <p>{ ui.localized(text) }</p>
+            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::BannerClosed)}>
+                { ui.t(strings::CLOSE) }
+            </button>
+        </div>
+    }
+}
+
+#[derive(PartialEq)]
+pub struct FailedDownloadProps {
+    pub ui: UiContext,
+    /// Whether a run is open, so that the banner can be closed.
+    pub has_run: bool,
+}
+
+/// The banner after a failed download. The page goes on without that chunk.
+pub fn failed_download(props: &FailedDownloadProps) -> Html {
+    let ui = &props.ui;
+    html! {
+        <div class="banner" role="alert">
+            <p>{ ui.t(words::NOT_FETCHED) }</p>
+            <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchedAgain)}>
+                { ui.t(words::FETCH_AGAIN) }
+            </button>
+            if props.has_run {
+                <button type="button" class="small" onclick={ui.on_click(NoticeMsg::FetchGivenUp)}>
+                    { ui.t(strings::CLOSE) }
+                </button>
+            }
+        </div>
+    }
+}

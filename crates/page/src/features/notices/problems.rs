@@ -1,0 +1,55 @@
+//! Error messages. Each makes the next step plain.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
+
+/// A reason as a sentence, with a capital letter and a full stop.
+pub fn sentence(reason: &LocalizedText) -> LocalizedText {
+    let mut chars = reason.en.chars();
+    let first = chars.next().map(|first| first.to_uppercase().to_string()).unwrap_or_default();
+    LocalizedText::new(format!("{first}{}.", chars.as_str()), format!("{}。", reason.zh))
+}
+
+pub fn not_opened() -> LocalizedText {
+    LocalizedText::new("This could not be opened", "无法打开")
+}
+
+pub fn read_as_latin1(file: &str) -> LocalizedText {
+    localized!(
+        "{file} is not valid UTF-8, so the invalid bytes were read as Latin-1.",
+        "{file} 不是有效的 UTF-8，其中的无效字节已按 Latin-1 读取。"
+    )
+}
+
+pub fn changed_run(theirs: u32, ours: u32) -> LocalizedText {
+    localized!(
+        "This run differs from the one that was shared: the link is from engine {theirs}, \
+             and this is engine {ours}.",
+        "这次运行与分享时的不同：链接来自引擎 {theirs}，当前引擎为 {ours}。"
+    )
+}
+
+pub fn no_run_in_picture() -> LocalizedText {
+    LocalizedText::new(
+        "This image contains no run. Either Splitbrain didn’t create it, or another program stripped its metadata.",
+        "这张图片不包含运行：它不是由 Splitbrain 生成的，或者元数据已被其他程序删除。",
+    )
+}
+
+pub fn not_possible() -> LocalizedText {
+    LocalizedText::new("This is not possible here", "此处无法这样做")
+}
+
+pub fn other_engine(theirs: u32, ours: u32) -> LocalizedText {
+    localized!(
+        "This link was made with engine {theirs}; this is engine {ours}. The run may differ.",
+        "此链接由引擎 {theirs} 生成；当前引擎为 {ours}。运行可能不同。"
+    )
+}
+
+pub fn other_run() -> LocalizedText {
+    LocalizedText::new(
+        "This run differs from the one that was shared, although the engine is the same. That is a bug in Splitbrain: please report the link.",
+        "引擎相同，但这次运行与生成链接时的不同。这是 Splitbrain 的缺陷：请报告此链接。",
+    )
+}

@@ -1,0 +1,12 @@
+//! Texts of banners and problems.
+
+use splitbrain_base::words;
+
+words! {
+    NOT_FETCHED: "Part of this page failed to load. Check your network connection.",
+        "页面的一部分加载失败，请检查网络连接。";
+    FETCH_AGAIN: "Try again", "重试";
+    PASTE: "Paste the full link", "粘贴完整链接";
+    OPEN: "Open", "打开";
+    OPEN_GALLERY: "Browse stories", "浏览讲解";
+}

@@ -1,0 +1,270 @@
+//! Opening scenarios by name, and starting their runs. If one can't be opened, a card says why, and
+//! the present run stays.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use splitbrain_base::chunk::File;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::comparison::Played;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
+use splitbrain_presentation::playback::deferred::Deferred;
+use splitbrain_presentation::player::{LocalizedText, Moment, Player};
+use splitbrain_scenario::link::Provenance;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::gallery::demo;
+use crate::features::notices::problems;
+use crate::features::{playback, search};
+use crate::state::editor::OWN;
+use crate::state::edits::EditHistory;
+use crate::state::gallery;
+use crate::state::model::{Dialog, Model, Place, Run};
+use crate::state::msg::{Cmd, Outcome};
+use crate::state::notices::Problem;
+use crate::state::options::Layer;
+use crate::state::panels::{LowerPane, PanelState, Tab};
+use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
+use crate::state::selection::{Selection, Tool};
+use crate::state::story::Mode;
+
+/// The scenario that a figure without a link shows.
+const FIRST: &str = "paxos.crash";
+/// The address that opens the model checker, and the scenario that it has a bug to find in.
+pub const MODEL_CHECK: &str = "model-check";
+const TO_CHECK: &str = "paxos.gap";
+/// The gallery's own address.
+pub const GALLERY: &str = "gallery";
+/// The number of events that is simulated as soon as a scenario opens: enough for nearly all of
+/// them to be complete. In a large cluster it is smaller, because each event takes longer.
+const EVENTS_AT_ONCE: u32 = 4_000;
+const EVENTS_TIMES_NODES: u32 = 100_000;
+/// The number of events that an edited run may simulate at once to reach the playhead. Its
+/// snapshots are closer than that in runs of up to two million events.
+const EVENTS_TO_PLAYHEAD: u32 = 40_000;
+const EVENTS_PER_STEP: u32 = 256;
+
+/// Opens the scenario that a link names; `None` if it holds one instead, or names a comparison.
+pub fn name(model: &mut Model, payload: &str, deferred: Deferred<DynProtocol>) -> Option<Outcome> {
+    let is_full_page = model.layer() == Layer::Full && !model.options.embed;
+    let address = payload.strip_prefix('#').unwrap_or(payload);
+    search::update::leave(model);
+    if let Some(section) = gallery::section_of(address) {
+        return Some(Ok(show_gallery(model, section)));
+    }
+    let (place, name) = match address {
+        "" if is_full_page => (Place::Start, demo::RUN),
+        "" => (Place::Run, FIRST),
+        MODEL_CHECK => (Place::Run, TO_CHECK),
+        name => (Place::Run, name),
+    };
+    if let Some(file) = chunk_needed_by(name) {
+        return Some(Err(file));
+    }
+    let scenario = catalog::built_in(name).filter(|named| named.compared_with.is_empty())?;
+    let side = catalog::open_deferring(&scenario, deferred).ok()?;
+    model.story.mode = mode_of(model, &scenario, true);
+    let cmds = show_fresh(model, &scenario, vec![side], None);
+    if place == Place::Start {
+        demo::start(model);
+    } else if address == MODEL_CHECK {
+        (model.story.mode, model.dialog) = (Mode::Workbench, Some(Dialog::Explore));
+    }
+    Some(Ok(cmds))
+}
+
+/// A scenario that is opened by its name is told as a story, if it has one. Any other link opens as
+/// its maker saw the run.
+pub fn mode_of(model: &Model, scenario: &Scenario, is_named: bool) -> Mode {
+    let is_told = is_named && !scenario.story.notes.is_empty() && !model.options.embed;
+    model.options.mode.unwrap_or(if is_told { Mode::Story } else { Mode::Workbench })
+}
+
+/// Shows the gallery at a section, or with an empty one at the story that was open.
+pub fn show_gallery(model: &mut Model, section: &str) -> Vec<Cmd> {
+    let mut cmds = vec![Cmd::ApplyTheme];
+    let story = model.run().and_then(|run| run.script().base);
+    model.gallery.came_from = story.filter(|_| model.place == Place::Run);
+    model.gallery.section = section.to_string();
+    if section.is_empty() && model.gallery.came_from.is_none() {
+        cmds.push(Cmd::ScrollToTop);
+    }
+    (model.place, model.playback.playing, model.notices.problem) = (Place::Gallery, false, None);
+    cmds
+}
+
+/// The chunk to load before the scenario `name` can be opened; `None` if it is loaded or `name` is
+/// no id.
+fn chunk_needed_by(name: &str) -> Option<&'static File> {
+    let is_letter = |byte: u8| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'.');
+    // A packed link begins with a digit.
+    if !name.starts_with(|first: char| first.is_ascii_lowercase()) || !name.bytes().all(is_letter) {
+        return None;
+    }
+    catalog::absent(name)
+}
+
+pub fn fail(
+    model: &mut Model,
+    text: LocalizedText,
+    arrived: Option<(usize, usize)>,
+    payload: &str,
+) -> Vec<Cmd> {
+    model.playback.playing = false;
+    let title = problems::not_opened();
+    let payload = payload.to_string();
+    model.notices.problem = Some(Problem { is_edit: false, title, text, arrived, payload });
+    Vec::new()
+}
+
+/// Opens another scenario, with an empty history.
+pub fn open_fresh(
+    model: &mut Model,
+    scenario: ValidScenario,
+    made: Option<Provenance>,
+) -> Vec<Cmd> {
+    match catalog::open_sides(&scenario) {
+        Ok(sides) => show_fresh(model, &scenario, sides, made),
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    }
+}
+
+/// Opens the sandbox of a protocol in the workbench, and plays it.
+pub fn open_sandbox(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
+    model.story.mode = Mode::Workbench;
+    let cmds = open_fresh(model, scenario.lengthened(ahead_of(Time::ZERO)), None);
+    model.playback.length.endless = Some(Endless::Sandbox);
+    if !model.reduced_motion() {
+        playback::update::update(model, PlaybackMsg::Played);
+    }
+    cmds
+}
+
+fn show_fresh(
+    model: &mut Model,
+    scenario: &ValidScenario,
+    sides: Vec<Played>,
+    made: Option<Provenance>,
+) -> Vec<Cmd> {
+    show_sides(model, scenario, sides, Time::ZERO);
+    reset_session(model, made)
+}
+
+/// Resets selection, history and playhead for a newly opened run.
+pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
+    model.place = Place::Run;
+    model.notices.problem = None;
+    model.notices.banner = None;
+    model.edits = EditHistory::default();
+    model.selection.current = Selection::Nothing;
+    model.selection.tool = Tool::Select;
+    model.playback.playing = false;
+    model.playback.length = RunLength::default();
+    model.grid = Default::default();
+    model.ring.viewer = None;
+    model.ring.key = None;
+    let (tab, lower_pane) = match model.panels.lower_pane {
+        _ if model.has_ring() => (Tab::State, LowerPane::Comparison),
+        LowerPane::Comparison => (Tab::Events, LowerPane::Diagram),
+        pane => (Tab::Events, pane),
+    };
+    model.panels = PanelState { tab, lower_pane, ..PanelState::default() };
+    model.side = 0;
+    let opened = model.run().and_then(|run| run.whole.clone());
+    if opened.is_none() {
+        // An imported trace has no story.
+        model.story.mode = Mode::Workbench;
+    }
+    model.story.reset(opened);
+    model.provenance = made;
+    model.playback.watched_until = Time::ZERO;
+    playback::update::check_provenance(model);
+    playback::update::go_to_start(model);
+    if std::mem::take(&mut model.options.autoplay) {
+        playback::update::update(model, PlaybackMsg::Played);
+    }
+    vec![Cmd::ApplyTheme, Cmd::ScrollToTop]
+}
+
+/// Shows the players of a scenario in place of the present runs, playhead at `time`.
+pub fn show_sides(model: &mut Model, scenario: &ValidScenario, sides: Vec<Played>, time: Time) {
+    let time = time.min(scenario.until);
+    let runs = sides.into_iter().map(|side| start(scenario, side, time)).collect();
+    model.imported_trace = None;
+    show_runs(model, runs, time);
+}
+
+/// Replaces the present runs.
+pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
+    model.generation += 1;
+    model.selection.menu = None;
+    model.panels.violation_shown = None;
+    model.panels.rule_shown = None;
+    model.dialog = None;
+    model.playback.frame_ms = None;
+    model.provenance = None;
+    model.explorer.forget_results();
+    model.playback.seek_target = Some(time);
+    model.runs = runs;
+    if model.has_script() {
+        // It is told only later, and may not have the nodes and properties of the last notes.
+        (model.story.narration, model.story.picture) = Default::default();
+        model.story.lit_for = None;
+    }
+    model.story.is_original = model.run().is_some_and(|run| is_original(run.script()));
+    model.side = model.side.min(model.runs.len().saturating_sub(1));
+    playback::update::take_in_progress(model);
+}
+
+/// Whether a scenario is that of the gallery, or one with notes of its own.
+fn is_original(scenario: &Scenario) -> bool {
+    let entry = scenario.base.and_then(catalog::entry).map(|entry| (entry.make)());
+    entry.is_none_or(|original| original == *scenario || original.story != scenario.story)
+}
+
+/// Whether the notes are those of the gallery.
+pub fn has_story_of_gallery(scenario: &Scenario) -> bool {
+    let entry = scenario.base.and_then(catalog::entry);
+    entry.is_some_and(|entry| (entry.make)().story == scenario.story)
+}
+
+fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time) -> Run {
+    let (alone, until) = (whole.compared_with.is_empty(), whole.until);
+    let cluster = Rc::new(player.cluster().clone());
+    let is_continued = player.event_count() > 0;
+    // One event of a script may take long. The store simulates it, and looks at the clock.
+    if part.scenario.protocol != OWN {
+        player.advance(events_at_once(cluster.nodes.len()));
+        if is_continued {
+            advance_to(&mut *player, time, EVENTS_TO_PLAYHEAD);
+        }
+    }
+    Run {
+        whole: Some(whole.clone()),
+        scenario: if alone { whole.shared().clone() } else { Rc::new(part.scenario) },
+        script_mapping: Rc::new(part.mapping),
+        player: Rc::new(RefCell::new(player)),
+        cluster,
+        playhead: Moment::default(),
+        finished: false,
+        simulated: Time::ZERO,
+        events: 0,
+        in_view: Cell::new((Time::ZERO, until)),
+    }
+}
+
+/// The number of events that a cluster of this size may simulate without waiting for a frame.
+pub fn events_at_once(nodes: usize) -> u32 {
+    EVENTS_AT_ONCE.min(EVENTS_TIMES_NODES / nodes.max(1) as u32 + 1)
+}
+
+/// Simulates up to `time`, or `events_max` further events.
+fn advance_to(player: &mut dyn Player, time: Time, events_max: u32) {
+    let last = player.event_count() + events_max;
+    let mut progress = player.progress();
+    while !progress.finished && progress.simulated <= time && player.event_count() < last {
+        progress = player.advance(EVENTS_PER_STEP);
+    }
+}

@@ -1,0 +1,67 @@
+//! The three states of a property as icon and word, and a story's invariant as a badge.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_presentation::checks::Check;
+use yew::prelude::*;
+
+use crate::features::panels::strings as words;
+use crate::ui::context::RenderContext;
+use crate::ui::strings::sentences;
+
+/// The CSS class of a state, and its word.
+pub fn class_and_word(check: Check) -> (&'static str, StaticText) {
+    match check {
+        Check::Holds => ("ok", words::VERDICT_HOLDS),
+        Check::Violated => ("bad", words::VERDICT_VIOLATED),
+        Check::NotChecked(_) => ("unchecked", words::NOT_CHECKED),
+    }
+}
+
+/// A disc, a square or a dashed ring: the shape tells the state without its colour.
+pub fn icon(check: Check) -> Html {
+    const DISC: &str = "M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16z";
+    let (shape, mark) = match check {
+        Check::Holds => (DISC, "M6.2 10.3l2.7 2.7 5-5.6"),
+        Check::Violated => ("M3.5 3.5h13v13h-13z", "M7 7l6 6M13 7l-6 6"),
+        Check::NotChecked(_) => (DISC, "M7 10h6"),
+    };
+    html! {
+        <svg
+            class={classes!("check-icon", class_and_word(check).0)} viewBox="0 0 20 20"
+            width="17" height="17" aria-hidden="true"
+        >
+            <path d={shape} /><path d={mark} />
+        </svg>
+    }
+}
+
+/// The index of the property that the story is about.
+pub fn of_story(context: &RenderContext) -> Option<usize> {
+    context.run.cluster.index_of(context.model.story.facts.lesson.property?)
+}
+
+/// The story's invariant at the playhead, or another one if only that is violated.
+pub fn badge(context: &RenderContext) -> Html {
+    let RenderContext { ui, derived, .. } = *context;
+    let check_of = |index: usize| derived.checks.get(index).copied();
+    let own = of_story(context);
+    let violated = own.into_iter().chain(0..derived.checks.len());
+    let index = violated.into_iter().find(|at| check_of(*at) == Some(Check::Violated)).or(own);
+    let shown = index.and_then(|index| derived.properties.get(index).zip(check_of(index)));
+    let Some((property, check)) = shown.filter(|_| !context.model.options.hides("properties"))
+    else {
+        return Html::default();
+    };
+    let (class, word) = class_and_word(check);
+    let title = match check {
+        Check::NotChecked(reason) if !reason.en.is_empty() => {
+            sentences::act_on(ui.t(property.name), ui.t(reason), ui.lang)
+        }
+        _ => ui.t(property.name).to_string(),
+    };
+    html! {
+        <span class={classes!("inv", "check-badge", class)} {title}>
+            { icon(check) }{ sentences::act_on(property.name.name(ui.lang), ui.t(word), ui.lang) }
+        </span>
+    }
+}

@@ -1,0 +1,246 @@
+//! The header: the name of the page, the title of the run, and the buttons for all of it.
+
+use yew::prelude::*;
+
+use crate::features::open::GALLERY;
+use crate::features::panels::strings as words;
+use crate::features::search::strings::SEARCH;
+use crate::features::story;
+use crate::state::experiments::ExperimentMsg;
+use crate::state::model::{Dialog, Model, Run};
+use crate::state::msg::Msg;
+use crate::state::options::Theme;
+use crate::state::panels::Dropdown;
+use crate::state::search::SearchMsg;
+use crate::state::settings::{Layout, SettingsMsg};
+use crate::state::story::{Mode, StoryMsg};
+use crate::ui::context::UiContext;
+use crate::ui::controls::choices::{Choice, segmented};
+use crate::ui::controls::dropdown::dropdown;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+
+#[derive(PartialEq)]
+pub struct HeaderProps {
+    pub ui: UiContext,
+    pub protocol: AttrValue,
+    pub title: AttrValue,
+    /// The log of another system is no story.
+    pub is_log: bool,
+    pub theme: Theme,
+    pub layout: Layout,
+    pub mode: Mode,
+    /// Beside the title of a run that is not the author's any more.
+    pub tag: AttrValue,
+    /// The menu under the title, while it is open.
+    pub menu: Option<Html>,
+}
+
+pub fn header(props: &HeaderProps) -> Html {
+    let ui = &props.ui;
+    let (narrow, wide) = (props.layout == Layout::Narrow, props.layout == Layout::Wide);
+    let opens = |dialog: Dialog| ui.on_click(Msg::DialogOpened { dialog });
+    // What a smaller page has no room for is in the dialog "More".
+    html! {
+        <header class="top">
+            { mark(ui, !wide) }
+            { breadcrumb(props) }
+            <span class="grow" />
+            if !narrow && !props.is_log {
+                <div class="modes">{ modes(ui, Some(props.mode)) }</div>
+            }
+            if wide && ui.editable {
+                <button
+                    type="button" class="quiet" aria-haspopup="dialog"
+                    onclick={opens(Dialog::Compare)}
+                >
+                    { ui.t(strings::SIDES) }
+                </button>
+            }
+            if !narrow {
+                <button
+                    type="button" class="quiet round" aria-label={ui.t(SEARCH)}
+                    aria-haspopup="dialog" onclick={ui.on_click(SearchMsg::Asked)}
+                >
+                    { picture(Icon::Search) }
+                </button>
+            }
+            if wide {
+                { settings(ui, props.theme) }
+            }
+            if narrow {
+                <button
+                    type="button" class="quiet round" aria-label={ui.t(strings::SHARE)}
+                    onclick={opens(Dialog::Share)}
+                >
+                    { picture(Icon::Share) }
+                </button>
+            }
+            { more(ui) }
+            if !narrow {
+                <button type="button" class="primary" onclick={opens(Dialog::Share)}>
+                    { ui.t(strings::SHARE) }
+                </button>
+            }
+        </header>
+    }
+}
+
+/// The protocol and the title. A phone has one button for both, in two lines.
+fn breadcrumb(props: &HeaderProps) -> Html {
+    let narrow = props.layout == Layout::Narrow;
+    let tag = html! {
+        if !props.tag.is_empty() {
+            <span class="tag alarm">{ &props.tag }</span>
+        }
+    };
+    // A run without a title of its own has the protocol's name.
+    let title =
+        if props.title == props.protocol { props.ui.t(words::CUSTOM_RUN) } else { &props.title };
+    let label = html! {
+        <>
+            if narrow {
+                <small>{ &props.protocol }{ " " }{ tag.clone() }</small>
+            }
+            <b>{ title }</b>
+        </>
+    };
+    let class = classes!("quiet", "pick");
+    html! {
+        <div class="crumb">
+            if !narrow {
+                <a
+                    class="protocol" href={format!("#{GALLERY}")}
+                    title={props.ui.t(words::GALLERY_OPEN)}
+                >
+                    { &props.protocol }
+                </a>
+                <span class="chevron" aria-hidden="true">{ "›" }</span>
+            }
+            { dropdown(&props.ui, Dropdown::Title, class, label, props.menu.clone()) }
+            if !narrow {
+                { tag }
+            }
+        </div>
+    }
+}
+
+/// The switch between Story, Workbench, Experiments and Write. An experiment has no mode.
+pub fn modes(ui: &UiContext, shown: Option<Mode>) -> Html {
+    let choice = |mode, label| match shown {
+        Some(shown) => Choice::new(label, mode == shown, StoryMsg::ModePicked { mode }),
+        None => Choice::new(label, false, ExperimentMsg::Left { mode }),
+    };
+    let mut choices = vec![
+        choice(Mode::Story, strings::STORY),
+        choice(Mode::Workbench, story::strings::WORKBENCH),
+        Choice::new(strings::EXPERIMENTS, shown.is_none(), ExperimentMsg::Entered),
+    ];
+    if ui.editable {
+        choices.push(choice(Mode::Write, story::strings::WRITE));
+    }
+    segmented(ui, story::strings::MODES, choices)
+}
+
+/// The name of the page, which leads to the front page.
+pub fn mark(ui: &UiContext, narrow: bool) -> Html {
+    html! {
+        <a class="mark" href="#" aria-label={ui.t(words::BRAND)}>
+            { picture(Icon::Mark) }
+            if !narrow {
+                <span class="brand">{ ui.t(words::BRAND) }</span>
+            }
+        </a>
+    }
+}
+
+/// The button for all that is needed now and then.
+pub fn more(ui: &UiContext) -> Html {
+    html! {
+        <button
+            type="button" class="quiet round" aria-label={ui.t(strings::MORE)}
+            aria-haspopup="dialog"
+            onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::More })}
+        >
+            { picture(Icon::More) }
+        </button>
+    }
+}
+
+/// Help, language and theme.
+pub fn settings(ui: &UiContext, theme: Theme) -> Html {
+    let theme_label = format!("{}: {}", ui.t(strings::THEME), ui.t(theme_word(theme)));
+    html! {
+        <>
+            <button
+                type="button" class="quiet spare" onclick={ui.on_click(Msg::DialogOpened {
+                    dialog: Dialog::Help,
+                })}
+            >
+                { ui.t(strings::HELP) }
+            </button>
+            { lang_button(&LangButtonProps { ui: ui.clone() }) }
+            <button
+                type="button" class="quiet round spare"
+                aria-label={theme_label.clone()} title={theme_label}
+                onclick={ui.on_click(SettingsMsg::ThemePicked { theme: next_theme(theme) })}
+            >
+                { picture(Icon::Theme) }
+            </button>
+        </>
+    }
+}
+
+#[derive(PartialEq)]
+pub struct LangButtonProps {
+    pub ui: UiContext,
+}
+
+/// The button that changes the language, labelled in the other one.
+pub fn lang_button(props: &LangButtonProps) -> Html {
+    let ui = &props.ui;
+    let other = if ui.lang == splitbrain_base::lang::Lang::En { "zh-Hans" } else { "en" };
+    html! {
+        <button
+            type="button" class="quiet" lang={other}
+            onclick={ui.on_click(SettingsMsg::LangPicked)}
+        >
+            { ui.t(words::OTHER_LANG) }
+        </button>
+    }
+}
+
+pub fn theme_word(theme: Theme) -> splitbrain_base::lang::StaticText {
+    match theme {
+        Theme::Auto => words::THEME_AUTO,
+        Theme::Light => words::THEME_LIGHT,
+        Theme::Dark => words::THEME_DARK,
+        Theme::Contrast => words::THEME_CONTRAST,
+    }
+}
+
+pub fn next_theme(theme: Theme) -> Theme {
+    match theme {
+        Theme::Auto => Theme::Light,
+        Theme::Light => Theme::Dark,
+        Theme::Dark => Theme::Contrast,
+        Theme::Contrast => Theme::Auto,
+    }
+}
+
+pub fn title(model: &Model, run: &Run) -> String {
+    if model.is_sandbox() {
+        let roles = run.player.borrow().roles(Default::default());
+        let servers = roles.iter().filter(|role| !role.style.is_client()).count();
+        return crate::features::playback::strings::sandbox(
+            servers,
+            servers < roles.len(),
+            model.settings.lang,
+        );
+    }
+    let title = run.scenario.story.title.get(model.settings.lang);
+    if title.is_empty() {
+        return run.cluster.protocol.get(model.settings.lang).to_string();
+    }
+    title.to_string()
+}

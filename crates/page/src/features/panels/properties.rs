@@ -1,0 +1,245 @@
+//! The invariants and the liveness goal at the playhead: each holds, is violated or is not checked.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::{StaticText, name_and_meaning};
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::checks::{BYZANTINE_NODE, Check};
+use splitbrain_presentation::player::{
+    ClusterInfo, EventView, PropertyView, Verdict, ViolationView,
+};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::protocol::PropertyKind;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::panels::checks::{class_and_word, icon};
+use crate::features::panels::strings as words;
+use crate::state::model::Dialog;
+use crate::state::msg::Msg;
+use crate::state::panels::PanelMsg;
+use crate::ui::context::{ExplanationProps, UiContext};
+use crate::ui::glossary::{self, Glossary};
+use crate::ui::strings::{self, sentences};
+
+/// So few invariants are always listed in full.
+const LISTED_MAX: usize = 3;
+
+#[derive(PartialEq)]
+pub struct PropertiesProps {
+    pub ui: UiContext,
+    pub cluster: Rc<ClusterInfo>,
+    pub scenario: Rc<Scenario>,
+    pub properties: Rc<Vec<PropertyView>>,
+    pub checks: Vec<Check>,
+    /// The property that the story is about.
+    pub of_story: Option<usize>,
+    /// The property whose violation is being explained.
+    pub shown: Option<usize>,
+    pub culprits: Rc<Vec<Rc<EventView>>>,
+    pub explanation: Option<Explanation>,
+    pub glossary: Option<&'static Glossary>,
+    /// Whether to offer the model checker.
+    pub may_search: bool,
+}
+
+/// The view of an explanation, once its chunk has loaded. There is only one, so all are equal.
+#[derive(Clone, Copy)]
+pub struct Explanation(pub fn(ExplanationProps) -> Html);
+
+impl PartialEq for Explanation {
+    fn eq(&self, _: &Explanation) -> bool {
+        true
+    }
+}
+
+type Row<'a> = (&'a PropertyView, Check);
+
+pub fn property_list(props: PropertiesProps) -> Html {
+    memo_with_hooks("properties".into(), |props, ctx| use_property_list(props).run(ctx), props)
+}
+
+#[hook]
+fn use_property_list(props: &PropertiesProps) -> Html {
+    let ui = &props.ui;
+    let lists_all = use_state(|| false);
+    let of_kind = |kind| {
+        let rows = props.properties.iter().zip(props.checks.iter().copied());
+        // A script may have no goal.
+        let rows = rows.filter(|(view, _)| !view.name.en.is_empty());
+        rows.filter(|(view, _)| props.cluster.properties[view.index].property.kind == kind)
+            .collect()
+    };
+    let (safety, liveness): (Vec<Row>, Vec<Row>) =
+        (of_kind(PropertyKind::Safety), of_kind(PropertyKind::Liveness));
+    let is_long = safety.len() > LISTED_MAX;
+    let listed =
+        if is_long && !*lists_all { chosen(&safety, props.of_story) } else { safety.clone() };
+    let toggle = {
+        let lists_all = lists_all.clone();
+        Callback::from(move |_: MouseEvent| lists_all.set(!*lists_all))
+    };
+    html! {
+        <section
+            class="properties" data-scroll="y" tabindex="0" aria-labelledby="properties-title"
+        >
+            <h2 id="properties-title">
+                { ui.t(words::PROPERTIES) }<small>{ ui.t(words::SO_FAR) }</small>
+            </h2>
+            <div class="check-card">
+                <div class="check-head">
+                    <h3>{ ui.t(words::SAFETY) }</h3><small>{ ui.t(words::ALWAYS) }</small>
+                    if is_long {
+                        <button
+                            type="button" class="link" onclick={toggle}
+                            aria-expanded={lists_all.to_string()}
+                        >
+                            { words::all_of(safety.len(), ui.lang) }
+                        </button>
+                    }
+                </div>
+                { tally(ui, &safety) }
+                <ul>{ for listed.iter().map(|shown| row(props, *shown)) }</ul>
+            </div>
+            if !liveness.is_empty() {
+                <div class="check-card">
+                    <div class="check-head">
+                        <h3>{ ui.t(words::LIVENESS) }</h3><small>{ ui.t(words::EVENTUALLY) }</small>
+                    </div>
+                    <ul>{ for liveness.iter().map(|shown| row(props, *shown)) }</ul>
+                </div>
+            }
+            if props.may_search {
+                <button
+                    type="button" class="model-check"
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Explore })}
+                >
+                    { ui.t(strings::EXPLORE) }
+                </button>
+            }
+        </section>
+    }
+}
+
+/// Every invariant that the run violates at any time, the story's, and one that is not checked.
+/// If that leaves nothing, the first.
+fn chosen<'a>(rows: &[Row<'a>], of_story: Option<usize>) -> Vec<Row<'a>> {
+    let matters = |view: &PropertyView| view.violation.is_some() || Some(view.index) == of_story;
+    let mut listed: Vec<Row> = rows.iter().copied().filter(|(view, _)| matters(view)).collect();
+    if listed.is_empty() {
+        listed.extend(rows.first());
+    }
+    let is_unchecked = |(_, check): &&Row| matches!(check, Check::NotChecked(_));
+    if !listed.iter().any(|row| is_unchecked(&row)) {
+        listed.extend(rows.iter().find(is_unchecked));
+    }
+    listed
+}
+
+fn tally(ui: &UiContext, rows: &[Row]) -> Html {
+    let states = [Check::Holds, Check::Violated, Check::NotChecked(StaticText::default())];
+    let counts = states.into_iter().map(|state| {
+        let class = class_and_word(state).0;
+        let count = rows.iter().filter(|(_, check)| class_and_word(*check).0 == class).count();
+        html! {
+            <span class={classes!(class, (count == 0).then_some("zero"))}>
+                { icon(state) }{ words::tally(state, count, ui.lang) }
+            </span>
+        }
+    });
+    html! { <p class="tally">{ for counts }</p> }
+}
+
+fn row(props: &PropertiesProps, (property, check): Row) -> Html {
+    let ui = &props.ui;
+    let (class, word) = class_and_word(check);
+    let title = property.name.name(ui.lang);
+    let anchor = props.glossary.and_then(|glossary| (glossary.anchor_of)(title, ui.lang));
+    let (_, meaning) = name_and_meaning(ui.t(property.name));
+    let mut fact = match check {
+        Check::NotChecked(reason) => {
+            let reason = if reason.en.is_empty() { &property.text } else { ui.t(reason) };
+            sentences::act_on(ui.t(words::NOT_CHECKED_YET), reason, ui.lang)
+        }
+        Check::Holds | Check::Violated => property.text.clone(),
+    };
+    if let Verdict::Waiting { since } | Verdict::Stalled { since } = property.verdict
+        && check != Check::NotChecked(BYZANTINE_NODE)
+    {
+        fact = format!("{fact} {}", sentences::since(since, ui.lang));
+    }
+    html! {
+        <li class={classes!("inv", class)} key={property.index}>
+            <span role="img" aria-label={ui.t(word)}>{ icon(check) }</span>
+            <div>
+                <b>{ glossary::link(ui, title, anchor) }</b>
+                if let Some(meaning) = meaning {
+                    { " " }<span class="meaning">{ meaning }</span>
+                }
+                if !fact.is_empty() {
+                    <span class="fact">{ fact }</span>
+                }
+                if !property.blocked.is_empty() {
+                    <ul class="blocked">
+                        { for property.blocked.iter().map(|view| html! {
+                            <li>{ sentences::blocked(&props.cluster, view, ui.lang) }</li>
+                        }) }
+                    </ul>
+                }
+                if let Some(found) = &property.violation {
+                    { violation(props, (property, check), found) }
+                }
+            </div>
+        </li>
+    }
+}
+
+/// When the run violates a property, which may be after the playhead, and why.
+fn violation(props: &PropertiesProps, (property, check): Row, found: &ViolationView) -> Html {
+    let ui = &props.ui;
+    let explanation = props.explanation.filter(|_| props.shown == Some(property.index));
+    let when = sentences::failed_at(&props.cluster, found, ui.lang);
+    let is_ahead = check != Check::Violated
+        && props.cluster.properties[property.index].property.kind == PropertyKind::Safety;
+    let (class, when) = match is_ahead {
+        true => ("later", sentences::act_on(ui.t(words::LATER), &when, ui.lang)),
+        false => ("broken", when),
+    };
+    html! {
+        <>
+            <span {class}>{ when }{ " " }</span>
+            <button
+                type="button" class="link"
+                aria-label={sentences::act_on(ui.t(words::SHOW), ui.t(property.name), ui.lang)}
+                onclick={ui.on_click(PanelMsg::ViolationShown { property: property.index })}
+            >
+                { ui.t(words::SHOW) }
+            </button>
+            if let Some(Explanation(explanation)) = explanation {
+                {
+                    explanation(ExplanationProps {
+                        ui: ui.clone(),
+                        cluster: props.cluster.clone(),
+                        scenario: props.scenario.clone(),
+                        violation: found.clone(),
+                        culprits: props.culprits.clone(),
+                        repeats: property.text.clone(),
+                    })
+                }
+            }
+        </>
+    }
+}
+
+/// The sign, CSS class and label of a verdict. `breaks` says whether the run violates the property
+/// at any time.
+pub fn verdict_sign(verdict: Verdict, breaks: bool) -> (&'static str, &'static str, StaticText) {
+    match verdict {
+        Verdict::Violated => ("✗", "bad", words::VERDICT_VIOLATED),
+        Verdict::Holds if breaks => ("✗", "later", words::VERDICT_LATER),
+        Verdict::Holds => ("✓", "ok", words::VERDICT_HOLDS),
+        Verdict::Waiting { .. } => ("…", "wait", words::VERDICT_WAITING),
+        Verdict::Stalled { .. } => ("!", "stalled", words::VERDICT_STALLED),
+        Verdict::Impossible => ("–", "wait", words::VERDICT_IMPOSSIBLE),
+    }
+}

@@ -1,0 +1,70 @@
+//! Opening panels, and showing a violation in them.
+
+use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
+use splitbrain_sim::protocol::PropertyKind;
+
+use crate::features::playback;
+use crate::state::model::Model;
+use crate::state::panels::{LowerPane, PanelMsg, Sheet, Tab};
+use crate::state::selection::{Selection, Tool};
+use crate::state::settings::Layout;
+
+pub fn update(model: &mut Model, msg: PanelMsg) {
+    let panels = &mut model.panels;
+    match msg {
+        PanelMsg::EventsListed { all } => {
+            model.panels.lists_all_events = all;
+            if !all && matches!(model.selection.current, Selection::Event(_)) {
+                model.selection.current = Selection::default();
+            }
+        }
+        PanelMsg::ViolationShown { property } => show_violation(model, property),
+        PanelMsg::RuleShown { key } => {
+            panels.rule_shown = Some(key);
+            (panels.tab, panels.inspects, panels.sheet) = (Tab::Rules, false, Some(Sheet::Edits));
+        }
+        PanelMsg::TabPicked { tab } => (panels.tab, panels.inspects) = (tab, false),
+        PanelMsg::CardPicked { card } => (panels.card, panels.inspects) = (card, false),
+        PanelMsg::SheetPicked { sheet } => pick_sheet(model, sheet),
+        PanelMsg::DiagramShown { shown } => panels.shows_diagram = Some(shown),
+        PanelMsg::DropdownToggled { open } => panels.dropdown = open,
+        PanelMsg::LowerPanePicked { pane } => {
+            (panels.lower_pane, panels.shows_diagram) = (pane, Some(true));
+        }
+    }
+}
+
+/// Puts the tool down too: it would act unseen from another sheet.
+fn pick_sheet(model: &mut Model, sheet: Sheet) {
+    model.panels.sheet = Some(sheet);
+    (model.selection.tool, model.selection.menu) = (Tool::Select, None);
+}
+
+/// Returns to where the consequences of an edit show. On a phone that is the story's note.
+pub fn after_edit(model: &mut Model) {
+    model.panels.inspects = false;
+    let is_phone = model.settings.layout == Layout::Narrow;
+    let has_form = matches!(model.panels.tab, Tab::Rules | Tab::Setup);
+    if is_phone && model.story.is_story() && model.panels.sheet == Some(Sheet::Edits) && !has_form {
+        pick_sheet(model, Sheet::Cluster);
+    }
+}
+
+pub fn show_violation(model: &mut Model, property: usize) {
+    let Some(run) = model.run() else { return };
+    let violations = run.player.borrow().violations(model.settings.lang);
+    let Some(violation) = violations.iter().find(|v| v.property == property) else { return };
+    let is_stall = run.cluster.properties[property].property.kind == PropertyKind::Liveness;
+    let has_dead_end = is_stall && (run.is_script() || is_found_run(&run.scenario.story));
+    model.selection.current = Selection::Event(violation.event);
+    model.panels.violation_shown = Some(property);
+    model.panels.rule_shown = None;
+    model.panels.lower_pane = LowerPane::Diagram;
+    playback::update::seek_event(model, violation.event);
+    if has_dead_end {
+        // The goal counts as missed only after the stall's time, which may be long after the event.
+        (model.selection.current, model.panels.shows_diagram) = (Selection::Nothing, Some(true));
+        playback::update::seek(model, violation.at + 1);
+    }
+    model.notices.announcement = violation.text.clone();
+}

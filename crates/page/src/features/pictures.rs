@@ -1,0 +1,327 @@
+//! The drawings with the data they are drawn from, and the menu and button over them.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::cluster::{self, ClusterProps};
+use splitbrain_draw::memo::memo;
+use splitbrain_draw::scrubber::{self, ScrubberProps};
+use splitbrain_draw::spacetime::lane_layer::LaneLayer;
+use splitbrain_draw::spacetime::{SpacetimeProps, spacetime};
+use splitbrain_draw::violation_shares::violation_shares;
+use splitbrain_layout::diagram::lanes::{GAP_MIN, LanePlan};
+use splitbrain_presentation::cluster_view::ClusterView;
+use splitbrain_presentation::diagram::content::Revealed;
+use splitbrain_presentation::diagram::hideable::Hideable;
+use splitbrain_presentation::grid::has_grid;
+use splitbrain_presentation::player::{MessageEnd, Picture};
+use splitbrain_sim::time::Time;
+use yew::prelude::*;
+
+use crate::features::ring::ring_tools;
+use crate::features::selection::menu::{MenuProps, Subject, act_menu};
+use crate::state::model::{Model, Run};
+use crate::state::playback::PlaybackMsg;
+use crate::state::selection::{Selection, Tool};
+use crate::state::settings::Layout;
+use crate::ui::context::RenderContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+use crate::ui::strings::faults::node_name;
+use crate::ui::strings::rounds::in_words;
+
+/// A diagram leaves this part of a run's length free after its last event.
+const ROOM_AFTER: u64 = 8;
+/// A run that ends at once is still shown for so long.
+const END_MIN: Time = Time(40_000);
+/// The height of the curve of a grid, in CSS pixels.
+const CURVE_HEIGHT: u32 = 180;
+
+pub fn cluster(context: &RenderContext) -> Html {
+    let RenderContext { model, run, derived, .. } = *context;
+    let told = model.story.picture.as_ref().filter(|(at, _)| *at == run.playhead);
+    let told = told.filter(|_| context.has_focus()).map(|(_, picture)| picture);
+    let picture = derived.picture_with_culprits.as_ref().or(told).or(derived.picture.as_ref());
+    let Some(picture) = picture else { return Html::default() };
+    if !has_grid(&run.cluster) {
+        return graph(context, picture, told.is_some());
+    }
+    let Some(grid) = context.loaded.grid else { return Html::default() };
+    let drawing = match model.grid.shows_graph {
+        true => graph(context, picture, told.is_some()),
+        false => (grid.drawing)(context, picture),
+    };
+    html! { <>{ (grid.bar)(context) }{ drawing }</> }
+}
+
+/// Nodes and the links between them. `is_told` says that the picture is that of a note.
+fn graph(context: &RenderContext, picture: &Rc<Picture>, is_told: bool) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+    let in_chinese = match ui.lang {
+        Lang::En => None,
+        Lang::Zh => run.cluster.in_chinese(picture).map(Rc::new),
+    };
+    let picture = in_chinese.as_ref().unwrap_or(picture);
+    let has_rows = derived.logs.logs.is_some() && model.settings.layout == Layout::Narrow;
+    if let Some(rows) = context.loaded.log_rows.filter(|_| has_rows) {
+        return rows(context, picture);
+    }
+    let (selected_node, selected_message) = match model.selection.current {
+        Selection::Node(node) => (Some(node), None),
+        Selection::Message(message) if context.has_focus() => (None, Some(message)),
+        Selection::Nothing | Selection::Event(_) | Selection::Message(_) => (None, None),
+    };
+    let at = if is_told { model.story.revealed(run.playhead) } else { run.playhead };
+    let view = ClusterView::new(&**run.player.borrow(), picture, at);
+    let props = yew::props!(ClusterProps {
+        surface: ui.surface.clone(),
+        lang: ui.lang,
+        cluster: run.cluster.clone(),
+        picture: picture.clone(),
+        view: Rc::new(view),
+        byzantine: context.loaded.lanes.map(|views| views.byzantine),
+        named: model.story.named.clone(),
+        selected_node,
+        selected_message,
+        cutting: model.selection.tool == Tool::Cut && (ui.editable || model.has_test()),
+        playing: model.playback.playing,
+        still: model.reduced_motion(),
+        on_node: callbacks.on_node.clone(),
+        on_node_pointed: model.story.is_story().then(|| callbacks.on_node_pointed.clone()),
+        on_message: callbacks.on_message.clone(),
+        on_cut: callbacks.on_cut.clone(),
+        on_cut_link: callbacks.on_cut_link.clone(),
+        on_ground: callbacks.on_ground.clone(),
+    });
+    let canvas = html! {
+        <div class="canvas">
+            { ui.draw_queue.draw(cluster::cluster(props)) }
+        </div>
+    };
+    let card = match derived.logs.logs {
+        Some(_) => Some(logs(context)),
+        None => context.loaded.stripe.and_then(|views| (views.card)(context)),
+    };
+    let Some(card) = card else { return canvas };
+    html! { <div class="beside-logs">{ canvas }{ card }</div> }
+}
+
+/// The logs of the servers, for protocols that replicate one.
+pub fn logs(context: &RenderContext) -> Html {
+    context.loaded.logs.map_or_else(Html::default, |logs| logs(context))
+}
+
+pub fn diagram(context: &RenderContext) -> Html {
+    diagram_called(context, context.ui.t(strings::DIAGRAM).into())
+}
+
+/// The diagram with a name of its own, for pages with several.
+pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
+    let has_curve = context.run.shows_beliefs();
+    let curve = context.loaded.grid.filter(|_| has_curve).map(|views| views.curve);
+    let verdicts = context.loaded.lanes.map(|views| views.verdicts);
+    html! {
+        <section class={classes!("time", has_curve.then_some("of-beliefs"))} aria-label={name}>
+            { verdicts.map(|view| view(context)).unwrap_or_default() }
+            { curve.map(|view| view(context)).unwrap_or_default() }
+            if context.model.has_lanes(context.run) {
+                { lanes(context) }
+            }
+        </section>
+    }
+}
+
+fn lanes(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, side, .. } = *context;
+    let whole = model.end_of(run);
+    let until = end_of_events(model).filter(|_| !model.is_endless()).unwrap_or(whole).min(whole);
+    let (selected, selected_message) = match model.selection.current {
+        Selection::Event(event) if context.has_focus() => (Some(event), None),
+        Selection::Message(message) if context.has_focus() => (None, Some(message)),
+        _ => (None, None),
+    };
+    // As in the picture, messages light up where play waits.
+    let told = model.story.picture.as_ref().filter(|_| context.has_focus());
+    let (scale, first_span_us) = context.loaded.code.and_then(|views| (views.scale)(model)).unzip();
+    let props = yew::props!(SpacetimeProps {
+        surface: ui.surface.clone(),
+        draw_queue: ui.draw_queue.clone(),
+        lang: ui.lang,
+        cluster: run.cluster.clone(),
+        overview: derived.overview.clone(),
+        revealed: revealed(context),
+        until,
+        scale: scale.unwrap_or_else(|| model.story.scale()),
+        first_span_us,
+        hides_future: model.hides_future(),
+        named: model.story.named.clone(),
+        told: told.map(|_| model.story.messages.clone()),
+        time: run.playhead.time.min(until),
+        clock: model.playback.playing.then_some(derived.clock.min(until)),
+        window: callbacks.window.clone(),
+        revision: derived.marks.revision,
+        selected,
+        selected_message,
+        cone: derived.cone.clone(),
+        culprits: derived.culprit_events.clone(),
+        dead_end: derived.dead_end,
+        found: model.found(),
+        faults: derived.marks.faults.clone(),
+        lanes: lane_layer(context),
+        down: model.settings.layout == Layout::Narrow,
+        starts_whole: run.shows_beliefs(),
+        id: format!("spacetime-{side}"),
+        on_event: callbacks.on_event.clone(),
+        on_message: callbacks.on_arrow.clone(),
+        on_seek: callbacks.on_seek.clone(),
+    });
+    ui.draw_queue.draw(spacetime(props))
+}
+
+/// The height that the diagram needs for its lanes, in CSS pixels.
+pub fn diagram_height(context: &RenderContext) -> u32 {
+    let RenderContext { model, run, derived, .. } = *context;
+    let (pinned, has_curve) = (model.grid_choice(run).pinned.len(), run.shows_beliefs());
+    if has_curve || pinned > 0 {
+        // The time axis and the lane of all other nodes come on top.
+        let lanes = if pinned > 0 { (pinned as u32 + 3) * GAP_MIN as u32 } else { 0 };
+        return lanes + CURVE_HEIGHT * u32::from(has_curve);
+    }
+    let overview = &derived.overview;
+    // In the workbench, a client that is idle now may have a lane in a moment.
+    let hides = model.story.is_story() && !model.lanes.shown.contains(Hideable::IdleClients);
+    let mut idle = overview.clients.clone();
+    idle.retain(|client| hides && !overview.kept_clients.contains(client));
+    LanePlan::new(&run.cluster, overview, &idle).preferred_height(&run.cluster) as u32
+}
+
+/// What the chips ask for, what the note names, and what led to a violation.
+fn revealed(context: &RenderContext) -> Revealed {
+    let RenderContext { model, run, derived, .. } = *context;
+    let told = model.story.messages.iter().filter(|_| context.has_focus());
+    Revealed {
+        parts: model.lanes.shown,
+        pinned: model.grid_choice(run).pinned,
+        messages: told.map(|message| message.id).collect(),
+        events: derived.violations.iter().flat_map(|found| &found.culprits).copied().collect(),
+        ..Revealed::default()
+    }
+}
+
+/// What the diagram draws on the lanes of this side; nothing until that has loaded.
+fn lane_layer(context: &RenderContext) -> Option<LaneLayer> {
+    let state = &context.derived.lanes;
+    Some(LaneLayer {
+        drawing: context.loaded.lanes?.drawing,
+        judged: state.judged.clone()?,
+        explained: state.explained,
+        shows_order: context.model.lanes.shows_order,
+        is_script: context.model.has_script(),
+    })
+}
+
+/// The time soon after the last event of all sides: diagrams leave out what is empty after it.
+/// `None` while a run is simulated.
+fn end_of_events(model: &Model) -> Option<Time> {
+    let last = |run: &Run| run.player.borrow().outline(run.events.checked_sub(1)?);
+    let last = model.runs.iter().filter_map(last).map(|event| event.time).max()?;
+    let end = last + last.us() / ROOM_AFTER;
+    model.finished().then_some(end.max(END_MIN))
+}
+
+pub fn strip(context: &RenderContext) -> Html {
+    let strip = context.model.explorer.strip.clone().filter(|_| context.has_focus());
+    let Some(strip) = strip else { return Html::default() };
+    memo(violation_shares, (context.run.until(), context.ui.lang, strip))
+}
+
+pub fn scrubber(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+    scrubber::scrubber(yew::props!(ScrubberProps {
+        surface: ui.surface.clone(),
+        lang: ui.lang,
+        until: scrubber_end(model, run),
+        time: run.playhead.time,
+        unit: run.cluster.unit,
+        scale: model.story.scale(),
+        simulated: run.simulated,
+        endless: model.is_endless(),
+        faults: derived.marks.fault_times.clone(),
+        notes: model.story.note_times(),
+        violations: derived.marks.violation_times.clone(),
+        strip: context.editing(|views| views.strip),
+        on_seek: callbacks.on_seek.clone()
+    }))
+}
+
+/// An endless run shows what has been watched, and a short stretch of its future.
+fn scrubber_end(model: &Model, run: &Run) -> Time {
+    if !model.is_endless() {
+        return model.end_of(run);
+    }
+    let seen_us = model.playback.watched_until.max(run.playhead.time).us();
+    Time((seen_us + seen_us / ROOM_AFTER + END_MIN.us()).next_multiple_of(100_000)).min(run.until())
+}
+
+/// The open menu beside the clicked node or message.
+pub fn menu(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let Some(menu) = model.selection.menu else { return Html::default() };
+    let (title, subject) = match menu.of {
+        Selection::Node(node) => {
+            let Some(picture) = &derived.picture else { return Html::default() };
+            let Some(look) = picture.nodes.get(node.index()) else { return Html::default() };
+            let cut_off = picture.cuts.iter().any(|(a, b)| *a == node || *b == node);
+            let askable = run.cluster.askable.contains(&node);
+            let ring = derived.ring.picture.as_ref();
+            let member = ring.map(|ring| ring_tools::is_member(ring, node));
+            let (status, slow) = (look.status, look.slow);
+            let has_twin = run.player.borrow().byzantine(run.playhead).twin(node).is_some();
+            let subject = Subject::Node { node, status, slow, cut_off, askable, member, has_twin };
+            (node_name(&run.cluster, node), subject)
+        }
+        Selection::Message(id) => {
+            let Some(message) = run.player.borrow().message(id) else { return Html::default() };
+            let over = match message.end {
+                MessageEnd::InFlight { .. } => None,
+                MessageEnd::Delivered { at, .. } | MessageEnd::Lost { at, .. } => Some(at),
+            };
+            let now = run.playhead.time;
+            let in_flight = message.sent_at <= now && over.is_none_or(|over| over > now);
+            let lies = run.player.borrow().lies(id, run.playhead);
+            let subject = Subject::Message { name: message.name, in_flight, lies };
+            (in_words(&message.label, ui.lang), subject)
+        }
+        Selection::Nothing | Selection::Event(_) => return Html::default(),
+    };
+    act_menu(MenuProps { ui: ui.clone(), title: title.into(), subject, at: menu.at })
+}
+
+pub fn play_overlay(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let idle = !model.playback.playing;
+    html! {
+        <>
+            <button
+                type="button" class={classes!("overlay", idle.then_some("idle"))}
+                aria-label={ui.t(strings::CLICK_TO_PLAY)}
+                onclick={ui.on_click(PlaybackMsg::PlayToggled)}
+            >
+                if idle {
+                    <span class="tbtn play">{ picture(Icon::Play) }</span>
+                }
+            </button>
+            <a class="open-full corner" href={full_address(context)} target="_blank"
+                rel="noopener"
+            >
+                { ui.t(strings::OPEN_FULL) }
+            </a>
+        </>
+    }
+}
+
+/// The address of the full page with this run at this moment.
+fn full_address(context: &RenderContext) -> String {
+    let RenderContext { ui, run, .. } = *context;
+    format!("{}?t={}#{}", ui.platform.address(), run.playhead.time, context.payload())
+}

@@ -1,0 +1,5 @@
+//! Playback: the playhead, its speed, and the transport that moves it.
+
+pub(crate) mod strings;
+pub(crate) mod transport;
+pub mod update;

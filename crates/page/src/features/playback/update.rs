@@ -1,0 +1,261 @@
+//! Moving the playhead: playing, stepping, seeking, and the simulation that runs ahead of it.
+
+use splitbrain_presentation::player::Moment;
+use splitbrain_scenario::link::Comparison;
+use splitbrain_scenario::scenario::ENGINE_EPOCH;
+use splitbrain_sim::time::Time;
+
+use crate::features::gallery::demo;
+use crate::features::notices::problems;
+use crate::state::model::{Model, Run};
+use crate::state::msg::Cmd;
+use crate::state::options::Start;
+use crate::state::playback::{PACE_US_PER_MS, PlaybackMsg, SPEEDS};
+
+/// The pace of a grid of beliefs, where a rumor takes seconds and single flights are not watched.
+const REAL_TIME_US_PER_MS: f64 = 1_000.0;
+
+pub fn update(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
+    match msg {
+        PlaybackMsg::FrameArrived { now_ms } => return next_frame(model, now_ms),
+        PlaybackMsg::PlayToggled if model.playback.playing => pause(model),
+        PlaybackMsg::PlayToggled | PlaybackMsg::Played => play(model),
+        PlaybackMsg::Paused => pause(model),
+        PlaybackMsg::Stepped { events } => step(model, events),
+        PlaybackMsg::NoteStepped { notes } => step_note(model, notes),
+        PlaybackMsg::SoughtTo { time } => seek(model, time),
+        PlaybackMsg::SoughtToEvent { event } => seek_event(model, event),
+        PlaybackMsg::WentHome => seek(model, Time::ZERO),
+        PlaybackMsg::WentToEnd => {
+            if let Some(until) = model.run().map(Run::until) {
+                seek(model, until);
+            }
+        }
+        PlaybackMsg::SpeedChanged { by } => {
+            let speed = model.playback.speed.saturating_add_signed(by as isize);
+            model.playback.speed = speed.min(SPEEDS.len() - 1);
+        }
+        PlaybackMsg::SpeedPicked { index } => model.playback.speed = index.min(SPEEDS.len() - 1),
+    }
+    Vec::new()
+}
+
+fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
+    let passed_ms = model.playback.begin_frame(now_ms);
+    if model.playback.playing && demo::is_looping(model) {
+        demo::advance(model, passed_ms);
+    } else if model.playback.playing {
+        advance_playhead(model, passed_ms);
+    }
+    if model.finished() { Vec::new() } else { vec![Cmd::Simulate] }
+}
+
+fn advance_playhead(model: &mut Model, passed_ms: f64) {
+    let pace = match model.run() {
+        Some(run) if run.shows_beliefs() => REAL_TIME_US_PER_MS,
+        run => PACE_US_PER_MS / run.map_or(1.0, |run| run.cluster.unit.worth().sqrt()),
+    };
+    let us = passed_ms * pace * SPEEDS[model.playback.speed] + model.playback.carry_us;
+    model.playback.carry_us = us.fract();
+    let discrete = model.reduced_motion();
+    let simulated = model.simulated();
+    let Some(now) = model.run().map(|run| run.playhead.time) else { return };
+    let mut reached = (now + us as u64).min(simulated);
+    let stop = next_note(model, now).filter(|note| *note <= reached);
+    reached = stop.unwrap_or(reached);
+    if discrete {
+        // The playhead jumps from event to event; the time in between is carried over.
+        let last = model.runs.iter().map(|run| last_event_until(run, reached)).max();
+        reached = last.map_or(now, |last| last.max(now));
+        model.playback.carry_us = us - reached.since(now) as f64;
+    }
+    if let Some(moment) = model.run().map(|run| run.moment(reached)) {
+        model.move_playhead(moment);
+    }
+    model.playback.watched_until = model.playback.watched_until.max(reached);
+    let over = model.finished() && reached >= simulated;
+    if over && model.options.looped {
+        model.rewind();
+    } else if over || stop.is_some() {
+        pause(model);
+    }
+}
+
+/// The note after `now`, if play is to stop there.
+fn next_note(model: &Model, now: Time) -> Option<Time> {
+    let times = model.options.pauses_at_notes.then(|| model.story.note_times())?;
+    times.iter().copied().find(|time| *time > now)
+}
+
+/// The time of the last event up to `time`; the end of the run counts as one.
+fn last_event_until(run: &Run, time: Time) -> Time {
+    if run.finished && time >= run.simulated {
+        return time;
+    }
+    let player = run.player.borrow();
+    let last = player.events_until(time).checked_sub(1);
+    let event = last.and_then(|last| player.outline(last));
+    event.map_or(Time::ZERO, |event| event.time)
+}
+
+/// Takes in how far the players have simulated, and moves a playhead that waited for it.
+pub fn take_in_progress(model: &mut Model) {
+    for run in &mut model.runs {
+        let player = run.player.borrow();
+        let progress = player.progress();
+        run.finished = progress.finished;
+        run.simulated = if progress.finished { run.scenario.until } else { progress.simulated };
+        run.events = player.event_count();
+    }
+    let (simulated, finished) = (model.simulated(), model.finished());
+    // Without a time to seek, sides that were behind catch up.
+    let moment = model.run().map(|run| match model.playback.seek_target {
+        Some(goal) => run.moment(goal.min(simulated)),
+        None => run.playhead,
+    });
+    // More events may follow at the last simulated time.
+    model.playback.seek_target =
+        model.playback.seek_target.filter(|goal| *goal >= simulated && !finished);
+    if let Some(moment) = moment {
+        model.move_playhead(moment);
+    }
+    if finished {
+        check_provenance(model);
+    }
+}
+
+/// Takes in what the store has simulated. A screen reader was told of the playhead when it still
+/// waited for the run, so it is told again when it has arrived.
+pub fn follow_simulation(model: &mut Model) {
+    let was_waiting = model.playback.seek_target.is_some_and(|time| time > Time::ZERO);
+    take_in_progress(model);
+    if was_waiting && model.playback.seek_target.is_none() && !model.playback.playing {
+        announce(model);
+    }
+    go_to_start(model);
+}
+
+/// Moves the playhead to where the page's address asks for, as soon as the run has come that far.
+pub fn go_to_start(model: &mut Model) {
+    let Some(run) = model.run() else { return };
+    match model.options.start {
+        Some(Start::Step(step)) if step > run.events && !run.finished => return,
+        Some(Start::Step(step)) => seek_event(model, step.saturating_sub(1)),
+        Some(Start::At(time)) => seek(model, time),
+        None => {}
+    }
+    model.options.start = None;
+}
+
+/// Compares the run with what its link says of it. The same engine with another trace hash is a bug
+/// of ours; another engine may well differ. The banner says which.
+pub fn check_provenance(model: &mut Model) {
+    if !model.finished() {
+        return;
+    }
+    let Some(made) = model.provenance.take() else { return };
+    let Some(scenario) = model.run().and_then(|run| run.whole.as_ref()) else { return };
+    model.notices.banner = match made.compare_run(scenario, model.trace_hash()) {
+        Comparison::Same | Comparison::Unsaid => None,
+        Comparison::OlderEngine if made.hash.is_some() => {
+            Some(problems::changed_run(made.epoch, ENGINE_EPOCH))
+        }
+        Comparison::OlderEngine | Comparison::NewerEngine => {
+            Some(problems::other_engine(made.epoch, ENGINE_EPOCH))
+        }
+        Comparison::Differs => Some(problems::other_run()),
+    };
+}
+
+fn play(model: &mut Model) {
+    let Some(now) = model.run().map(|run| run.playhead.time) else { return };
+    if model.finished() && now >= model.simulated() && model.playback.length.endless.is_none() {
+        model.rewind();
+    }
+    model.playback.playing = true;
+    model.playback.frame_ms = None;
+    model.playback.carry_us = 0.0;
+    model.selection.menu = None;
+}
+
+fn pause(model: &mut Model) {
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
+    announce(model);
+}
+
+/// Steps over single events, even if several share a time.
+fn step(model: &mut Model, events: i32) {
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
+    let Some(run) = model.run() else { return };
+    let at = run.playhead;
+    let player = run.player.borrow();
+    let time_of = |applied: u32| match applied {
+        0 => Time::ZERO,
+        _ => player.outline(applied - 1).map_or(Time::ZERO, |event| event.time),
+    };
+    let mut steps = events;
+    // Between two events a step back first returns to the earlier one.
+    if steps < 0 && at.time > time_of(at.applied) {
+        steps += 1;
+    }
+    let applied = at.applied.saturating_add_signed(steps).min(player.event_count());
+    let time = if steps > 0 && applied == at.applied { run.simulated } else { time_of(applied) };
+    drop(player);
+    move_to(model, Moment { applied, time });
+}
+
+fn step_note(model: &mut Model, notes: i32) {
+    let Some(run) = model.run() else { return };
+    let times = model.story.note_times();
+    let now = run.playhead.time;
+    let target = if notes > 0 {
+        times.iter().copied().find(|at| *at > now)
+    } else {
+        times.iter().copied().rev().find(|at| *at < now).or(Some(Time::ZERO))
+    };
+    if let Some(time) = target {
+        seek(model, time);
+    }
+}
+
+pub fn seek(model: &mut Model, time: Time) {
+    let (simulated, finished) = (model.simulated(), model.finished());
+    let Some(run) = model.run() else { return };
+    let time = time.min(run.until());
+    let moment = run.moment(time.min(simulated));
+    model.playback.seek_target = (time >= simulated && !finished).then_some(time);
+    move_to(model, moment);
+}
+
+/// Moves the playhead right behind an event, before later ones of the same time.
+pub fn seek_event(model: &mut Model, event: u32) {
+    let Some(run) = model.run() else { return };
+    let outline = run.player.borrow().outline(event);
+    let Some(time) = outline.map(|event| event.time) else { return };
+    model.playback.seek_target = None;
+    model.playback.playing = false;
+    model.playback.frame_ms = None;
+    move_to(model, Moment { applied: event + 1, time });
+}
+
+fn move_to(model: &mut Model, moment: Moment) {
+    model.move_playhead(moment);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
+    model.selection.menu = None;
+    announce(model);
+}
+
+/// A sentence for screen readers.
+pub fn announce(model: &mut Model) {
+    let Some(run) = model.run() else { return };
+    let at = run.playhead;
+    let last = at.applied.checked_sub(1);
+    let event = last.and_then(|last| run.player.borrow().event(last, model.settings.lang));
+    let unit = run.cluster.unit.suffix();
+    model.notices.announcement = match event {
+        None => format!("{}{unit}", at.time),
+        Some(event) => format!("{}{unit}. {}", event.time, event.text),
+    };
+}

@@ -1,0 +1,81 @@
+//! Texts of the ring's panels.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_base::{text, words};
+use splitbrain_draw::ring_labels::grouped;
+
+words! {
+    RING: "Ring", "哈希环";
+    BUCKETS: "Buckets", "桶";
+    JOIN: "Join", "加入";
+    LEAVE: "Leave", "离开";
+    WEIGHT_TOOL: "Weight", "权重";
+    ADD_KEY: "Add key", "添加键";
+    WEIGHT_ACT: "Change weight…", "更改权重…";
+    ADD_KEY_ACT: "Add a key…", "添加键…";
+    HINT_MEMBER: "Click a node or one of its arcs.", "点击节点或它的一段弧。";
+    HINT_WEIGHT: "Drag a node’s slider under Load, or click an arc.",
+        "拖动“负载”中节点的滑块，或点击一段弧。";
+    VIEW_OF: "view of", "视图";
+    LOAD: "Load", "负载";
+    KEYS_OVER_MEAN: "keys / mean", "键数 / 平均";
+    KEYS_AND_SERVED: "keys / mean · requests", "键数 / 平均 · 请求数";
+    SERVED: "requests served", "处理的请求";
+    KEYS: "keys", "键数";
+    ARC_SHARE: "ring share", "占环比例";
+    POINTS: "vnodes", "虚拟节点";
+    WEIGHT: "weight", "权重";
+    RACK: "rack", "机架";
+    REPLICAS: "replicas", "副本";
+    FOLLOW: "Look up a key", "查找键";
+    KEY_NAME: "key name", "键名";
+    KEY_RULE: "1 to 11 lowercase letters or digits", "1 到 11 个小写字母或数字";
+    SHOW: "Show", "显示";
+    COMPARISON: "Comparison", "比较";
+    ALGORITHM: "algorithm", "算法";
+    KEYS_MOVED: "keys moved", "迁移的键";
+    PEAK: "peak / mean", "峰值 / 平均";
+    TABLE_ENTRIES: "table entries", "表项数";
+    LOOK_UP: "lookup", "查找";
+    THIS_RUN: ", this run", "，本次运行";
+    NO_CHANGE_YET: "no change yet", "尚无变化";
+    LEGEND_POINT: "vnode", "虚拟节点";
+    LEGEND_KEY: "key", "键";
+    LEGEND_MOVED: "moved key", "迁移的键";
+    LEGEND_APART: "key displaced by the load bound", "因负载上限而后移的键";
+    LEGEND_TRANSFER: "transfer", "传输";
+}
+
+pub fn any_member(drawn: &str, lang: Lang) -> String {
+    text!(lang, "any: {drawn}", "任一：{drawn}")
+}
+
+pub fn weight_of(name: &str, lang: Lang) -> String {
+    text!(lang, "Weight of {name}", "{name} 的权重")
+}
+
+pub fn from(name: &str, lang: Lang) -> String {
+    text!(lang, "from {name}", "来自 {name}")
+}
+
+pub fn to(name: &str, lang: Lang) -> String {
+    text!(lang, "to {name}", "去往 {name}")
+}
+
+pub fn left_out(count: usize, lang: Lang) -> String {
+    let count = grouped(count as u64);
+    text!(lang, "{count} more in between are not shown.", "中间的 {count} 个未列出。")
+}
+
+pub fn least_moved(share: &str, lang: Lang) -> String {
+    text!(
+        lang,
+        "Ideally, the last change would move {share} of the keys.",
+        "最近一次变更的理想迁移量是 {share} 的键。"
+    )
+}
+
+pub fn bound(keys: u64, lang: Lang) -> String {
+    let keys = grouped(keys);
+    text!(lang, "No node may hold more than {keys} keys.", "每个节点最多持有 {keys} 个键。")
+}

@@ -1,0 +1,115 @@
+//! Changes of the view of the hash ring, and requests to its members. After a request the playhead
+//! moves on to where it shows.
+
+use std::rc::Rc;
+
+use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+
+use crate::features::edits::update::{edit_and_grow, resuming};
+use crate::features::faults::update::ask;
+use crate::features::playback;
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+use crate::state::ring::{RingAct, RingMsg, changes_ring};
+use crate::state::selection::Selection;
+
+/// The number of events after the playhead in which a change may show.
+const EVENTS_MAX: u32 = 200;
+/// In a larger ring it takes too long to look for the change.
+const NODES_MAX: usize = 64;
+
+pub fn update(model: &mut Model, msg: RingMsg) -> Vec<Cmd> {
+    match msg {
+        RingMsg::Shown { ring } => model.ring.shows_cluster = !ring,
+        RingMsg::ViewerPicked { viewer } => model.ring.viewer = viewer,
+        RingMsg::KeyPicked { name } => {
+            model.ring.key = name.filter(|name| !name.is_empty());
+            model.selection.current = Selection::Nothing;
+            model.selection.menu = None;
+        }
+        _ if !model.editable() => {}
+        RingMsg::NodeAdded => return resuming(model, add_node),
+        RingMsg::RequestMade { node, word } => return request(model, node, word),
+    }
+    Vec::new()
+}
+
+/// A request to a member at the playhead.
+pub fn request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
+    resuming(model, |model| add_request(model, node, word))
+}
+
+fn add_request(model: &mut Model, node: NodeId, word: RequestText) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let at = run.playhead.time;
+    let before = ring(model, run.playhead).filter(|_| changes_ring(word));
+    let cmds = edit_and_grow(model, |scenario| ask(scenario, TimedRequest { at, node, word }));
+    if let Some(before) = before {
+        show_change(model, &before, node);
+    }
+    cmds
+}
+
+/// Adds a spare node, and its request to join.
+fn add_node(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let specs: Vec<_> = run.cluster.params.iter().map(|param| param.spec).collect();
+    let spare = specs.iter().find(|spec| spec.key == "spare");
+    let (Some(spare), Some(word)) = (spare, RingAct::Join.word("")) else { return Vec::new() };
+    let more = (run.scenario.params.number(spare) + 1).to_string();
+    let (at, node) = (run.playhead.time, NodeId(run.cluster.originals().len() as u16));
+    let before = ring(model, run.playhead);
+    let cmds = edit_and_grow(model, |scenario| {
+        if scenario.params.set(&specs, spare.key, &more).is_ok() {
+            ask(scenario, TimedRequest { at, node, word });
+        }
+    });
+    if let Some(before) = before {
+        show_change(model, &before, node);
+    }
+    cmds
+}
+
+/// The ring as its best-informed member sees it.
+fn ring(model: &Model, at: Moment) -> Option<Rc<RingPicture>> {
+    model.run()?.player.borrow().ring(None, at)
+}
+
+/// Moves the playhead to the first event after which the ring has changed. A node that is busy
+/// takes a request later, and one that joins hears only then of others that joined before it.
+fn show_change(model: &mut Model, before: &RingPicture, by: NodeId) {
+    model.ring.viewer = None;
+    let Some(run) = model.run().filter(|run| run.cluster.originals().len() <= NODES_MAX) else {
+        return;
+    };
+    let now = run.playhead.applied;
+    let shows = |applied: &u32| {
+        let time = run.playhead.time;
+        let ring = ring(model, Moment { applied: *applied, time });
+        ring.is_some_and(|ring| shows_change(before, &ring, by))
+    };
+    if let Some(applied) = (now..run.events.min(now + EVENTS_MAX)).find(shows)
+        && applied > now
+    {
+        playback::update::seek_event(model, applied - 1);
+    }
+}
+
+/// Whether the ring has changed, and still has all other members.
+fn shows_change(before: &RingPicture, now: &RingPicture, by: NodeId) -> bool {
+    let members = |ring: &RingPicture| -> Vec<(NodeId, u32)> {
+        let up = ring.members.iter().filter(|member| member.up);
+        up.map(|member| (member.node, member.weight)).collect()
+    };
+    let places = |ring: &RingPicture| -> Vec<(NodeId, u32)> {
+        ring.points.iter().map(|point| (point.owner, point.position)).collect()
+    };
+    let (old, new) = (members(before), members(now));
+    let has = |node: NodeId| new.iter().any(|(other, _)| *other == node);
+    (old != new || places(before) != places(now))
+        && old.iter().all(|(node, _)| *node == by || has(*node))
+}

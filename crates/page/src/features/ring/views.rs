@@ -1,0 +1,126 @@
+//! The hash ring and its panels, each with the part of the model that it is drawn from.
+
+use splitbrain_draw::memo::memo;
+use splitbrain_draw::ring::{RingProps, ring};
+use splitbrain_layout::drag_preview::Plan;
+use yew::prelude::*;
+
+use crate::features::ring::ring_tools::{self, BarProps};
+use crate::features::ring::{comparison, load, place};
+use crate::state::model::{Dialog, Model};
+use crate::state::msg::Msg;
+use crate::state::ring::{RingAct, RingMsg, move_word};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::derived::DerivedState;
+
+/// Whether the ring is shown and not the cluster.
+pub fn is_shown(context: &RenderContext) -> bool {
+    context.derived.ring.picture.is_some() && !context.model.ring.shows_cluster
+}
+
+pub fn drawing(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+    let (Some(picture), Some(cluster_picture)) = (&derived.ring.picture, &derived.picture) else {
+        return Html::default();
+    };
+    let props = yew::props!(RingProps {
+        surface: ui.surface.clone(),
+        lang: ui.lang,
+        cluster: run.cluster.clone(),
+        picture: picture.clone(),
+        transfers: derived.ring.transfers.clone(),
+        cluster_picture: cluster_picture.clone(),
+        nodes: derived.ring.nodes.clone(),
+        named_keys: derived.ring.named_keys.clone(),
+        selected: model.selection.current.node(),
+        path: derived.ring.path.clone(),
+        still: model.reduced_motion(),
+        on_node: callbacks.on_node.clone(),
+        on_key: callbacks.on_key.clone(),
+        on_ground: callbacks.on_ground.clone(),
+        on_move: ui.editable.then(|| callbacks.on_move.clone()),
+    });
+    html! {
+        <div class="canvas">
+            { ring(props) }
+        </div>
+    }
+}
+
+pub fn palette(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let Some(picture) = &derived.ring.picture else { return Html::default() };
+    let outside =
+        derived.picture.as_ref().map(|all| ring_tools::outside(&run.cluster, picture, all));
+    ring_tools::palette(ui, &outside.unwrap_or_default(), picture, model.selection.tool)
+}
+
+pub fn bar(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let Some(picture) = &derived.ring.picture else { return Html::default() };
+    memo(
+        ring_tools::bar,
+        BarProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            picture: picture.clone(),
+            viewer: model.ring.viewer,
+            shows_cluster: model.ring.shows_cluster,
+        },
+    )
+}
+
+pub fn legend(context: &RenderContext) -> Html {
+    let Some(picture) = &context.derived.ring.picture else { return Html::default() };
+    ring_tools::legend(context.ui, picture)
+}
+
+pub fn load(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let Some(picture) = &derived.ring.picture else { return Html::default() };
+    load::load(&load::Load {
+        ui,
+        cluster: &run.cluster,
+        picture,
+        path: derived.ring.path.as_deref(),
+        selected: model.selection.current.node(),
+        tool: model.selection.tool,
+    })
+}
+
+pub fn comparison(context: &RenderContext) -> Html {
+    let Some(picture) = &context.derived.ring.picture else { return Html::default() };
+    comparison::comparison(context.ui, picture, &context.derived.ring.comparison)
+}
+
+/// The handler for a click on a key.
+pub fn on_key(send: &Callback<Msg>) -> Callback<String> {
+    send.reform(|name| Msg::Ring(RingMsg::KeyPicked { name: Some(name) }))
+}
+
+/// The handler for a point that was dragged.
+pub fn on_move(send: &Callback<Msg>) -> Callback<Plan> {
+    let send = send.clone();
+    Callback::from(move |plan: Plan| {
+        if let Some(word) = move_word(plan.number, plan.to) {
+            send.emit(Msg::Ring(RingMsg::RequestMade { node: plan.owner, word }));
+        }
+    })
+}
+
+pub fn place_dialog(ui: &UiContext, model: &Model, context: &DerivedState) -> Html {
+    let (Some(run), Some(picture), Some(cluster_picture)) =
+        (model.run(), &context.ring.picture, &context.picture)
+    else {
+        return Html::default();
+    };
+    let Some(Dialog::Place { act, node }) = model.dialog else { return Html::default() };
+    let offered = match act {
+        RingAct::Join => ring_tools::outside(&run.cluster, picture, cluster_picture),
+        RingAct::Weight | RingAct::Put => {
+            let up = picture.members.iter().filter(|member| member.up);
+            up.map(|member| member.node).collect()
+        }
+    };
+    place::place(ui, &run.cluster, picture, act, (node, offered))
+}

@@ -1,0 +1,33 @@
+//! Texts of the tools and menus.
+
+use splitbrain_base::words;
+
+words! {
+    RESTART: "Restart", "重启";
+    PAUSE_NODE: "Pause", "暂停节点";
+    PARTITION: "Partition", "网络分区";
+    DROP: "Drop", "丢弃";
+    DELAY: "Delay", "延迟";
+    DUPLICATE: "Duplicate", "重复";
+    CORRUPT: "Corrupt", "损坏";
+    SKEW: "Clock skew", "时钟偏移";
+    SLOW: "Slow", "放慢";
+    LOSE_DISK: "Wipe disk", "清空磁盘";
+    TWIN: "Twin", "孪生节点";
+    DONE: "Done", "完成";
+    ASK: "Request", "请求";
+    HEAL_ALL: "Heal all", "全部恢复";
+    TOOL_HINT_MESSAGE: "Click a message in flight.", "点击一条在途消息。";
+    TOOL_HINT_CUT: "Draw a line across links or a loop around nodes, or click a node.",
+        "画线切断链路，画圈隔离节点，或点击一个节点。";
+    TOOL_HINT_SLOW: "Click a node, or a message to slow its link.",
+        "点击节点，或点击消息以放慢其链路。";
+    TOOL_HINT_TWIN: "Click a node to make it Byzantine: it gets a twin with the same identity.",
+        "点击一个节点，使其成为拜占庭节点：它会得到一个身份相同的孪生节点。";
+    TOOL_HINT_SIDE: "Click the nodes that talk to {} instead of the original.",
+        "点击要改与 {} 通信的节点。";
+    ACT_TWIN: "Create a twin…", "创建孪生节点…";
+    ACT_TWIN_SIDE: "Change the twin’s side…", "更改孪生节点的通信对象…";
+    ACT_LIE: "Lie: ", "说谎：";
+    ACT_ASK: "Send request…", "发送请求…";
+}

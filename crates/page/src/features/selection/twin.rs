@@ -1,0 +1,53 @@
+//! The tool that makes a twin: one click picks the node, and further clicks move other nodes to or
+//! from the twin's side. Play waits until the side is complete.
+
+use splitbrain_presentation::byzantine::Twin;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::features::{faults, playback};
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+use crate::state::playback::PlaybackMsg;
+use crate::state::selection::{Selection, Tool};
+
+/// The twin whose side the tool changes: that of the selected node.
+pub fn in_progress(model: &Model) -> Option<Twin> {
+    let node = model.selection.current.node().filter(|_| model.selection.tool == Tool::Twin)?;
+    let run = model.run()?;
+    run.player.borrow().byzantine(run.playhead).twin(node).cloned()
+}
+
+/// Gives the node a twin unless it has or is one, and lets the tool change that twin's side.
+pub fn begin(model: &mut Model, node: NodeId) -> Vec<Cmd> {
+    (model.selection.tool, model.selection.current) = (Tool::Twin, Selection::Node(node));
+    (model.selection.menu, model.playback.playing) = (None, false);
+    let is_twin = model.run().is_some_and(|run| run.cluster.original_of(node).is_some());
+    if is_twin || in_progress(model).is_some() {
+        return Vec::new();
+    }
+    faults::update::set_twin(model, node, Vec::new())
+}
+
+pub fn click(model: &mut Model, node: NodeId) -> Vec<Cmd> {
+    let Some(Twin { id, original, mut side }) = in_progress(model) else {
+        return begin(model, node);
+    };
+    if node == id || node == original {
+        return finish(model);
+    }
+    match side.binary_search(&node) {
+        Ok(position) => drop(side.remove(position)),
+        Err(position) => side.insert(position, node),
+    }
+    model.playback.playing = false;
+    faults::update::set_twin(model, original, side)
+}
+
+/// Puts the tool away and plays on, as after any other fault.
+pub fn finish(model: &mut Model) -> Vec<Cmd> {
+    (model.selection.tool, model.selection.current) = (Tool::Select, Selection::Nothing);
+    if model.reduced_motion() {
+        return Vec::new();
+    }
+    playback::update::update(model, PlaybackMsg::Played)
+}

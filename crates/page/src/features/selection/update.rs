@@ -1,0 +1,146 @@
+//! Selecting, opening menus, and the effect of a click with the picked tool.
+
+use splitbrain_presentation::player::{MessageEnd, Status};
+use splitbrain_scenario::fault_table::{CLOCK_JUMP_US, DELAY_US, SLOW_STEP_US};
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::features::selection::twin;
+use crate::features::{faults, playback, ring};
+use crate::state::model::{Dialog, Model, Place};
+use crate::state::msg::{Cmd, PageCmd};
+use crate::state::ring::{RingAct, leave_word};
+use crate::state::selection::{Menu, Point, Selection, SelectionMsg, Tool};
+
+pub fn update(model: &mut Model, msg: SelectionMsg) -> Vec<Cmd> {
+    let leaving_drawing = |mut cmds: Vec<Cmd>| {
+        cmds.push(Cmd::Page(PageCmd::LeaveDrawing));
+        cmds
+    };
+    match msg {
+        SelectionMsg::NodeSelected { node } => {
+            model.selection.current = Selection::Node(node);
+            model.selection.menu = None;
+            model.panels.inspects = true;
+        }
+        SelectionMsg::NodeClicked { node, at } => {
+            return leaving_drawing(click_node(model, node, at));
+        }
+        // The front page has no menu to open.
+        SelectionMsg::MessageClicked { .. } if model.place == Place::Start => {}
+        SelectionMsg::MessageClicked { message, at } => {
+            return leaving_drawing(click_message(model, message, at));
+        }
+        SelectionMsg::ArrowClicked { message, at } => {
+            return leaving_drawing(click_arrow(model, message, at));
+        }
+        SelectionMsg::EventClicked { event } => {
+            select_event(model, event);
+            return leaving_drawing(Vec::new());
+        }
+        SelectionMsg::TwinBegun { node } if model.editable() => return twin::begin(model, node),
+        SelectionMsg::TwinBegun { .. } => {}
+        SelectionMsg::TwinFinished => return twin::finish(model),
+        SelectionMsg::Deselected => {
+            model.selection.current = Selection::Nothing;
+            model.ring.key = None;
+            model.panels.violation_shown = None;
+            model.panels.inspects = false;
+            model.selection.menu = None;
+        }
+        SelectionMsg::MenuClosed => model.selection.menu = None,
+        SelectionMsg::ToolPicked { tool } => {
+            model.selection.tool = if model.selection.tool == tool { Tool::Select } else { tool };
+            model.selection.menu = None;
+        }
+    }
+    Vec::new()
+}
+
+/// Selects an event and moves the playhead right behind it.
+pub fn select_event(model: &mut Model, event: u32) {
+    model.selection.current = Selection::Event(event);
+    playback::update::seek_event(model, event);
+}
+
+fn click_node(model: &mut Model, node: NodeId, at: Option<Point>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let tool = if model.editable() { model.selection.tool } else { Tool::Select };
+    let status = run.player.borrow().node(node, run.playhead).status;
+    let askable = run.cluster.askable.contains(&node);
+    let fault = match tool {
+        Tool::Crash if status == Status::Crashed => Fault::Restart { node },
+        Tool::Crash => Fault::Crash { node },
+        Tool::Restart => Fault::Restart { node },
+        Tool::Pause if status == Status::Paused => Fault::Resume { node },
+        Tool::Pause => Fault::Pause { node },
+        Tool::Cut => Fault::Partition { side: vec![node] },
+        Tool::Clock => Fault::JumpClock { node, by_us: CLOCK_JUMP_US },
+        Tool::Slow => Fault::SlowNode { node, step_us: SLOW_STEP_US },
+        Tool::LoseDisk => return faults::update::lose_disk(model, node),
+        Tool::Twin => return twin::click(model, node),
+        Tool::Ask if askable => {
+            model.dialog = Some(Dialog::Ask { node });
+            return Vec::new();
+        }
+        Tool::Leave => {
+            let Some(word) = leave_word() else { return Vec::new() };
+            model.selection.current = Selection::Node(node);
+            return ring::update::request(model, node, word);
+        }
+        Tool::Weight => {
+            model.selection.current = Selection::Node(node);
+            model.dialog = Some(Dialog::Place { act: RingAct::Weight, node });
+            return Vec::new();
+        }
+        Tool::Select | Tool::Drop | Tool::Delay | Tool::Duplicate | Tool::Corrupt | Tool::Ask => {
+            return select_with_menu(model, Selection::Node(node), at);
+        }
+    };
+    model.selection.current = Selection::Node(node);
+    faults::update::inject(model, fault)
+}
+
+fn click_message(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(name) = run.player.borrow().message(message).map(|message| message.name) else {
+        return Vec::new();
+    };
+    let fault = match if model.editable() { model.selection.tool } else { Tool::Select } {
+        Tool::Drop => Fault::Drop { message: name },
+        Tool::Delay => Fault::Delay { message: name, by_us: DELAY_US },
+        Tool::Duplicate => Fault::Duplicate { message: name },
+        Tool::Corrupt => Fault::Corrupt { message: name },
+        Tool::Cut => Fault::Cut { a: name.from, b: name.to },
+        Tool::Slow => Fault::SlowLink { from: name.from, to: name.to, extra_us: DELAY_US },
+        _ => return select_with_menu(model, Selection::Message(message), at),
+    };
+    faults::update::inject(model, fault)
+}
+
+/// Acting on a message needs it in flight: if it is not, the playhead moves to the middle of its
+/// way.
+fn click_arrow(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let Some(view) = run.player.borrow().message(message) else { return Vec::new() };
+    let now = run.playhead.time;
+    let end = match view.end {
+        MessageEnd::InFlight { due } => due,
+        MessageEnd::Delivered { at, .. } | MessageEnd::Lost { at, .. } => at,
+    };
+    if now < view.sent_at || now >= end {
+        playback::update::seek(model, view.sent_at + end.since(view.sent_at) / 2);
+    }
+    click_message(model, message, at)
+}
+
+/// Selects and opens the menu, which pauses the run.
+fn select_with_menu(model: &mut Model, selection: Selection, at: Option<Point>) -> Vec<Cmd> {
+    model.selection.current = selection;
+    model.panels.inspects = selection.node().is_some();
+    model.selection.menu = model.editable().then_some(Menu { of: selection, at });
+    if model.selection.menu.is_some() {
+        model.playback.playing = false;
+    }
+    Vec::new()
+}

@@ -1,0 +1,6 @@
+//! Language, theme, keys and size, which no link carries, and the dialogs for them.
+
+pub(crate) mod help;
+pub(crate) mod more;
+pub(crate) mod strings;
+pub(crate) mod update;

@@ -1,0 +1,94 @@
+//! Controls that are needed now and then: language, theme, files, help.
+
+use yew::prelude::*;
+
+use crate::features::panels::header::{LangButtonProps, lang_button, modes, theme_word};
+use crate::features::settings::strings as words;
+use crate::features::story;
+use crate::state::edits::EditMsg;
+use crate::state::model::Dialog;
+use crate::state::msg::Msg;
+use crate::state::options::Theme;
+use crate::state::settings::SettingsMsg;
+use crate::state::sharing::ExportMsg;
+use crate::state::story::{Mode, StoryMsg};
+use crate::ui::context::UiContext;
+use crate::ui::strings;
+
+#[derive(PartialEq)]
+pub struct MoreProps {
+    pub ui: UiContext,
+    pub theme: Theme,
+    /// The mode, if the header has no room for its switch.
+    pub mode: Option<Mode>,
+    /// An experiment has no single run to save, compare or present.
+    pub is_experiment: bool,
+}
+
+pub fn more(props: &MoreProps) -> Html {
+    let ui = &props.ui;
+    let themes = [Theme::Auto, Theme::Light, Theme::Dark, Theme::Contrast].map(|theme| {
+        html! {
+            <button
+                type="button" aria-pressed={(theme == props.theme).to_string()}
+                onclick={ui.on_click(SettingsMsg::ThemePicked { theme })}
+            >
+                { ui.t(theme_word(theme)) }
+            </button>
+        }
+    });
+    html! {
+        <div class="more">
+            if props.mode.is_some() || props.is_experiment {
+                <div class="modes" onclick={ui.on_click(Msg::DialogClosed)}>
+                    { modes(ui, props.mode) }
+                </div>
+            }
+            <h3>{ ui.t(words::FILES) }</h3>
+            <div class="buttons">
+                if ui.editable && !props.is_experiment {
+                    <button type="button" onclick={ui.on_click(EditMsg::StageEmptied)}>
+                        { ui.t(strings::NEW) }
+                    </button>
+                }
+                <button type="button" onclick={ui.on_click(Msg::FileAsked)}>
+                    { ui.t(strings::OPEN_FILE) }
+                </button>
+                if !props.is_experiment {
+                    <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
+                        { ui.t(strings::SAVE_FILE) }
+                    </button>
+                }
+            </div>
+            if ui.editable && !props.is_experiment {
+                <h3>{ ui.t(strings::SIDES) }</h3>
+                <div class="buttons">
+                    <button
+                        type="button" onclick={ui.on_click(Msg::DialogOpened {
+                            dialog: Dialog::Compare,
+                        })}
+                    >
+                        { ui.t(strings::PUT_BESIDE) }
+                    </button>
+                </div>
+            }
+            <h3>{ ui.t(strings::THEME) }</h3>
+            <div class="buttons segmented">{ for themes }</div>
+            <div class="buttons">
+                { lang_button(&LangButtonProps { ui: ui.clone() }) }
+                if !props.is_experiment {
+                    <button type="button" onclick={ui.on_click(StoryMsg::PresentationSwitched)}>
+                        { ui.t(story::strings::PRESENT) }
+                    </button>
+                }
+                <button
+                    type="button" onclick={ui.on_click(Msg::DialogOpened {
+                        dialog: Dialog::Help,
+                    })}
+                >
+                    { ui.t(strings::HELP) }
+                </button>
+            </div>
+        </div>
+    }
+}

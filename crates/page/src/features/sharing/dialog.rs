@@ -1,0 +1,217 @@
+//! Sharing the run: as a link, as a figure for another page, as a file.
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_draw::figure::FigureKind;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::export::Format;
+use splitbrain_presentation::player::{LocalizedText, Unit};
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::imported_trace;
+use crate::features::sharing::embeds::{Copyable, EmbedsProps, copyable, embeds, qr};
+use crate::features::sharing::strings as words;
+use crate::state::msg::Msg;
+use crate::state::sharing::{Copied, ExportMsg};
+use crate::ui::context::UiContext;
+use crate::ui::strings::{self, sentences};
+
+/// The length from which mail programs break links and chats split messages.
+const MAIL_LEN_MAX: usize = 2_000;
+const CHAT_LEN_MAX: usize = 4_000;
+
+const EXPORTS: [(Format, StaticText); 5] = [
+    (Format::Mermaid, words::EXPORT_MERMAID),
+    (Format::ShiViz, words::EXPORT_SHIVIZ),
+    (Format::Itf, words::EXPORT_ITF),
+    (Format::Events, words::EXPORT_EVENTS),
+    (Format::History, words::EXPORT_HISTORY),
+];
+
+const PICTURES: [(FigureKind, StaticText); 3] = [
+    (FigureKind::Spacetime, words::PICTURE_DIAGRAM),
+    (FigureKind::Cluster, words::PICTURE_CLUSTER),
+    (FigureKind::Ring, words::PICTURE_RING),
+];
+
+#[derive(PartialEq)]
+pub struct ShareProps {
+    pub ui: UiContext,
+    /// The payload of the link, or why no link can hold the run.
+    pub payload: Result<AttrValue, LocalizedText>,
+    pub title: AttrValue,
+    pub time: Time,
+    /// Where figures start that aren't told to start at the playhead.
+    pub telling_time: Option<Time>,
+    /// Whether the run is shown as a story, and so will be to who opens the link.
+    pub is_story: bool,
+    pub unit: Unit,
+    pub copied: Option<Copied>,
+    pub has_ring: bool,
+    /// Whether this is an imported trace and no run of a scenario.
+    pub imported: bool,
+    /// What a test of a real program has in place of the button that saves a file.
+    pub of_test: Option<Html>,
+    pub theme: &'static str,
+}
+
+pub fn share(props: ShareProps) -> Html {
+    memo_with_hooks("share".into(), |props, ctx| use_share(props).run(ctx), props)
+}
+
+#[hook]
+fn use_share(props: &ShareProps) -> Html {
+    let ui = &props.ui;
+    let here = use_state(|| props.time > Time::ZERO);
+    let address = ui.platform.address();
+    let start = here.then(|| format!("t={}", props.time));
+    let options = start.into_iter().chain(props.is_story.then(|| String::from("ui=story")));
+    let query = options.collect::<Vec<_>>().join("&");
+    let query = if query.is_empty() { query } else { format!("?{query}") };
+    let link = props.payload.as_ref().map(|payload| format!("{address}{query}#{payload}"));
+    let flip = {
+        let here = here.clone();
+        Callback::from(move |_: Event| here.set(!*here))
+    };
+    html! {
+        <div class="share">
+            { match (&props.payload, link) {
+                (Err(why), _) | (_, Err(why)) => html! {
+                    <><p class="reason">{ ui.localized(why) }</p>{ for props.of_test.clone() }</>
+                },
+                (Ok(payload), Ok(link)) => html! {
+                    <>
+                        { copyable(&Copyable {
+                            ui,
+                            label: words::LINK,
+                            what: Copied::Link,
+                            rows: 3,
+                            copied: props.copied,
+                        }, &link) }
+                        { gauge(&GaugeProps { ui: ui.clone(), len: link.len() }) }
+                        <label class="check">
+                            <input type="checkbox" checked={*here} onchange={flip} />
+                            { ui.t(words::START_HERE) }
+                            { format!(" ({}{})", props.time, props.unit.suffix()) }
+                        </label>
+                        { for props.of_test.clone() }
+                        { qr(ui, &link) }
+                        { embeds(EmbedsProps {
+                            ui: ui.clone(),
+                            site: address.as_str().into(),
+                            payload: payload.clone(),
+                            title: props.title.clone(),
+                            start: here.then(|| props.time),
+                            telling_time: props.telling_time,
+                            copied: props.copied,
+                            theme: props.theme,
+                        }) }
+                    </>
+                },
+            } }
+            { save_button(props) }
+            <fieldset class="buttons">
+                <legend>{ ui.t(words::EXPORT) }</legend>
+                { for exports(props.imported).map(|(format, label)| html! {
+                    <button type="button" onclick={ui.on_click(ExportMsg::ExportAsked { format })}>
+                        { ui.t(label) }
+                    </button>
+                }) }
+                { copy_diagram(ui, props.copied) }
+            </fieldset>
+            { pictures(ui, props.has_ring) }
+            <p class="hint">{ ui.t(words::NOTHING_UPLOADED) }</p>
+        </div>
+    }
+}
+
+fn copy_diagram(ui: &UiContext, copied: Option<Copied>) -> Html {
+    let is_copied = copied == Some(Copied::Diagram);
+    html! {
+        <button type="button" onclick={ui.on_click(ExportMsg::DiagramCopied)}>
+            { ui.t(if is_copied { words::COPIED } else { words::COPY_MERMAID }) }
+        </button>
+    }
+}
+
+/// The export formats that make sense for a run or an imported trace.
+fn exports(imported: bool) -> impl Iterator<Item = (Format, StaticText)> {
+    EXPORTS.into_iter().filter(move |(format, _)| !imported || format.is_of_traces())
+}
+
+/// Buttons that save the drawings at the playhead.
+fn pictures(ui: &UiContext, has_ring: bool) -> Html {
+    let shown = PICTURES.iter().filter(|(of, _)| *of != FigureKind::Ring || has_ring);
+    let rows = shown.map(|(of, label)| {
+        let button = |png: bool, word: &'static str| {
+            let msg = Msg::Export(ExportMsg::PictureAsked { of: *of, png });
+            html! {
+                <button
+                    type="button" onclick={ui.on_click(msg)}
+                    aria-label={format!("{}, {word}", ui.t(*label))}
+                >
+                    { word }
+                </button>
+            }
+        };
+        html! {
+            <div class="picture">
+                <span>{ ui.t(*label) }</span>
+                { button(false, "SVG") }
+                { button(true, "PNG") }
+            </div>
+        }
+    });
+    html! {
+        <fieldset class="buttons pictures">
+            <legend>{ ui.t(words::PICTURES) }</legend>
+            { for rows }
+            <p class="hint">{ ui.t(words::PICTURES_HINT) }</p>
+        </fieldset>
+    }
+}
+
+#[derive(PartialEq)]
+pub struct GaugeProps {
+    pub ui: UiContext,
+    pub len: usize,
+}
+
+pub fn gauge(props: &GaugeProps) -> Html {
+    let ui = &props.ui;
+    let verdict = match props.len {
+        len if len <= MAIL_LEN_MAX => words::LEN_OK,
+        len if len <= CHAT_LEN_MAX => words::LEN_MAIL,
+        _ => words::LEN_CHAT,
+    };
+    let stop = if ui.lang == Lang::En { ": " } else { "：" };
+    html! {
+        <div class="length">
+            <svg class="gauge" viewBox="0 0 100 4" preserveAspectRatio="none" aria-hidden="true">
+                <rect class="track" width="100" height="4" />
+                <rect
+                    class="fill" height="4"
+                    width={(props.len * 100 / CHAT_LEN_MAX).min(100).to_string()}
+                />
+            </svg>
+            <small>
+                { sentences::characters(props.len, ui.lang) }{ stop }{ ui.t(verdict) }
+            </small>
+        </div>
+    }
+}
+
+fn save_button(props: &ShareProps) -> Html {
+    let ui = &props.ui;
+    let label = if props.imported { imported_trace::strings::SAVE } else { strings::SAVE_FILE };
+    html! {
+        if props.of_test.is_none() {
+            <div class="buttons">
+                <button type="button" onclick={ui.on_click(ExportMsg::SaveAsked)}>
+                    { ui.t(label) }
+                </button>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! The code that embeds the run in documentation, for several generators, with a preview; and the
+//! link as a QR code.
+
+use fast_qr::{ECL, QRBuilder};
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::sharing::embed_code::{Figure, GENERATORS, LAYERS, address, code};
+use crate::features::sharing::strings as words;
+use crate::state::msg::Msg;
+use crate::state::sharing::Copied;
+use crate::ui::context::UiContext;
+use crate::ui::strings::sentences;
+
+/// The length of link up to which cameras can read its QR code off a screen.
+const QR_LEN_MAX: usize = 600;
+/// The empty margin that the standard asks for, in modules of the code.
+const QUIET: usize = 4;
+
+#[derive(PartialEq)]
+pub struct EmbedsProps {
+    pub ui: UiContext,
+    pub site: AttrValue,
+    pub payload: AttrValue,
+    pub title: AttrValue,
+    /// The time where it starts, if that was chosen.
+    pub start: Option<Time>,
+    /// The time where its picture tells most.
+    pub telling_time: Option<Time>,
+    pub copied: Option<Copied>,
+    /// The theme of the page, for the preview.
+    pub theme: &'static str,
+}
+
+pub fn embeds(props: EmbedsProps) -> Html {
+    memo_with_hooks("embeds".into(), |props, ctx| use_embeds(props).run(ctx), props)
+}
+
+#[hook]
+fn use_embeds(props: &EmbedsProps) -> Html {
+    let ui = &props.ui;
+    let generator = use_state(|| 0_usize);
+    let layer = use_state(|| 0_usize);
+    let previewed = use_state(|| false);
+    let tells = use_state(|| true);
+    let telling_time = props.telling_time.filter(|_| props.start.is_none());
+    let start = props.start.or(telling_time.filter(|_| *tells)).map(|time| time.to_string());
+    let figure = Figure {
+        site: &props.site,
+        payload: &props.payload,
+        title: &props.title,
+        ui: LAYERS[*layer].0,
+        start: start.as_deref(),
+    };
+    let made = code(GENERATORS[*generator].0, figure);
+    let toggle = {
+        let previewed = previewed.clone();
+        Callback::from(move |_: MouseEvent| previewed.set(!*previewed))
+    };
+    let labels = GENERATORS.map(|(_, label)| label);
+    let how_much = LAYERS.map(|(_, label)| label);
+    html! {
+        <fieldset class="embeds">
+            <legend>{ ui.t(words::EMBED_CODE) }</legend>
+            <div class="choices">
+                { choice(ui, words::EMBED_FOR, &labels, &generator) }
+                { choice(ui, words::EMBED_SHOWS, &how_much, &layer) }
+            </div>
+            { for telling_time.map(|time| best_start(ui, time, &tells)) }
+            {
+                copyable(&Copyable {
+                    ui,
+                    label: words::EMBED_PAGE,
+                    what: Copied::Embed,
+                    rows: 4,
+                    copied: props.copied,
+                }, &made.page)
+            }
+            if let Some(once) = &made.once {
+                {
+                    copyable(&Copyable {
+                        ui,
+                        label: words::EMBED_ONCE,
+                        what: Copied::Setup,
+                        rows: 4,
+                        copied: props.copied,
+                    }, once)
+                }
+            }
+            // A page opened from a file can't be shown in a frame.
+            if props.site.starts_with("http") {
+                <button type="button" aria-expanded={previewed.to_string()} onclick={toggle}>
+                    { ui.t(words::PREVIEW) }
+                </button>
+            }
+            if *previewed {
+                <iframe
+                    class="preview" title={ui.t(words::PREVIEW)} src={preview(props, figure)}
+                />
+            }
+        </fieldset>
+    }
+}
+
+/// Whether the figure starts where its picture tells most.
+fn best_start(ui: &UiContext, time: Time, tells: &UseStateHandle<bool>) -> Html {
+    let (checked, tells) = (**tells, tells.clone());
+    html! {
+        <label class="check">
+            <input
+                type="checkbox" {checked}
+                onchange={Callback::from(move |_: Event| tells.set(!checked))}
+            />
+            { format!("{} ({time} ms)", ui.t(words::EMBED_TELLS)) }
+        </label>
+    }
+}
+
+/// The address of the preview, with the present theme and language.
+fn preview(props: &EmbedsProps, figure: Figure) -> String {
+    let lang = if props.ui.lang == Lang::En { "en" } else { "zh" };
+    let look = format!("?theme={}&lang={lang}&", props.theme);
+    address(figure).replacen('?', &look, 1)
+}
+
+fn choice(
+    ui: &UiContext,
+    label: StaticText,
+    words: &[StaticText],
+    chosen: &UseStateHandle<usize>,
+) -> Html {
+    let options = words.iter().enumerate().map(|(index, word)| {
+        html! {
+            <option value={index.to_string()} selected={index == **chosen}>{ ui.t(*word) }</option>
+        }
+    });
+    let (platform, chosen) = (ui.platform.clone(), chosen.clone());
+    let pick = Callback::from(move |event: Event| {
+        if let Ok(index) = platform.value(&event).parse() {
+            chosen.set(index);
+        }
+    });
+    html! {
+        <label>{ ui.t(label) }<select onchange={pick}>{ for options }</select></label>
+    }
+}
+
+pub struct Copyable<'a> {
+    pub ui: &'a UiContext,
+    pub label: StaticText,
+    pub what: Copied,
+    pub rows: u32,
+    /// The text that was copied last.
+    pub copied: Option<Copied>,
+}
+
+pub fn copyable(of: &Copyable, value: &str) -> Html {
+    let Copyable { ui, label, what, rows, copied } = *of;
+    let word = match copied {
+        Some(copied) if copied == what => words::COPIED,
+        Some(Copied::Failed) => words::COPY_FAILED,
+        _ => words::COPY,
+    };
+    let copy = Msg::CopyAsked { text: value.to_string(), what };
+    html! {
+        <div class="copyable">
+            <label>
+                { ui.t(label) }
+                <textarea
+                    class="mono" readonly={true} spellcheck="false" rows={rows.to_string()}
+                    value={value.to_string()}
+                />
+            </label>
+            <button
+                type="button" class="primary" onclick={ui.on_click(copy)}
+                aria-label={sentences::act_on(ui.t(word), ui.t(label), ui.lang)}
+            >
+                { ui.t(word) }
+            </button>
+        </div>
+    }
+}
+
+/// The link as a QR code (ISO/IEC 18004) with the least error correction: a screen is clean.
+pub fn qr(ui: &UiContext, link: &str) -> Html {
+    if link.len() > QR_LEN_MAX {
+        return html! { <p class="hint">{ ui.t(words::QR_TOO_LONG) }</p> };
+    }
+    let Ok(pattern) = QRBuilder::new(link).ecl(ECL::L).build() else { return Html::default() };
+    let mut path = String::new();
+    for row in 0..pattern.size {
+        for column in 0..pattern.size {
+            if pattern[row][column].value() {
+                path.push_str(&format!("M{} {}h1v1h-1z", column + QUIET, row + QUIET));
+            }
+        }
+    }
+    let side = pattern.size + 2 * QUIET;
+    html! {
+        <details class="qr">
+            <summary>{ ui.t(words::QR) }</summary>
+            <svg viewBox={format!("0 0 {side} {side}")} role="img" aria-label={ui.t(words::QR)}>
+                <rect width={side.to_string()} height={side.to_string()} fill="#fff" />
+                <path d={path} fill="#000" shape-rendering="crispEdges" />
+            </svg>
+        </details>
+    }
+}

@@ -1,0 +1,40 @@
+//! Sharing an experiment: as a link, or as a figure for another page.
+
+use yew::prelude::*;
+
+use crate::features::sharing::dialog::{GaugeProps, gauge};
+use crate::features::sharing::embeds::{Copyable, EmbedsProps, copyable, embeds, qr};
+use crate::features::sharing::strings as words;
+use crate::state::experiments::ShownExperiment;
+use crate::state::sharing::Copied;
+use crate::ui::context::UiContext;
+
+pub fn share_experiment(
+    ui: &UiContext,
+    experiment: &ShownExperiment,
+    copied: Option<Copied>,
+    theme: &'static str,
+) -> Html {
+    let address = ui.platform.address();
+    let link = format!("{address}#{}", experiment.link);
+    let field = Copyable { ui, label: words::LINK, what: Copied::Link, rows: 3, copied };
+    let figure = EmbedsProps {
+        ui: ui.clone(),
+        site: address.into(),
+        payload: experiment.link.clone().into(),
+        title: experiment.title.get(ui.lang).to_string().into(),
+        start: None,
+        telling_time: None,
+        copied,
+        theme,
+    };
+    html! {
+        <div class="share">
+            { copyable(&field, &link) }
+            { gauge(&GaugeProps { ui: ui.clone(), len: link.len() }) }
+            { qr(ui, &link) }
+            { embeds(figure) }
+            <p class="hint">{ ui.t(words::EXPERIMENT_HINT) }</p>
+        </div>
+    }
+}

@@ -1,0 +1,204 @@
+//! Import and export: opening the links and files of scenarios; saving runs and pictures.
+
+use splitbrain_catalog::{self as catalog, Decoding};
+use splitbrain_draw::figure::{Drawings, Figure, FigureKind, WIDTH};
+use splitbrain_presentation::comparison;
+use splitbrain_presentation::export::{self, Format};
+use splitbrain_presentation::player::LocalizedText;
+use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::file;
+use splitbrain_scenario::link;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::notices::problems;
+use crate::features::open::{fail, mode_of, open_fresh, open_sandbox};
+use crate::features::story::writing::update::true_story;
+use crate::features::{editor, imported_trace};
+use crate::state::imported_trace::Replay;
+use crate::state::model::Model;
+use crate::state::msg::{Cmd, Outcome};
+use crate::state::sharing::{Copied, ExportMsg};
+
+/// The number of events that is exported at most: more than other tools draw, and quick to write.
+const EXPORTED_EVENTS_MAX: u32 = 20_000;
+const EVENTS_AT_ONCE: u32 = 10_000;
+
+/// Returns the payload of the link to what is open.
+pub type WriteLink = fn(&Model) -> Result<String, LocalizedText>;
+
+pub fn open_link(model: &mut Model, payload: &str) -> Outcome {
+    if let Some(protocol) = catalog::sandbox_protocol(&payload_of(payload)) {
+        if let Some(file) = catalog::absent(protocol) {
+            return Err(file);
+        }
+        if let Some(scenario) = catalog::sandbox(protocol) {
+            return Ok(open_sandbox(model, scenario));
+        }
+    }
+    Ok(match catalog::decode_link(payload) {
+        Ok(Decoding::Done(decoded)) => {
+            let is_named = decoded.scenario.base == Some(payload_of(payload).as_str());
+            let mut known =
+                model.story.shown_as.iter().filter(|(known, _)| *known == decoded.scenario);
+            let before = known.next().map(|(_, mode)| *mode);
+            let mode = mode_of(model, &decoded.scenario, is_named);
+            model.story.mode = before.unwrap_or(mode);
+            open_fresh(model, decoded.scenario, decoded.provenance)
+        }
+        Ok(Decoding::NeedsChunk(file)) => return Err(file),
+        Err(error) => fail(model, problems::sentence(&error.message()), error.arrived(), payload),
+    })
+}
+
+pub fn open_file(model: &mut Model, text: &str) -> Outcome {
+    Ok(match catalog::decode_file(text) {
+        Ok(Decoding::Done(decoded)) => {
+            model.story.mode = mode_of(model, &decoded.scenario, true);
+            let cmds = open_fresh(model, decoded.scenario, decoded.provenance);
+            editor::update::show_whole(model);
+            cmds
+        }
+        Ok(Decoding::NeedsChunk(file)) => return Err(file),
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    })
+}
+
+/// The payload of the link to the present scenario; it vouches for the trace hash once that is
+/// known.
+pub fn scenario_link(model: &Model) -> Result<String, LocalizedText> {
+    let whole = model.run().and_then(|run| run.whole.as_ref());
+    let Some(whole) = whole else { return Ok(String::new()) };
+    let whole = &as_told(model, whole);
+    link::encode(whole, model.known_hash(), &catalog::protocols())
+        .map_err(|error| problems::sentence(&error.message()))
+}
+
+/// The scenario without notes that tell of another run.
+fn as_told(model: &Model, whole: &ValidScenario) -> ValidScenario {
+    let story = model.run().and_then(|run| true_story(model, run));
+    let Some(story) = story else { return whole.clone() };
+    let scenario = Scenario { story, ..whole.to_scenario() };
+    catalog::validate(scenario).unwrap_or_else(|_| whole.clone())
+}
+
+pub fn update(model: &mut Model, msg: ExportMsg, link: WriteLink, drawings: Drawings) -> Outcome {
+    if msg == (ExportMsg::ExportAsked { format: Format::Itf }) {
+        catalog::know_types()?;
+    }
+    Ok(match msg {
+        ExportMsg::SaveAsked => save(model),
+        ExportMsg::ExportAsked { format } => export(model, format),
+        ExportMsg::DiagramCopied => copy_diagram(model),
+        ExportMsg::PictureAsked { of, png } => picture(model, of, png, link, drawings),
+    })
+}
+
+fn file_name(scenario: &Scenario, extension: &str) -> String {
+    format!("{}.{extension}", scenario.base.unwrap_or(scenario.protocol))
+}
+
+fn save(model: &mut Model) -> Vec<Cmd> {
+    if let Some(opened) = &model.imported_trace {
+        return imported_trace::open::save(opened);
+    }
+    let whole = model.run().and_then(|run| run.whole.clone());
+    let Some(whole) = whole else { return Vec::new() };
+    let whole = as_told(model, &whole);
+    if let Some(text) = editor::update::file(model) {
+        return vec![Cmd::Download { name: file_name(&whole, "sb"), text }];
+    }
+    match file::to_json(&whole, model.known_hash(), &catalog::protocols()) {
+        Ok(text) => vec![Cmd::Download { name: file_name(&whole, "json"), text }],
+        Err(error) => fail(model, problems::sentence(&error.message()), None, ""),
+    }
+}
+
+/// Exports the simulated part of the run.
+fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let name = file_name(&run.scenario, format.extension());
+    let text = format.write(&**run.player.borrow(), 0..EXPORTED_EVENTS_MAX);
+    model.notices.banner = format.warning(&text);
+    vec![Cmd::Download { name, text }]
+}
+
+/// Copies the part of the run that the space-time diagram shows, for Mermaid.
+fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
+    let Some(run) = model.run() else { return Vec::new() };
+    let player = run.player.borrow();
+    let (from, to) = run.in_view.get();
+    let mut part = export::part(&**player, from, to);
+    part.end = part.end.min(part.start.saturating_add(EXPORTED_EVENTS_MAX));
+    let text = Format::Mermaid.write(&**player, part);
+    drop(player);
+    model.notices.banner = Format::Mermaid.warning(&text);
+    vec![Cmd::Copy { text, what: Copied::Diagram }]
+}
+
+/// Saves the picture at the playhead, in the page's theme and language.
+fn picture(
+    model: &mut Model,
+    of: FigureKind,
+    png: bool,
+    link: WriteLink,
+    drawings: Drawings,
+) -> Vec<Cmd> {
+    let payload = match link(model) {
+        Ok(payload) => payload,
+        // A trace that no link holds can be drawn all the same.
+        Err(_) if model.is_imported() => String::new(),
+        Err(why) => return fail(model, why, None, ""),
+    };
+    let Some(run) = model.run() else { return Vec::new() };
+    let title = run.scenario.story.title.get(model.settings.lang);
+    let player = run.player.borrow();
+    let figure = Figure {
+        of,
+        player: &**player,
+        at: run.playhead,
+        from: Time::ZERO,
+        shown: model.lanes.shown,
+        grid: model.grid_choice(run),
+        width: WIDTH,
+        lang: model.settings.lang,
+        theme: model.settings.shown_theme(),
+        title: if title.is_empty() {
+            player.cluster().protocol.get(model.settings.lang)
+        } else {
+            title
+        },
+        payload: &payload,
+    };
+    let Some(svg) = figure.svg_with(drawings) else { return Vec::new() };
+    let name = |extension| {
+        let whole = file_name(&run.scenario, extension);
+        whole.replace(&format!(".{extension}"), &format!("-{}.{extension}", of.name()))
+    };
+    if png {
+        return vec![Cmd::DownloadPixels { name: name("png"), svg, payload }];
+    }
+    vec![Cmd::Download { name: name("svg"), text: svg }]
+}
+
+/// The scenario of a link alone, or why there is none.
+pub fn scenario(link: &str) -> Result<ValidScenario, String> {
+    let decoded = link::decode(link, &catalog::protocols());
+    decoded.map(|decoded| decoded.scenario).map_err(|error| error.to_string())
+}
+
+pub fn link_to(scenario: &Scenario) -> Option<String> {
+    let scenario = catalog::validate(scenario.clone()).ok()?;
+    link::encode(&scenario, None, &catalog::protocols()).ok()
+}
+
+/// A link's whole run, shown nowhere: its trace hash, and its events as text.
+pub fn run(link: &str) -> Result<Replay, String> {
+    let decoded = link::decode(link, &catalog::protocols()).map_err(|error| error.to_string())?;
+    let mut sides = catalog::open_sides(&decoded.scenario).map_err(|error| error.to_string())?;
+    for side in &mut sides {
+        while !side.player.advance(EVENTS_AT_ONCE).finished {}
+    }
+    Ok((format!("{:016x}", comparison::trace_hash(&sides)), comparison::timeline(&sides)))
+}

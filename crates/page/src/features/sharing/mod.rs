@@ -1,0 +1,9 @@
+//! Links, files, pictures, embedded figures and print: how a run leaves the page and comes back.
+
+pub(crate) mod dialog;
+mod embed_code;
+pub(crate) mod embeds;
+pub(crate) mod experiment;
+pub mod import_export;
+pub mod paper;
+mod strings;

@@ -1,0 +1,79 @@
+//! A run on paper: the picture at the playhead, the diagram, and the notes, instead of the page
+//! with its controls.
+
+use splitbrain_draw::figure::write::escaped;
+use splitbrain_draw::figure::{Drawings, Figure, FigureKind, WIDTH};
+use splitbrain_presentation::player::Moment;
+use splitbrain_sim::time::Time;
+
+use crate::features::comparison::sides;
+use crate::features::panels::header::title;
+use crate::state::model::{Model, Place, Run};
+use crate::ui::strings::sentences;
+
+/// What is printed, as HTML; `None` where the page shows no run.
+pub fn paper(model: &Model, drawings: Drawings) -> Option<String> {
+    let run = model.run().filter(|_| model.place == Place::Run)?;
+    let summary = model.story.summary(&run.scenario.story.summary).get(model.settings.lang);
+    let title = escaped(&title(model, run));
+    let mut html = format!("<h1>{title}</h1><p>{}</p>", escaped(summary));
+    for side in &model.runs {
+        let heading = sides::title_of(side, model, model.settings.lang);
+        if model.runs.len() > 1 {
+            html += &format!("<h2>{}</h2>", escaped(&heading));
+        }
+        html += &pictures(model, side, drawings);
+    }
+    html += &notes(model);
+    Some(html)
+}
+
+/// The nodes at the playhead with the time, and the diagram of the whole run.
+fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
+    let player = run.player.borrow();
+    let last = player.event_count().checked_sub(1);
+    let last = last.and_then(|last| player.event(last, model.settings.lang));
+    let end = last.map_or(Time::ZERO, |event| event.time).min(model.end_of(run));
+    let figure = |of: FigureKind, at: Moment| {
+        let figure = Figure {
+            of,
+            player: &**player,
+            at,
+            from: Time::ZERO,
+            shown: model.lanes.shown,
+            grid: model.grid_choice(run),
+            width: WIDTH,
+            lang: model.settings.lang,
+            theme: "light",
+            title: "",
+            payload: "",
+        };
+        // No link is kept in it.
+        let svg = figure.svg_with(drawings)?.replace("<metadata id=\"splitbrain\"></metadata>", "");
+        Some(format!("<figure>{svg}</figure>"))
+    };
+    let nodes = [FigureKind::Ring, FigureKind::Cluster];
+    // Before anything has happened there is nothing to see.
+    let is_begun = run.playhead.time > Time::ZERO;
+    let telling = model.story.telling_time().filter(|_| !is_begun);
+    let shown = telling.map_or(run.playhead, |time| run.moment(time));
+    let nodes = nodes.into_iter().find_map(|kind| figure(kind, shown));
+    let diagram = figure(FigureKind::Spacetime, run.moment(end));
+    let time = escaped(&sentences::ms_whole(shown.time));
+    format!(
+        "<p class=\"at\">{time}</p>{}{}",
+        nodes.unwrap_or_default(),
+        diagram.unwrap_or_default()
+    )
+}
+
+/// All notes with their times; that at the playhead stands out.
+fn notes(model: &Model) -> String {
+    let notes = model.story.notes().iter().enumerate().map(|(index, note)| {
+        let class = if model.story.note == Some(index) { " class=\"here\"" } else { "" };
+        let time = sentences::ms_whole(note.moment.time);
+        let text = escaped(note.text.get(model.settings.lang));
+        format!("<tr{class}><th>{time}</th><td>{text}</td></tr>")
+    });
+    format!("<table>{}</table>", notes.collect::<String>())
+}

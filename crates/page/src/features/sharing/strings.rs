@@ -1,0 +1,43 @@
+//! Texts of the dialog for sharing a run.
+
+use splitbrain_base::words;
+
+words! {
+    LINK: "Link", "链接";
+    COPY: "Copy", "复制";
+    COPIED: "Copied", "已复制";
+    COPY_FAILED: "Select and copy it manually", "请手动选择复制";
+    START_HERE: "Start at the current time", "从当前时刻开始";
+    EMBED_CODE: "Embed code", "嵌入代码";
+    EMBED_FOR: "Format", "格式";
+    EMBED_SHOWS: "Layout", "布局";
+    EMBED_PAGE: "Add to your page", "添加到页面";
+    EMBED_ONCE: "Add once to your site’s setup", "添加到站点配置（只需一次）";
+    EMBED_TELLS: "Start at the key moment", "从关键时刻开始";
+    PREVIEW: "Preview", "预览";
+    QR: "QR code of the link", "链接的二维码";
+    QR_TOO_LONG: "The link is too long for a QR code that phones can scan.",
+        "链接太长，手机难以从屏幕上识别它的二维码。";
+    NOTHING_UPLOADED: "Nothing is uploaded: the link contains the whole run.",
+        "不会上传任何内容：链接包含整个运行。";
+    EXPERIMENT_HINT:
+        "Nothing is uploaded: the link describes the experiment, and each reader’s browser computes the same results.",
+        "不会上传任何内容：链接描述了整个实验，每位读者的浏览器都会算出相同的结果。";
+    LEN_OK: "short enough to send anywhere", "长度适合任何场合";
+    LEN_MAIL: "some email clients may break it", "有些邮件程序可能会截断它";
+    LEN_CHAT: "chat apps may split it, so send the file instead",
+        "聊天软件可能会截断它：请改发文件";
+    PICTURES: "Save as image", "保存为图片";
+    PICTURES_HINT: "Drop or paste a saved image here to reopen its run.",
+        "把保存的图片拖入或粘贴到这里，即可重新打开运行。";
+    PICTURE_DIAGRAM: "Space-time diagram", "时空图";
+    PICTURE_CLUSTER: "Cluster", "集群";
+    PICTURE_RING: "Ring", "哈希环";
+    EXPORT: "Export", "导出";
+    EXPORT_MERMAID: "Mermaid", "Mermaid";
+    COPY_MERMAID: "Copy visible range as Mermaid", "复制可见部分（Mermaid）";
+    EXPORT_SHIVIZ: "ShiViz", "ShiViz";
+    EXPORT_ITF: "ITF trace", "ITF 轨迹";
+    EXPORT_EVENTS: "Event log", "事件日志";
+    EXPORT_HISTORY: "Client history (EDN)", "客户端历史 (EDN)";
+}

@@ -1,0 +1,117 @@
+//! What stands above a note, and under it when the run has ended.
+
+use splitbrain_sim::protocol::PropertyKind;
+use yew::prelude::*;
+
+use crate::features::gallery;
+use crate::features::story::source::source;
+use crate::features::story::strings as words;
+use crate::features::story::try_next::try_next;
+use crate::state::edits::EditMsg;
+use crate::state::experiments::ExperimentMsg;
+use crate::state::model::Dialog;
+use crate::state::msg::Msg;
+use crate::state::story::{StoryMsg, ViolationStage};
+use crate::state::story_index::minutes;
+use crate::ui::context::RenderContext;
+use crate::ui::strings;
+
+/// The question that the note answers, what broke before it, and that an edit changed nothing.
+pub fn above(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    html! {
+        <>
+            { broken_before(context) }
+            if model.is_edit_without_effect() {
+                <small class="question">{ ui.t(words::SAME_RUN) }</small>
+            }
+            if let Some(question) = model.story.question_before() {
+                <small class="question">{ question.text.get(ui.lang) }</small>
+            }
+        </>
+    }
+}
+
+/// The violation that the reader has left behind, and the way back to it.
+fn broken_before(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let violation = model.story.narration.violation.as_ref();
+    let violation = violation.filter(|_| model.story.violation == ViolationStage::Passed);
+    let Some(violation) = violation else { return Html::default() };
+    let (time, what) = (violation.moment.time, violation.headline.get(ui.lang));
+    let kind = context.run.cluster.properties[violation.property].property.kind;
+    let text = match kind {
+        PropertyKind::Safety => words::broken_at(time, what, ui.lang),
+        PropertyKind::Liveness => words::stalled_at(time, what, ui.lang),
+    };
+    let back = Msg::Story(StoryMsg::ReasonShown { step: None });
+    html! {
+        <button type="button" class="quiet broke" onclick={ui.on_click(back)}>
+            { text }
+        </button>
+    }
+}
+
+/// Whether a rule is off and nothing breaks in this run.
+fn is_rule_harmless(context: &RenderContext) -> bool {
+    let RenderContext { ui, model, run, .. } = *context;
+    ui.editable
+        && model.story.is_changed()
+        && model.story.narration.violation.is_none()
+        && run.cluster.rules_off(&run.scenario.params).next().is_some()
+}
+
+/// What may come after the last note: the experiment, the next story, or the run once more.
+pub fn ended(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let question = run.scenario.story.try_this.get(ui.lang);
+    let is_open = model.story.is_experiment_open && model.story.narration.violation.is_none();
+    let is_offered = ui.editable && (is_open || !model.story.is_changed());
+    let experiment = model.story.facts.lesson.experiment.filter(|_| is_offered);
+    html! {
+        <div class="ended">
+            // A question without an experiment is for the reader to try with the tools.
+            if !question.is_empty() && (experiment.is_some() || !model.story.is_changed()) {
+                <b>{ question }</b>
+            }
+            if let Some(experiment) = experiment {
+                <button
+                    type="button" class="dare-it" onclick={ui.on_click(EditMsg::ExperimentMade)}
+                >
+                    { ui.t(experiment.button) }
+                </button>
+            }
+            if let Some(many) = model.story.facts.experiment.filter(|_| !model.story.is_changed()) {
+                <button
+                    type="button" class="primary many-runs"
+                    onclick={ui.on_click(ExperimentMsg::Entered)}
+                >
+                    { ui.t(many.button) }
+                </button>
+            }
+            if is_rule_harmless(context) {
+                <button
+                    type="button" class="dare-it"
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Explore })}
+                >
+                    { ui.t(strings::EXPLORE) }
+                </button>
+            }
+            { try_next(context) }
+            <span class="grow" />
+            if let Some(next) = model.story.facts.next {
+                <a class="button" href={format!("#{}", next.id)}>
+                    { words::next_story(next.title, ui.lang) }{ " " }
+                    <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>
+                </a>
+            }
+            <button
+                type="button" class="quiet"
+                onclick={ui.on_click(StoryMsg::StartedAgain)}
+            >
+                { ui.t(words::AGAIN) }
+            </button>
+            { source(ui, model.story.facts.source.filter(|_| !model.story.is_changed())) }
+        </div>
+    }
+}

@@ -1,0 +1,144 @@
+//! The band under the picture with the note that is being read.
+
+use yew::prelude::*;
+
+use crate::features::story::note_text::{marked, with_lead};
+use crate::features::story::strings as words;
+use crate::state::msg::Msg;
+use crate::state::options::Layer;
+use crate::state::panels::Dropdown;
+use crate::state::playback::PlaybackMsg;
+use crate::state::settings::Layout;
+use crate::state::story::{Mode, StoryMsg};
+use crate::ui::context::RenderContext;
+use crate::ui::controls::dropdown::dropdown;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+
+pub fn band(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    if model.story.writing.is_some() {
+        return context.editing(|views| views.note_form);
+    }
+    if model.story.is_at_violation() {
+        return context.viewing(|views| views.violation);
+    }
+    let summary = model.story.summary(&run.scenario.story.summary).get(ui.lang);
+    let summary = if model.is_sandbox() { ui.t(words::SANDBOX_HINT) } else { summary };
+    let note = model.story.note_now();
+    let text = note.map_or(summary, |note| note.text.get(ui.lang));
+    if text.is_empty() && model.story.notes().is_empty() {
+        return Html::default();
+    }
+    let is_over = model.is_story_over();
+    html! {
+        <section class="told-note" aria-label={ui.t(strings::STORY)}>
+            <p>
+                { context.viewing(|views| views.above_note) }
+                { note.map_or_else(|| marked(context, text), |note| with_lead(context, note)) }
+                if is_over && model.story.schedule.repeats {
+                    { " " }{ ui.t(words::REPEATS) }
+                }
+            </p>
+            { way(context) }
+            if model.is_endless() {
+                { context.viewing(|views| views.try_next) }
+            } else if model.is_at_last_note() && !model.has_test() {
+                <div class="after-note">
+                    if model.story.mode == Mode::Story && model.layer() == Layer::Full {
+                        { context.editing(|views| views.story_rules) }
+                    }
+                    { context.viewing(|views| views.after_end) }
+                </div>
+            }
+            { reading_time(context) }
+        </section>
+    }
+}
+
+/// The position among the notes, with the buttons that go back and on.
+fn way(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    if model.story.notes().is_empty() {
+        return Html::default();
+    }
+    let button = |icon, label, msg: PlaybackMsg| {
+        html! {
+            <button
+                type="button" class="tbtn" aria-label={ui.t(label)} title={ui.t(label)}
+                onclick={ui.on_click(msg)}
+            >
+                { picture(icon) }
+            </button>
+        }
+    };
+    let is_story = model.story.is_story();
+    let (icon, label) = match model.playback.playing {
+        true => (Icon::Pause, strings::PAUSE),
+        false => (Icon::Play, strings::PLAY),
+    };
+    html! {
+        <div class="way">
+            if is_story && model.layer() == Layer::Full && model.settings.layout != Layout::Narrow {
+                { context.editing(|views| views.check_badge) }
+            }
+            <div class="nav">
+                { button(Icon::Back, words::NOTE_BACK, PlaybackMsg::NoteStepped { notes: -1 }) }
+                if is_story && model.settings.layout == Layout::Narrow {
+                    <span class="plays">{ button(icon, label, PlaybackMsg::PlayToggled) }</span>
+                }
+                { position(context) }
+                if !is_story {
+                    { button(Icon::On, words::NOTE_NEXT, PlaybackMsg::NoteStepped { notes: 1 }) }
+                } else if !model.is_story_over() {
+                    { continue_button(context) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// "2 of 6". On the full page it opens the list of notes.
+fn position(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let count = model.story.notes().len();
+    let text = match model.story.note {
+        Some(note) => words::place(note, count, ui.lang),
+        None => words::notes(count, ui.lang),
+    };
+    let label = html! { <b>{ text }</b> };
+    let has_none_to_list = model.story.note.is_none() && model.story.hides_future();
+    if model.layer() != Layer::Full || model.story.is_presented || has_none_to_list {
+        return label;
+    }
+    let is_open = model.panels.dropdown == Some(Dropdown::Notes);
+    let notes = is_open.then(|| context.editing(|views| views.notes));
+    dropdown(ui, Dropdown::Notes, classes!("quiet"), label, notes)
+}
+
+/// Plays on from a note. While messages fly it skips to the next one.
+fn continue_button(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let story = &model.story;
+    let msg = if model.playback.playing && story.reading.is_none() && story.settling_ms <= 0.0 {
+        Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })
+    } else {
+        Msg::Story(StoryMsg::WentOn)
+    };
+    html! {
+        <button type="button" class="primary next" onclick={ui.on_click(msg)}>
+            { ui.t(words::GO_ON) }{ picture(Icon::On) }
+        </button>
+    }
+}
+
+/// The part of the reading time that has passed.
+fn reading_time(context: &RenderContext) -> Html {
+    let Some(reading) = context.model.story.reading else { return Html::default() };
+    let percent = (100.0 * reading.passed_ms / reading.total_ms.max(1.0)).min(100.0) as u32;
+    html! {
+        <div class="reading-time" aria-hidden="true">
+            <i style={format!("width:{percent}%")} />
+        </div>
+    }
+}

@@ -1,0 +1,20 @@
+//! A story: notes that play waits for, what each of them is about, and the explanation of what
+//! broke.
+
+pub(crate) mod around_note;
+pub(crate) mod band;
+pub(crate) mod challenge;
+pub(crate) mod menu;
+pub mod narrator;
+pub mod note_list;
+mod note_pieces;
+pub(crate) mod note_text;
+pub(crate) mod rules;
+pub(crate) mod source;
+pub(crate) mod strings;
+pub(crate) mod telling;
+pub(crate) mod try_next;
+pub mod update;
+pub(crate) mod violation_band;
+pub(crate) mod what_happened;
+pub(crate) mod writing;

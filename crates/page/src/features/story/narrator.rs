@@ -1,0 +1,335 @@
+//! Keeps the story up to date with the present run: its notes, and what they light up.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::narration::ending::Change;
+use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_presentation::narration::reading::{Named, named_nodes};
+use splitbrain_presentation::narration::told::{Cast, NamedKind, keep_delivered, told_messages};
+use splitbrain_presentation::narration::{Narration, Note};
+use splitbrain_presentation::player::{
+    Caption, LocalizedText, MessageView, Moment, NodeLook, Picture, Status,
+};
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::gallery::{Entry, Lesson};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::features::edits::run_length;
+use crate::features::story::telling::{Narrator, Subject, Told};
+use crate::features::story::{strings as words, update};
+use crate::state::model::{Model, Place, Run};
+use crate::state::msg::{Cmd, PageCmd};
+use crate::state::story::{
+    GalleryFacts, LitKey, ReadingPace, StoryState, ViolationStage, text_in_band,
+};
+use crate::state::story_index::{Kind, Story, experiments, storage, topics};
+
+/// Brings the notes up to date with the run and the playhead. If the time ends before the run is
+/// told, `telling` keeps what is done for the next call.
+pub fn sync(
+    model: &mut Model,
+    telling: &mut Option<Narrator>,
+    has_time: &dyn Fn() -> bool,
+) -> Vec<Cmd> {
+    let begun = telling.take().filter(|telling| telling.generation == model.generation);
+    let mut cmds = run_length::follow(model);
+    let Some(run) = model.run() else { return cmds };
+    if model.story.told != Some(model.generation) && model.finished() {
+        let switched = switched(model, run);
+        let begin = || Narrator::new(model.generation, subject(model, run, &switched));
+        let mut begun = begun.unwrap_or_else(begin);
+        let Some(Told { narration, highlights, schedule, endings, has_ending_note }) =
+            begun.go_on(has_time)
+        else {
+            *telling = Some(begun);
+            return cmds;
+        };
+        let (facts, is_open) = (facts(run), is_experiment_open(run.script()));
+        let (is_made, tag) = (is_experiment_made(run.script()), tag(run, &narration, &switched));
+        model.story.shows_tools |= facts.is_challenge && !model.story.facts.is_challenge;
+        (model.story.facts, model.story.tag) = (facts, tag);
+        model.story.switched = Rc::new(switched);
+        model.story.is_experiment_open = is_open;
+        model.story.is_experiment_made = is_made;
+        model.story.narration = Rc::new(narration);
+        model.story.schedule = Rc::new(schedule);
+        model.story.highlights = Rc::new(highlights);
+        model.story.highlights_of = Some(model.generation);
+        model.story.told = Some(model.generation);
+        (model.story.endings, model.story.has_ending_note) = (Rc::new(endings), has_ending_note);
+        cmds.extend(remember_mode(model));
+        model.story.violation = ViolationStage::Ahead;
+        model.story.reading = None;
+        update::restart(model);
+    }
+    let Some(at) = model.run().map(|run| run.playhead) else { return cmds };
+    follow_note(model, at);
+    update::follow_violation(model, at);
+    let StoryState { mode, told, note, violation, pointed, .. } = model.story;
+    let key = LitKey { mode, told, note, violation, pointed, lang: model.settings.lang };
+    let is_new = model.story.lit_for != Some(key);
+    if is_new {
+        let (nodes, messages) = lit(model);
+        (model.story.named, model.story.messages) = (Rc::new(nodes), Rc::new(messages));
+        model.story.lit_for = Some(key);
+    }
+    if is_new || model.story.picture.as_ref().is_none_or(|(of, _)| *of != at) {
+        model.story.picture = told_picture(model).map(|picture| (at, Rc::new(picture)));
+    }
+    cmds.extend(update::remember(model));
+    cmds
+}
+
+/// Shows the latest note before the playhead. While the run plays in plain time, a generated note
+/// stays long enough to be read; then the most important of those that came meanwhile follows.
+fn follow_note(model: &mut Model, at: Moment) {
+    let story = &model.story;
+    let is_plain =
+        !story.is_story() || story.pace == ReadingPace::Even || story.schedule.end < at.time;
+    let now_ms = model.playback.frame_ms.filter(|_| model.playback.playing && is_plain);
+    let latest = story.note_at(at);
+    let since_ms = story.shown_since_ms.or(now_ms);
+    let note = match (story.note.zip(latest), now_ms.zip(since_ms)) {
+        (Some((shown, latest)), Some((now_ms, since_ms))) if shown < latest => {
+            Some(story.highlights.next_note(story.notes(), shown..=latest, now_ms - since_ms))
+        }
+        _ => latest,
+    };
+    let is_new = story.note != note;
+    model.story.shown_since_ms = if is_new { now_ms } else { now_ms.and(since_ms) };
+    if is_new {
+        (model.story.note, model.story.reading) = (note, None);
+    }
+}
+
+/// Notes how the present run is shown, for the way back to it and for a reload. A story that is
+/// opened by its name is told anyway.
+pub fn remember_mode(model: &mut Model) -> Vec<Cmd> {
+    let whole = model.run().and_then(|run| run.whole.clone());
+    let Some(whole) = whole.filter(|_| model.place == Place::Run) else { return Vec::new() };
+    let is_named = entry_of(&whole).is_some_and(|entry| (entry.make)() == **whole.shared());
+    let is_story = model.story.is_story() && !is_named;
+    model.story.shown_as.retain(|(known, _)| *known != whole);
+    model.story.shown_as.push((whole, model.story.mode));
+    vec![Cmd::Page(PageCmd::ShowMode { is_story })]
+}
+
+/// The nodes that the text in the band names, and the messages that it tells of. While a word is
+/// pointed at, only what this word names.
+fn lit(model: &Model) -> (Vec<NodeId>, Vec<MessageView>) {
+    let (story, Some(run)) = (&model.story, model.run()) else { return Default::default() };
+    if !story.is_story() && story.pointed.is_none() {
+        return Default::default();
+    }
+    // Kinds of messages have English names, so the English text names them in both languages.
+    let text = text_in_band(story);
+    let mut cast = Cast::of(&text.en, &run.cluster);
+    cast.nodes = named_nodes(text.get(model.settings.lang), &run.cluster);
+    match story.pointed {
+        Some(Named::Node(node)) => return (vec![node], Vec::new()),
+        Some(Named::Message(kind)) => cast.kinds = vec![NamedKind { kind, is_by_name: true }],
+        _ => {}
+    }
+    let note = story.note_now().map(|note| note.moment).filter(|_| !story.is_at_violation());
+    let at = note.unwrap_or(run.playhead);
+    let before = story.notes().iter().map(|note| note.moment).rfind(|moment| *moment < at);
+    let from = before.unwrap_or_default();
+    let told = told_messages(&**run.player.borrow(), &cast, from.min(at), at);
+    if story.pointed.is_some() {
+        cast.nodes = told.iter().flat_map(|told| [told.name.from, told.name.to]).collect();
+        cast.nodes.sort_unstable();
+        cast.nodes.dedup();
+    }
+    (cast.nodes, told)
+}
+
+/// The picture at a note with the messages that it tells of.
+fn told_picture(model: &Model) -> Option<Picture> {
+    let (story, run) = (&model.story, model.run()?);
+    let is_at = |note: &Note| note.moment == run.playhead;
+    let is_at_note =
+        story.is_story() && (story.is_at_violation() || story.note_now().is_some_and(is_at));
+    let is_asked = story.is_asking(run.playhead);
+    let is_lit = is_at_note || story.pointed.is_some() || story.writing.is_some();
+    if !is_lit || story.messages.is_empty() && !is_asked {
+        return None;
+    }
+    let player = run.player.borrow();
+    let mut picture = player.picture(run.playhead);
+    if is_asked {
+        let applied = run.playhead.applied.saturating_sub(1);
+        hide_answer(&mut picture, player.picture(Moment { applied, ..run.playhead }));
+    }
+    keep_delivered(&mut picture, &story.messages, run.playhead);
+    Some(picture)
+}
+
+/// Takes out what the last event did, for the note asks for it: the nodes that it changed look as
+/// before, and what they sent is not there yet.
+fn hide_answer(picture: &mut Picture, before: Picture) {
+    let is_struck = |node: &NodeLook| matches!(node.status, Status::Crashed | Status::Paused);
+    picture
+        .flying
+        .retain(|message| before.flying.iter().any(|earlier| earlier.message == message.message));
+    for (node, mut earlier) in picture.nodes.iter_mut().zip(before.nodes) {
+        let is_changed = (&node.caption, &node.badge) != (&earlier.caption, &earlier.badge);
+        // A fault is what the note tells, not what it asks for.
+        if is_changed && is_struck(node) == is_struck(&earlier) {
+            let known = earlier.caption.take().map(|caption| caption.text).unwrap_or_default();
+            let asked = |text: &str| format!("{text} → ?").trim_start().to_string();
+            let text = LocalizedText::new(asked(&known.en), asked(&known.zh));
+            earlier.caption = Some(Caption { text, chip: false });
+            *node = earlier;
+        }
+    }
+}
+
+fn facts(run: &Run) -> GalleryFacts {
+    let lesson = lesson(run.script());
+    let is_challenge = catalog::challenge_of(run.script()).is_some();
+    let is_exercise = run.script().base.and_then(catalog::entry).is_some_and(|one| one.is_exercise);
+    GalleryFacts {
+        lesson,
+        source: run.script().base.and_then(catalog::source),
+        experiment: run.script().base.and_then(catalog::experiment_story),
+        next: run.script().base.and_then(next_of_path),
+        is_challenge,
+        is_exercise,
+    }
+}
+
+fn entry_of(script: &Scenario) -> Option<&'static Entry> {
+    script.base.and_then(catalog::entry)
+}
+
+/// The author's scenario, and the one that the entry's experiment makes of it.
+fn experiment_of(entry: &Entry) -> Option<(Scenario, Scenario)> {
+    let original = (entry.make)();
+    let mut changed = original.clone();
+    (entry.lesson.experiment?.change)(&mut changed);
+    Some((original, changed))
+}
+
+/// Whether the experiment of the story has faults or rules that the script has not. Its question
+/// makes no sense where the reader has made faults of their own.
+fn is_experiment_open(script: &Scenario) -> bool {
+    entry_of(script).and_then(experiment_of).is_some_and(|(original, changed)| {
+        let has_rules = original.params == changed.params || script.params == changed.params;
+        let has_own = script.faults.iter().any(|fault| !changed.faults.contains(fault));
+        let has_more = changed.faults.iter().any(|fault| !script.faults.contains(fault));
+        !has_own && (!has_rules || has_more)
+    })
+}
+
+/// Whether the script is what the experiment makes of the author's, however long it is and whatever
+/// is told of it.
+fn is_experiment_made(script: &Scenario) -> bool {
+    let experiment = entry_of(script).and_then(experiment_of);
+    experiment.is_some_and(|(_, changed)| {
+        Scenario { until: script.until, story: script.story.clone(), ..changed } == *script
+    })
+}
+
+/// The story that follows on the path of the gallery.
+fn next_of_path(id: &str) -> Option<Story> {
+    let topics = topics();
+    let of_topics = topics.iter().map(|topic| topic.of_kind(Kind::Path).collect());
+    of_topics.chain([storage(&topics), experiments(&topics)]).find_map(|path: Vec<&Story>| {
+        path.into_iter().skip_while(|story| story.id != id).nth(1).copied()
+    })
+}
+
+/// The rules whose values differ from those of the author's run.
+fn switched(model: &Model, run: &Run) -> Vec<&'static str> {
+    let original = original(model, run.script());
+    let Some(original) = original.and_then(|whole| comparison::side(&whole, model.side)) else {
+        return Vec::new();
+    };
+    let rules = run.cluster.params.iter().map(|param| param.spec).filter(|spec| spec.is_rule);
+    let rules = rules.filter(|spec| run.scenario.params.get(spec) != original.params.get(spec));
+    rules.map(|spec| spec.key).collect()
+}
+
+/// That the run is the reader's, and how many rules they have switched off for it.
+fn tag(run: &Run, narration: &Narration, switched: &[&'static str]) -> LocalizedText {
+    if narration.difference.is_none() {
+        return LocalizedText::default();
+    }
+    let rules = run.cluster.params.iter().filter(|param| switched.contains(&param.spec.key));
+    words::your_run(rules.filter(|rule| rule.is_off(run.scenario.params.get(&rule.spec))).count())
+}
+
+fn subject(model: &Model, run: &Run, switched: &[&'static str]) -> Option<Subject> {
+    run.whole.as_ref()?;
+    let original = original(model, run.script());
+    let own_side = original.as_ref().and_then(|whole| comparison::side(whole, model.side));
+    let is_here_changed = own_side.is_some_and(|original| {
+        run.cluster.rules_off(&original.params).any(|rule| switched.contains(&rule.spec.key))
+    });
+    let has_grown = model.story.highlights_of == Some(model.generation);
+    let highlights = match has_grown {
+        true => Highlights::clone(&model.story.highlights),
+        false => Highlights::new(original.as_ref().map(|original| authored_faults(run, original))),
+    };
+    Some(Subject {
+        highlights,
+        earlier: has_grown.then(|| model.story.narration.clone()),
+        run: run.clone(),
+        side: model.side,
+        all_sides: model.runs.iter().map(|side| side.player.clone()).collect(),
+        lesson: lesson(run.script()),
+        original,
+        is_here_changed,
+        change: change(run, switched),
+        is_endless: model.is_endless(),
+    })
+}
+
+/// The faults of a side that the author's script has, too. A side may number its nodes differently.
+fn authored_faults(run: &Run, original: &Scenario) -> Vec<TimedFault> {
+    let shared = run.script().faults.iter().enumerate();
+    let shared = shared.filter(|(index, _)| !run.script_mapping.faults_left_out.contains(index));
+    let both = shared.zip(&run.scenario.faults);
+    both.filter(|((_, fault), _)| original.faults.contains(fault))
+        .map(|(_, own)| own.clone())
+        .collect()
+}
+
+/// What the run has been changed for, if it has something to show at its end.
+fn change(run: &Run, switched: &[&'static str]) -> Option<Change> {
+    let entry = entry_of(run.script())?;
+    if is_experiment_made(run.script()) {
+        return Some(Change::Experiment(entry.answer));
+    }
+    let param = run.cluster.params.iter().find(|param| switched.contains(&param.spec.key));
+    // Faults of the reader's own are an experiment to which nobody has written an answer.
+    let Some(param) = param else { return Some(Change::Experiment(StaticText::default())) };
+    let value = run.scenario.params.get(&param.spec);
+    let words = param.values.iter().find(|(known, _)| *known == value);
+    let value = words
+        .map_or(LocalizedText::same(value), |(_, words)| LocalizedText::new(words.en, words.zh));
+    Some(Change::Rule { title: param.title, value })
+}
+
+/// What the gallery entry that a scenario was made from is about.
+pub fn lesson(scenario: &Scenario) -> Lesson {
+    scenario.base.and_then(catalog::entry).map_or(Lesson::NONE, |entry| entry.lesson)
+}
+
+/// The scenario that the notes were written for, if it is another one: that of the gallery, or the
+/// one that was opened with notes of its own.
+pub fn original(model: &Model, script: &Scenario) -> Option<ValidScenario> {
+    let of_gallery = script.base.and_then(catalog::entry).map(|entry| (entry.make)());
+    let of_gallery = of_gallery.filter(|scenario| scenario.story == script.story);
+    let original = match of_gallery {
+        Some(scenario) => catalog::validate(scenario).ok()?,
+        None => model.story.opened.clone()?,
+    };
+    let is_other = **original.shared() != *script && original.shared().story == script.story;
+    is_other.then_some(original)
+}

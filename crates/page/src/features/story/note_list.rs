@@ -1,0 +1,60 @@
+//! The list of a run's notes beside the picture, with the promise that breaks among them.
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_sim::time::Time;
+use yew::prelude::*;
+
+use crate::state::msg::Msg;
+use crate::state::story::{StoryMsg, StoryState, ViolationStage};
+use crate::ui::context::RenderContext;
+
+/// A line of the list.
+pub struct Line<'a> {
+    /// The index of the note; `None` for the violation.
+    pub note: Option<usize>,
+    pub time: Time,
+    pub text: &'a LocalizedText,
+}
+
+/// The lines in the order of the run. While what comes is hidden, they end at the playhead.
+pub fn lines(story: &StoryState) -> Vec<Line<'_>> {
+    let shows_all = !story.hides_future();
+    let notes = story.notes().iter().enumerate();
+    let mut lines: Vec<Line> = notes
+        .filter(|(index, _)| shows_all || Some(*index) <= story.note)
+        .map(|(index, note)| Line { note: Some(index), time: note.moment.time, text: &note.text })
+        .collect();
+    if let Some(violation) = &story.narration.violation
+        && (shows_all || story.violation != ViolationStage::Ahead)
+    {
+        let at = violation.moment;
+        let place = story.notes().iter().take(lines.len()).filter(|note| note.moment <= at).count();
+        lines.insert(place, Line { note: None, time: at.time, text: &violation.headline });
+    }
+    lines
+}
+
+/// The list, with the present line marked.
+pub fn note_list(context: &RenderContext) -> Html {
+    let (ui, story) = (context.ui, &context.model.story);
+    let is_broken = story.violation == ViolationStage::Shown;
+    let lines = lines(story).into_iter().map(|Line { note, time, text }| {
+        let (msg, is_now) = match note {
+            Some(index) => (StoryMsg::NotePicked { index }, note == story.note && !is_broken),
+            None => (StoryMsg::ReasonShown { step: None }, is_broken),
+        };
+        let class = classes!(is_now.then_some("here"), note.is_none().then_some("breaks"));
+        html! {
+            <li key={note.unwrap_or(usize::MAX)} {class}>
+                <button
+                    type="button" class="quiet" aria-current={is_now.then_some("step")}
+                    onclick={ui.on_click(Msg::Story(msg))}
+                >
+                    <span class="at mono">{ time.us() / 1_000 }</span>
+                    <span>{ text.get(ui.lang) }</span>
+                </button>
+            </li>
+        }
+    });
+    html! { <ol class="own-run">{ for lines }</ol> }
+}

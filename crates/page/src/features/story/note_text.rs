@@ -1,0 +1,118 @@
+//! The text of a note: a bold lead, and nodes, messages and values as they look in the picture.
+
+use std::ops::Range;
+
+use splitbrain_draw::svg::{glyph, hue_class, value_class};
+use splitbrain_layout::Point;
+use splitbrain_presentation::narration::Note;
+use splitbrain_presentation::narration::reading::{Named, Span, lead_length, spans};
+use splitbrain_presentation::player::Status;
+use splitbrain_presentation::roles::RoleStyle;
+use splitbrain_search::glossary::Mention;
+use splitbrain_sim::protocol::NodeId;
+use yew::prelude::*;
+
+use crate::features::story::note_pieces::{Piece, pieces};
+use crate::state::msg::Msg;
+use crate::state::story::StoryMsg;
+use crate::ui::context::RenderContext;
+use crate::ui::glossary;
+
+/// An author's first sentence is a lead if it has at most so many words in English.
+const LEAD_WORDS_MAX: usize = 6;
+
+/// A note with its first sentence in bold, if that sums it up.
+pub fn with_lead(context: &RenderContext, note: &Note) -> Html {
+    let (text, en) = (note.text.get(context.ui.lang), &note.text.en);
+    let (lead, rest) = (0..lead_length(text), lead_length(text)..text.len());
+    let words = en[..lead_length(en)].split_whitespace().count();
+    let is_heading = !rest.is_empty() && (1..=LEAD_WORDS_MAX).contains(&words);
+    if note.by_author && !is_heading {
+        return marked(context, text);
+    }
+    let [lead, rest] = [lead, rest].map(|bytes| marked_part(context, text, bytes));
+    html! { <><strong>{ lead }</strong>{ rest }</> }
+}
+
+/// The text with nodes, messages and values marked as they are in the picture, and terms linked.
+pub fn marked(context: &RenderContext, text: &str) -> Html {
+    marked_part(context, text, 0..text.len())
+}
+
+/// Terms are looked for in the whole text, so that each is linked in only one of its parts.
+fn marked_part(context: &RenderContext, text: &str, bytes: Range<usize>) -> Html {
+    let mentions = context.glossary().map(|glossary| (glossary.mentions)(text, context.ui.lang));
+    let inside = mentions.into_iter().flatten().filter_map(|Mention { bytes: at, anchor }| {
+        let start = at.start.checked_sub(bytes.start).filter(|_| at.end <= bytes.end)?;
+        Some(Mention { bytes: start..start + at.len(), anchor })
+    });
+    let inside: Vec<Mention> = inside.collect();
+    let pieces = pieces(spans(&text[bytes], &context.run.cluster), &inside);
+    let parts = pieces.into_iter().map(|piece| match piece {
+        Piece::Span(span) => part(context, span),
+        Piece::Term { text, anchor } => glossary::link(context.ui, &text, Some(anchor)),
+    });
+    html! { { for parts } }
+}
+
+fn part(context: &RenderContext, span: Span) -> Html {
+    let RenderContext { model, run, .. } = *context;
+    match span.names {
+        Named::Nothing => html! { { span.text } },
+        Named::Node(node) => {
+            let is_pointed = model.story.pointed_node == Some(node);
+            let class =
+                classes!("ref", "node", chip(context, node), is_pointed.then_some("pointed"));
+            reference(context, span.names, class, html! { { span.text } })
+        }
+        Named::Message(kind) => {
+            let kind = run.cluster.message_kinds[usize::from(kind)];
+            let content = html! {
+                <>
+                    <svg class="sign-of" width="14" height="14" aria-hidden="true">
+                        <path d={glyph(kind.glyph, Point::new(7.0, 7.0), 5.0)} />
+                    </svg>
+                    { span.text }
+                </>
+            };
+            reference(context, span.names, classes!("ref", "msg", hue_class(kind.hue)), content)
+        }
+        Named::Value => {
+            html! { <span class={classes!("val", value_class(&span.text))}>{ span.text }</span> }
+        }
+    }
+}
+
+/// The classes that give a node's name the look of its role at the playhead.
+fn chip(context: &RenderContext, node: NodeId) -> Classes {
+    let RenderContext { run, derived, .. } = *context;
+    let look = derived.picture.as_ref().and_then(|picture| picture.nodes.get(node.index()));
+    let role = run.player.borrow().roles(run.playhead).get(node.index()).copied();
+    let Some(role) = role else { return Classes::new() };
+    let is_down = look.is_some_and(|look| matches!(look.status, Status::Crashed | Status::Paused));
+    let style = match role.style {
+        _ if is_down => Some("is-down"),
+        RoleStyle::Leader | RoleStyle::LockHolder => Some("is-leader"),
+        RoleStyle::Candidate => Some("is-candidate"),
+        RoleStyle::Member | RoleStyle::Service | RoleStyle::Client => None,
+    };
+    classes!(style, role.style.is_client().then_some("is-client"), role.colour_class())
+}
+
+/// A word that lights up what it names while it is pointed at.
+fn reference(context: &RenderContext, names: Named, class: Classes, content: Html) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let point = |at| ui.send.reform(move |()| Msg::Story(StoryMsg::Pointed { at }));
+    let (enter, leave) = (point(Some(names)), point(None));
+    // Only a pointer that moves means the word: a note may appear under one that rests.
+    let is_held = model.story.pointed == Some(names);
+    let on_move = (!is_held).then(|| enter.reform(|_: PointerEvent| ()));
+    html! {
+        <span
+            {class} onpointermove={on_move} onpointerleave={leave.reform(|_: PointerEvent| ())}
+            onclick={enter.reform(|_: MouseEvent| ())}
+        >
+            { content }
+        </span>
+    }
+}

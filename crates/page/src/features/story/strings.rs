@@ -1,0 +1,136 @@
+//! Texts of stories: the notes, what they are about, and what broke.
+
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_base::{localized, text, words};
+use splitbrain_sim::time::Time;
+
+use crate::state::story::ReadingPace;
+use crate::ui::strings::sentences::ms_whole;
+
+words! {
+    MODES: "Mode", "模式";
+    WORKBENCH: "Workbench", "工作台";
+    BREAK_SOMETHING: "Break something", "制造故障";
+    SPACE: "Space", "空格";
+    GO_ON: "Continue", "继续";
+    REPEATS: "From here on, the run repeats itself.", "之后会一直这样重复下去。";
+    SANDBOX_HINT: "This run never ends. Crash a node, cut a link or send a request, and watch.",
+        "这次运行永不结束。让节点崩溃、切断链路或发送请求，看看会发生什么。";
+    OPEN_SANDBOX: "Open the sandbox", "打开沙盒";
+    TRY_NEXT: "Try next", "接下来试试";
+    KEEP_RUNNING: "Keep running", "继续运行";
+    AGAIN: "Replay", "重播";
+    SOURCE: "Source: ", "来源：";
+    READ_CHAPTER: "Read the chapter", "阅读对应章节";
+    ALL_STORIES: "All stories", "全部讲解";
+    YOUR_RUN: "Your run", "你的运行";
+    BACK_TO_ORIGINAL: "Restore the original", "恢复原始运行";
+    SAME_RUN: "This change makes no difference to the run. Try it with a crash.",
+        "这处改动对运行没有影响。让节点崩溃再试试。";
+    WHY: "Why?", "为什么？";
+    WHY_IT_BROKE: "Why it was violated", "违反的原因";
+    RULE_MISSED: "This is where the rule matters.", "规则正是在这一步起作用。";
+    WHAT_HAPPENED: "What happened", "发生了什么";
+    ALL_EVENTS: "All events", "全部事件";
+    NOTHING_YET: "Nothing yet. Faults, elections, commits and replies will appear here.",
+        "暂时还没有。播放时，选举、故障、提交和响应会显示在这里。";
+    FIX_RULES: "Turn the rules back on", "重新启用这些规则";
+    FIX_RULE: "Turn the rule back on", "重新启用规则";
+    COMPARE_RULE: "Compare with the rule on", "与启用规则时对比";
+    BACK_TO_VIOLATION: "Back to the violation", "回到违反处";
+    STEP_BACK: "Previous step", "上一步";
+    STEP_NEXT: "Next step", "下一步";
+    PACE: "Story pace", "讲解节奏";
+    PACE_USUAL: "Reading pace", "按阅读速度";
+    PACE_WAIT: "Manual", "手动继续";
+    PACE_EVEN: "Constant speed", "匀速播放";
+    NOTE: "Note", "讲解";
+    PRESENT: "Present", "演示";
+    END_PRESENTATION: "Exit presentation", "退出演示";
+    WRITE: "Write", "编写";
+    WRITE_NOTE: "Add note here", "在此添加讲解";
+    TITLE: "Title", "标题";
+    SUMMARY: "Summary", "简介";
+    NOTES: "Notes", "讲解";
+    NO_NOTES: "No notes yet. Play to an event and describe what happens.",
+        "还没有讲解。播放到某个事件，写下那里发生了什么。";
+    WHAT_HAPPENS: "What happens here?", "这里发生了什么？";
+    SHOWN_WHEN: "Shown at", "显示于";
+    QUESTION_WAITS: "Playback pauses at a question. The next note at this time is the answer.",
+        "播放会停在问题处。同一时刻的下一条讲解就是答案。";
+    DONE: "Done", "完成";
+    REWRITE: "Rewrite", "重写";
+    REWRITE_HERE: "Rewrite here", "在这里重写";
+    NO_LONGER: "This event no longer happens, so readers won’t see the note.",
+        "该事件不再发生，读者看不到这条讲解。";
+    HOW_IT_ENDS: "How this run ends: ", "这次运行的结局：";
+    LINK_HAS_ALL: "The link contains both the run and your notes.", "链接同时包含运行和你的讲解。";
+    NOTE_BACK: "Previous note", "上一条讲解";
+    NOTE_NEXT: "Next note", "下一条讲解";
+}
+
+pub fn pace(pace: ReadingPace, lang: Lang) -> String {
+    match pace {
+        ReadingPace::Usual => PACE_USUAL.get(lang).to_string(),
+        ReadingPace::Wait => PACE_WAIT.get(lang).to_string(),
+        ReadingPace::Even => PACE_EVEN.get(lang).to_string(),
+        ReadingPace::Half => format!("{} × ½", PACE_USUAL.get(lang)),
+        ReadingPace::Faster => format!("{} × 1½", PACE_USUAL.get(lang)),
+        ReadingPace::Double => format!("{} × 2", PACE_USUAL.get(lang)),
+    }
+}
+
+pub fn stopped_at(time: Time, lang: Lang) -> String {
+    let time = ms_whole(time);
+    text!(lang, "The run stopped here, at {time}", "运行停在这里：{time}")
+}
+
+/// The tag of a run that is not the author's any more.
+pub fn your_run(rules_off: usize) -> LocalizedText {
+    let (en, zh) = (YOUR_RUN.en, YOUR_RUN.zh);
+    match rules_off {
+        0 => LocalizedText::new(en, zh),
+        1 => localized!("{en}: 1 rule off", "{zh}：关闭了 1 条规则"),
+        _ => localized!("{en}: {rules_off} rules off", "{zh}：关闭了 {rules_off} 条规则"),
+    }
+}
+
+/// One line about a violation that play has left behind.
+pub fn broken_at(time: Time, what: &str, lang: Lang) -> String {
+    let time = ms_whole(time);
+    text!(lang, "✗ Violated at {time}. {what}", "✗ 在 {time} 被违反。{what}")
+}
+
+/// The same about a run that gets nothing done any more.
+pub fn stalled_at(time: Time, what: &str, lang: Lang) -> String {
+    let time = ms_whole(time);
+    text!(lang, "! Stalled at {time}: {what}", "! 在 {time} 停滞：{what}")
+}
+
+/// What the names in a note do.
+pub fn lights_up(names: &[&str], lang: Lang) -> String {
+    match (lang, names) {
+        (Lang::En, [one]) => format!("Highlights {one}"),
+        (Lang::En, _) => format!("Highlights {}", names.join(", ")),
+        (Lang::Zh, _) => format!("高亮 {}", names.join("、")),
+    }
+}
+
+pub fn next_story(title: StaticText, lang: Lang) -> String {
+    match lang {
+        Lang::En => format!("Next: {}", title.en),
+        Lang::Zh => format!("下一个：{}", title.zh),
+    }
+}
+
+pub fn notes(count: usize, lang: Lang) -> String {
+    match lang {
+        Lang::En if count == 1 => String::from("1 note"),
+        Lang::En => format!("{count} notes"),
+        Lang::Zh => format!("{count} 条讲解"),
+    }
+}
+
+pub fn place(index: usize, count: usize, lang: Lang) -> String {
+    text!(lang, "{} of {count}", "{} / {count}", index + 1)
+}

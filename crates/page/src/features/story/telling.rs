@@ -1,0 +1,258 @@
+//! Tells a run, once it is simulated: compares it with the author's, and with the same script under
+//! intact rules. The work can stop at each `pause`, and go on in another task.
+
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::narration::ending::{Change, Ending, time_of_last_news};
+use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_presentation::narration::node_action::KeptRule;
+use splitbrain_presentation::narration::repetition::time_of_repetition;
+use splitbrain_presentation::narration::schedule::Schedule;
+use splitbrain_presentation::narration::{
+    Compared, Narration, Note, ViolationStory, first_difference, tell_run,
+};
+use splitbrain_presentation::player::Player;
+use splitbrain_presentation::settling::EndState;
+use splitbrain_presentation::violation_search::counterexample_story::subject_of;
+use splitbrain_scenario::gallery::Lesson;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::protocol::PropertyKind;
+use splitbrain_sim::time::Time;
+
+use crate::state::model::{Run, SharedPlayer};
+
+/// Of a longer run only the ending is told, unless it has grown to that length.
+const TOLD_EVENTS_MAX: u32 = 100_000;
+/// A run to compare with is given up after so many events, or so many steps of a script.
+const COMPARED_EVENTS_MAX: u32 = 20_000;
+const COMPARED_STEPS_MAX: u64 = 160_000;
+
+/// The run that is told, and what it is compared with.
+pub struct Subject {
+    pub run: Run,
+    /// The run's position among the sides of the scenario.
+    pub side: usize,
+    pub all_sides: Vec<SharedPlayer>,
+    pub lesson: Lesson,
+    /// The scenario that the notes were written for, if it is another one.
+    pub original: Option<ValidScenario>,
+    /// As in [`Compared`].
+    pub is_here_changed: bool,
+    pub change: Option<Change>,
+    /// What is known of the run from before it grew; its scan goes on from there.
+    pub highlights: Highlights,
+    pub earlier: Option<Rc<Narration>>,
+    /// The run goes on beyond its present end.
+    pub is_endless: bool,
+}
+
+/// A run as it is told.
+#[derive(Default)]
+pub struct Told {
+    pub narration: Narration,
+    pub highlights: Highlights,
+    pub schedule: Schedule,
+    /// How each side ends.
+    pub endings: Vec<Ending>,
+    /// The last note says how the run ends.
+    pub has_ending_note: bool,
+}
+
+/// The work of telling one run.
+pub struct Narrator {
+    pub generation: u32,
+    work: Pin<Box<dyn Future<Output = Told>>>,
+}
+
+impl Narrator {
+    /// Without a subject there are no notes.
+    pub fn new(generation: u32, subject: Option<Subject>) -> Narrator {
+        let work = async move {
+            let Some(subject) = subject else { return Default::default() };
+            tell(&subject).await
+        };
+        Narrator { generation, work: Box::pin(work) }
+    }
+
+    /// Works until the run is told; `None` if the time ends before.
+    pub fn go_on(&mut self, has_time: &dyn Fn() -> bool) -> Option<Told> {
+        loop {
+            match self.work.as_mut().poll(&mut Context::from_waker(Waker::noop())) {
+                Poll::Ready(told) => return Some(told),
+                Poll::Pending if has_time() => {}
+                Poll::Pending => return None,
+            }
+        }
+    }
+}
+
+/// Returns to [`Narrator::go_on`] once.
+fn pause() -> impl Future<Output = ()> {
+    let mut is_over = false;
+    std::future::poll_fn(move |_| match std::mem::replace(&mut is_over, true) {
+        true => Poll::Ready(()),
+        false => Poll::Pending,
+    })
+}
+
+async fn tell(subject: &Subject) -> Told {
+    let player = || subject.run.player.borrow();
+    let mut highlights = subject.highlights.clone();
+    while highlights.is_behind(&**player()) {
+        highlights.scan(&**player());
+        pause().await;
+    }
+    let is_long = subject.run.events > TOLD_EVENTS_MAX;
+    let is_skipped = is_long && subject.earlier.is_none();
+    let mut narration =
+        if is_skipped { Narration::default() } else { narration(subject, &highlights).await };
+    pause().await;
+    let repeated = time_of_repetition(&**player());
+    // That nothing gets done any more is told by the end of the story.
+    let properties = &subject.run.cluster.properties;
+    let is_told = |violation: &ViolationStory| {
+        repeated.is_none() || properties[violation.property].property.kind == PropertyKind::Safety
+    };
+    narration.violation = narration.violation.filter(is_told);
+    let mut endings = Vec::new();
+    for side in &subject.all_sides {
+        pause().await;
+        endings.extend(Ending::of(&**side.borrow()));
+    }
+    pause().await;
+    let is_changed = narration.difference.is_some() || is_long && subject.original.is_some();
+    if !is_changed {
+        wait_for_all_sides(&mut narration, subject);
+    }
+    let last = ending_note(subject, &endings, &narration, is_changed);
+    let ends_at = last.as_ref().map(|note| note.moment.time);
+    narration.notes.extend(last);
+    pause().await;
+    let moments = narration.notes.iter().map(|note| note.moment);
+    let moments = moments.chain(narration.violation.iter().map(|violation| violation.moment));
+    let stops: Vec<_> = moments.map(|moment| moment.time).collect();
+    let mut schedule = Schedule::new(&**player(), &stops, ends_at.or(repeated));
+    schedule.repeats &= ends_at.is_none();
+    Told { narration, highlights, schedule, endings, has_ending_note: ends_at.is_some() }
+}
+
+/// Moves each of the author's notes to the last event before it on any side of a comparison, since
+/// it may tell of that event. A note on a violation stays with it.
+fn wait_for_all_sides(narration: &mut Narration, subject: &Subject) {
+    let violated = narration.violation.as_ref().map(|violation| violation.moment);
+    for (note, written) in narration.notes.iter_mut().zip(&subject.run.scenario.story.notes) {
+        let last_events = subject.all_sides.iter().filter_map(|side| {
+            let side = side.borrow();
+            Some(side.outline(side.events_until(written.at).checked_sub(1)?)?.time)
+        });
+        if note.text == written.text && Some(note.moment) != violated {
+            note.moment.time = last_events.fold(note.moment.time, Time::max);
+        }
+    }
+}
+
+/// The note that says how the run ends. The author's run has a last note of its own, and a run that
+/// is merely short says so only to a reader who has changed it.
+fn ending_note(
+    subject: &Subject,
+    endings: &[Ending],
+    narration: &Narration,
+    is_changed: bool,
+) -> Option<Note> {
+    let ending = endings.get(subject.side)?;
+    let is_told = match ending.settling.state {
+        _ if !is_changed && !subject.run.scenario.story.notes.is_empty() => false,
+        EndState::Settled | EndState::Stuck => true,
+        EndState::Limit => !subject.is_endless,
+        EndState::Unfinished => is_changed && !subject.is_endless,
+    };
+    if !is_told {
+        return None;
+    }
+    let news = subject.all_sides.iter().map(|side| time_of_last_news(&**side.borrow())).max()?;
+    let change = subject.change.as_ref().filter(|_| is_changed);
+    let side = (endings.len() > 1).then_some(subject.side);
+    Some(ending.note(narration, &**subject.run.player.borrow(), change, (side, news)))
+}
+
+/// The author's scenario with the length of the edited one, if only rules or settings differ. A run
+/// that has merely grown is no other run.
+fn same_length(original: &ValidScenario, script: &Scenario) -> ValidScenario {
+    let has_same_inputs = original.faults == script.faults && original.requests == script.requests;
+    let longer = original.lengthened(script.until);
+    if has_same_inputs && **longer.shared() != *script { longer } else { original.clone() }
+}
+
+async fn narration(subject: &Subject, highlights: &Highlights) -> Narration {
+    let Subject { run, side, lesson, is_here_changed, earlier, .. } = subject;
+    let is_violated = !run.player.borrow().violations(Lang::En).is_empty();
+    let known = earlier.as_ref().and_then(|told| told.difference);
+    // A sandbox is told again whenever it grows, mostly with nothing left to compare.
+    let is_needed = known.is_none() || is_violated || !run.scenario.story.notes.is_empty();
+    let original = subject.original.as_ref().filter(|_| is_needed);
+    let original = original.map(|original| same_length(original, run.script()));
+    let original = played(original.as_ref(), *side).await;
+    // A run that grows keeps its violation, and only a violation needs the runs with intact rules.
+    let is_safety = |violation: &ViolationStory| {
+        run.cluster.properties[violation.property].property.kind == PropertyKind::Safety
+    };
+    let explained = earlier.as_ref().and_then(|told| told.violation.clone()).filter(is_safety);
+    let (mended, kept) = match is_violated && explained.is_none() {
+        true => (played(mended(run.script()).as_ref(), *side).await, kept_rules(subject).await),
+        false => (None, Vec::new()),
+    };
+    let original = original.as_deref();
+    let difference = known.or_else(|| first_difference(&**run.player.borrow(), original?));
+    pause().await;
+    // If the author's run is too long to be compared with, nobody knows which notes are true.
+    let is_unknown = subject.original.is_some() && original.is_none();
+    let story = if is_unknown { &Story::default() } else { &run.scenario.story };
+    let (mended, is_here_changed) = (mended.as_deref(), *is_here_changed);
+    let compared = Compared { original, difference, mended, kept: &kept, is_here_changed };
+    let property = lesson.property.or_else(|| subject_of(story, &run.cluster));
+    let told = tell_run(&**run.player.borrow(), highlights, story, property, compared);
+    Narration { violation: explained.or(told.violation), ..told }
+}
+
+/// Each broken rule, with the run in which it alone is kept. That of the story comes first.
+async fn kept_rules(Subject { run, side, lesson, .. }: &Subject) -> Vec<KeptRule<'_>> {
+    let mut broken: Vec<_> = run.cluster.rules_off(&run.script().params).collect();
+    broken.sort_by_key(|param| lesson.rule != Some(param.spec.key));
+    let mut kept = Vec::new();
+    for rule in broken {
+        let mut script = Scenario::clone(run.script());
+        let set = script.params.set(&[rule.spec], rule.spec.key, rule.spec.default);
+        let whole = set.ok().and_then(|()| catalog::validate(script).ok());
+        kept.extend(played(whole.as_ref(), *side).await.map(|run| KeptRule { rule, run }));
+    }
+    kept
+}
+
+/// The same script with every rule kept; `None` if all are.
+fn mended(script: &Scenario) -> Option<ValidScenario> {
+    let protocols = catalog::protocols();
+    let info = protocols.iter().find(|info| info.id == script.protocol)?;
+    let mut mended = script.clone();
+    for spec in info.specs.iter().filter(|spec| spec.is_rule) {
+        let _ = mended.params.set(info.specs, spec.key, spec.default);
+    }
+    (mended.params != script.params).then(|| catalog::validate(mended).ok())?
+}
+
+/// One side of a scenario, simulated to its end; `None` if that is too far.
+async fn played(whole: Option<&ValidScenario>, side: usize) -> Option<Box<dyn Player>> {
+    let mut player = catalog::open_sides(whole?).ok()?.into_iter().nth(side)?.player;
+    let steps_max = player.steps_taken() + COMPARED_STEPS_MAX;
+    while player.event_count() < COMPARED_EVENTS_MAX && player.steps_taken() < steps_max {
+        pause().await;
+        if player.advance(1).finished {
+            return Some(player);
+        }
+    }
+    None
+}

@@ -1,0 +1,425 @@
+//! Playing a story: it stops at each note until it is read, and where a promise breaks.
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::narration::highlights::NOTE_MS_MIN;
+use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::player::Moment;
+use splitbrain_scenario::challenge::{ChallengeStatus, judge};
+use splitbrain_sim::time::Time;
+
+use crate::features::gallery::progress;
+use crate::features::playback;
+use crate::features::story::{narrator, strings as words};
+use crate::state::model::{Model, Place};
+use crate::state::msg::Cmd;
+use crate::state::playback::PlaybackMsg;
+use crate::state::selection::Tool;
+use crate::state::story::{Mode, Reading, ReadingPace, Restart, StoryMsg, ViolationStage};
+
+/// After play has stopped by itself, a press is ignored for this long.
+const SETTLING_MS: f64 = 800.0;
+
+/// Moves the playhead of a story.
+pub fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
+    let (is_playing, explains) = (model.playback.playing, explained_step(model).is_some());
+    match msg {
+        PlaybackMsg::FrameArrived { now_ms } if is_playing && is_paced(model) => {
+            return next_frame(model, now_ms);
+        }
+        PlaybackMsg::NoteStepped { notes } if explains => turn_reason(model, notes),
+        PlaybackMsg::NoteStepped { notes } => step_note(model, notes),
+        PlaybackMsg::Stepped { events } if explains => step_reason(model, events),
+        PlaybackMsg::Played => play(model),
+        PlaybackMsg::PlayToggled if !is_playing => play(model),
+        PlaybackMsg::WentToEnd => go_to_end(model),
+        other => return playback::update::update(model, other),
+    }
+    remember(model)
+}
+
+/// Whether play follows the schedule of the story. An endless run goes on after it in plain time.
+fn is_paced(model: &Model) -> bool {
+    let story = &model.story;
+    let is_past = model.run().is_some_and(|run| run.playhead.time >= story.schedule.end);
+    let runs_on = model.is_endless() && is_past && story.reading.is_none();
+    story.pace != ReadingPace::Even && !(runs_on && story.settling_ms <= 0.0)
+}
+
+/// Remembers that the last note was reached, or that a challenge was solved.
+pub fn remember(model: &mut Model) -> Vec<Cmd> {
+    let (story, Some(run)) = (&model.story, model.run()) else { return Vec::new() };
+    let script = run.script();
+    let is_done = match catalog::challenge_of(script) {
+        Some((entry, challenge)) => {
+            let broken = story.narration.violation.as_ref().map(|violation| violation.property);
+            let is_broken = story.violation != ViolationStage::Ahead
+                && broken == run.cluster.index_of(challenge.property);
+            let judged = || judge(challenge, &(entry.make)(), script, true);
+            is_broken && !catalog::is_answer(entry, script) && judged() == ChallengeStatus::Met
+        }
+        None if story.facts.is_exercise => false,
+        None => {
+            story.note.is_some_and(|note| note + 1 == story.notes().len()) && !story.is_changed()
+        }
+    };
+    let id = script.base.filter(|_| is_done && model.place == Place::Run);
+    id.map(|id| progress::mark_seen(model, id)).unwrap_or_default()
+}
+
+pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
+    match msg {
+        StoryMsg::ModePicked { mode } => {
+            model.story.mode = mode;
+            model.story.reading = None;
+            model.playback.playing = false;
+            return narrator::remember_mode(model);
+        }
+        StoryMsg::PacePicked { index } => {
+            model.story.pace = ReadingPace::ALL.get(index).copied().unwrap_or_default();
+        }
+        StoryMsg::FutureShown { shown } => model.story.shows_future = shown,
+        StoryMsg::ToolsShown { shown } => {
+            (model.story.shows_tools, model.selection.tool) = (shown, Tool::Select);
+        }
+        StoryMsg::Pointed { at } => model.story.pointed = at,
+        StoryMsg::TextSelected { selected } => model.story.selects_text = selected,
+        StoryMsg::NodePointed { node } => model.story.pointed_node = node,
+        StoryMsg::WentOn if explained_step(model).is_some() => turn_reason(model, 1),
+        StoryMsg::WentOn => go_on(model),
+        StoryMsg::NotePicked { index } => show_note(model, index),
+        StoryMsg::PresentationSwitched => return switch_presentation(model),
+        StoryMsg::StartedAgain => {
+            rewind(model);
+            play(model);
+        }
+        StoryMsg::ReasonShown { step } => {
+            show_reason(model, step);
+            // Each step has its picture.
+            return vec![Cmd::ScrollToTop];
+        }
+    }
+    Vec::new()
+}
+
+pub fn switch_presentation(model: &mut Model) -> Vec<Cmd> {
+    // A test has no story to present.
+    if !model.has_test() {
+        model.story.is_presented = !model.story.is_presented;
+        model.story.mode = Mode::Story;
+    }
+    model.dialog = None;
+    vec![Cmd::ToggleFullscreen]
+}
+
+fn go_to_end(model: &mut Model) {
+    let end = model.story.schedule.end;
+    playback::update::seek(model, end);
+    model.playback.playing = false;
+    model.story.reading = None;
+    model.story.note = model.story.notes().len().checked_sub(1);
+}
+
+/// What Space does: on at a note or a violation, otherwise play or pause. Who presents goes on to
+/// the next note at once.
+fn go_on(model: &mut Model) {
+    if model.story.mode != Mode::Story {
+        playback::update::update(model, PlaybackMsg::PlayToggled);
+    } else if model.story.settling_ms > 0.0 {
+        // The press was meant for what stood here before.
+    } else if model.story.reading.take().is_some() {
+        // Going on from the last note ends the story; it does not start it again.
+        if !(model.playback.playing && model.is_story_over()) {
+            play(model);
+        }
+    } else if model.playback.playing && model.story.is_presented {
+        step_note(model, 1);
+    } else if model.playback.playing {
+        playback::update::update(model, PlaybackMsg::Paused);
+    } else {
+        play(model);
+    }
+}
+
+fn play(model: &mut Model) {
+    if model.story.is_at_violation() {
+        leave_violation(model);
+    }
+    // A note that the violation has hidden may be the last one.
+    if model.story.reading.is_none() && model.is_story_over() {
+        rewind(model);
+    }
+    start_frames(model);
+    model.selection.menu = None;
+}
+
+/// Lets play begin at once, even if it has just stopped by itself.
+fn start_frames(model: &mut Model) {
+    model.playback.playing = true;
+    model.playback.frame_ms = None;
+    model.story.settling_ms = 0.0;
+}
+
+/// Leaves the violation behind; the playhead returns to it from its explanation. If the story ends
+/// there, its last note stays, with what may come next.
+fn leave_violation(model: &mut Model) {
+    let violation = model.story.narration.violation.as_ref().map(|violation| violation.moment);
+    model.story.violation = ViolationStage::Passed;
+    let Some(moment) = violation else { return };
+    model.move_playhead(moment);
+    let here = model.story.notes().iter().rposition(|note| note.moment.applied == moment.applied);
+    match here {
+        Some(last) if last + 1 == model.story.notes().len() => read(model, last, moment),
+        Some(_) => model.story.note = here,
+        None => {}
+    }
+}
+
+fn rewind(model: &mut Model) {
+    model.rewind();
+    model.story.note = None;
+    model.story.reading = None;
+    model.story.violation = ViolationStage::Ahead;
+}
+
+fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
+    let passed_ms = model.playback.begin_frame(now_ms);
+    if model.story.told != Some(model.generation) {
+        return vec![Cmd::Simulate];
+    }
+    if model.story.settling_ms > 0.0 {
+        model.story.settling_ms -= passed_ms;
+        model.playback.playing = model.story.settling_ms > 0.0;
+    } else if !is_reading(model, passed_ms) {
+        advance(model, passed_ms);
+    } else if model.story.note_now().is_some_and(|note| !note.by_author) {
+        run_on_under_note(model, passed_ms);
+    }
+    remember(model)
+}
+
+/// The run goes on while a generated note is read, up to just before the next stop.
+fn run_on_under_note(model: &mut Model, passed_ms: f64) {
+    let story = &model.story;
+    let waits = story.pace.factor().is_none() || story.pointed.is_some() || model.reduced_motion();
+    let Some(now) = model.run().map(|run| run.playhead).filter(|_| !waits) else { return };
+    let stop = next_stop(model, now).map_or(story.schedule.end, |(_, moment)| moment.time);
+    let reached = story.schedule.after(now.time, passed_ms).min(Time(stop.us().saturating_sub(1)));
+    if reached > now.time {
+        move_to(model, reached);
+    }
+}
+
+/// Lets the time for the present note pass, unless the reader points at one of its words or selects
+/// text. Returns whether it is still being read.
+fn is_reading(model: &mut Model, passed_ms: f64) -> bool {
+    let is_question = model.story.note_now().is_some_and(|note| note.is_question());
+    let waits = is_question || model.reduced_motion();
+    let factor = model.story.pace.factor().filter(|_| !waits);
+    let is_held = model.story.pointed.is_some() || model.story.selects_text;
+    let Some(reading) = &mut model.story.reading else { return false };
+    let Some(factor) = factor else { return true };
+    if !is_held {
+        reading.passed_ms += passed_ms * factor;
+    }
+    if reading.passed_ms >= reading.total_ms {
+        model.story.reading = None;
+    }
+    true
+}
+
+/// A stop on the way.
+enum Stop {
+    Note(usize),
+    Violation,
+}
+
+fn advance(model: &mut Model, passed_ms: f64) {
+    let Some(now) = model.run().map(|run| run.playhead) else { return };
+    let end = model.story.schedule.end;
+    // With reduced motion each step shows the next stop.
+    let jumps = model.reduced_motion();
+    let reached = if jumps { end } else { model.story.schedule.after(now.time, passed_ms) };
+    match next_stop(model, now).filter(|(_, moment)| moment.time <= reached) {
+        Some((Stop::Note(note), moment)) => read(model, note, moment),
+        Some((Stop::Violation, moment)) => show_violation(model, moment),
+        None if reached >= end && !model.is_endless() => {
+            move_to(model, end.max(now.time));
+            settle(model);
+            if model.story.schedule.repeats {
+                model.notices.announcement = words::REPEATS.get(model.settings.lang).to_string();
+            }
+        }
+        None => move_to(model, reached),
+    }
+}
+
+fn move_to(model: &mut Model, time: Time) {
+    if let Some(moment) = model.run().map(|run| run.moment(time)) {
+        model.move_playhead(moment);
+        model.playback.watched_until = model.playback.watched_until.max(time);
+    }
+}
+
+/// The next note or violation. At the same event the violation is told instead of the note.
+fn next_stop(model: &Model, now: Moment) -> Option<(Stop, Moment)> {
+    let story = &model.story;
+    let next = story.note.map_or(0, |note| note + 1);
+    let note = story.notes().get(next).map(|note| (Stop::Note(next), note.moment));
+    let violation = story.narration.violation.as_ref();
+    let violation = violation.filter(|violation| {
+        story.violation == ViolationStage::Ahead && violation.moment.applied > now.applied
+    });
+    let violation = violation.map(|violation| (Stop::Violation, violation.moment));
+    match (note, violation) {
+        (Some(note), Some(violation)) if note.1.applied < violation.1.applied => Some(note),
+        (note, violation) => violation.or(note),
+    }
+}
+
+/// Stops at a note for as long as it takes to read.
+fn read(model: &mut Model, index: usize, moment: Moment) {
+    model.move_playhead(moment);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
+    model.story.note = Some(index);
+    model.story.pointed = None;
+    let Some(run) = model.run() else { return };
+    let Some(note) = model.story.notes().get(index) else { return };
+    let text = note.text.get(model.settings.lang);
+    let total_ms = 1_000.0 * reading::seconds(text, &run.cluster);
+    let total_ms = if note.by_author { total_ms } else { total_ms.max(NOTE_MS_MIN) };
+    let count = model.story.notes().len();
+    model.notices.announcement =
+        format!("{}. {text}", reading::position(index, count, model.settings.lang));
+    model.story.reading = Some(Reading { passed_ms: 0.0, total_ms });
+}
+
+fn show_violation(model: &mut Model, moment: Moment) {
+    model.move_playhead(moment);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
+    model.story.violation = ViolationStage::Shown;
+    settle(model);
+}
+
+/// Play stops by itself, after a moment in which a press does nothing.
+fn settle(model: &mut Model) {
+    model.story.settling_ms = SETTLING_MS;
+}
+
+/// Shows a step of the explanation, with its picture; `None` goes back to what broke.
+fn show_reason(model: &mut Model, step: Option<usize>) {
+    let Some(violation) = model.story.narration.violation.clone() else { return };
+    model.playback.playing = false;
+    model.story.settling_ms = 0.0;
+    let reason = step.and_then(|step| violation.steps.get(step).map(|reason| (step, reason)));
+    let (stage, moment) = match reason {
+        Some((step, reason)) => (ViolationStage::Explained(step), reason.moment),
+        None => (ViolationStage::Shown, violation.moment),
+    };
+    model.story.violation = stage;
+    model.move_playhead(moment);
+}
+
+/// The step of the explanation that is shown.
+fn explained_step(model: &Model) -> Option<usize> {
+    match model.story.violation {
+        ViolationStage::Explained(step) => Some(step),
+        _ => None,
+    }
+}
+
+/// On to another step of the explanation, which stays open.
+fn step_reason(model: &mut Model, steps: i32) {
+    let last = model.story.narration.violation.as_ref().map_or(0, |one| one.steps.len() - 1);
+    let step = explained_step(model).unwrap_or_default();
+    let next = step.saturating_add_signed(steps.signum() as isize).min(last);
+    show_reason(model, Some(next));
+}
+
+/// On to another step of the explanation; beyond its ends, back to what broke.
+fn turn_reason(model: &mut Model, steps: i32) {
+    let step = explained_step(model).unwrap_or_default();
+    show_reason(model, step.checked_add_signed(steps.signum() as isize));
+}
+
+/// On to the next note, or to what breaks before it; or back by one note.
+fn step_note(model: &mut Model, notes: i32) {
+    model.story.settling_ms = 0.0;
+    let Some(now) = model.run().map(|run| run.playhead) else { return };
+    if notes > 0 {
+        match next_stop(model, now) {
+            Some((Stop::Note(index), moment)) => read(model, index, moment),
+            Some((Stop::Violation, moment)) => {
+                show_violation(model, moment);
+                model.playback.playing = false;
+                model.story.settling_ms = 0.0;
+            }
+            None => go_to_end(model),
+        }
+        return;
+    }
+    let before = model.story.note.and_then(|note| note.checked_sub(1));
+    match before.and_then(|index| Some((index, model.story.notes().get(index)?.moment))) {
+        Some((index, moment)) => read(model, index, moment),
+        None => rewind(model),
+    }
+}
+
+/// Shows a note, even where a broken promise would stand in its place.
+fn show_note(model: &mut Model, index: usize) {
+    let Some(moment) = model.story.notes().get(index).map(|note| note.moment) else { return };
+    (model.playback.playing, model.story.settling_ms) = (false, 0.0);
+    model.move_playhead(moment);
+    model.playback.watched_until = model.playback.watched_until.max(moment.time);
+    (model.story.note, model.story.reading) = (Some(index), None);
+    model.story.violation = ViolationStage::Passed;
+}
+
+/// After an edit that asked for it, play goes on from the last note before the runs part.
+pub fn restart(model: &mut Model) {
+    let Some(restart) = model.story.restart.take() else { return };
+    let until = match restart {
+        // The same run stays where it is.
+        Restart::AtDifference if !model.story.is_changed() => return,
+        Restart::AtDifference => model.story.narration.difference.unwrap_or(0),
+        Restart::Here => return read_here(model),
+        Restart::At(applied) => applied,
+        Restart::AtNote(index) => return show_note(model, index),
+    };
+    let note = model.story.notes().iter().rposition(|note| note.moment.applied <= until);
+    let place = note.and_then(|index| Some((index, model.story.notes().get(index)?.moment)));
+    match place {
+        Some((index, moment)) => read(model, index, moment),
+        None => rewind(model),
+    }
+    start_frames(model);
+}
+
+/// Gives the note about an edit its reading time, or stops at a violation that the edit causes.
+fn read_here(model: &mut Model) {
+    let story = &model.story;
+    let at = model.run().map(|run| run.playhead);
+    let Some(at) = at.filter(|_| story.is_story() && model.playback.playing) else { return };
+    let is_here = |moment: Moment| moment.time == at.time && moment <= at;
+    let violation = story.narration.violation.as_ref().map(|violation| violation.moment);
+    let note = story.notes().iter().rposition(|note| is_here(note.moment) && !note.by_author);
+    match (violation.filter(|moment| is_here(*moment)), note) {
+        (Some(moment), _) => show_violation(model, moment),
+        (None, Some(index)) => read(model, index, at),
+        (None, None) => {}
+    }
+}
+
+/// A violation is ahead again when the playhead moves before it, and passed when it is moved
+/// beyond.
+pub fn follow_violation(model: &mut Model, at: Moment) {
+    let Some(violation) = &model.story.narration.violation else { return };
+    let broken = violation.moment.applied;
+    let is_at = |step: usize| violation.steps.get(step).is_some_and(|step| step.moment == at);
+    model.story.violation = match model.story.violation {
+        ViolationStage::Explained(step) if is_at(step) => ViolationStage::Explained(step),
+        _ if at.applied < broken => ViolationStage::Ahead,
+        ViolationStage::Ahead if at.applied == broken => ViolationStage::Shown,
+        ViolationStage::Shown if at.applied == broken => ViolationStage::Shown,
+        _ => ViolationStage::Passed,
+    };
+}

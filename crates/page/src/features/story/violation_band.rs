@@ -1,0 +1,189 @@
+//! The band under the picture when a promise breaks: what is broken, why, and what undoes it.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::narration::{Note, ViolationStory};
+use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
+use splitbrain_sim::protocol::PropertyKind;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::edits::undo;
+use crate::features::story::note_text::{marked, with_lead};
+use crate::features::story::strings as words;
+use crate::state::edits::EditMsg;
+use crate::state::msg::Msg;
+use crate::state::options::Layer;
+use crate::state::story::{StoryMsg, ViolationStage};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::controls::icon::{Icon, picture};
+
+/// The id of the band.
+const BAND: &str = "violation-band";
+
+/// The violation that stops play, or a step of its explanation.
+pub fn violation(context: &RenderContext) -> Html {
+    let story = &context.model.story;
+    match (story.violation, &story.narration.violation) {
+        (ViolationStage::Explained(step), Some(violation)) => explained(context, violation, step),
+        (_, Some(violation)) => broken(context, violation),
+        (_, None) => Html::default(),
+    }
+}
+
+/// Play has stopped at a violation. The author's note on it comes first. What the author says of
+/// the harm in a changed run stands last, after the rule that would have prevented it.
+fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let (ui, story) = (context.ui, &context.model.story);
+    let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
+    let authors = story.notes().iter().rfind(is_here);
+    let last = story.notes().last().filter(|note| note.by_author && story.is_changed());
+    let harm = last.filter(|note| note.moment > violation.moment);
+    let rule = violation.rule_step().filter(|_| harm.or(authors).is_some());
+    let reason = rule.map_or_else(|| violation.reason.clone(), |step| violation.dated(step));
+    let headline = violation.headline.get(ui.lang);
+    // The last note of a counterexample already ends with the evidence.
+    let evidence = headline.trim_end_matches(['.', '。']);
+    let is_repeated = authors.is_some_and(|note| note.text.get(ui.lang).ends_with(evidence));
+    let kind = context.run.cluster.properties.get(violation.property).map(|it| it.property.kind);
+    let dead_end = context.derived.dead_end.filter(|_| kind == Some(PropertyKind::Liveness));
+    let why = StoryMsg::ReasonShown { step: Some(violation.first_step()) };
+    html! {
+        <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
+            <div>
+                <p class="voice">{ words::stopped_at(violation.moment.time, ui.lang) }</p>
+                if let Some(note) = authors {
+                    <p class="authors">{ with_lead(context, note) }</p>
+                }
+                <h2 class={is_repeated.then_some("hidden")}>{ headline }</h2>
+                <p class="who-why">
+                    if let Some(dead_end) = dead_end {
+                        { dead_end.sentence().get(ui.lang) }{ " " }
+                    }
+                    if reason != violation.headline {
+                        { marked(context, reason.get(ui.lang)) }{ " " }
+                    }
+                    if let Some(note) = harm {
+                        { ui.t(words::HOW_IT_ENDS) }{ marked(context, note.text.get(ui.lang)) }
+                    }
+                </p>
+            </div>
+            <div class="acts">
+                <button type="button" class="primary" onclick={ui.on_click(why)}>
+                    { ui.t(words::WHY) }
+                </button>
+                { mend(context, violation) }
+                { compare(context, violation) }
+                <button
+                    type="button" class="quiet" onclick={ui.on_click(StoryMsg::WentOn)}
+                >
+                    { ui.t(words::GO_ON) }{ " " }<kbd>{ ui.t(words::SPACE) }</kbd>
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// A step of the explanation, with its event under the playhead.
+fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -> Html {
+    let ui = context.ui;
+    let Some(reason) = violation.steps.get(step) else { return Html::default() };
+    let text = reason.text.get(ui.lang);
+    let is_last = step + 1 == violation.steps.len();
+    let headline = match (reason.is_rule_missed, is_last) {
+        (true, _) => ui.t(words::RULE_MISSED),
+        (false, true) => violation.headline.get(ui.lang),
+        (false, false) => text,
+    };
+    let focus = (ui.clone(), (step == 0 || is_last).then_some(step));
+    html! {
+        <section
+            class="told-note broken" id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}
+        >
+            <div>
+                <p class="voice">{ ui.t(words::WHY_IT_BROKE) }</p>
+                <h2>{ headline }</h2>
+                if headline != text {
+                    <p class="who-why">{ marked(context, text) }</p>
+                }
+            </div>
+            <div class="acts">
+                { memo_with_hooks("focus".into(), |of, ctx| use_focus(of).run(ctx), focus) }
+                { steps(context, step, violation.steps.len()) }
+                { mend(context, violation) }
+                <button
+                    type="button" class="quiet"
+                    onclick={ui.on_click(StoryMsg::ReasonShown { step: None })}
+                >
+                    { ui.t(words::BACK_TO_VIOLATION) }
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// Gives the band the focus when it opens and at the first and the last step, where the button that
+/// led there is gone or disabled.
+#[hook]
+fn use_focus(of: &(UiContext, Option<usize>)) -> Html {
+    let (ui, outer_step) = of.clone();
+    let is_open = use_mut_ref(|| false);
+    use_effect_with(outer_step, move |step| {
+        if !is_open.replace(true) || step.is_some() {
+            ui.platform.focus(BAND);
+        }
+    });
+    Html::default()
+}
+
+/// The way through the steps of the explanation.
+fn steps(context: &RenderContext, step: usize, count: usize) -> Html {
+    let ui = context.ui;
+    let go = |icon: Icon, label: StaticText, to: Option<usize>| {
+        let msg = Msg::Story(StoryMsg::ReasonShown { step: to });
+        html! {
+            <button
+                type="button" class="quiet tiny" aria-label={ui.t(label)} disabled={to.is_none()}
+                onclick={ui.on_click(msg)}
+            >
+                { picture(icon) }
+            </button>
+        }
+    };
+    html! {
+        <span class="nav">
+            { go(Icon::Back, words::STEP_BACK, step.checked_sub(1)) }
+            <b>{ words::place(step, count, ui.lang) }</b>
+            { go(Icon::On, words::STEP_NEXT, Some(step + 1).filter(|next| *next < count)) }
+        </span>
+    }
+}
+
+/// The button that undoes what broke the promise: rules that are off, else the last edit.
+fn mend(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    let broken = run.cluster.rules_off(&run.scenario.params);
+    let act = match (violation.is_mended_by_rules, broken.count()) {
+        _ if !ui.editable => None,
+        (true, 1) => Some((ui.t(words::FIX_RULE).to_string(), Msg::Edit(EditMsg::RulesFixed))),
+        (true, _) => Some((ui.t(words::FIX_RULES).to_string(), Msg::Edit(EditMsg::RulesFixed))),
+        // The last edit was to open it.
+        (false, _) if is_found_run(&run.scenario.story) => None,
+        (false, _) => undo::undo(context).map(|label| (label, Msg::Edit(EditMsg::Undone))),
+    };
+    let Some((label, msg)) = act else { return Html::default() };
+    html! { <button type="button" onclick={ui.on_click(msg)}>{ label }</button> }
+}
+
+/// The button that puts a run with every rule on beside this one, if that prevents the violation.
+fn compare(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let has_room = model.runs.len() == 1 && model.layer() == Layer::Full;
+    html! {
+        if ui.editable && has_room && violation.is_mended_by_rules {
+            <button type="button" onclick={ui.on_click(EditMsg::RulesCompared)}>
+                { ui.t(words::COMPARE_RULE) }
+            </button>
+        }
+    }
+}

@@ -1,0 +1,102 @@
+//! "What happened": the most important events up to the playhead, in the order of the run.
+
+use splitbrain_draw::memo::memo;
+use splitbrain_presentation::narration::highlights::{Highlight, Rank};
+use yew::prelude::*;
+
+use crate::features::story::strings as words;
+use crate::state::panels::PanelMsg;
+use crate::state::playback::PlaybackMsg;
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::strings::sentences::ms_whole;
+
+const CROWN: &str = "M4.5 14 3.5 6.5 7.5 9.5 10 5l2.5 4.5 4-3-1 7.5z";
+const BOLT: &str = "M11.5 2 4.5 11h5l-1 7 7-9h-5z";
+const CHECK: &str = "M5 10.5l3.5 3.5L15 6.5";
+const CROSS: &str = "M5.5 5.5l9 9M14.5 5.5l-9 9";
+const ALERT: &str = "M10 4v8M10 15.5v.5";
+const PLUS: &str = "M10 4.5v11M4.5 10h11";
+const CLOCK: &str = "M17.5 10a7.5 7.5 0 1 1-15 0 7.5 7.5 0 0 1 15 0zM10 6v4l3 2";
+const LAPTOP: &str = "M4 5h12v8H4zM2 16h16";
+const ARROW: &str = "M4 10h12M11 5l5 5-5 5";
+
+#[derive(PartialEq)]
+struct SummaryProps {
+    ui: UiContext,
+    highlights: Vec<Highlight>,
+}
+
+pub fn what_happened(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let highlights = model.story.highlights.summary(run.playhead.applied);
+    let highlights = highlights.into_iter().cloned().collect();
+    memo(summary, SummaryProps { ui: ui.clone(), highlights })
+}
+
+fn summary(SummaryProps { ui, highlights }: &SummaryProps) -> Html {
+    // The latest fault and the latest leader stand out, and every violation.
+    let latest = |rank: Rank| highlights.iter().rposition(|one| one.rank == rank);
+    let rows = highlights.iter().enumerate().map(|(index, one)| {
+        let is_latest = one.rank <= Rank::QuorumLost && latest(one.rank) == Some(index);
+        row(ui, one, is_latest || one.rank == Rank::Violation)
+    });
+    html! {
+        <section class="what-happened" aria-labelledby="what-happened-title">
+            <h2 id="what-happened-title">{ ui.t(words::WHAT_HAPPENED) }</h2>
+            if highlights.is_empty() {
+                <p class="hint">{ ui.t(words::NOTHING_YET) }</p>
+            } else {
+                <ol>{ for rows }</ol>
+            }
+        </section>
+    }
+}
+
+/// The button that switches between the summary and the list of all events.
+pub fn switch(ui: &UiContext, lists_all: bool) -> Html {
+    let label = if lists_all { words::WHAT_HAPPENED } else { words::ALL_EVENTS };
+    let switch = ui.on_click(PanelMsg::EventsListed { all: !lists_all });
+    html! {
+        <button type="button" class="link events-switch" onclick={switch}>{ ui.t(label) }</button>
+    }
+}
+
+fn row(ui: &UiContext, highlight: &Highlight, stands_out: bool) -> Html {
+    let (path, tone) = symbol(highlight);
+    let colour = highlight.role.map_or("term-1", |role| role.colour_class());
+    let seek = ui.on_click(PlaybackMsg::SoughtToEvent { event: highlight.at.event });
+    html! {
+        <li>
+            <button type="button" class="quiet" onclick={seek}>
+                <span class="when">{ ms_whole(highlight.at.time) }</span>
+                <span class={classes!("symbol", tone, colour)}>
+                    <svg class="icon" width="14" height="14" viewBox="0 0 20 20" aria-hidden="true">
+                        <path d={path} />
+                    </svg>
+                </span>
+                <span class={classes!("event", stands_out.then_some("major"))}>
+                    { ui.localized(&highlight.title).to_string() }
+                    if !highlight.detail.is_empty() {
+                        { " " }<small>{ ui.localized(&highlight.detail).to_string() }</small>
+                    }
+                </span>
+            </button>
+        </li>
+    }
+}
+
+/// The path of the icon, and the class that colours it.
+fn symbol(highlight: &Highlight) -> (&'static str, Option<&'static str>) {
+    match highlight.rank {
+        Rank::Violation => (ALERT, Some("harm")),
+        Rank::Edit | Rank::Fault if highlight.is_benign => (PLUS, Some("success")),
+        Rank::Edit | Rank::QuorumLost | Rank::Fault => (BOLT, Some("harm")),
+        Rank::Leader => (CROWN, Some("crowned")),
+        Rank::Loss => (CROSS, None),
+        Rank::Outcome => (CHECK, None),
+        Rank::Answer if highlight.is_benign => (CHECK, Some("success")),
+        Rank::Answer | Rank::Request => (LAPTOP, None),
+        Rank::Timeout => (CLOCK, None),
+        Rank::Step => (ARROW, None),
+    }
+}

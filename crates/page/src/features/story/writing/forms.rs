@@ -1,0 +1,231 @@
+//! Writing a story: title, summary, requests and faults on one side, the notes on the other, and a
+//! form for a note in the place where it will be read.
+
+use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_presentation::internal::markers;
+use splitbrain_presentation::narration::reading::named_nodes;
+use splitbrain_scenario::scenario::StoryNote;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::features::story::strings as words;
+use crate::features::story::writing::update::told_count;
+use crate::state::model::Dialog;
+use crate::state::msg::Msg;
+use crate::state::story::{NoteDraft, StoryMsg, WritingMsg};
+use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::strings::{self, sentences};
+
+/// The field for the text of a note.
+const FIELD: &str = "note-text";
+/// So many events before that of a note, and as many after it, are offered in its place.
+const EVENTS_AROUND: u32 = 12;
+
+/// Everything of a story but its notes.
+pub fn panel(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    if !ui.editable {
+        return Html::default();
+    }
+    let story = &run.scenario.story;
+    let title = ui.on_value(|text| Some(Msg::Writing(WritingMsg::TitleWritten { text })));
+    let summary = ui.on_value(|text| Some(Msg::Writing(WritingMsg::SummaryWritten { text })));
+    html! {
+        <div class="writing">
+            <input
+                type="text" class="title" aria-label={ui.t(words::TITLE)}
+                placeholder={ui.t(words::TITLE)} value={story.title.get(ui.lang).to_string()}
+                onchange={title}
+            />
+            <textarea
+                rows="3" aria-label={ui.t(words::SUMMARY)} placeholder={ui.t(words::SUMMARY)}
+                value={story.summary.get(ui.lang).to_string()} onchange={summary}
+            />
+            { context.editing(|views| views.faults) }
+            if context.editor().is_none() {
+                { context.editing(|views| views.rules) }
+            }
+            { context.editing(|views| views.setup) }
+        </div>
+    }
+}
+
+/// The notes, those that no longer happen struck out, and what can be done with the story.
+pub fn notes(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let notes = &run.script().story.notes;
+    let (happens, untold) = notes.split_at(told_count(model, notes));
+    let told = happens.iter().enumerate().map(|(index, note)| told_note(context, index, note));
+    let aside = model.story.set_aside.iter().filter(|note| !notes.contains(note));
+    let untold = untold.iter().chain(aside).map(|note| untold_note(ui, note));
+    let begin = Msg::Writing(WritingMsg::NoteBegun);
+    let present = Msg::Story(StoryMsg::PresentationSwitched);
+    html! {
+        <section class="notes-written" aria-labelledby="notes-title">
+            <h2 id="notes-title">{ ui.t(words::NOTES) }<span>{ happens.len() }</span></h2>
+            <button type="button" class="primary" onclick={ui.on_click(begin)}>
+                { ui.t(words::WRITE_NOTE) }{ " " }<kbd>{ "N" }</kbd>
+            </button>
+            if notes.is_empty() {
+                <p>{ ui.t(words::NO_NOTES) }</p>
+            }
+            <ol class="own-run">{ for told }{ for untold }</ol>
+            <div class="finished">
+                <p class="hint">{ ui.t(words::LINK_HAS_ALL) }</p>
+                <button
+                    type="button"
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Share })}
+                >
+                    { ui.t(strings::SHARE) }
+                </button>
+                <button type="button" onclick={ui.on_click(present)}>
+                    { ui.t(words::PRESENT) }
+                </button>
+            </div>
+        </section>
+    }
+}
+
+/// A click shows the note, and opens it to be written again.
+fn told_note(context: &RenderContext, index: usize, note: &StoryNote) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let is_now = model.story.note == Some(index);
+    let (send, old) = (ui.send.clone(), note.clone());
+    let open = Callback::from(move |_| {
+        send.emit(Msg::Story(StoryMsg::NotePicked { index }));
+        send.emit(Msg::Writing(WritingMsg::NoteOpened { old: old.clone() }));
+    });
+    html! {
+        <li class={is_now.then_some("here")}>
+            <button
+                type="button" class="quiet" aria-current={is_now.then_some("step")}
+                title={ui.t(words::REWRITE)} onclick={open}
+            >
+                <span class="at mono">{ note.at.us() / 1_000 }</span>
+                <span>{ note.text.get(ui.lang) }</span>
+            </button>
+        </li>
+    }
+}
+
+fn untold_note(ui: &UiContext, note: &StoryNote) -> Html {
+    let act = |label, msg| {
+        html! {
+            <button type="button" class="small" onclick={ui.on_click(Msg::Writing(msg))}>
+                { ui.t(label) }
+            </button>
+        }
+    };
+    html! {
+        <li class="untold">
+            <s>{ note.text.get(ui.lang) }</s>
+            <small>{ ui.t(words::NO_LONGER) }</small>
+            { act(words::REWRITE_HERE, WritingMsg::NoteOpened { old: note.clone() }) }
+            { act(strings::DELETE, WritingMsg::NoteRemoved { old: note.clone() }) }
+        </li>
+    }
+}
+
+#[derive(PartialEq)]
+struct NoteFormProps {
+    ui: UiContext,
+    draft: NoteDraft,
+    /// Times of events, with what happens then: the note can be moved there.
+    events: Vec<(Time, String)>,
+    /// What the text does to the picture or to play.
+    effect: Option<String>,
+}
+
+/// A form for the note that is being written, in the place where it will be read.
+pub fn note_form(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let Some(draft) = model.story.writing.clone() else { return Html::default() };
+    let events = events_around(context, draft.at);
+    let nodes = named_nodes(&draft.text, &run.cluster).into_iter();
+    let names: Vec<&str> =
+        nodes.map(|node| run.cluster.nodes[node.index()].name.as_str()).collect();
+    let effect = match markers::is_question(&draft.text) {
+        true => Some(ui.t(words::QUESTION_WAITS).to_string()),
+        false => (!names.is_empty()).then(|| words::lights_up(&names, ui.lang)),
+    };
+    let props = NoteFormProps { ui: ui.clone(), draft, events, effect };
+    memo_with_hooks("note-form".into(), |props, ctx| use_note_form(props).run(ctx), props)
+}
+
+/// The events near a time; of those at the same time the last one.
+fn events_around(context: &RenderContext, at: Time) -> Vec<(Time, String)> {
+    let RenderContext { ui, run, .. } = *context;
+    let player = run.player.borrow();
+    let now = player.events_until(at);
+    let near = now.saturating_sub(EVENTS_AROUND)..player.event_count().min(now + EVENTS_AROUND);
+    let mut events = vec![(at, sentences::ms_whole(at))];
+    for event in near.filter_map(|event| player.event(event, ui.lang)) {
+        let node = event.node.map(|node| run.cluster.nodes[node.index()].name.as_str());
+        let node = node.unwrap_or_default();
+        let text = format!("{}: {node} {}", sentences::ms_whole(event.time), event.text);
+        events.retain(|(time, _)| *time != event.time);
+        events.push((event.time, text));
+    }
+    events.sort_by_key(|(time, _)| *time);
+    events
+}
+
+#[hook]
+fn use_note_form(props: &NoteFormProps) -> Html {
+    let NoteFormProps { ui, draft, events, effect } = props;
+    let platform = ui.platform.clone();
+    use_effect_with(draft.at, move |_| platform.focus(FIELD));
+    let on_input = {
+        let ui = ui.clone();
+        Callback::from(move |event: InputEvent| {
+            let text = ui.platform.value(&event);
+            ui.send.emit(Msg::Writing(WritingMsg::NoteTyped { text }));
+        })
+    };
+    let submit = {
+        let send = ui.send.clone();
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            send.emit(Msg::Writing(WritingMsg::NoteWritten));
+        })
+    };
+    let pick = ui.on_value(|text| {
+        Some(Msg::Writing(WritingMsg::NoteMoved { at: Time(text.parse().ok()?) }))
+    });
+    let options = events.iter().map(|(time, text)| {
+        html! {
+            <option value={time.us().to_string()} selected={*time == draft.at}>{ text }</option>
+        }
+    });
+    let old = draft.old.clone();
+    let remove = old.map(|old| ui.on_click(WritingMsg::NoteRemoved { old }));
+    html! {
+        <form class="told-note editing" onsubmit={submit}>
+            <textarea
+                id={FIELD} name="note" rows="2" aria-label={ui.t(words::NOTE)}
+                placeholder={ui.t(words::WHAT_HAPPENS)} value={draft.text.clone()}
+                oninput={on_input}
+            />
+            <div class="foot">
+                <label>
+                    { ui.t(words::SHOWN_WHEN) }{ " " }
+                    <select onchange={pick}>{ for options }</select>
+                </label>
+                <span class="hint" role="status">{ effect.clone().unwrap_or_default() }</span>
+                if let Some(remove) = remove {
+                    <button type="button" class="quiet" onclick={remove}>
+                        { ui.t(strings::DELETE) }
+                    </button>
+                }
+                <button
+                    type="button" class="quiet"
+                    onclick={ui.on_click(WritingMsg::NoteLeft)}
+                >
+                    { ui.t(strings::CANCEL) }
+                </button>
+                <button type="submit" class="primary">{ ui.t(words::DONE) }</button>
+            </div>
+        </form>
+    }
+}

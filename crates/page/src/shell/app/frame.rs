@@ -1,0 +1,214 @@
+//! The layout of the page: wide, medium, narrow, or embedded in another page.
+
+use yew::prelude::*;
+
+use crate::features::notices::banner::{FailedDownloadProps, banner, failed_download};
+use crate::features::panels::header::title;
+use crate::features::{pictures, ring};
+use crate::shell::app::panels;
+use crate::state::model::{Dialog, Model, Place};
+use crate::state::options::Layer;
+use crate::state::settings::Layout;
+use crate::ui::context::{DrawingCallbacks, Link, LoadedViews, RenderContext, UiContext};
+use crate::ui::derived::DerivedState;
+use crate::ui::strings;
+
+/// The classes by which the style sheets lay the page out.
+fn page_class(model: &Model) -> Classes {
+    let layout = match model.settings.layout {
+        Layout::Wide => "wide",
+        Layout::Medium => "medium",
+        Layout::Narrow => "narrow",
+    };
+    let layer = match model.layer() {
+        Layer::Full => "full",
+        Layer::Player => "player",
+        Layer::Diagram => "diagram",
+    };
+    classes!(
+        "page",
+        layout,
+        layer,
+        match model.place {
+            Place::Start => "front-door",
+            Place::Gallery => "gallery",
+            Place::History => "history-page",
+            Place::Experiment => "experiment-page",
+            Place::Code | Place::Run => "",
+        },
+        (model.runs.len() > 1).then_some("several"),
+        story_class(model),
+        model.is_imported().then_some("imported"),
+        model.options.embed.then_some("embed"),
+        model.reduced_motion().then_some("still")
+    )
+}
+
+/// A story is laid out differently from the workbench, and again when it is presented.
+fn story_class(model: &Model) -> Option<&'static str> {
+    let is_told = model.story.is_story() && model.layer() == Layer::Full;
+    let is_told = is_told && model.place == Place::Run;
+    is_told.then_some(if model.story.is_presented { "telling presented" } else { "telling" })
+}
+
+pub fn page(
+    ui: &UiContext,
+    model: &Model,
+    link: Option<&Link>,
+    sides: &[(DerivedState, DrawingCallbacks)],
+    loaded: LoadedViews,
+) -> Html {
+    let runs = model.runs.iter().zip(sides).enumerate();
+    let contexts = runs.map(|(side, (run, (derived, callbacks)))| RenderContext {
+        ui,
+        model,
+        run,
+        side,
+        derived,
+        callbacks,
+        link,
+        loaded,
+    });
+    let contexts: Vec<RenderContext> = contexts.collect();
+    let body = match (contexts.get(model.side), model.layer()) {
+        _ if model.place == Place::History => {
+            loaded.imported_history.map_or_else(waiting, |page| page(ui, model))
+        }
+        _ if model.place == Place::Experiment => {
+            loaded.experiments.map_or_else(waiting, |views| (views.page)(ui, model))
+        }
+        _ if model.place == Place::Code => {
+            loaded.code.map_or_else(waiting, |views| (views.page)(ui, model))
+        }
+        (Some(context), _) if model.place == Place::Start => {
+            loaded.start.map_or_else(waiting, |start| start(context))
+        }
+        _ if model.place == Place::Gallery => {
+            loaded.gallery.map_or_else(waiting, |gallery| gallery(ui, model, loaded))
+        }
+        (Some(context), Layer::Full) => loaded
+            .full_page
+            .map_or_else(|| skeleton(context, &contexts), |a| (a.full)(context, &contexts)),
+        (Some(context), Layer::Player | Layer::Diagram) => embedded(context, &contexts),
+        (None, _) => html! { <main class="empty">{ problem(ui, model, loaded) }</main> },
+    };
+    html! {
+        <div class={page_class(model)}>
+            { body }
+            if model.is_open() {
+                { problem(ui, model, loaded) }
+            }
+            { download_banner(ui, model, loaded) }
+            if let (Some(editing), Some((derived, _))) = (loaded.editing, sides.get(model.side)) {
+                { (editing.dialog)(ui, model, derived, link, loaded) }
+            }
+            if let (Some(editing), Some(Dialog::Search)) = (loaded.editing, &model.dialog) {
+                { (editing.search_dialog)(ui, model, loaded) }
+            }
+            <div class="hidden" role="status" aria-live="polite">
+                { &model.notices.announcement }
+            </div>
+        </div>
+    }
+}
+
+/// Shown until the chunk with the page has loaded.
+fn waiting() -> Html {
+    html! { <main aria-busy="true" /> }
+}
+
+fn problem(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
+    let (Some(problem), Some(editing)) = (&model.notices.problem, loaded.editing) else {
+        return Html::default();
+    };
+    (editing.problem)(ui, problem, model.is_open())
+}
+
+fn download_banner(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
+    // A dialog in front of the page has a banner of its own.
+    let in_front = model.dialog.is_some() && loaded.editing.is_some();
+    if model.notices.failed_download.is_none() || in_front {
+        return Html::default();
+    }
+    failed_download(&FailedDownloadProps { ui: ui.clone(), has_run: model.is_open() })
+}
+
+/// The page skeleton shown until the chunk `full_page` has loaded: picture and transport only. Of a
+/// run with several sides not even the picture.
+fn skeleton(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let stage = html! {
+        <section class="stage" aria-label={ui.t(strings::PICTURE)}>
+            if contexts.len() == 1 && !ring::views::is_shown(context) {
+                { pictures::cluster(context) }
+            }
+        </section>
+    };
+    html! {
+        <>
+            <header class="top" />
+            <main class="run" aria-busy="true">
+                <div class="center"><div class="upper">{ stage }</div></div>
+                if model.settings.layout == Layout::Wide && !model.story.is_story() {
+                    <aside class="right side-panel" />
+                }
+            </main>
+            { panels::transport(context, Html::default()) }
+        </>
+    }
+}
+
+/// The page embedded in another one: the picture with note and transport, or alone and played by a
+/// click.
+fn embedded(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let alone = model.layer() == Layer::Diagram;
+    // Without room for all sides one is shown, and the others can be switched to.
+    let several = contexts.len() > 1 && model.settings.layout != Layout::Narrow;
+    html! {
+        <>
+            <main>
+                <h1 class="hidden">{ title(model, run) }</h1>
+                { context.way_back() }
+                { banner(ui, model) }
+                if !several {
+                    { context.loaded.full_page(|views| views.switch, contexts) }
+                }
+                <section class="stage" aria-label={ui.t(strings::PICTURE)}>
+                    if panels::shows_no_picture(model) {
+                        {
+                            context.loaded.full_page(
+                                |views| views.diagram_or_table,
+                                if several { contexts } else { std::slice::from_ref(context) },
+                            )
+                        }
+                    } else if several {
+                        { context.loaded.full_page(|views| views.pictures, contexts) }
+                        { context.editing(|views| views.menu) }
+                    } else if ring::views::is_shown(context) {
+                        { context.ring(|views| views.drawing) }
+                        { context.editing(|views| views.menu) }
+                    } else {
+                        { pictures::cluster(context) }
+                        { context.editing(|views| views.menu) }
+                    }
+                    if alone {
+                        { pictures::play_overlay(context) }
+                    }
+                </section>
+                if !alone {
+                    { context.loaded.full_page.map_or_else(
+                        || panels::note_bar(context),
+                        |views| (views.band)(context),
+                    ) }
+                    if !model.options.hides("properties") {
+                        { panels::violations(context) }
+                    }
+                }
+            </main>
+            if !alone {
+                { panels::transport(context, Html::default()) }
+            }
+        </>
+    }
+}

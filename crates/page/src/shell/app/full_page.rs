@@ -1,0 +1,29 @@
+//! The page around the picture. An embedded figure does without it, so it is in a chunk of its own.
+
+use yew::prelude::*;
+
+use crate::features::notices::banner::banner;
+use crate::shell::app::presentation::presentation;
+use crate::shell::app::{desktop, panels, phone};
+use crate::state::settings::Layout;
+use crate::ui::context::RenderContext;
+
+/// The whole page. The first argument is the side with the focus.
+pub fn full(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    if model.story.is_story() && model.story.is_presented {
+        return presentation(context, contexts);
+    }
+    html! {
+        <>
+            { panels::header(context) }
+            { context.way_back() }
+            { banner(ui, model) }
+            if model.settings.layout == Layout::Narrow {
+                { phone::page(context, contexts) }
+            } else {
+                { desktop::page(context, contexts) }
+            }
+        </>
+    }
+}

@@ -1,0 +1,177 @@
+//! The root of the page: a view of the store, drawn again after every message. Views whose data is
+//! the same are not drawn again.
+
+mod desktop;
+mod folding;
+pub(crate) mod frame;
+pub(crate) mod full_page;
+pub(crate) mod lower_pane;
+pub(crate) mod modal;
+pub(crate) mod panels;
+mod phone;
+mod presentation;
+mod side_panel;
+pub(crate) mod stage;
+mod strings;
+
+use std::rc::Rc;
+
+use splitbrain_draw::memo::{DrawQueueHandle, memo};
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_presentation::grid::has_grid;
+use splitbrain_presentation::player::Window;
+use splitbrain_scenario::comparison::ROWS_MAX;
+use yew::prelude::*;
+
+use crate::features::ring;
+use crate::shell::chunks::{self, FULL_PAGE, GRID, LANES, LOGS, RING, VIEWING};
+use crate::shell::store::StoreHandle;
+use crate::state::comparison::SideMsg;
+use crate::state::faults::FaultMsg;
+use crate::state::msg::Msg;
+use crate::state::playback::PlaybackMsg;
+use crate::state::selection::SelectionMsg;
+use crate::state::story::StoryMsg;
+use crate::ui::context::{DrawingCallbacks, UiContext};
+use crate::ui::derived::DerivedState;
+
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    pub store: StoreHandle,
+}
+
+pub struct App {
+    send: Callback<Msg>,
+    /// Puts a view into the queue of the store.
+    queued: Callback<Html, Html>,
+    /// One for every side that a scenario may have.
+    sides: [(DerivedState, DrawingCallbacks); ROWS_MAX],
+}
+
+impl Component for App {
+    /// The model has changed.
+    type Message = ();
+    type Properties = AppProps;
+
+    fn create(ctx: &Context<App>) -> App {
+        let store = ctx.props().store.clone();
+        store.0.set_refresh(ctx.link().callback(|()| ()));
+        let sides = std::array::from_fn(|side| (DerivedState::default(), callbacks(&store, side)));
+        let mut app = App { send: sender(&store), queued: queued(&store), sides };
+        app.refresh(&store);
+        app
+    }
+
+    fn update(&mut self, ctx: &Context<App>, (): ()) -> bool {
+        self.refresh(&ctx.props().store);
+        true
+    }
+
+    fn view(&self, ctx: &Context<App>) -> Html {
+        let store = &ctx.props().store.0;
+        let (Some(platform), Some(surface)) = (store.platform(), store.surface()) else {
+            return Html::default();
+        };
+        let link = store.link();
+        let model = store.model();
+        let ui = UiContext {
+            lang: model.settings.lang,
+            send: self.send.clone(),
+            platform,
+            surface,
+            draw_queue: DrawQueueHandle(model.has_script().then(|| self.queued.clone())),
+            editable: model.editable(),
+        };
+        let page = frame::page(&ui, &model, link.as_ref(), &self.sides, chunks::loaded_views());
+        html! { <>{ page }{ memo(styles, chunks::loaded_styles().map(|it| it.is_some())) }</> }
+    }
+}
+
+impl App {
+    /// Brings up to date what is derived from the model, as far as its chunks have loaded.
+    fn refresh(&mut self, store: &StoreHandle) {
+        let model = store.0.model();
+        for (side, (derived, _)) in self.sides.iter_mut().enumerate() {
+            derived.refresh(&model, side);
+            let Some(run) = model.runs.get(side) else { continue };
+            if let Some(ring) = RING.get() {
+                (ring.refresh)(&mut derived.ring, &model, run);
+            }
+            if let Some((grid, picture)) = GRID.get().zip(derived.picture.as_ref())
+                && has_grid(&run.cluster)
+            {
+                (grid.refresh)(&mut derived.grid, &model, run, picture);
+            }
+            if let Some(lanes) = LANES.get() {
+                (lanes.refresh)(&mut derived.lanes, &model, run);
+            }
+            if let Some(logs) = LOGS.get() {
+                (logs.refresh)(&mut derived.logs, &model, run);
+            }
+            if FULL_PAGE.get().is_some_and(|chunk| (chunk.refresh)(derived, &model, run))
+                && let Some(viewing) = VIEWING.get()
+            {
+                (viewing.refresh)(derived, &model, run);
+            }
+        }
+        let history = model.imported_history.clone();
+        drop(model);
+        store.0.work(|has_time| {
+            self.sides.iter_mut().all(|(derived, _)| derived.ring.compare(has_time))
+                && !self.sides.iter().any(|(derived, _)| derived.lacks_rows())
+                && history.is_none_or(|page| page.borrow_mut().work(has_time))
+        });
+    }
+}
+
+/// The argument says which sheets have loaded, so that no frame compares their text.
+fn styles<const N: usize>(_: &[bool; N]) -> Html {
+    let sheets = chunks::loaded_styles().into_iter();
+    sheets.map(|sheet| html! { <style>{ sheet.unwrap_or_default() }</style> }).collect()
+}
+
+fn queued(store: &StoreHandle) -> Callback<Html, Html> {
+    let store = store.clone();
+    Callback::from(move |view| store.0.queued(view))
+}
+
+fn sender(store: &StoreHandle) -> Callback<Msg> {
+    let store = store.clone();
+    Callback::from(move |msg| store.0.dispatch(msg))
+}
+
+/// The handlers of one side's drawings. Whoever acts on a side gives it the focus.
+fn callbacks(store: &StoreHandle, side: usize) -> DrawingCallbacks {
+    let focused = store.clone();
+    let send = Callback::from(move |msg| {
+        if focused.0.model().side != side {
+            focused.0.dispatch(Msg::Side(SideMsg::Picked { side }));
+        }
+        focused.0.dispatch(msg);
+    });
+    let viewed = store.clone();
+    let window = Callback::from(move |wanted: WindowRequest| {
+        let model = viewed.0.model();
+        let window = model.runs.get(side).zip(FULL_PAGE.get()).map(|(run, chunk)| {
+            run.in_view.set((wanted.from, wanted.to));
+            (chunk.window)(&wanted, &**run.player.borrow())
+        });
+        Rc::new(window.unwrap_or_else(|| Window::default().into()))
+    });
+    DrawingCallbacks {
+        on_node: send.reform(|(node, at)| Msg::Selection(SelectionMsg::NodeClicked { node, at })),
+        on_node_pointed: sender(store).reform(|node| Msg::Story(StoryMsg::NodePointed { node })),
+        on_message: send
+            .reform(|(message, at)| Msg::Selection(SelectionMsg::MessageClicked { message, at })),
+        on_cut: send.reform(|faults| Msg::Fault(FaultMsg::CutDrawn { faults })),
+        on_cut_link: send.reform(|(a, b)| Msg::Fault(FaultMsg::LinkCut { a, b })),
+        on_key: ring::views::on_key(&send),
+        on_move: ring::views::on_move(&send),
+        on_ground: send.reform(|()| Msg::Selection(SelectionMsg::Deselected)),
+        on_event: send.reform(|event| Msg::Selection(SelectionMsg::EventClicked { event })),
+        on_arrow: send
+            .reform(|(message, at)| Msg::Selection(SelectionMsg::ArrowClicked { message, at })),
+        on_seek: sender(store).reform(|time| Msg::Playback(PlaybackMsg::SoughtTo { time })),
+        window,
+    }
+}

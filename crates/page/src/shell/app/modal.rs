@@ -1,0 +1,168 @@
+//! The open dialog in its frame.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_catalog as catalog;
+use splitbrain_draw::memo::memo;
+use splitbrain_presentation::request_form;
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+use yew::prelude::*;
+
+use crate::features::comparison::dialog::{CompareProps, compare};
+use crate::features::explorer;
+use crate::features::explorer::dialog::{ExploreProps, explore};
+use crate::features::explorer::update::offered_draft;
+use crate::features::faults::fault_form::{FaultFormProps, fault_form};
+use crate::features::faults::numbering::script_cluster;
+use crate::features::faults::request_form::{AskProps, ask};
+use crate::features::notices::banner::{FailedDownloadProps, failed_download};
+use crate::features::panels::header::title;
+use crate::features::ring::{self, place};
+use crate::features::search::field::field;
+use crate::features::search::strings::SEARCH;
+use crate::features::settings::help::{HelpProps, help};
+use crate::features::settings::more::{MoreProps, more};
+use crate::features::sharing::dialog::{ShareProps, share};
+use crate::features::sharing::experiment::share_experiment;
+use crate::state::model::{Dialog, Model, Place, Run};
+use crate::state::msg::Msg;
+use crate::state::settings::Layout;
+use crate::ui::context::{Link, LoadedViews, UiContext};
+use crate::ui::controls::dialog::{self as frame, DialogProps};
+use crate::ui::derived::DerivedState;
+use crate::ui::strings;
+
+pub fn dialog(
+    ui: &UiContext,
+    model: &Model,
+    derived: &DerivedState,
+    link: Option<&Link>,
+    loaded: LoadedViews,
+) -> Html {
+    let Some(dialog) = &model.dialog else { return Html::default() };
+    // These two need no run.
+    if let Dialog::Help = dialog {
+        let body = memo(help, HelpProps { ui: ui.clone(), keys_on: model.settings.keys_on });
+        return framed(ui, model, strings::HELP, false, body);
+    }
+    if let Dialog::More = dialog {
+        let has_modes = model.place == Place::Run && !model.is_imported();
+        let mode =
+            (has_modes && model.settings.layout == Layout::Narrow).then_some(model.story.mode);
+        let (theme, is_experiment) = (model.settings.theme, model.place == Place::Experiment);
+        let body = memo(more, MoreProps { ui: ui.clone(), theme, mode, is_experiment });
+        return framed(ui, model, strings::MORE, false, body);
+    }
+    if let (Dialog::Share, Some(shown)) = (dialog, model.experiment()) {
+        let body = share_experiment(ui, shown, model.copied, model.settings.shown_theme());
+        return framed(ui, model, strings::SHARE_EXPERIMENT, true, body);
+    }
+    let Some(run) = model.run() else { return Html::default() };
+    match dialog {
+        Dialog::Share => {
+            framed(ui, model, strings::SHARE_TITLE, true, shared(ui, model, run, link, loaded))
+        }
+        Dialog::Compare => {
+            let most = comparison::sides_max(run.script(), &catalog::protocols());
+            let room = model.runs.len() < most;
+            let protocol = run.scenario.protocol;
+            let body = memo(compare, CompareProps { ui: ui.clone(), protocol, room });
+            framed(ui, model, strings::PUT_BESIDE_TITLE, false, body)
+        }
+        Dialog::Explore => {
+            framed(ui, model, explorer::strings::TITLE, true, explorer(ui, model, run, derived))
+        }
+        Dialog::Help | Dialog::More | Dialog::Search => Html::default(),
+        Dialog::Fault { index, start } => {
+            let title = if index.is_some() { strings::EDIT } else { strings::FAULT_NEW };
+            let body = fault_form(FaultFormProps {
+                ui: ui.clone(),
+                cluster: script_cluster(model, run).clone(),
+                index: *index,
+                start: start.clone(),
+            });
+            framed(ui, model, title, false, body)
+        }
+        Dialog::Place { act, .. } => {
+            let body = ring::views::place_dialog(ui, model, derived);
+            framed(ui, model, place::title(*act), false, body)
+        }
+        Dialog::Ask { node } => {
+            let Some(start) = first_request(run, *node) else { return Html::default() };
+            let body = ask(AskProps { ui: ui.clone(), cluster: run.cluster.clone(), start });
+            framed(ui, model, strings::ASK_TITLE, false, body)
+        }
+    }
+}
+
+/// The search in a dialog. It needs no run.
+pub fn search(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
+    framed(ui, model, SEARCH, true, field(ui, model, loaded))
+}
+
+/// The request to offer at the playhead: one that no client has made yet.
+fn first_request(run: &Run, node: NodeId) -> Option<TimedRequest> {
+    let asked: Vec<RequestText> =
+        run.script().requests.iter().map(|request| request.word).collect();
+    let word = request_form::offer(&run.cluster.requests, &asked)?;
+    Some(TimedRequest { at: run.playhead.time, node, word })
+}
+
+fn shared(
+    ui: &UiContext,
+    model: &Model,
+    run: &Run,
+    link: Option<&Link>,
+    loaded: LoadedViews,
+) -> Html {
+    // The name of a story is told as one anyway.
+    let payload = link.and_then(|link| link.as_deref().ok());
+    let is_name = payload.is_some_and(|payload| run.script().base == Some(payload));
+    share(ShareProps {
+        has_ring: model.has_ring(),
+        imported: model.is_imported(),
+        of_test: loaded.code.filter(|_| model.is_testing()).map(|test| (test.share)(ui, model)),
+        ui: ui.clone(),
+        payload: link.cloned().unwrap_or_else(|| Ok(AttrValue::default())),
+        title: title(model, run).into(),
+        time: run.playhead.time,
+        telling_time: model.story.telling_time(),
+        is_story: model.story.is_story() && !is_name,
+        unit: run.cluster.unit,
+        copied: model.copied,
+        theme: model.settings.shown_theme(),
+    })
+}
+
+fn explorer(ui: &UiContext, model: &Model, run: &Run, derived: &DerivedState) -> Html {
+    explore(ExploreProps {
+        ui: ui.clone(),
+        cluster: run.cluster.clone(),
+        scenario: run.scenario.clone(),
+        draft: offered_draft(model),
+        is_script: run.is_script(),
+        task: model.explorer.task.clone(),
+        strip: model.explorer.strip.clone(),
+        time: run.playhead.time,
+        is_broken: !derived.violations.is_empty(),
+    })
+}
+
+/// The dialog's frame. What the page says while it is open stands in it, where people look.
+fn framed(ui: &UiContext, model: &Model, title: StaticText, wide: bool, body: Html) -> Html {
+    let has_run = model.is_open();
+    let children = html! {
+        <>
+            if model.notices.failed_download.is_some() {
+                { failed_download(&FailedDownloadProps { ui: ui.clone(), has_run }) }
+            }
+            { body }
+        </>
+    };
+    let (title, close) = (ui.t(title), Msg::DialogClosed);
+    let props =
+        DialogProps { ui: ui.clone(), id: "dialog", close, title: title.into(), wide, children };
+    frame::dialog(title, props)
+}

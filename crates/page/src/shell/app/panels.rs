@@ -1,0 +1,248 @@
+//! The panels, each with the part of the model that it is drawn from.
+
+use splitbrain_draw::memo::memo;
+use yew::prelude::*;
+
+use crate::features::edits::param_field::Settings;
+use crate::features::edits::{branches, rules, setup, undo};
+use crate::features::panels::{costs, header, inspector, log, properties, violations};
+use crate::features::playback::transport;
+use crate::features::story::what_happened;
+use crate::features::{editor, faults, pictures};
+use crate::state::model::Model;
+use crate::state::options::{Layer, View};
+use crate::state::panels::Dropdown;
+use crate::state::selection::Selection;
+use crate::ui::context::RenderContext;
+use crate::ui::strings;
+
+pub fn header(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    // The name of a script is already the title of its run.
+    let own = context.editor().map(|_| editor::strings::OWN_PROTOCOL);
+    // A sandbox has no original to differ from.
+    let tag = if model.is_sandbox() { "" } else { model.story.tag.get(ui.lang) };
+    memo(
+        header::header,
+        header::HeaderProps {
+            ui: ui.clone(),
+            protocol: ui.t(own.unwrap_or(run.cluster.protocol)).into(),
+            title: header::title(model, run).into(),
+            is_log: model.is_imported(),
+            theme: model.settings.theme,
+            layout: model.settings.layout,
+            mode: model.story.mode,
+            tag: tag.to_string().into(),
+            menu: (model.panels.dropdown == Some(Dropdown::Title))
+                .then(|| context.viewing(|views| views.title_menu)),
+        },
+    )
+}
+
+/// The author's note, until the run can be told. Empty if the notes are of another run.
+pub fn note_bar(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let story = &run.scenario.story;
+    if !model.story.is_original || !story.tells() {
+        return Html::default();
+    }
+    let note = story.notes.iter().rev().find(|note| note.at <= run.playhead.time);
+    let text = note.map_or(&story.summary, |note| &note.text);
+    html! {
+        <section class="told-note" aria-label={ui.t(strings::STORY)}>
+            <p>{ text.get(ui.lang).to_string() }</p>
+            if run.playhead.time >= run.until() || model.is_story_over() {
+                { context.viewing(|views| views.try_next) }
+            }
+        </section>
+    }
+}
+
+pub fn violations(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, derived, .. } = *context;
+    memo(
+        violations::violations,
+        violations::ViolationsProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            violations: derived.violations.clone(),
+            applied: run.playhead.applied,
+        },
+    )
+}
+
+pub fn rules(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let (settings, shown) = (Settings::of(run), model.panels.rule_shown);
+    rules::rules(rules::RulesProps { ui: ui.clone(), settings, shown })
+}
+
+pub fn setup(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, .. } = *context;
+    html! {
+        <>
+            {
+                memo(setup::setup, setup::SetupProps {
+                    ui: ui.clone(),
+                    settings: Settings::of(run),
+                })
+            }
+            {
+                setup::caveats(&setup::CaveatsProps {
+                    ui: ui.clone(),
+                    cluster: run.cluster.clone(),
+                })
+            }
+        </>
+    }
+}
+
+pub fn faults(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, derived, .. } = *context;
+    faults::panel::faults(faults::panel::FaultsProps {
+        ui: ui.clone(),
+        cluster: run.cluster.clone(),
+        script_cluster: faults::numbering::script_cluster(context.model, run).clone(),
+        scenario: run.script().clone(),
+        fault_effects: derived.fault_effects.clone(),
+        requests_left_out: run.script_mapping.requests_left_out.clone(),
+        labels: derived.fault_labels.clone(),
+        undo: undo::undo(context),
+        redo: undo::redo(context),
+    })
+}
+
+pub fn branches(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    memo(
+        branches::branches,
+        branches::BranchesProps { ui: ui.clone(), branches: model.edits.branches.clone() },
+    )
+}
+
+/// The contents of the State tab.
+pub fn state(context: &RenderContext) -> Html {
+    html! {
+        <>
+            { context.ring(|views| views.load) }
+            { context.editing(|views| views.inspector) }
+            if !context.model.options.hides("properties") {
+                { context.editing(|views| views.costs) }
+            }
+        </>
+    }
+}
+
+pub fn inspector(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let selected = match model.selection.current {
+        Selection::Node(node) => Some(node),
+        Selection::Event(_) => derived.event_node,
+        _ => None,
+    };
+    memo(
+        inspector::inspector,
+        inspector::InspectorProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            nodes: derived.nodes.clone(),
+            selected,
+            hides_changes: model.story.is_asking(run.playhead),
+        },
+    )
+}
+
+pub fn properties(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    properties::property_list(properties::PropertiesProps {
+        ui: ui.clone(),
+        cluster: run.cluster.clone(),
+        scenario: run.scenario.clone(),
+        properties: derived.properties.clone(),
+        checks: derived.checks.clone(),
+        of_story: crate::features::panels::checks::of_story(context),
+        shown: model.panels.violation_shown,
+        culprits: derived.culprits.clone(),
+        explanation: context.loaded.viewing.map(|views| properties::Explanation(views.explanation)),
+        glossary: context.glossary(),
+        // The editor has a button of its own for that.
+        may_search: ui.editable && context.editor().is_none(),
+    })
+}
+
+pub fn costs(context: &RenderContext) -> Html {
+    let RenderContext { ui, run, derived, .. } = *context;
+    let Some(costs) = derived.costs.clone() else { return Html::default() };
+    memo(costs::costs, costs::CostsProps { ui: ui.clone(), cluster: run.cluster.clone(), costs })
+}
+
+/// What happened so far, or all events. Only the full list has the details of a selected event.
+pub fn events(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    if model.is_imported() {
+        return log(context);
+    }
+    let is_selected = matches!(model.selection.current, Selection::Event(_));
+    let lists_all = model.panels.lists_all_events || is_selected;
+    html! {
+        <div class="events-tab">
+            { what_happened::switch(ui, lists_all) }
+            { if lists_all { log(context) } else { what_happened::what_happened(context) } }
+        </div>
+    }
+}
+
+pub fn log(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, run, derived, .. } = *context;
+    let selected = match model.selection.current {
+        Selection::Event(event) => Some(event),
+        _ => None,
+    };
+    memo(
+        log::log,
+        log::LogProps {
+            ui: ui.clone(),
+            cluster: run.cluster.clone(),
+            page: derived.log.clone(),
+            applied: run.playhead.applied,
+            selected,
+            culprits: derived.culprits.clone(),
+            found: model.found(),
+        },
+    )
+}
+
+/// `tools` is the button that opens a story's toolbar, if there is one.
+pub fn transport(context: &RenderContext, tools: Html) -> Html {
+    let RenderContext { ui, model, run, .. } = *context;
+    let embedded = model.options.embed && model.layer() != Layer::Full;
+    let open_full = model.options.embed.then(|| {
+        let address = ui.platform.address();
+        format!("{address}?t={}#{}", context.derived.clock, context.payload()).into()
+    });
+    let open_full: Option<AttrValue> = open_full;
+    memo(
+        transport::transport,
+        transport::TransportProps {
+            ui: ui.clone(),
+            playing: model.playback.playing,
+            time: context.derived.clock,
+            until: model.end_of(run),
+            unit: run.cluster.unit,
+            speed: model.playback.speed,
+            pace: model.story.is_story().then_some(model.story.pace),
+            layout: model.settings.layout,
+            embedded,
+            open_full,
+            scrubber: pictures::scrubber(context),
+            simulating: !run.finished,
+            tools,
+            endless: model.is_endless(),
+        },
+    )
+}
+
+/// Whether the view options ask for a diagram or a table in place of the picture.
+pub fn shows_no_picture(model: &Model) -> bool {
+    matches!(model.options.view, View::Spacetime | View::Table)
+}

@@ -1,0 +1,102 @@
+//! The stage with the picture of each side, and the rows above and below it that all layouts share.
+
+use splitbrain_draw::memo::memo;
+use yew::prelude::*;
+
+use crate::features::comparison::sides;
+use crate::features::selection::toolbar::{PaletteProps, palette};
+use crate::features::selection::twin;
+use crate::features::story::band::band;
+use crate::features::{pictures, ring};
+use crate::state::panels::Dropdown;
+use crate::state::settings::Layout;
+use crate::ui::context::RenderContext;
+use crate::ui::strings;
+use crate::ui::strings::faults::node_name;
+
+/// The pictures of all sides. Rings share one legend.
+pub fn stages(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    if contexts.len() < 2 {
+        return stage(context);
+    }
+    html! {
+        <div class="stages">
+            { sides::pictures(contexts) }
+            if ring::views::is_shown(context) {
+                { context.ring(|views| views.legend) }
+            }
+            { context.editing(|views| views.menu) }
+        </div>
+    }
+}
+
+/// On a phone: the picture of one side with a switch to the others, or all sides as rows.
+pub fn narrow_stage(context: &RenderContext, contexts: &[RenderContext]) -> Html {
+    if sides::has_rows(contexts) {
+        return stages(context, contexts);
+    }
+    html! { <>{ sides::switch(contexts) }{ stage(context) }</> }
+}
+
+fn stage(context: &RenderContext) -> Html {
+    let ui = context.ui;
+    if ring::views::is_shown(context) {
+        return html! {
+            <section class="stage" aria-label={ui.t(ring::strings::RING)}>
+                { context.ring(|views| views.bar) }
+                { context.ring(|views| views.drawing) }
+                { context.ring(|views| views.legend) }
+                { context.editing(|views| views.menu) }
+            </section>
+        };
+    }
+    html! {
+        <section class="stage" aria-label={ui.t(strings::PICTURE)}>
+            { context.ring(|views| views.bar) }
+            { pictures::cluster(context) }
+            { context.editor().map_or_else(Html::default, |editor| (editor.stale)(context)) }
+            if context.model.has_test() {
+                { context.code(|views| views.menu) }
+            } else {
+                { context.editing(|views| views.menu) }
+            }
+        </section>
+    }
+}
+
+pub fn toolbar(context: &RenderContext) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let tools = if ring::views::is_shown(context) {
+        context.ring(|views| views.palette)
+    } else {
+        let shows_more = model.panels.dropdown == Some(Dropdown::Tools);
+        let twin = twin::in_progress(model).map(|twin| node_name(&context.run.cluster, twin.id));
+        memo(palette, PaletteProps { ui: ui.clone(), tool: model.selection.tool, shows_more, twin })
+    };
+    html! { <div class="toolbar">{ tools }{ context.editing(|views| views.undo) }</div> }
+}
+
+/// What a challenge asks for, and how the attempt stands.
+pub fn challenge(context: &RenderContext) -> Html {
+    if !shows_story(context) {
+        return Html::default();
+    }
+    context.editing(|views| views.challenge)
+}
+
+pub fn note(context: &RenderContext) -> Html {
+    if !shows_story(context) && context.model.story.writing.is_none() {
+        return Html::default();
+    }
+    band(context)
+}
+
+/// `hide=story` applies to the workbench: a story is nothing without its notes.
+fn shows_story(context: &RenderContext) -> bool {
+    let model = context.model;
+    // On a tablet the verdict of a test would otherwise be below the fold.
+    if model.has_test() {
+        return model.settings.layout == Layout::Medium;
+    }
+    !model.is_imported() && (model.story.is_story() || !model.options.hides("story"))
+}

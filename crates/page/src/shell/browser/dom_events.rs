@@ -1,0 +1,235 @@
+//! Events of the browser that become messages: keys, sizes, visits, preferences, files and links
+//! that are dropped or pasted.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{
+    ClipboardEvent, DataTransfer, Document, DragEvent, Element, Event, EventTarget, HtmlElement,
+    KeyboardEvent, MediaQueryListEvent, ResizeObserver, Window,
+};
+use yew::Callback;
+
+use crate::shell::browser::in_view::InViewWatch;
+use crate::shell::browser::platform::Browser;
+use crate::shell::browser::{files, location};
+use crate::shell::chunks::browser::VIEWING_COMMANDS;
+use crate::shell::keyboard::{self, Focus, Press};
+use crate::shell::store::{Store, StoreHandle};
+use crate::state::msg::Msg;
+use crate::state::settings::SettingsMsg;
+use crate::state::story::StoryMsg;
+
+pub const DARK: &str = "(prefers-color-scheme: dark)";
+pub const REDUCED: &str = "(prefers-reduced-motion: reduce)";
+
+pub fn matches(window: &Window, query: &str) -> bool {
+    window.match_media(query).ok().flatten().is_some_and(|list| list.matches())
+}
+
+/// Adds all listeners. They live as long as the page.
+pub fn start(
+    window: &Window,
+    document: &Document,
+    root: &HtmlElement,
+    store: &StoreHandle,
+    browser: &Rc<Browser>,
+) {
+    let store = &store.0;
+    intent(document, store);
+    keys(document, store);
+    selection(window, document, store);
+    visits(window, store, browser);
+    preferences(window, store);
+    drops(document, store);
+    pastes(document, store);
+    sizes(root, store);
+    visibility(document, root, browser);
+    let store = store.clone();
+    on(window, "beforeprint", move |_: Event| {
+        if let Some(commands) = VIEWING_COMMANDS.get() {
+            (commands.print)(&store);
+        }
+    });
+}
+
+fn on<E: JsCast + 'static>(target: &EventTarget, kind: &str, act: impl Fn(E) + 'static) {
+    let closure = Closure::<dyn Fn(Event)>::new(move |event: Event| {
+        if let Ok(event) = event.dyn_into::<E>() {
+            act(event);
+        }
+    });
+    let _ = target.add_event_listener_with_callback(kind, closure.as_ref().unchecked_ref());
+    closure.forget();
+}
+
+/// Tells the store when a reader turns to the page. Scrolling past a figure moves no pointer.
+fn intent(document: &Document, store: &Rc<Store>) {
+    for kind in ["pointermove", "pointerdown", "focusin", "keydown"] {
+        let store = store.clone();
+        on(document, kind, move |_: Event| store.expect_edits());
+    }
+}
+
+/// Listens to keys. A document hears them only while it has the focus, an embedded one not before a
+/// click.
+///
+/// Space presses a control that was reached by keyboard. One that was pressed by pointer gives the
+/// focus back, so that Space plays.
+fn keys(document: &Document, store: &Rc<Store>) {
+    let store = store.clone();
+    let by_pointer = Rc::new(Cell::new(false));
+    let pressed = by_pointer.clone();
+    on(document, "pointerdown", move |_: Event| pressed.set(true));
+    on(document, "keydown", move |event: KeyboardEvent| {
+        if event.default_prevented() || event.is_composing() {
+            return;
+        }
+        let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
+        let mut focus = target.as_ref().map_or(Focus::Page, |element| focus_of(element));
+        let key = event.key();
+        if key == "Tab" {
+            by_pointer.set(false);
+        } else if key == " " && focus == Focus::Button && by_pointer.get() {
+            focus = Focus::Page;
+            let _ = target.map(|element| element.blur());
+        }
+        let press = Press {
+            key,
+            shift: event.shift_key(),
+            chord: event.ctrl_key() || event.alt_key() || event.meta_key(),
+            on: focus,
+        };
+        let msg = keyboard::message_for(&store.model(), &press);
+        if let Some(msg) = msg {
+            event.prevent_default();
+            store.dispatch(msg);
+        }
+    });
+}
+
+fn focus_of(element: &Element) -> Focus {
+    let role = element.get_attribute("role").unwrap_or_default();
+    let kind = element.get_attribute("type").unwrap_or_default();
+    match (element.tag_name().to_ascii_lowercase().as_str(), role.as_str(), kind.as_str()) {
+        (_, "slider", _) | ("input", _, "range") => Focus::Slider,
+        ("input", _, "checkbox") | ("button" | "a" | "summary", _, _) => Focus::Button,
+        ("input" | "textarea" | "select", _, _) => Focus::Field,
+        (_, "button" | "switch" | "tab" | "menuitem", _) => Focus::Button,
+        _ => Focus::Page,
+    }
+}
+
+/// What the keyboard has reached in a note.
+const READ_BY_KEYBOARD: &str = ".told-note :focus-visible";
+
+/// Tells the page whether text is selected, or what is about the note has the focus: a note waits
+/// for its reader.
+fn selection(window: &Window, document: &Document, store: &Rc<Store>) {
+    for kind in ["selectionchange", "focusin"] {
+        let (window, store, page) = (window.clone(), store.clone(), document.clone());
+        on(document, kind, move |_: Event| {
+            let selection = window.get_selection().ok().flatten();
+            let selected = selection.is_some_and(|selection| !selection.is_collapsed())
+                || page.query_selector(READ_BY_KEYBOARD).is_ok_and(|found| found.is_some());
+            let is_known = store.model().story.selects_text == selected;
+            if !is_known {
+                store.dispatch(Msg::Story(StoryMsg::TextSelected { selected }));
+            }
+        });
+    }
+}
+
+/// Opens the link of a new fragment, which was typed or is from the history. Changes by the page
+/// itself are left out.
+fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
+    for kind in ["hashchange", "popstate"] {
+        let (store, browser) = (store.clone(), browser.clone());
+        on(window, kind, move |_: Event| {
+            let payload = location::payload();
+            if *browser.shown.borrow() == payload {
+                return;
+            }
+            *browser.shown.borrow_mut() = payload.clone();
+            store.dispatch(Msg::LinkArrived { payload });
+        });
+    }
+}
+
+fn preferences(window: &Window, store: &Rc<Store>) {
+    type Make = fn(bool) -> Msg;
+    let watched: [(&str, Make); 2] = [
+        (DARK, |dark| Msg::Settings(SettingsMsg::SchemeChanged { dark })),
+        (REDUCED, |reduced| Msg::Settings(SettingsMsg::MotionChanged { reduced })),
+    ];
+    for (query, make) in watched {
+        let Ok(Some(list)) = window.match_media(query) else { continue };
+        let store = store.clone();
+        on(&list, "change", move |event: MediaQueryListEvent| {
+            store.dispatch(make(event.matches()));
+        });
+    }
+}
+
+/// Opens files, pictures and links that are dropped anywhere on the page.
+fn drops(document: &Document, store: &Rc<Store>) {
+    on(document, "dragover", |event: DragEvent| event.prevent_default());
+    let store = store.clone();
+    on(document, "drop", move |event: DragEvent| {
+        event.prevent_default();
+        open_dropped(event.data_transfer(), &store);
+    });
+}
+
+/// Opens what is pasted outside of text fields.
+fn pastes(document: &Document, store: &Rc<Store>) {
+    let store = store.clone();
+    on(document, "paste", move |event: ClipboardEvent| {
+        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+        let typed = target.and_then(|target| target.closest("input, textarea").ok().flatten());
+        if typed.is_none() {
+            open_dropped(event.clipboard_data(), &store);
+        }
+    });
+}
+
+/// Opens files, or text that looks like a file or a link.
+fn open_dropped(data: Option<DataTransfer>, store: &Rc<Store>) {
+    let Some(data) = data else { return };
+    if let Some(files) = data.files().filter(|files| files.length() > 0) {
+        files::read(&files, store);
+        return;
+    }
+    let text = data.get_data("text/plain").unwrap_or_default();
+    let text = text.trim();
+    if !text.is_empty() {
+        store.dispatch(Msg::FileRead { name: String::new(), bytes: text.as_bytes().to_vec() });
+    }
+}
+
+pub fn resized(root: &HtmlElement) -> Msg {
+    let (width, height) = (f64::from(root.client_width()), f64::from(root.client_height()));
+    Msg::Settings(SettingsMsg::Resized { width, height })
+}
+
+fn sizes(root: &HtmlElement, store: &Rc<Store>) {
+    let (watched, store) = (root.clone(), store.clone());
+    let closure = Closure::<dyn Fn()>::new(move || {
+        store.dispatch(resized(&watched));
+    });
+    if let Ok(observer) = ResizeObserver::new(closure.as_ref().unchecked_ref()) {
+        observer.observe(root);
+    }
+    closure.forget();
+}
+
+/// Stops the frames while the page is hidden or scrolled out of view.
+fn visibility(document: &Document, root: &HtmlElement, browser: &Rc<Browser>) {
+    let frames = browser.frames.clone();
+    let report = Callback::from(move |is_in_view| frames.set_visible(is_in_view));
+    std::mem::forget(InViewWatch::new(root, report));
+    let (frames, hidden) = (browser.frames.clone(), document.clone());
+    on(document, "visibilitychange", move |_: Event| frames.set_visible(!hidden.hidden()));
+}

@@ -1,0 +1,283 @@
+//! Runs the explorer in a worker, or in slices of the page's own time if no worker can start, as in
+//! a frame without an origin or a page opened from a file.
+
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+
+use splitbrain_presentation::search_job::{FullJobRequest, Report};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, MessageEvent, Worker, WorkerOptions, WorkerType};
+
+use crate::features::explorer::engine::Engine;
+use crate::features::explorer::strings::SCRIPT_NEEDS_WORKER;
+use crate::shell::browser::time_slices::TimeSlices;
+use crate::shell::browser::window::{document, later};
+use crate::shell::browser::worker::{FAILED, PAUSE, READY, RESUME};
+use crate::shell::chunks::EXPLORE;
+use crate::shell::store::Store;
+use crate::state::explorer::ExplorerMsg;
+use crate::state::model::Run;
+use crate::state::msg::Msg;
+
+/// The script that starts the program in a worker (`www/worker.js`).
+pub const SCRIPT: &str = "worker.js";
+/// The length of a slice on the main thread, so that the page can be drawn in between.
+const SLICE_MS: f64 = 8.0;
+const OUT_OF_MEMORY: &str = "the model checker ran out of memory";
+const CHUNK_MISSING: &str = "the model checker could not be loaded";
+
+pub struct Explorer {
+    store: Weak<Store>,
+    host: RefCell<Option<ExplorerHost>>,
+    /// The search that follows if the present one finds nothing.
+    ahead: RefCell<Option<Ahead>>,
+    paused: Cell<bool>,
+    /// Every search has a number. Reports on others than the present one and the next are ignored.
+    present: Cell<u32>,
+    latest: Cell<u32>,
+}
+
+enum ExplorerHost {
+    Worker(Worker),
+    MainThread(Rc<TimeSlices>),
+}
+
+/// A search that has begun in a worker of its own before it was asked for.
+struct Ahead {
+    number: u32,
+    request: Rc<FullJobRequest>,
+    worker: Worker,
+    report: Option<Report>,
+}
+
+impl Explorer {
+    pub fn new(store: Weak<Store>) -> Rc<Explorer> {
+        Rc::new(Explorer {
+            store,
+            host: RefCell::new(None),
+            ahead: RefCell::new(None),
+            paused: Cell::new(false),
+            present: Cell::new(0),
+            latest: Cell::new(0),
+        })
+    }
+
+    pub fn start(
+        self: &Rc<Explorer>,
+        request: Rc<FullJobRequest>,
+        next: Option<Rc<FullJobRequest>>,
+    ) {
+        let begun = self.ahead.borrow_mut().take_if(|ahead| ahead.request == request);
+        self.stop();
+        self.paused.set(false);
+        if let Some(Ahead { number, worker, report, .. }) = begun {
+            self.present.set(number);
+            *self.host.borrow_mut() = Some(ExplorerHost::Worker(worker));
+            self.look_ahead(next);
+            // It may be over, but the page is still busy with the report on the one before.
+            let me = self.clone();
+            return later(0, move || report.into_iter().for_each(|it| me.take_report(number, it)));
+        }
+        let number = self.number();
+        self.present.set(number);
+        // The chunk with the search also writes requests as text.
+        let me = self.clone();
+        EXPLORE.file.fetch(move |_| {
+            if me.present.get() != number {
+                return;
+            }
+            let worker = EXPLORE.get().and_then(|engine| me.start_worker(engine, &request, number));
+            match worker {
+                Some(worker) => {
+                    *me.host.borrow_mut() = Some(ExplorerHost::Worker(worker));
+                    me.look_ahead(next);
+                }
+                None => me.run_on_main_thread(&request),
+            }
+        });
+    }
+
+    /// Begins the next search where a processor is left for it beside the present one and the page.
+    fn look_ahead(self: &Rc<Explorer>, next: Option<Rc<FullJobRequest>>) {
+        let processors = web_sys::window().map(|window| window.navigator().hardware_concurrency());
+        let Some(request) = next.filter(|_| processors.is_some_and(|count| count > 2.0)) else {
+            return;
+        };
+        let number = self.number();
+        let worker = EXPLORE.get().and_then(|engine| self.start_worker(engine, &request, number));
+        *self.ahead.borrow_mut() =
+            worker.map(|worker| Ahead { number, request, worker, report: None });
+    }
+
+    fn number(&self) -> u32 {
+        self.latest.set(self.latest.get() + 1);
+        self.latest.get()
+    }
+
+    pub fn stop(&self) {
+        self.present.set(0);
+        self.forget_ahead();
+        match self.host.borrow_mut().take() {
+            Some(ExplorerHost::Worker(worker)) => worker.terminate(),
+            Some(ExplorerHost::MainThread(slices)) => slices.stop(),
+            None => {}
+        }
+    }
+
+    fn forget_ahead(&self) {
+        if let Some(ahead) = self.ahead.borrow_mut().take() {
+            ahead.worker.terminate();
+        }
+    }
+
+    pub fn set_paused(&self, paused: bool) {
+        self.paused.set(paused);
+        let word = JsValue::from_str(if paused { PAUSE } else { RESUME });
+        match &*self.host.borrow() {
+            Some(ExplorerHost::Worker(worker)) => {
+                let _ = worker.post_message(&word);
+            }
+            Some(ExplorerHost::MainThread(slices)) => slices.set_paused(paused),
+            None => {}
+        }
+        if let Some(ahead) = &*self.ahead.borrow() {
+            let _ = ahead.worker.post_message(&word);
+        }
+    }
+
+    fn dispatch(&self, msg: Msg) {
+        if let Some(store) = self.store.upgrade() {
+            store.dispatch(msg);
+        }
+    }
+
+    fn report(&self, report: Report) {
+        let report = Rc::new(report);
+        self.dispatch(Msg::Explorer(ExplorerMsg::Reported { report }));
+    }
+
+    /// Starts a worker, which gets the request once it is ready.
+    fn start_worker(
+        self: &Rc<Explorer>,
+        engine: &'static Engine,
+        request: &Rc<FullJobRequest>,
+        number: u32,
+    ) -> Option<Worker> {
+        let options = WorkerOptions::new();
+        options.set_type(WorkerType::Module);
+        let worker = Worker::new_with_options(SCRIPT, &options).ok()?;
+        let (me, waiting, target) = (Rc::downgrade(self), request.clone(), worker.clone());
+        let is_ready = Rc::new(Cell::new(false));
+        let ready = is_ready.clone();
+        let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
+            let Some(me) = me.upgrade().filter(|me| me.is_wanted(number)) else { return };
+            match event.data().as_string().as_deref() {
+                Some(READY) => {
+                    ready.set(true);
+                    let text = (engine.write_request)(&waiting);
+                    let _ = target.post_message(&JsValue::from_str(&text));
+                    me.set_paused(me.paused.get());
+                }
+                Some(FAILED) => me.fail(number, &waiting, false),
+                text => {
+                    if let Some(report) = text.and_then(engine.read_report) {
+                        me.take_report(number, report);
+                    }
+                }
+            }
+        });
+        worker.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
+        let (me, request) = (Rc::downgrade(self), request.clone());
+        let on_error = Closure::<dyn Fn()>::new(move || {
+            if let Some(me) = me.upgrade().filter(|me| me.is_wanted(number)) {
+                me.fail(number, &request, is_ready.get());
+            }
+        });
+        worker.set_onerror(Some(on_error.into_js_value().unchecked_ref()));
+        worker.post_message(&JsValue::from_str(&addresses()?)).ok()?;
+        Some(worker)
+    }
+
+    fn is_wanted(&self, number: u32) -> bool {
+        let ahead = self.ahead.borrow();
+        self.present.get() == number || ahead.as_ref().is_some_and(|ahead| ahead.number == number)
+    }
+
+    /// Passes on a report on the present search, and keeps one on the next.
+    fn take_report(&self, number: u32, report: Report) {
+        if self.present.get() == number {
+            let is_over = report.outcome.is_over();
+            self.report(report);
+            // What was found ends the search, unless the next one has become the present one.
+            if is_over && self.present.get() == number {
+                self.forget_ahead();
+            }
+        } else if let Some(ahead) = &mut *self.ahead.borrow_mut()
+            && ahead.number == number
+        {
+            ahead.report = Some(report);
+        }
+    }
+
+    /// A worker could not start, or it has run out of memory. The next search then waits for its
+    /// turn.
+    fn fail(self: &Rc<Explorer>, number: u32, request: &FullJobRequest, was_ready: bool) {
+        if self.present.get() != number {
+            self.forget_ahead();
+        } else if was_ready {
+            self.stop();
+            self.report(Report::failed(OUT_OF_MEMORY.to_string()));
+        } else {
+            self.fall_back(request);
+        }
+    }
+
+    /// Continues on the main thread after a worker has failed to start.
+    fn fall_back(self: &Rc<Explorer>, request: &FullJobRequest) {
+        self.stop();
+        self.run_on_main_thread(request);
+    }
+
+    /// Searches in slices of time, unless it is a script: one state of it may take seconds.
+    fn run_on_main_thread(self: &Rc<Explorer>, request: &FullJobRequest) {
+        let Some(store) = self.store.upgrade() else { return };
+        let is_script = store.model().run().is_some_and(Run::is_script);
+        if is_script {
+            let why = SCRIPT_NEEDS_WORKER.get(store.model().settings.lang);
+            // The page may still be busy with the click that began the search.
+            let (me, number) = (self.clone(), self.present.get());
+            return later(0, move || me.take_report(number, Report::failed(why.to_string())));
+        }
+        let me = Rc::downgrade(self);
+        let report = Rc::new(move |report: Option<Report>| {
+            let Some(me) = me.upgrade() else { return };
+            me.report(report.unwrap_or_else(|| Report::failed(CHUNK_MISSING.to_string())));
+        });
+        let slices = TimeSlices::begin(request.clone(), SLICE_MS, report);
+        slices.set_paused(self.paused.get());
+        *self.host.borrow_mut() = Some(ExplorerHost::MainThread(slices));
+    }
+}
+
+/// The addresses of the program for the worker, one a line: JavaScript, WebAssembly, and the chunks
+/// with their names.
+pub fn addresses() -> Option<String> {
+    let document = document()?;
+    let address = |link: Element| {
+        let link = link.dyn_into::<web_sys::HtmlLinkElement>().ok()?;
+        Some(link.href())
+    };
+    let start = |name: &str| {
+        let link = document.query_selector(&format!("link[data-start=\"{name}\"]")).ok()??;
+        address(link)
+    };
+    let mut lines = vec![start("js")?, start("wasm")?];
+    let chunks = document.query_selector_all("link[data-chunk]").ok()?;
+    for index in 0..chunks.length() {
+        let link = chunks.get(index)?.dyn_into::<Element>().ok()?;
+        let name = link.get_attribute("data-chunk")?;
+        lines.push(format!("{name} {}", address(link)?));
+    }
+    Some(lines.join("\n"))
+}

@@ -1,0 +1,87 @@
+//! Opening and saving files.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use splitbrain_import::history::read::HISTORY_BYTES_MAX;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Blob, Document, File, FileList, HtmlAnchorElement, HtmlInputElement, Url};
+
+use crate::shell::store::Store;
+use crate::state::msg::Msg;
+
+/// Shows a file chooser and opens the chosen file.
+pub fn pick(document: &Document, store: &Rc<Store>) -> Option<()> {
+    let input = document.create_element("input").ok()?;
+    let input: HtmlInputElement = input.dyn_into().ok()?;
+    input.set_type("file");
+    input.set_multiple(true);
+    input.set_accept(
+        ".sb,.json,.jsonl,.ndjson,.edn,.log,.txt,.out,.wasm,.sbrec,application/json,text/plain,\
+         image/svg+xml,image/png",
+    );
+    let store = store.clone();
+    let chosen = input.clone();
+    let on_change = Closure::<dyn FnMut()>::new(move || {
+        if let Some(files) = chosen.files() {
+            read(&files, &store);
+        }
+    });
+    input.set_onchange(Some(on_change.as_ref().unchecked_ref()));
+    on_change.forget();
+    input.click();
+    Some(())
+}
+
+/// Reads files that were chosen or dropped together, and opens them once all of them are there.
+pub fn read(files: &FileList, store: &Rc<Store>) {
+    let files: Vec<File> = (0..files.length()).filter_map(|nth| files.get(nth)).collect();
+    let read: Rc<RefCell<Vec<Option<Vec<u8>>>>> = Rc::new(RefCell::new(vec![None; files.len()]));
+    let names: Vec<String> = files.iter().map(File::name).collect();
+    for (nth, file) in files.iter().enumerate() {
+        let (store, read, names) = (store.clone(), read.clone(), names.clone());
+        let done = Closure::once(move |bytes: JsValue| {
+            read.borrow_mut()[nth] = Some(js_sys::Uint8Array::new(&bytes).to_vec());
+            if read.borrow().iter().any(Option::is_none) {
+                return;
+            }
+            let contents = std::mem::take(&mut *read.borrow_mut()).into_iter().flatten();
+            let mut files: Vec<(String, Vec<u8>)> = names.into_iter().zip(contents).collect();
+            store.dispatch(match files.len() {
+                1 => {
+                    let (name, bytes) = files.remove(0);
+                    Msg::FileRead { name, bytes }
+                }
+                _ => Msg::FilesRead { files },
+            });
+        });
+        let blob: &Blob = file;
+        // One byte more than the limit shows that a history is too long, and so a trace.
+        if let Ok(start) = blob.slice_with_f64_and_f64(0.0, (HISTORY_BYTES_MAX + 1) as f64) {
+            let _ = start.array_buffer().then(&done);
+        }
+        done.forget();
+    }
+}
+
+/// Saves text as a download.
+pub fn save(document: &Document, name: &str, text: &str) -> Option<()> {
+    let parts = js_sys::Array::of1(&JsValue::from_str(text));
+    save_blob(document, name, &Blob::new_with_str_sequence(&parts).ok()?)
+}
+
+pub fn save_bytes(document: &Document, name: &str, bytes: &[u8]) -> Option<()> {
+    let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
+    save_blob(document, name, &Blob::new_with_u8_array_sequence(&parts).ok()?)
+}
+
+fn save_blob(document: &Document, name: &str, blob: &Blob) -> Option<()> {
+    let address = Url::create_object_url_with_blob(blob).ok()?;
+    let link: HtmlAnchorElement = document.create_element("a").ok()?.dyn_into().ok()?;
+    link.set_href(&address);
+    link.set_download(name);
+    link.click();
+    Url::revoke_object_url(&address).ok()
+}

@@ -1,0 +1,141 @@
+//! Browser commands that follow a user's action (copy, save, open, full screen). Part of the chunk
+//! `editing`.
+
+use std::rc::Rc;
+
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Document, Element, HtmlElement, SvgElement};
+use yew::NodeRef;
+
+use crate::shell::browser::explorer::Explorer;
+use crate::shell::browser::window::{document, later};
+use crate::shell::browser::{clipboard, files, history_judge, png_export, text_field};
+use crate::shell::chunks::browser::RUN_CODE;
+use crate::shell::store::Store;
+use crate::state::editor::EditorMsg;
+use crate::state::msg::{Cmd, Msg, PageCmd};
+use crate::state::selection::Point;
+use crate::ui::platform::ReturnFocus;
+
+/// The distance in pixels between a floating element and the edge of the window.
+const MARGIN_PX: f64 = 8.0;
+
+pub const ALL: LazyCommands = LazyCommands { run, float };
+
+pub struct LazyCommands {
+    pub run: fn(&Rc<Store>, &Rc<Explorer>, Cmd),
+    /// As [`crate::ui::platform::Platform::float`].
+    pub float: fn(&NodeRef, Option<Point>) -> ReturnFocus,
+}
+
+fn run(store: &Rc<Store>, explorer: &Rc<Explorer>, cmd: Cmd) {
+    let Some(document) = document() else { return };
+    match cmd {
+        Cmd::Copy { text, what } => clipboard::copy(store, &text, what),
+        Cmd::PickFile => {
+            files::pick(&document, store);
+        }
+        Cmd::Download { name, text } => {
+            files::save(&document, &name, &text);
+        }
+        Cmd::DownloadPixels { name, svg, payload } => {
+            png_export::save(&document, name, &svg, payload);
+        }
+        Cmd::ToggleFullscreen => toggle_fullscreen(),
+        Cmd::Type(typing) => text_field::type_soon(&document, typing),
+        Cmd::Page(PageCmd::FindLine(at)) => {
+            let line = text_field::line(&document, at);
+            // The message that asked for it is still being handled.
+            wait(store, 0, Msg::Editor(EditorMsg::LinePointed { line }));
+        }
+        // Nodes tell the page that they lose the focus.
+        Cmd::Page(PageCmd::LeaveDrawing) => later(0, move || leave_drawing(&document)),
+        Cmd::Wait(ms, then) => wait(store, ms, *then),
+        Cmd::Explore { request, next } => explorer.start(request, next),
+        Cmd::CheckHistory { request } => history_judge::judge(store, request),
+        Cmd::Code(command) => RUN_CODE.get().into_iter().for_each(|run| run(store, &command)),
+        Cmd::ExplorerPause(paused) => explorer.set_paused(paused),
+        Cmd::ExplorerStop => explorer.stop(),
+        Cmd::ShowPayload { .. }
+        | Cmd::ScrollToTop
+        | Cmd::Page(PageCmd::ShowMode { .. })
+        | Cmd::ShowLink
+        | Cmd::ApplyTheme
+        | Cmd::Remember { .. }
+        | Cmd::Simulate
+        | Cmd::RunExperiment
+        | Cmd::DrawSeed
+        | Cmd::Fetch { .. } => {}
+    }
+}
+
+fn wait(store: &Rc<Store>, ms: i32, then: Msg) {
+    let store = store.clone();
+    later(ms, move || store.dispatch(then));
+}
+
+/// Who has reached the drawing by keyboard stays there.
+fn leave_drawing(document: &Document) {
+    let active = document.active_element().and_then(|active| active.dyn_into::<SvgElement>().ok());
+    if let Some(active) = active.filter(|active| active.matches(":focus-visible") == Ok(false)) {
+        let _ = active.blur();
+    }
+}
+
+fn toggle_fullscreen() {
+    let Some(document) = document() else { return };
+    if document.fullscreen_element().is_some() {
+        document.exit_fullscreen();
+    } else if let Some(root) = document.document_element() {
+        // Refused where the host page forbids it.
+        let _ = root.request_fullscreen();
+    }
+}
+
+fn float(element: &NodeRef, at: Option<Point>) -> ReturnFocus {
+    let had_focus = document().and_then(|document| document.active_element());
+    let element = element.cast::<HtmlElement>();
+    if let Some(element) = &element {
+        place(element, at.or_else(|| Some(middle(had_focus.as_ref()?))));
+        let _ = element.focus();
+    }
+    // Who has clicked goes on with Space, which would press what was clicked.
+    let back = had_focus.filter(|_| at.is_none());
+    Box::new(move || give_focus(element, back))
+}
+
+fn middle(element: &Element) -> Point {
+    let bounds = element.get_bounding_client_rect();
+    (bounds.left() + bounds.width() / 2.0, bounds.top() + bounds.height() / 2.0)
+}
+
+/// Moves a floating element beside the position, within the window.
+fn place(element: &HtmlElement, at: Option<Point>) {
+    let (Some(window), Some((x, y))) = (web_sys::window(), at) else { return };
+    let size = |value: Result<JsValue, JsValue>| {
+        value.ok().and_then(|value| value.as_f64()).unwrap_or_default()
+    };
+    let (width, height) = (size(window.inner_width()), size(window.inner_height()));
+    let bounds = element.get_bounding_client_rect();
+    // The element should not cover what was clicked.
+    let (x, y) = (x + 2.0 * MARGIN_PX, y - MARGIN_PX);
+    let left = x.min(width - bounds.width() - MARGIN_PX).max(MARGIN_PX);
+    let top = y.min(height - bounds.height() - MARGIN_PX).max(MARGIN_PX);
+    let style = element.style();
+    let _ = style.set_property("left", &format!("{}px", left as i32));
+    let _ = style.set_property("top", &format!("{}px", top as i32));
+}
+
+/// Returns the focus, unless something else has taken it meanwhile.
+fn give_focus(from: Option<HtmlElement>, to: Option<Element>) {
+    let Some(document) = document() else { return };
+    let lost = document.active_element().is_none_or(|now| {
+        now.tag_name() == "BODY" || from.is_some_and(|from| from.contains(Some(&now)))
+    });
+    let Some(to) = to.filter(|to| lost && to.is_connected()) else { return };
+    if let Some(to) = to.dyn_ref::<HtmlElement>() {
+        let _ = to.focus();
+    } else if let Some(to) = to.dyn_ref::<SvgElement>() {
+        let _ = to.focus();
+    }
+}

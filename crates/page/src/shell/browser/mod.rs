@@ -1,0 +1,125 @@
+//! The browser: the only layer that names web_sys, js_sys and wasm_bindgen.
+
+mod api;
+pub(crate) mod canvas;
+mod clipboard;
+pub(crate) mod code;
+mod dom_events;
+pub(crate) mod experiment_pool;
+pub(crate) mod experiment_worker;
+mod explorer;
+mod files;
+mod frames;
+mod history_judge;
+mod in_view;
+pub(crate) mod lazy_commands;
+mod location;
+mod platform;
+mod png_export;
+mod script_listeners;
+mod storage;
+mod surface;
+mod text_field;
+mod time_slices;
+pub(crate) mod viewing_commands;
+mod window;
+pub(crate) mod worker;
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::surface::SurfaceHandle;
+use wasm_bindgen::JsCast;
+use web_sys::{Document, HtmlElement, Window};
+
+use crate::features::gallery::progress;
+use crate::shell::app::{App, AppProps};
+use crate::shell::browser::platform::Browser;
+use crate::shell::browser::surface::BrowserSurface;
+use crate::shell::browser::window::document;
+use crate::shell::store::StoreHandle;
+use crate::state::editor::{self, Draft};
+use crate::state::model::Model;
+use crate::state::msg::Msg;
+use crate::state::options::{Options, Theme};
+use crate::state::settings::{SettingsMsg, System};
+use crate::ui::platform::PlatformHandle;
+
+/// Starts the page, or in a worker the explorer.
+pub fn start() {
+    match web_sys::window() {
+        Some(_) => mount(),
+        None => worker::serve(),
+    }
+}
+
+/// Puts the page into the document and opens what the address names.
+fn mount() {
+    let (Some(window), Some(document)) = (web_sys::window(), document()) else { return };
+    let options = Options::parse(&location::query_pairs());
+    let lang = options.lang.or_else(remembered_lang).unwrap_or_else(|| device_lang(&window));
+    let theme = options.theme.or_else(remembered_theme).unwrap_or_default();
+    let system = System {
+        dark: dom_events::matches(&window, dom_events::DARK),
+        reduced_motion: dom_events::matches(&window, dom_events::REDUCED),
+    };
+    let keys_remembered = storage::recall("keys").is_none_or(|keys| keys != "off");
+    let mut model = Model::new(options, lang, theme, system);
+    model.settings.keys_on &= keys_remembered;
+    model.gallery.seen = storage::recall(progress::KEY).unwrap_or_default();
+    model.editor.exercises_begun = storage::recall(editor::BEGUN).unwrap_or_default();
+    model.editor.width = storage::recall(editor::WIDTH).and_then(|width| width.parse().ok());
+    model.editor.is_unwrapped = storage::recall(editor::WRAP).is_some_and(|wrap| wrap == "off");
+    let kept = storage::recall(editor::KEPT);
+    model.editor.draft = kept.and_then(|kept| Draft::from_kept(&kept)).map(Rc::new);
+    let store = StoreHandle::new(model);
+    let browser = Browser::new(&store);
+    store.0.set_platform(PlatformHandle(browser.clone()), SurfaceHandle(Rc::new(BrowserSurface)));
+    let Some(root) = make_root(&document) else { return };
+    dom_events::start(&window, &document, &root, &store, &browser);
+    api::install(&window, &store, &browser);
+    store.0.dispatch(Msg::Settings(SettingsMsg::SchemeChanged { dark: system.dark }));
+    store.0.dispatch(dom_events::resized(&root));
+    store.0.dispatch(Msg::LinkArrived { payload: location::payload() });
+    yew::Renderer::<App>::with_root_and_props(root.into(), AppProps { store }).render();
+}
+
+/// The element that the page lives in. It is never the body, which belongs to the host page.
+fn make_root(document: &Document) -> Option<HtmlElement> {
+    let root: HtmlElement = match document.get_element_by_id("splitbrain") {
+        Some(found) => found.dyn_into().ok()?,
+        None => {
+            let made = document.create_element("div").ok()?;
+            made.set_id("splitbrain");
+            document.body()?.append_child(&made).ok()?;
+            made.dyn_into().ok()?
+        }
+    };
+    root.set_text_content(None);
+    Some(root)
+}
+
+fn remembered_lang() -> Option<Lang> {
+    match storage::recall("lang")?.as_str() {
+        "en" => Some(Lang::En),
+        "zh" => Some(Lang::Zh),
+        _ => None,
+    }
+}
+
+fn device_lang(window: &Window) -> Lang {
+    match window.navigator().language() {
+        Some(language) if language.starts_with("zh") => Lang::Zh,
+        _ => Lang::En,
+    }
+}
+
+fn remembered_theme() -> Option<Theme> {
+    match storage::recall("theme")?.as_str() {
+        "auto" => Some(Theme::Auto),
+        "light" => Some(Theme::Light),
+        "dark" => Some(Theme::Dark),
+        "contrast" => Some(Theme::Contrast),
+        _ => None,
+    }
+}

@@ -1,0 +1,233 @@
+//! The browser as the platform of the page.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::{Rc, Weak};
+
+use splitbrain_base::lang::Lang;
+use wasm_bindgen::JsCast;
+use web_sys::{
+    Element, Event, FormData, HtmlDialogElement, HtmlElement, HtmlFormElement, HtmlInputElement,
+    HtmlLinkElement, HtmlSelectElement, HtmlTextAreaElement,
+};
+use yew::{Callback, NodeRef};
+
+use crate::shell::browser::explorer::Explorer;
+use crate::shell::browser::frames::Frames;
+use crate::shell::browser::in_view::InViewWatch;
+use crate::shell::browser::window::document;
+use crate::shell::browser::{location, storage};
+use crate::shell::chunks::browser::{LAZY_COMMANDS, RUN_EXPERIMENT, VIEWING_COMMANDS};
+use crate::shell::store::{Store, StoreHandle};
+use crate::state::model::{Model, Place};
+use crate::state::msg::Cmd;
+use crate::state::selection::Point;
+use crate::ui::platform::{Platform, ReturnFocus};
+use crate::ui::strings;
+
+pub struct Browser {
+    store: Weak<Store>,
+    pub frames: Rc<Frames>,
+    explorer: Rc<Explorer>,
+    /// The payload in the address bar, to tell changes by the page itself from visits.
+    pub shown: RefCell<String>,
+}
+
+impl Browser {
+    pub fn new(store: &StoreHandle) -> Rc<Browser> {
+        Rc::new(Browser {
+            store: Rc::downgrade(&store.0),
+            frames: Frames::new(&store.0),
+            explorer: Explorer::new(Rc::downgrade(&store.0)),
+            shown: RefCell::new(location::payload()),
+        })
+    }
+
+    fn show_payload(&self, model: &Model, payload: &str, push: bool) {
+        // The address belongs to the embedding page.
+        if model.options.embed {
+            return;
+        }
+        if let Some(window) = web_sys::window() {
+            location::show(&window, payload, push);
+            *self.shown.borrow_mut() = location::payload();
+        }
+    }
+}
+
+impl Platform for Browser {
+    fn now_ms(&self) -> f64 {
+        let performance = web_sys::window().and_then(|window| window.performance());
+        performance.map_or(0.0, |performance| performance.now())
+    }
+
+    fn set_frames(&self, wanted: bool) {
+        self.frames.set_wanted(wanted);
+    }
+
+    fn later(&self, ms: i32, work: Box<dyn FnOnce()>) {
+        if let Some(commands) = VIEWING_COMMANDS.get() {
+            (commands.later)(ms, work);
+        }
+    }
+
+    fn run(&self, cmd: Cmd, model: &Model) {
+        match cmd {
+            Cmd::ShowPayload { payload, push } => self.show_payload(model, &payload, push),
+            Cmd::ApplyTheme => apply_theme(model),
+            Cmd::Remember { key, value } => storage::remember(key, &value),
+            Cmd::ShowLink | Cmd::Simulate | Cmd::DrawSeed | Cmd::Fetch { .. } => {}
+            Cmd::RunExperiment => {
+                if let Some(run) = RUN_EXPERIMENT.get() {
+                    run(self.store.clone());
+                }
+            }
+            cmd => {
+                let left = VIEWING_COMMANDS.get().and_then(|commands| (commands.run)(cmd));
+                if let (Some(cmd), Some(store), Some(commands)) =
+                    (left, self.store.upgrade(), LAZY_COMMANDS.get())
+                {
+                    (commands.run)(&store, &self.explorer, cmd);
+                }
+            }
+        }
+    }
+
+    fn fresh_seed(&self) -> Option<u64> {
+        let mut bytes = [0; 4];
+        getrandom::fill(&mut bytes).ok()?;
+        // A seed has up to four digits, because people read it out and type it in.
+        Some(u64::from(u32::from_le_bytes(bytes) % 10_000))
+    }
+
+    fn value(&self, event: &Event) -> String {
+        let Some(target) = event.target() else { return String::new() };
+        if let Some(input) = target.dyn_ref::<HtmlInputElement>() {
+            input.value()
+        } else if let Some(select) = target.dyn_ref::<HtmlSelectElement>() {
+            select.value()
+        } else if let Some(area) = target.dyn_ref::<HtmlTextAreaElement>() {
+            area.value()
+        } else {
+            String::new()
+        }
+    }
+
+    fn fitting_value(&self, event: &Event) -> Option<String> {
+        let target = event.target()?;
+        let input = target.dyn_ref::<HtmlInputElement>();
+        input.is_none_or(HtmlInputElement::report_validity).then(|| self.value(event))
+    }
+
+    fn field(&self, form: &NodeRef, name: &str) -> String {
+        let Some(form) = form.cast::<HtmlFormElement>() else { return String::new() };
+        let data = FormData::new_with_form(&form);
+        data.ok().and_then(|data| data.get(name).as_string()).unwrap_or_default()
+    }
+
+    fn focus(&self, id: &str) {
+        if let Some(element) = element(id) {
+            // Fails only if the element can't have the focus.
+            let _ = element.focus();
+        }
+    }
+
+    fn jump_to(&self, id: &str) {
+        if let Some(element) = element(id) {
+            let _ = element.focus();
+            element.scroll_into_view();
+        }
+    }
+
+    fn watch_in_view(&self, id: &str, report: Callback<bool>) -> Box<dyn Any> {
+        Box::new(element(id).and_then(|element| InViewWatch::new(&element, report)))
+    }
+
+    fn press(&self, id: &str) {
+        if let Some(element) = element(id) {
+            element.click();
+        }
+    }
+
+    fn show_dialog(&self, dialog: &NodeRef) {
+        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
+            // Fails only when it is open already.
+            let _ = dialog.show_modal();
+        }
+    }
+
+    fn close_dialog(&self, dialog: &NodeRef) {
+        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
+            dialog.close();
+        }
+    }
+
+    fn float(&self, element: &NodeRef, at: Option<Point>) -> ReturnFocus {
+        LAZY_COMMANDS.get().map_or_else(
+            || Box::new(|| {}) as ReturnFocus,
+            |commands| (commands.float)(element, at),
+        )
+    }
+
+    fn reveal(&self, element: &NodeRef) {
+        let Some(element) = element.cast::<Element>() else { return };
+        scroll_within(&element);
+    }
+
+    fn address(&self) -> String {
+        location::address()
+    }
+
+    fn docs(&self) -> Option<String> {
+        let link = document()?.query_selector("link[rel=help]").ok().flatten()?;
+        Some(link.dyn_into::<HtmlLinkElement>().ok()?.href())
+    }
+}
+
+fn element(id: &str) -> Option<HtmlElement> {
+    document()?.get_element_by_id(id)?.dyn_into().ok()
+}
+
+/// Applies theme, language and title to the document.
+fn apply_theme(model: &Model) {
+    let Some(document) = document() else { return };
+    let Some(root) = document.document_element() else { return };
+    let theme = model.settings.shown_theme();
+    let lang = if model.settings.lang == Lang::En { "en" } else { "zh-Hans" };
+    let _ = root.set_attribute("data-theme", theme);
+    let _ = root.set_attribute("lang", lang);
+    let run = model.run().filter(|_| model.place == Place::Run);
+    let title = match model.place {
+        Place::Gallery => strings::GALLERY.get(model.settings.lang),
+        Place::Experiment => model.experiments.shown.title.get(model.settings.lang),
+        _ => run.map_or("", |run| run.scenario.story.title.get(model.settings.lang)),
+    };
+    document.set_title(&if title.is_empty() {
+        "Splitbrain".to_string()
+    } else {
+        format!("{title} · Splitbrain")
+    });
+}
+
+/// Scrolls the nearest scrolling ancestor, never the page itself.
+fn scroll_within(element: &Element) {
+    let mut parent = element.parent_element();
+    while let Some(scroller) = parent {
+        let scrolls = scroller.scroll_height() > scroller.client_height() + 1
+            && scroller.has_attribute("data-scroll");
+        if scrolls {
+            let (inner, outer) =
+                (element.get_bounding_client_rect(), scroller.get_bounding_client_rect());
+            let above = outer.top() - inner.top();
+            let below = inner.bottom() - outer.bottom();
+            let top = f64::from(scroller.scroll_top());
+            if above > 0.0 {
+                scroller.set_scroll_top((top - above) as i32);
+            } else if below > 0.0 {
+                scroller.set_scroll_top((top + below.min(-above)) as i32);
+            }
+            return;
+        }
+        parent = scroller.parent_element();
+    }
+}

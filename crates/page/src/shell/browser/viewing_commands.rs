@@ -1,0 +1,73 @@
+//! Browser commands that reading a run needs. Part of the chunk `viewing`.
+
+use wasm_bindgen::JsValue;
+use web_sys::Url;
+
+use crate::features::sharing::paper::paper;
+use crate::shell::browser::window::{document, later};
+use crate::shell::chunks::loaded_drawings;
+use crate::shell::store::Store;
+use crate::state::msg::{Cmd, PageCmd};
+
+/// The id of the element with what is printed.
+const PAPER: &str = "paper";
+
+pub const ALL: ViewingCommands = ViewingCommands { run, later, print };
+
+pub struct ViewingCommands {
+    /// Runs a command of this chunk; others come back.
+    pub run: fn(Cmd) -> Option<Cmd>,
+    /// As [`crate::ui::platform::Platform::later`].
+    pub later: fn(i32, Box<dyn FnOnce()>),
+    /// Puts what is to be printed beside the page.
+    pub print: fn(&Store),
+}
+
+fn run(cmd: Cmd) -> Option<Cmd> {
+    match cmd {
+        Cmd::ScrollToTop => web_sys::window()?.scroll_to_with_x_and_y(0.0, 0.0),
+        Cmd::Page(PageCmd::ShowMode { is_story }) => show_mode(is_story),
+        other => return Some(other),
+    }
+    None
+}
+
+/// The styles show either this or the page.
+fn print(store: &Store) {
+    let Some(document) = document() else { return };
+    let old = document.get_element_by_id(PAPER);
+    let content = paper(&store.model(), loaded_drawings());
+    let made = || {
+        let made = document.create_element("div").ok()?;
+        made.set_id(PAPER);
+        document.body()?.append_child(&made).ok()?;
+        Some(made)
+    };
+    match (old, content) {
+        (Some(old), None) => old.remove(),
+        (old, Some(content)) => {
+            if let Some(paper) = old.or_else(made) {
+                paper.set_inner_html(&content);
+            }
+        }
+        (None, None) => {}
+    }
+}
+
+/// The workbench is what an address opens that says nothing.
+fn show_mode(is_story: bool) {
+    let Some(window) = web_sys::window() else { return };
+    let Some(url) = window.location().href().ok().and_then(|href| Url::new(&href).ok()) else {
+        return;
+    };
+    let params = url.search_params();
+    let is_shown = params.get("ui").is_some_and(|ui| ui == "story");
+    match (is_story, is_shown) {
+        (true, false) => params.set("ui", "story"),
+        (false, true) => params.delete("ui"),
+        _ => return,
+    }
+    if let Ok(history) = window.history() {
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&url.href()));
+    }
+}

@@ -1,0 +1,16 @@
+//! The document and the timers of the window.
+
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::Document;
+
+pub fn document() -> Option<Document> {
+    web_sys::window()?.document()
+}
+
+/// Acts when the present message has been handled, after so many milliseconds.
+pub fn later(ms: i32, act: impl FnOnce() + 'static) {
+    let Some(window) = web_sys::window() else { return };
+    let act = Closure::once_into_js(act);
+    let _ = window.set_timeout_with_callback_and_timeout_and_arguments_0(act.unchecked_ref(), ms);
+}

@@ -1,0 +1,364 @@
+//! The chunks of the page: tables of functions in files that are fetched when they are first
+//! needed. Views get those that have loaded in their context.
+
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod browser;
+pub mod tables;
+pub mod wanted;
+
+use splitbrain_base::chunk;
+use splitbrain_base::chunk::{Chunk, File};
+use splitbrain_catalog as catalog;
+use splitbrain_catalog::own_scripts::MISTAKES;
+use splitbrain_draw::figure::Drawings;
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_draw::stripe::StripeDrawing;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
+use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
+use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::search_job::{FullJobRequest, Report};
+use splitbrain_search::glossary::{anchor_of, mentions};
+
+use crate::features::comparison::{self, side_rows, sides};
+use crate::features::explorer::engine::{self, Engine, ScenarioLinks};
+use crate::features::sharing::import_export;
+use crate::features::{
+    self, code, dialogs, editor, edits, experiments, explorer, faults, gallery, grid,
+    imported_history, imported_trace, lanes, logs, pictures, ring, search, selection, story,
+    stripe,
+};
+use crate::shell::app::{full_page, lower_pane, modal, panels};
+#[cfg(target_arch = "wasm32")]
+use crate::shell::browser::canvas::paint;
+use crate::shell::chunks::tables::{
+    Code, Editing, Experiment, FullPage, Grid, Lanes, Logs, Ring, TraceImport, Viewing,
+};
+use crate::shell::store::tasks;
+use crate::shell::{host_events, input};
+use crate::state::model::Model;
+use crate::ui::context::{
+    CodeViews, DrawGallery, DrawSide, EditingViews, EditorViews, ExperimentViews, FullPageViews,
+    GridViews, LaneViews, LoadedViews, RingViews, SearchViews, StripeViews, ViewingViews,
+};
+use crate::ui::derived;
+use crate::ui::glossary::Glossary;
+
+type Css = &'static str;
+
+/// Style sheets that come with a chunk, and not with the first download.
+macro_rules! styles {
+    ($($name:literal),*) => {
+        concat!($(include_str!(concat!("../../../../../www/styles/", $name, ".css"))),*)
+    };
+}
+
+chunk! {
+    /// What a reader needs after the first picture: links, narration, and events for the host page.
+    pub static VIEWING: Viewing = "viewing" of Viewing {
+        views: ViewingViews {
+            above_note: story::around_note::above,
+            after_end: story::around_note::ended,
+            title_menu: story::menu::menu,
+            try_next: story::try_next::try_next,
+            violation: story::violation_band::violation,
+            explanation: features::panels::explanation::explanation,
+        },
+        tasks: tasks::ALL,
+        inspection: Inspection::ALL,
+        analysis: Analysis::ALL,
+        story: story::update::update,
+        play_story: story::update::play_back,
+        link: current_link,
+        open_link: input::link,
+        host_events: |last, model| {
+            let is_test_waiting = open_test(model).is_some_and(|test| !(test.is_opening)(model));
+            host_events::since(last, model, is_test_waiting)
+        },
+        refresh: derived::details::refresh,
+    };
+
+    /// Editing, import and export. A figure fetches it only when its reader shows intent.
+    pub static EDITING: Editing = "editing" of Editing {
+        views: EditingViews {
+            dialog: modal::dialog,
+            search_dialog: modal::search,
+            problem: features::notices::problem::problem_card,
+            menu: pictures::menu,
+            challenge: story::challenge::challenge,
+            costs: panels::costs,
+            setup: panels::setup,
+            writing: story::writing::forms::panel,
+            note_form: story::writing::forms::note_form,
+            written_notes: story::writing::forms::notes,
+            check_badge: features::panels::checks::badge,
+            story_rules: story::rules::rules,
+            undo: edits::undo::buttons,
+            inspector: panels::inspector,
+            rules: panels::rules,
+            notes: story::note_list::note_list,
+            faults: panels::faults,
+            branches: panels::branches,
+            strip: pictures::strip,
+            verdicts: explorer::verdicts::below_script,
+            glossary: Glossary { mentions, anchor_of },
+        },
+        styles: styles!("explore", "foreign"),
+        open_file: input::file,
+        open_files: input::files,
+        open_dialog: dialogs::open,
+        close_dialog: dialogs::close,
+        open_demo: gallery::demo::open,
+        present: |model| {
+            story::writing::update::after_draft(model, story::update::switch_presentation)
+        },
+        editor: editor::update::update,
+        edits: edits::update::update,
+        explorer: explorer::update::update,
+        export: |model, msg| import_export::update(model, msg, current_link, loaded_drawings()),
+        faults: faults::update::update,
+        grid: grid::update::update,
+        history: imported_history::open::update,
+        lanes: |model, msg| lanes::update::update(model, msg, LANES.get().map(|it| it.next_break)),
+        panels: |model, msg| {
+            features::panels::update::update(model, msg);
+            Vec::new()
+        },
+        ring: ring::update::update,
+        selection: selection::update::update,
+        sides: comparison::update::update,
+        writing: story::writing::update::update,
+        chunk_needed_by: input::chunk_needed_by,
+        links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
+        run: input::run,
+        scenario_file: host_events::scenario_file,
+        fault: host_events::fault,
+    };
+
+    /// The page around the picture.
+    pub static FULL_PAGE: FullPage = "full_page" of FullPage {
+        views: FullPageViews {
+            full: full_page::full,
+            pictures: sides::pictures,
+            diagram_or_table: lower_pane::diagram_or_table,
+            switch: sides::switch,
+            band: story::band::band,
+        },
+        figure: splitbrain_draw::figure::diagram::draw,
+        inspection: Inspection::ALL,
+        refresh: |derived, model, run| {
+            derived::panels::refresh(derived, model, run, open_test(model).map(|it| it.fault_marks))
+        },
+        window: WindowRequest::answer,
+    };
+
+    /// The model checker.
+    pub static EXPLORE: Engine = "explore" of Engine {
+        begin: engine::begin,
+        write_request: FullJobRequest::text,
+        read_request: FullJobRequest::parse,
+        write_report: Report::text,
+        read_report: Report::parse,
+    };
+
+    /// Tests of real programs.
+    pub static CODE: Code = "code" of Code {
+        views: CodeViews {
+            page: code::setup::page,
+            results: code::results::results,
+            toolbar: code::tools::toolbar,
+            menu: code::tools::menu,
+            stderr: code::stderr::stderr,
+            setup: code::faults_panel::faults_and_options,
+            chip: code::diagram::idle_time_chip,
+            scale: code::diagram::scale,
+            share: code::share::section,
+        },
+        open_link: code::open::address,
+        open_file: code::open::program,
+        open_files: code::open::several_files,
+        update: code::update::update,
+        select: code::injection::select,
+        inject: code::injection::inject,
+        undo: |model| code::update::edit(model, code::runs::undo),
+        redo: |model| code::update::edit(model, code::runs::redo),
+        save: code::share::save,
+        set_pace: code::diagram::set_pace,
+        link: code::share::link,
+        is_opening: code::state::is_opening,
+        fault_marks: code::diagram::fault_marks,
+    };
+
+    pub static EXPERIMENT: Experiment = "experiment" of Experiment {
+        views: ExperimentViews {
+            page: experiments::page::page,
+            way_back: experiments::way_back::way_back,
+        },
+        open_link: experiments::open::link,
+        update: experiments::update::update,
+    };
+
+    pub static TRACE_IMPORT: TraceImport = "trace_import" of TraceImport {
+        panel: imported_trace::panel::panel,
+        open_link: imported_trace::open::link,
+        open_source: imported_trace::open::source,
+        open_files: imported_trace::update::open_files,
+        update: imported_trace::update::update,
+        link: imported_trace::open::payload,
+        run: imported_trace::open::run,
+    };
+
+    /// What judges and draws the operations of clients, of a run or an imported history.
+    pub static LANES: Lanes = "lanes" of Lanes {
+        views: LaneViews {
+            verdicts: lanes::verdicts::verdicts,
+            drawing: splitbrain_draw::lanes::DRAWING,
+            byzantine: splitbrain_draw::cluster::byzantine::layer,
+            has_rows: side_rows::are_shown,
+            rows: side_rows::rows,
+        },
+        styles: styles!("rows", "history"),
+        figure: splitbrain_draw::lanes::layer_at,
+        refresh: derived::lanes::refresh,
+        next_break: lanes::next_break::next_break,
+        history_page: imported_history::page::page,
+        open_history: imported_history::open::open,
+        check_history: splitbrain_import::history::view::worker::serve,
+    };
+
+    /// The grid of a large cluster, and the curve of how many of its nodes know.
+    pub static GRID: Grid = "grid" of Grid {
+        views: GridViews {
+            bar: grid::views::bar,
+            drawing: |context, picture| grid::views::drawing(context, picture, paint),
+            curve: grid::views::curve,
+        },
+        figure: splitbrain_draw::grid::figure::DRAWINGS,
+        refresh: derived::grid::refresh,
+    };
+
+    /// The front page.
+    static START: DrawSide = "start" of gallery::start::start;
+    static GALLERY: DrawGallery = "gallery" of gallery::stories::stories;
+    static SEARCH: SearchViews = "search" of SearchViews { results: search::results::results };
+}
+
+// These come in the file of the protocol that they show.
+chunk! {
+    pub static RING: Ring = "ring" beside(catalog::RING.file, "1") of Ring {
+        views: RingViews {
+            drawing: ring::views::drawing,
+            palette: ring::views::palette,
+            bar: ring::views::bar,
+            legend: ring::views::legend,
+            load: ring::views::load,
+            comparison: ring::views::comparison,
+        },
+        figure: splitbrain_draw::ring::figure,
+        refresh: derived::ring::refresh,
+    };
+
+    pub static LOGS: Logs = "raft" beside(catalog::RAFT.file, "3") of Logs {
+        styles: styles!("log-rows"),
+        view: logs::logs,
+        rows: logs::rows::rows,
+        refresh: derived::logs::refresh,
+    };
+
+    static STRIPE: (StripeViews, StripeDrawing) = "disks" beside(catalog::DISKS.file, "1") of (
+        StripeViews { card: stripe::card, height: stripe::height },
+        splitbrain_draw::stripe::DRAWING,
+    );
+
+    static EDITOR: (EditorViews, Css) = "editor" beside(MISTAKES.file, "1") of (EditorViews {
+        column: editor::column::column,
+        script: editor::column::script,
+        stale: editor::column::stale,
+    }, styles!("editor"));
+}
+
+/// There is no canvas outside of a browser.
+#[cfg(not(target_arch = "wasm32"))]
+fn paint(_: &yew::NodeRef, _: &splitbrain_draw::grid::Painting) {}
+
+/// The methods of a story's player that come with the chunks that call them.
+pub const DEFERRED: Deferred<DynProtocol> = Deferred {
+    inspection: || {
+        let of_page = FULL_PAGE.get().map(|chunk| &chunk.inspection);
+        of_page.or_else(|| VIEWING.get().map(|chunk| &chunk.inspection))
+    },
+    analysis: || VIEWING.get().map(|chunk| &chunk.analysis),
+};
+
+/// The chunk's table, or the file to fetch.
+pub fn loaded<T>(chunk: &Chunk<T>) -> Result<&'static T, &'static File> {
+    chunk.get().ok_or(chunk.file)
+}
+
+/// Editing also needs the link and the narration.
+pub fn editing() -> Result<&'static Editing, &'static File> {
+    loaded(&VIEWING).and(loaded(&EDITING))
+}
+
+/// The functions for tests of real programs, while one is open.
+pub fn open_test(model: &Model) -> Option<&'static Code> {
+    CODE.get().filter(|_| model.is_testing())
+}
+
+/// The payload of the link to what is open, or why no link can hold it.
+pub fn current_link(model: &Model) -> Result<String, LocalizedText> {
+    let trace = TRACE_IMPORT.get().zip(model.imported_trace.as_ref());
+    match (model.experiment(), open_test(model), trace) {
+        (Some(experiment), ..) => Ok(experiment.link.clone()),
+        (_, Some(test), _) => (test.link)(model),
+        (.., Some((chunk, trace))) => (chunk.link)(trace),
+        (None, None, None) => import_export::scenario_link(model),
+    }
+}
+
+/// The chunk to load before a link can be run; `None` if all it needs is loaded.
+pub fn chunk_needed_by(link: &str) -> Option<&'static File> {
+    loaded(&EDITING).map_or_else(Some, |chunk| (chunk.chunk_needed_by)(link))
+}
+
+pub fn loaded_views() -> LoadedViews {
+    LoadedViews {
+        viewing: VIEWING.get().map(|chunk| &chunk.views),
+        editing: editing().ok().map(|chunk| &chunk.views),
+        full_page: FULL_PAGE.get().map(|chunk| &chunk.views),
+        ring: RING.get().map(|chunk| &chunk.views),
+        grid: GRID.get().map(|chunk| &chunk.views),
+        lanes: LANES.get().map(|chunk| &chunk.views),
+        logs: LOGS.get().map(|chunk| chunk.view),
+        log_rows: LOGS.get().map(|chunk| chunk.rows),
+        stripe: STRIPE.get().map(|(views, _)| views),
+        imported_trace: TRACE_IMPORT.get().map(|chunk| chunk.panel),
+        imported_history: LANES.get().map(|chunk| &chunk.history_page),
+        experiments: EXPERIMENT.get().map(|chunk| &chunk.views),
+        code: CODE.get().map(|chunk| &chunk.views),
+        start: START.get(),
+        gallery: GALLERY.get(),
+        search: SEARCH.get(),
+        editor: EDITOR.get().map(|(views, _)| views),
+    }
+}
+
+/// The drawings of saved and printed figures whose chunks have loaded.
+pub fn loaded_drawings() -> Drawings {
+    Drawings {
+        diagram: FULL_PAGE.get().map(|chunk| chunk.figure),
+        ring: RING.get().map(|chunk| chunk.figure),
+        lanes: LANES.get().map(|chunk| chunk.figure),
+        grid: GRID.get().map(|chunk| chunk.figure),
+        stripe: STRIPE.get().map(|(_, figure)| *figure),
+    }
+}
+
+/// The style sheets of the chunks that have loaded, in the order of the cascade.
+pub fn loaded_styles() -> [Option<Css>; 4] {
+    [
+        LOGS.get().map(|chunk| chunk.styles),
+        EDITOR.get().map(|(_, styles)| *styles),
+        EDITING.get().map(|chunk| chunk.styles),
+        LANES.get().map(|chunk| chunk.styles),
+    ]
+}

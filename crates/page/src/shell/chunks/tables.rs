@@ -1,0 +1,151 @@
+//! The types of the chunks' tables.
+
+use splitbrain_base::chunk::File;
+use splitbrain_draw::figure::{DrawDiagram, DrawRing, LanesAt};
+use splitbrain_draw::grid::figure::GridDrawings;
+use splitbrain_draw::spacetime::{FaultMark, WindowRequest};
+use splitbrain_import::trace::read::Source;
+use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::dyn_protocol::DynProtocol;
+use splitbrain_presentation::playback::deferred::{Analysis, Inspection};
+use splitbrain_presentation::player::{LocalizedText, Picture, Player};
+
+use crate::features::explorer::engine::ScenarioLinks;
+use crate::features::imported_history::open as history;
+use crate::features::lanes::next_break::NextBreak;
+use crate::features::sharing::import_export::WriteLink;
+use crate::shell::host_events::{HostEvent, HostSnapshot};
+use crate::shell::store::tasks::TaskFunctions;
+use crate::state::model::{Dialog, Model, Run};
+use crate::state::msg::{Cmd, Msg, NamedFile, Opaque, Outcome};
+use crate::state::{
+    comparison, editor, edits, experiments, explorer, faults, grid, imported_history,
+    imported_trace, lanes, panels, playback, ring, selection, sharing, story,
+};
+use crate::ui::context::{
+    CodeViews, DrawPage, DrawPicture, DrawSide, EditingViews, ExperimentViews, FullPageViews,
+    GridViews, LaneViews, RingViews, ViewingViews,
+};
+use crate::ui::derived::{self, DerivedState};
+
+type Update<M> = fn(&mut Model, M) -> Vec<Cmd>;
+type Action = fn(&mut Model) -> Vec<Cmd>;
+/// Brings derived data up to date with a run.
+type Refresh<T> = fn(&mut T, &Model, &Run);
+type RunLink = fn(&str) -> Result<imported_trace::Replay, String>;
+/// Takes a request, a clock, and where to send replies.
+type CheckHistory = fn(String, &dyn Fn() -> u64, &dyn Fn(&str)) -> Option<()>;
+
+pub struct Viewing {
+    pub views: ViewingViews,
+    pub tasks: TaskFunctions,
+    pub inspection: Inspection<DynProtocol>,
+    pub analysis: Analysis<DynProtocol>,
+    pub story: Update<story::StoryMsg>,
+    pub play_story: Update<playback::PlaybackMsg>,
+    pub link: WriteLink,
+    /// The flag says that the link was pasted.
+    pub open_link: fn(&mut Model, &str, bool) -> Outcome,
+    pub host_events: fn(&mut HostSnapshot, &Model) -> Vec<HostEvent>,
+    pub refresh: Refresh<DerivedState>,
+}
+
+pub struct Editing {
+    pub styles: &'static str,
+    pub views: EditingViews,
+    pub open_file: fn(&mut Model, &str, &[u8]) -> Outcome,
+    pub open_files: fn(&mut Model, &[NamedFile]) -> Outcome,
+    pub open_dialog: Update<Dialog>,
+    pub close_dialog: Action,
+    pub open_demo: Action,
+    pub present: Action,
+    pub editor: Update<editor::EditorMsg>,
+    pub edits: Update<edits::EditMsg>,
+    pub explorer: Update<explorer::ExplorerMsg>,
+    pub export: fn(&mut Model, sharing::ExportMsg) -> Outcome,
+    pub faults: Update<faults::FaultMsg>,
+    pub grid: Update<grid::GridMsg>,
+    pub history: Update<imported_history::HistoryMsg>,
+    pub lanes: Update<lanes::LaneMsg>,
+    pub panels: Update<panels::PanelMsg>,
+    pub ring: Update<ring::RingMsg>,
+    pub selection: Update<selection::SelectionMsg>,
+    pub sides: Update<comparison::SideMsg>,
+    pub writing: Update<story::WritingMsg>,
+    pub chunk_needed_by: fn(&str) -> Option<&'static File>,
+    pub links: ScenarioLinks,
+    pub run: RunLink,
+    pub scenario_file: fn(&Model) -> Result<String, String>,
+    pub fault: fn(&Model, &str) -> Result<Msg, String>,
+}
+
+pub struct FullPage {
+    pub views: FullPageViews,
+    pub figure: DrawDiagram,
+    pub inspection: Inspection<DynProtocol>,
+    pub refresh: fn(&mut DerivedState, &Model, &Run) -> bool,
+    pub window: fn(&WindowRequest, &dyn Player) -> Content,
+}
+
+pub struct Code {
+    pub views: CodeViews,
+    pub open_link: fn(&mut Model, &str, bool) -> Vec<Cmd>,
+    pub open_file: fn(&mut Model, &str, &[u8]) -> Vec<Cmd>,
+    pub open_files: Update<Vec<NamedFile>>,
+    pub update: fn(&mut Model, &Opaque) -> Vec<Cmd>,
+    pub select: Update<selection::SelectionMsg>,
+    pub inject: Update<faults::FaultMsg>,
+    pub undo: Action,
+    pub redo: Action,
+    pub save: Action,
+    pub set_pace: fn(&mut Model, f64),
+    pub link: WriteLink,
+    pub is_opening: fn(&Model) -> bool,
+    pub fault_marks: fn(&Model) -> Vec<FaultMark>,
+}
+
+pub struct Experiment {
+    pub views: ExperimentViews,
+    pub open_link: fn(&mut Model, &str) -> Outcome,
+    pub update: fn(&mut Model, experiments::ExperimentMsg) -> Outcome,
+}
+
+pub struct TraceImport {
+    pub panel: DrawSide,
+    pub open_link: fn(&mut Model, &str) -> Vec<Cmd>,
+    pub open_source: Update<Source>,
+    pub open_files: fn(&mut Model, &[NamedFile]) -> Vec<Cmd>,
+    pub update: Update<imported_trace::ImportedTraceMsg>,
+    pub link: fn(&imported_trace::ImportedTrace) -> Result<String, LocalizedText>,
+    pub run: RunLink,
+}
+
+pub struct Lanes {
+    pub styles: &'static str,
+    pub views: LaneViews,
+    pub figure: LanesAt,
+    pub refresh: Refresh<derived::lanes::LaneState>,
+    pub next_break: NextBreak,
+    pub history_page: DrawPage,
+    pub open_history: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
+    pub check_history: CheckHistory,
+}
+
+pub struct Ring {
+    pub views: RingViews,
+    pub figure: DrawRing,
+    pub refresh: Refresh<derived::ring::RingState>,
+}
+
+pub struct Grid {
+    pub views: GridViews,
+    pub figure: GridDrawings,
+    pub refresh: fn(&mut derived::grid::GridState, &Model, &Run, &Picture),
+}
+
+pub struct Logs {
+    pub styles: &'static str,
+    pub view: DrawSide,
+    pub rows: DrawPicture,
+    pub refresh: Refresh<derived::logs::LogState>,
+}

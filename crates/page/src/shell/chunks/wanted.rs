@@ -1,0 +1,53 @@
+//! Which chunks the page needs to show the model.
+
+use splitbrain_base::chunk::File;
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::grid::has_grid;
+use splitbrain_scenario::comparison::SIDES_MAX;
+
+use crate::shell::app::panels;
+use crate::shell::chunks::{
+    EDITING, EDITOR, FULL_PAGE, GALLERY, GRID, LANES, SEARCH, START, VIEWING,
+};
+use crate::state::model::{Dialog, Model, Place, Run};
+use crate::state::options::Layer;
+
+/// Chunks that this page needs and that are not loaded. Empty after a failed download, so that it
+/// is not retried at once. `has_intent` says that the reader has pointed at the page or focused it.
+pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
+    if model.notices.failed_download.is_some() {
+        return Vec::new();
+    }
+    let (is_full, has_problem) = (model.layer() == Layer::Full, model.notices.problem.is_some());
+    let is_judged = |run: &Run| !run.player.borrow().lanes().is_empty() || run.has_byzantine();
+    let wanted = [
+        (START.file, model.place == Place::Start),
+        (GALLERY.file, model.place == Place::Gallery),
+        (SEARCH.file, model.search.is_open),
+        (FULL_PAGE.file, model.run().is_some() && needs_full_page(model)),
+        (EDITOR.file, is_full && model.run().is_some_and(Run::is_script)),
+        (GRID.file, model.runs.iter().any(|run| has_grid(&run.cluster))),
+        (LANES.file, model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged)),
+        // The first run is shown before these are fetched.
+        (VIEWING.file, has_problem || model.is_open()),
+        (EDITING.file, has_problem || model.is_open() && (is_full || has_intent)),
+    ];
+    // This dialog lists every protocol.
+    let mut missing = match model.dialog {
+        Some(Dialog::Compare) => catalog::all_absent(),
+        _ => Vec::new(),
+    };
+    let absent = wanted.iter().filter(|(file, is_wanted)| *is_wanted && !file.is_here());
+    missing.extend(absent.map(|(file, _)| *file));
+    missing
+}
+
+/// Whether the page shows more than one picture, or may save a picture of the diagram.
+fn needs_full_page(model: &Model) -> bool {
+    model.layer() == Layer::Full
+        || model.runs.len() > 1
+        || panels::shows_no_picture(model)
+        || !model.story.is_original && model.run().is_some_and(|run| run.scenario.story.tells())
+        || model.is_users_run()
+        || model.dialog == Some(Dialog::Share)
+}

@@ -1,0 +1,223 @@
+//! Events for scripts that listen to the page: the difference between two snapshots of the model.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
+use splitbrain_scenario::file;
+use splitbrain_scenario::file::faults;
+use splitbrain_scenario::json::Json;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::time::Time;
+
+use crate::features::panels::violations;
+use crate::state::faults::FaultMsg;
+use crate::state::model::{Model, Run};
+use crate::state::msg::Msg;
+use crate::state::options::{Layer, View};
+use crate::state::settings::Layout;
+
+/// The height in CSS pixels of a figure that shows the whole page.
+const WHOLE: u32 = 760;
+/// The height of a figure that asks for the module of a test.
+const TEST_WITHOUT_RUN: u32 = 320;
+
+/// The state of the page when events were last reported.
+#[derive(Default)]
+pub struct HostSnapshot {
+    ready: bool,
+    generation: u32,
+    scenario: Option<Rc<Scenario>>,
+    playing: bool,
+    time: Time,
+    applied: u32,
+    note: Option<usize>,
+    problem: Option<String>,
+    height: u32,
+    violations: Vec<(u32, Json)>,
+    /// The generation and the number of events that `violations` belong to.
+    judged: (u32, u32),
+}
+
+/// The name of an event and its details.
+pub type HostEvent = (&'static str, Json);
+
+/// The events since the last snapshot, which becomes one of the present model.
+pub fn since(last: &mut HostSnapshot, model: &Model, is_test_waiting: bool) -> Vec<HostEvent> {
+    let mut events = Vec::new();
+    let problem = model.notices.problem.as_ref().map(|problem| problem.text.en.clone());
+    if let Some(text) = problem.as_ref().filter(|_| problem != last.problem) {
+        events.push(("error", Json::object(vec![("message", Json::text(text))])));
+    }
+    last.problem = problem;
+    let height = match (model.experiment(), model.run()) {
+        (Some(experiment), _) => {
+            add_runless_events(last, model, experiment.title.get(model.settings.lang), &mut events);
+            experiment_height(model)
+        }
+        (None, Some(run)) => {
+            add_run_events(last, model, run, &mut events);
+            height(model, run, last.violations.len())
+        }
+        (None, None) if is_test_waiting => {
+            add_runless_events(last, model, "", &mut events);
+            TEST_WITHOUT_RUN
+        }
+        (None, None) => return events,
+    };
+    if last.height != height {
+        events.push(("resize", Json::object(vec![("height", Json::Whole(height.into()))])));
+    }
+    last.height = height;
+    events
+}
+
+/// An experiment is ready before it has results: it waits until it is visible. So is a test that
+/// waits for its module.
+fn add_runless_events(
+    last: &mut HostSnapshot,
+    model: &Model,
+    title: &str,
+    events: &mut Vec<HostEvent>,
+) {
+    if std::mem::replace(&mut last.generation, model.generation) != model.generation {
+        events.push(("load", Json::object(vec![("title", Json::text(title))])));
+    }
+    if !std::mem::replace(&mut last.ready, true) {
+        let start = vec![("time", Json::Whole(0)), ("applied", Json::Whole(0))];
+        events.push(("ready", Json::object(start)));
+    }
+}
+
+fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mut Vec<HostEvent>) {
+    let is_new = last.generation != model.generation;
+    if is_new {
+        let title = run.scenario.story.title.get(model.settings.lang);
+        let what = || Json::object(vec![("title", Json::text(title))]);
+        let faults = |scenario: &Scenario| scenario.faults.len();
+        let more = last.scenario.as_ref().is_some_and(|old| faults(old) < faults(run.script()));
+        if model.edits.undo.is_empty() && model.edits.redo.is_empty() {
+            events.push(("load", what()));
+        } else {
+            events.extend(more.then(|| ("inject", what())));
+            events.push(("change", what()));
+        }
+    }
+    if !last.ready && run.finished {
+        last.ready = true;
+        events.push(("ready", position(run)));
+    }
+    if last.playing != model.playback.playing {
+        events.push((if model.playback.playing { "play" } else { "pause" }, position(run)));
+    }
+    let moment = run.playhead;
+    if !is_new && !model.playback.playing && !last.playing && last.applied != moment.applied {
+        events.push(("step", position(run)));
+    }
+    let note = model.story.note;
+    if let Some(index) = note.filter(|_| note != last.note || is_new) {
+        let text =
+            model.story.notes().get(index).map_or("", |note| note.text.get(model.settings.lang));
+        let (index, text) = (Json::Whole(index as u64), Json::text(text));
+        events.push(("note", Json::object(vec![("index", index), ("text", text)])));
+    }
+    add_violations(last, model, run, is_new, events);
+    if moment.time == run.until() && (is_new || last.time < moment.time) {
+        events.push(("end", position(run)));
+    }
+    last.generation = model.generation;
+    last.scenario = Some(run.script().clone());
+    last.playing = model.playback.playing;
+    last.note = note;
+    (last.time, last.applied) = (moment.time, moment.applied);
+}
+
+/// Reports violations that the playhead has reached.
+fn add_violations(
+    last: &mut HostSnapshot,
+    model: &Model,
+    run: &Run,
+    is_new: bool,
+    events: &mut Vec<HostEvent>,
+) {
+    let judged = (model.generation, run.events);
+    if last.judged != judged {
+        last.judged = judged;
+        let player = run.player.borrow();
+        let violations = player.violations(Lang::En).into_iter();
+        let details =
+            violations.map(|violation| (violation.event, violation.to_json(&run.cluster)));
+        last.violations = details.collect();
+    }
+    let before = if is_new { 0 } else { last.applied };
+    let come_to = before..run.playhead.applied;
+    let come_to = last.violations.iter().filter(|(event, _)| come_to.contains(event));
+    events.extend(come_to.map(|(_, detail)| ("violation", detail.clone())));
+}
+
+fn position(run: &Run) -> Json {
+    let applied = Json::Whole(run.playhead.applied.into());
+    Json::object(vec![("time", Json::Whole(run.playhead.time.us())), ("applied", applied)])
+}
+
+/// The height in CSS pixels that suits the page when it is embedded. Where it is narrow, each
+/// violated property has a line of its own.
+fn height(model: &Model, run: &Run, violated: usize) -> u32 {
+    const LANE: u32 = 46;
+    const AXIS: u32 = 70;
+    const TRANSPORT: u32 = 66;
+    const NOTE: u32 = 84;
+    const VIOLATION: u32 = 24;
+    let picture = match model.options.view {
+        View::Spacetime => AXIS + LANE * run.cluster.nodes.len() as u32,
+        _ => ((model.settings.width * 0.5) as u32).clamp(250, 460),
+    };
+    let has_note = run.scenario.story.tells() || model.is_users_run();
+    let note = if has_note { NOTE } else { 0 };
+    let is_listed = model.settings.layout == Layout::Narrow && !model.options.hides("properties");
+    let lines = if is_listed { violated.min(violations::LINES_MAX) as u32 } else { 0 };
+    match model.layer() {
+        Layer::Diagram => picture,
+        Layer::Player => picture + TRANSPORT + note + VIOLATION * lines,
+        Layer::Full => WHOLE,
+    }
+}
+
+/// The same for an experiment: its plot, and room for labels, buttons and the summary, which wrap
+/// where it is narrow.
+fn experiment_height(model: &Model) -> u32 {
+    let plot = ((model.settings.width * 0.4) as u32).clamp(190, 270);
+    let (labels, summary) = match model.settings.layout {
+        Layout::Narrow => (240, 160),
+        Layout::Medium | Layout::Wide => (200, 120),
+    };
+    match model.layer() {
+        Layer::Diagram => plot + labels,
+        Layer::Player => plot + labels + summary,
+        Layer::Full => WHOLE,
+    }
+}
+
+/// The present scenario as the text of a file.
+pub fn scenario_file(model: &Model) -> Result<String, String> {
+    let run = model.run().ok_or("nothing is open")?;
+    let whole = run.whole.as_ref().ok_or(if model.has_test() {
+        "a test of a real program is no scenario"
+    } else {
+        "an imported trace is no scenario"
+    })?;
+    let text = file::to_json(whole, model.known_hash(), &catalog::protocols());
+    text.map_err(|error| error.to_string())
+}
+
+/// A message that adds a fault, written as in a scenario file. Without a time it happens at the
+/// playhead.
+pub fn fault(model: &Model, text: &str) -> Result<Msg, String> {
+    let run = model.run().ok_or("nothing is open")?;
+    if !model.editable() {
+        return Err("this figure can only be watched".to_string());
+    }
+    let fault = faults::fault(text, run.script(), run.playhead.time, &catalog::protocols());
+    let fault = fault.map_err(|error| error.to_string())?;
+    Ok(Msg::Fault(FaultMsg::FaultSentByHost { fault }))
+}

@@ -1,0 +1,117 @@
+//! Hands a link or a file to the feature that can open it.
+
+use splitbrain_base::chunk::File;
+use splitbrain_catalog::{self as catalog, Decoding};
+use splitbrain_experiment::link::is_experiment;
+use splitbrain_import::trace::read::{Source, is_linked};
+use splitbrain_import::{Detected, binary_kind, decode_text, detect, is_latin1};
+use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::file::error::FileError;
+
+use crate::features::imported_history::open::{self as history, is_history};
+use crate::features::notices::problems;
+use crate::features::open::fail;
+use crate::features::sharing::import_export;
+use crate::features::{code, editor};
+use crate::shell::chunks::{CODE, EXPERIMENT, LANES, TRACE_IMPORT, editing, loaded};
+use crate::state::imported_trace::Replay;
+use crate::state::model::Model;
+use crate::state::msg::{Cmd, NamedFile, Outcome};
+
+pub fn link(model: &mut Model, text: &str, is_pasted: bool) -> Outcome {
+    // The browser's commands for tests, histories and traces come with the means to edit.
+    if code::address::is_address(text) {
+        return Ok((editing().and(loaded(&CODE))?.open_link)(model, text, is_pasted));
+    }
+    if history::is_address(text) && !is_pasted {
+        return Ok((editing().and(loaded(&LANES))?.open_history)(model, &[]));
+    }
+    let cmds = if is_linked(text) {
+        (editing().and(loaded(&TRACE_IMPORT))?.open_link)(model, text)
+    } else if is_experiment(text) {
+        (loaded(&EXPERIMENT)?.open_link)(model, text)?
+    } else {
+        import_export::open_link(model, text)?
+    };
+    Ok(if is_pasted { show_address(cmds, model) } else { cmds })
+}
+
+pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
+    if binary_kind(bytes).is_some() || model.is_testing() && code::address::is_executable(bytes) {
+        return Ok((loaded(&CODE)?.open_file)(model, name, bytes));
+    }
+    let open_history = |model: &mut Model| -> Outcome {
+        Ok((loaded(&LANES)?.open_history)(model, &[(name, bytes)]))
+    };
+    let cmds = match detect(name, bytes) {
+        Detected::History(_) => open_history(model)?,
+        other if is_history(model, &other) => open_history(model)?,
+        Detected::Trace(source) => {
+            show_address((loaded(&TRACE_IMPORT)?.open_source)(model, source), model)
+        }
+        Detected::Link(text) => link(model, &text, true)?,
+        Detected::Script(text) => editor::update::open(model, &text)?,
+        Detected::Scenario(text) => show_address(import_export::open_file(model, &text)?, model),
+        Detected::Picture => fail(model, problems::no_run_in_picture(), None, ""),
+        Detected::Binary => {
+            fail(model, problems::sentence(&FileError::NotAnObject.message()), None, "")
+        }
+    };
+    warn_of_encoding(model, &[(name, bytes)]);
+    Ok(cmds)
+}
+
+/// Opens files together, or the first if they can't be joined.
+pub fn files(model: &mut Model, files: &[NamedFile]) -> Outcome {
+    let named: Vec<_> = files.iter().map(|(name, bytes)| (&name[..], &bytes[..])).collect();
+    if named.iter().any(|(_, bytes)| binary_kind(bytes).is_some()) {
+        return Ok((loaded(&CODE)?.open_files)(model, files.to_vec()));
+    }
+    let cmds = if named.iter().any(|(name, bytes)| is_history(model, &detect(name, bytes))) {
+        (loaded(&LANES)?.open_history)(model, &named)
+    } else if named.iter().any(|(name, bytes)| Source::of(name, bytes).is_some()) {
+        show_address((loaded(&TRACE_IMPORT)?.open_files)(model, files), model)
+    } else {
+        return named.first().map_or(Ok(Vec::new()), |(name, bytes)| file(model, name, bytes));
+    };
+    warn_of_encoding(model, &named);
+    Ok(cmds)
+}
+
+fn warn_of_encoding(model: &mut Model, files: &[(&str, &[u8])]) {
+    let guessed = files.iter().find(|(_, bytes)| is_latin1(bytes) && decode_text(bytes).is_some());
+    if let Some((name, _)) = guessed.filter(|_| model.notices.problem.is_none()) {
+        model.notices.banner = Some(problems::read_as_latin1(name));
+    }
+}
+
+/// The address bar follows what was opened, if it was.
+fn show_address(mut cmds: Vec<Cmd>, model: &Model) -> Vec<Cmd> {
+    cmds.extend(model.notices.problem.is_none().then_some(Cmd::ShowLink));
+    cmds
+}
+
+/// The chunk to load before [`run`].
+pub fn chunk_needed_by(link: &str) -> Option<&'static File> {
+    if is_linked(link) {
+        return loaded(&TRACE_IMPORT).err();
+    }
+    if let Some(protocol) = catalog::sandbox_protocol(&payload_of(link)) {
+        return catalog::absent(protocol);
+    }
+    match catalog::decode_link(link) {
+        Ok(Decoding::NeedsChunk(file)) => Some(file),
+        Ok(Decoding::Done(_)) | Err(_) => None,
+    }
+}
+
+/// Plays a link's whole run without showing it.
+pub fn run(link: &str) -> Result<Replay, String> {
+    if is_linked(link) {
+        return (TRACE_IMPORT.get().ok_or("a part of the page could not be fetched")?.run)(link);
+    }
+    if code::address::is_test(link) {
+        return Err("this is the test of a real program; open it with load()".into());
+    }
+    import_export::run(link)
+}

@@ -1,0 +1,244 @@
+//! The keyboard shortcuts.
+
+use splitbrain_scenario::fault_table::DELAY_US;
+use splitbrain_sim::fault::{Fault, MessageName};
+
+use crate::state::comparison::SideMsg;
+use crate::state::edits::EditMsg;
+use crate::state::faults::FaultMsg;
+use crate::state::imported_history::HistoryMsg;
+use crate::state::lanes::LaneMsg;
+use crate::state::model::{Dialog, Model, Place};
+use crate::state::msg::Msg;
+use crate::state::notices::NoticeMsg;
+use crate::state::panels::{LowerPane, PanelMsg};
+use crate::state::playback::PlaybackMsg;
+use crate::state::ring::RingMsg;
+use crate::state::search::SearchMsg;
+use crate::state::selection::{Selection, SelectionMsg, Tool};
+use crate::state::story::{StoryMsg, ViolationStage, WritingMsg};
+
+/// A key that went down.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Press {
+    pub key: String,
+    pub shift: bool,
+    /// Whether Control, Alt or Meta is held. Such keys belong to the browser, except for undo.
+    pub chord: bool,
+    pub on: Focus,
+}
+
+/// The kind of the focused element, which may need some keys itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Focus {
+    Page,
+    /// Space and Enter press it.
+    Button,
+    /// Arrows, Home, End and Page keys move it.
+    Slider,
+    /// All keys are text.
+    Field,
+}
+
+/// The message that a key stands for; `None` leaves the key to the browser.
+pub fn message_for(model: &Model, press: &Press) -> Option<Msg> {
+    if press.key == "Escape" {
+        return escape_key(model);
+    }
+    // Whoever types on before the search field has the focus means the search.
+    let is_letter = press.key.chars().count() == 1 && !press.chord;
+    if model.search.is_awaited && is_letter && press.on != Focus::Field {
+        let text = format!("{}{}", model.search.query, press.key);
+        return Some(Msg::Search(SearchMsg::Typed { text }));
+    }
+    let is_busy = model.dialog.is_some() || model.notices.problem.is_some();
+    if press.on == Focus::Field || is_busy || model.story.writing.is_some() {
+        return None;
+    }
+    if press.chord {
+        return undo_key(model, press);
+    }
+    if !model.settings.keys_on {
+        return None;
+    }
+    if press.key == "/" && !model.options.embed {
+        return Some(Msg::Search(SearchMsg::Asked));
+    }
+    match model.place {
+        Place::Gallery | Place::Code => return None,
+        Place::History => return history_key(press),
+        Place::Experiment => return dialog_key(press),
+        Place::Start => return front_page_key(press),
+        Place::Run => {}
+    }
+    presenter_key(model, press)
+        .or_else(|| transport_key(model, press))
+        .or_else(|| view_key(model, press))
+        .or_else(|| edit_key(model, press))
+}
+
+fn escape_key(model: &Model) -> Option<Msg> {
+    // A problem stands in front of the dialog that it arose in.
+    if model.notices.problem.is_some() && model.is_open() {
+        Some(Msg::Notice(NoticeMsg::ProblemClosed))
+    } else if model.dialog.is_some() {
+        Some(Msg::DialogClosed)
+    } else if model.panels.dropdown.is_some() {
+        Some(Msg::Panel(PanelMsg::DropdownToggled { open: None }))
+    } else if model.story.writing.is_some() {
+        Some(Msg::Writing(WritingMsg::NoteLeft))
+    } else if model.story.is_presented {
+        Some(Msg::Story(StoryMsg::PresentationSwitched))
+    } else if model.selection.menu.is_some() {
+        Some(Msg::Selection(SelectionMsg::MenuClosed))
+    } else if model.selection.tool != Tool::Select && model.place != Place::Start {
+        Some(Msg::Selection(SelectionMsg::ToolPicked { tool: Tool::Select }))
+    } else if model.selection.current != Selection::Nothing || model.ring.key.is_some() {
+        Some(Msg::Selection(SelectionMsg::Deselected))
+    } else {
+        None
+    }
+}
+
+fn undo_key(model: &Model, press: &Press) -> Option<Msg> {
+    if !model.settings.keys_on {
+        return None;
+    }
+    match press.key.to_ascii_lowercase().as_str() {
+        "z" if press.shift => Some(Msg::Edit(EditMsg::Redone)),
+        "z" => Some(Msg::Edit(EditMsg::Undone)),
+        "y" => Some(Msg::Edit(EditMsg::Redone)),
+        _ => None,
+    }
+}
+
+/// Other keys scroll the page.
+fn front_page_key(press: &Press) -> Option<Msg> {
+    match press.key.as_str() {
+        " " if press.on == Focus::Button => None,
+        " " | "k" | "K" | "." => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
+        "?" => Some(Msg::DialogOpened { dialog: Dialog::Help }),
+        _ => None,
+    }
+}
+
+fn dialog_key(press: &Press) -> Option<Msg> {
+    match press.key.as_str() {
+        "s" | "S" => Some(Msg::DialogOpened { dialog: Dialog::Share }),
+        "?" => Some(Msg::DialogOpened { dialog: Dialog::Help }),
+        _ => None,
+    }
+}
+
+fn history_key(press: &Press) -> Option<Msg> {
+    let msg = match press.key.as_str() {
+        "j" | "J" => HistoryMsg::BreakStepped { forward: !press.shift },
+        "ArrowDown" => HistoryMsg::KeyStepped { forward: true },
+        "ArrowUp" => HistoryMsg::KeyStepped { forward: false },
+        "Enter" if press.on == Focus::Page => HistoryMsg::OperationEnlarged,
+        _ => return None,
+    };
+    Some(Msg::ImportedHistory(msg))
+}
+
+/// A presenter's remote control sends these keys: on to the answer, then to the next note.
+fn presenter_key(model: &Model, press: &Press) -> Option<Msg> {
+    let goes_on = matches!(press.key.as_str(), "ArrowRight" | "PageDown");
+    (model.story.is_presented && goes_on).then_some(Msg::Story(StoryMsg::WentOn))
+}
+
+fn transport_key(model: &Model, press: &Press) -> Option<Msg> {
+    let slides = press.on == Focus::Slider;
+    let pushes = press.on == Focus::Button;
+    let step = if press.shift { 10 } else { 1 };
+    match press.key.as_str() {
+        " " if !pushes && model.story.is_story() => Some(Msg::Story(StoryMsg::WentOn)),
+        " " if !pushes => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
+        "Enter" if press.on == Focus::Page && model.story.violation == ViolationStage::Shown => {
+            Some(Msg::Story(StoryMsg::ReasonShown { step: Some(0) }))
+        }
+        "k" | "K" | "." => Some(Msg::Playback(PlaybackMsg::PlayToggled)),
+        "ArrowRight" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: step })),
+        "ArrowLeft" if !slides => Some(Msg::Playback(PlaybackMsg::Stepped { events: -step })),
+        // What stopped play may have a note of its own behind it.
+        "PageDown" if !slides && model.story.violation == ViolationStage::Shown => {
+            Some(Msg::Story(StoryMsg::WentOn))
+        }
+        "PageDown" if !slides => Some(Msg::Playback(PlaybackMsg::NoteStepped { notes: 1 })),
+        "PageUp" if !slides => Some(Msg::Playback(PlaybackMsg::NoteStepped { notes: -1 })),
+        "Home" if !slides => Some(Msg::Playback(PlaybackMsg::WentHome)),
+        "End" if !slides => Some(Msg::Playback(PlaybackMsg::WentToEnd)),
+        "+" | "=" => Some(Msg::Playback(PlaybackMsg::SpeedChanged { by: 1 })),
+        "-" | "_" => Some(Msg::Playback(PlaybackMsg::SpeedChanged { by: -1 })),
+        _ => None,
+    }
+}
+
+fn view_key(model: &Model, press: &Press) -> Option<Msg> {
+    let key = press.key.to_ascii_lowercase();
+    match key.as_str() {
+        "v" => {
+            let has_ring = model.has_ring();
+            if has_ring && !press.shift {
+                return Some(Msg::Ring(RingMsg::Shown { ring: model.ring.shows_cluster }));
+            }
+            let pane = match model.panels.lower_pane {
+                LowerPane::Diagram => LowerPane::Log,
+                LowerPane::Log if has_ring => LowerPane::Comparison,
+                LowerPane::Log | LowerPane::Comparison => LowerPane::Diagram,
+            };
+            Some(Msg::Panel(PanelMsg::LowerPanePicked { pane }))
+        }
+        "o" if model.runs.len() > 1 => Some(Msg::Side(SideMsg::Switched)),
+        "o" => Some(Msg::Lane(LaneMsg::OrderSwitched)),
+        "j" => Some(Msg::Lane(LaneMsg::BreakSought)),
+        "f" => Some(Msg::Story(StoryMsg::PresentationSwitched)),
+        "n" if model.editable() => Some(Msg::Writing(WritingMsg::NoteBegun)),
+        "s" | "?" => dialog_key(press),
+        _ => {
+            let digit = key.parse::<u16>().ok().filter(|digit| (1..=9).contains(digit))?;
+            let run = model.run()?;
+            let node = run.cluster.nodes.get(usize::from(digit) - 1)?;
+            Some(Msg::Selection(SelectionMsg::NodeSelected { node: node.id }))
+        }
+    }
+}
+
+/// Keys for edits act on the selection; without a fitting one they pick the tool.
+fn edit_key(model: &Model, press: &Press) -> Option<Msg> {
+    if !model.editable() && !model.has_test() {
+        return None;
+    }
+    let node = model.selection.current.node();
+    let message = selected_message(model);
+    let tool = |tool: Tool| Some(Msg::Selection(SelectionMsg::ToolPicked { tool }));
+    let fault = |fault: Fault| Some(Msg::Fault(FaultMsg::FaultInjected { fault }));
+    match press.key.to_ascii_lowercase().as_str() {
+        "c" => node.map_or(tool(Tool::Crash), |node| fault(Fault::Crash { node })),
+        "r" => node.map_or(tool(Tool::Restart), |node| fault(Fault::Restart { node })),
+        "p" => node.map_or(tool(Tool::Cut), |node| fault(Fault::Partition { side: vec![node] })),
+        "t" => node.map_or(tool(Tool::Twin), |node| {
+            Some(Msg::Selection(SelectionMsg::TwinBegun { node }))
+        }),
+        "h" => fault(Fault::HealCuts),
+        "d" => message.map_or(tool(Tool::Drop), |message| fault(Fault::Drop { message })),
+        "l" => message
+            .map_or(tool(Tool::Delay), |message| fault(Fault::Delay { message, by_us: DELAY_US })),
+        "u" => message.map_or(tool(Tool::Duplicate), |message| fault(Fault::Duplicate { message })),
+        "w" => {
+            let run = model.run()?;
+            let node = node.or_else(|| run.cluster.askable.first().copied())?;
+            Some(Msg::DialogOpened { dialog: Dialog::Ask { node } })
+        }
+        "z" => Some(Msg::Edit(EditMsg::Undone)),
+        "b" => Some(Msg::Edit(EditMsg::Branched)),
+        _ => None,
+    }
+}
+
+fn selected_message(model: &Model) -> Option<MessageName> {
+    let Selection::Message(id) = model.selection.current else { return None };
+    let run = model.run()?;
+    let player = run.player.borrow();
+    player.message(id).map(|message| message.name)
+}

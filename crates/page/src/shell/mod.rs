@@ -1,0 +1,13 @@
+//! What joins the features: the router, the store, the layout, the chunks and the browser.
+
+pub mod app;
+#[cfg(target_arch = "wasm32")]
+pub mod browser;
+pub mod chunks;
+pub mod host_events;
+pub mod input;
+pub mod keyboard;
+pub mod router;
+pub mod store;
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,115 @@
+//! Routes each message to the update of its feature. Updates are plain functions, tested without a
+//! browser. Those called directly are in the first download.
+
+use crate::features::notices::update::refuse_edit;
+use crate::features::{notices, open, panels, playback, search, settings};
+use crate::shell::chunks::{
+    CODE, DEFERRED, EXPERIMENT, TRACE_IMPORT, VIEWING, editing, loaded, open_test,
+};
+use crate::state::edits::EditMsg;
+use crate::state::experiments::ExperimentMsg;
+use crate::state::gallery::DemoMsg;
+use crate::state::model::{Dialog, Model, Place};
+use crate::state::msg::{Cmd, Msg, Outcome};
+use crate::state::playback::PlaybackMsg;
+use crate::state::sharing::ExportMsg;
+use crate::state::story::StoryMsg;
+
+/// Applies a message and returns the commands for the browser. If the message needs a chunk that
+/// has not loaded, the command is to fetch that and apply the message again.
+pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
+    let generation = model.generation;
+    let outcome = route(model, &msg);
+    if model.generation != generation {
+        panels::update::after_edit(model);
+    }
+    outcome.unwrap_or_else(|file| vec![Cmd::Fetch { file, then: Box::new(msg) }])
+}
+
+fn route(model: &mut Model, msg: &Msg) -> Outcome {
+    // Some messages mean something else in the test of a real program.
+    let test = open_test(model).filter(|_| model.place == Place::Run);
+    Ok(match (msg, test) {
+        (Msg::Selection(msg), Some(test)) => (test.select)(model, msg.clone()),
+        (Msg::Fault(msg), Some(test)) => (test.inject)(model, msg.clone()),
+        (Msg::Edit(EditMsg::Undone), Some(test)) => (test.undo)(model),
+        (Msg::Edit(EditMsg::Redone), Some(test)) => (test.redo)(model),
+        (Msg::Export(ExportMsg::SaveAsked), Some(test)) => (test.save)(model),
+        (Msg::DialogOpened { dialog: Dialog::Ask { .. } }, Some(_)) => refuse_edit(model),
+
+        (Msg::Edit(_) | Msg::Explorer(_), _) if model.is_imported() => refuse_edit(model),
+        (Msg::Writing(_), _) if !model.editable() => refuse_edit(model),
+        (Msg::Editor(msg), _) if msg.is_edit() && !model.editable() => refuse_edit(model),
+
+        (Msg::LinkArrived { payload }, _) => match open::name(model, payload, DEFERRED) {
+            Some(outcome) => outcome?,
+            None => (loaded(&VIEWING)?.open_link)(model, payload, false)?,
+        },
+        (Msg::LinkPasted { text }, _) => (loaded(&VIEWING)?.open_link)(model, text, true)?,
+        (Msg::FileRead { name, bytes }, _) => (editing()?.open_file)(model, name, bytes)?,
+        (Msg::FilesRead { files }, _) => (editing()?.open_files)(model, files)?,
+        (Msg::DialogOpened { dialog }, _) => (editing()?.open_dialog)(model, dialog.clone()),
+        (Msg::DialogClosed, _) => (editing()?.close_dialog)(model),
+        (Msg::SeedAsked, _) => vec![Cmd::DrawSeed],
+        (Msg::FileAsked, _) => editing().map(|_| vec![Cmd::PickFile])?,
+        (Msg::CopyAsked { text, what }, _) => {
+            editing().map(|_| vec![Cmd::Copy { text: text.clone(), what: *what }])?
+        }
+        (Msg::TextCopied { what }, _) => set(&mut model.copied, Some(*what)),
+
+        (Msg::Code(msg), _) => (loaded(&CODE)?.update)(model, msg),
+        (Msg::Demo(DemoMsg::Scrolled { is_in_view }), _) => {
+            set(&mut model.gallery.is_demo_out_of_view, !is_in_view)
+        }
+        (Msg::Demo(DemoMsg::Opened), _) => (editing()?.open_demo)(model),
+        (Msg::Edit(msg), _) => (editing()?.edits)(model, msg.clone()),
+        (Msg::Editor(msg), _) => (editing()?.editor)(model, msg.clone()),
+        (Msg::Experiment(msg), _) => experiment(model, msg.clone())?,
+        (Msg::Explorer(msg), _) => (editing()?.explorer)(model, msg.clone()),
+        (Msg::Export(msg), _) => (editing()?.export)(model, msg.clone())?,
+        (Msg::Fault(msg), _) => (editing()?.faults)(model, msg.clone()),
+        (Msg::Grid(msg), _) => (editing()?.grid)(model, msg.clone()),
+        (Msg::ImportedHistory(msg), _) => (editing()?.history)(model, msg.clone()),
+        (Msg::ImportedTrace(msg), _) => (loaded(&TRACE_IMPORT)?.update)(model, msg.clone()),
+        (Msg::Lane(msg), _) => (editing()?.lanes)(model, msg.clone()),
+        (Msg::Notice(msg), _) => follow_up(notices::update::update(model, msg.clone()), model),
+        (Msg::Panel(msg), _) => (editing()?.panels)(model, msg.clone()),
+        (Msg::Playback(msg), _) => play(model, msg.clone()),
+        (Msg::Ring(msg), _) => (editing()?.ring)(model, msg.clone()),
+        (Msg::Search(msg), _) => follow_up(search::update::update(model, msg.clone()), model),
+        (Msg::Selection(msg), _) => (editing()?.selection)(model, msg.clone()),
+        (Msg::Settings(msg), _) => settings::update::update(model, msg.clone()),
+        (Msg::Side(msg), _) => (editing()?.sides)(model, msg.clone()),
+        (Msg::Story(StoryMsg::PresentationSwitched), _) => (editing()?.present)(model),
+        (Msg::Story(msg), _) => (loaded(&VIEWING)?.story)(model, msg.clone()),
+        (Msg::Writing(msg), _) => (editing()?.writing)(model, msg.clone()),
+    })
+}
+
+/// A run plays in plain time until the chunk that paces stories has loaded.
+fn play(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
+    if let (PlaybackMsg::FrameArrived { now_ms }, Some(test)) = (&msg, open_test(model)) {
+        (test.set_pace)(model, *now_ms);
+    }
+    match VIEWING.get().filter(|_| model.story.is_story() && model.run().is_some()) {
+        Some(viewing) => (viewing.play_story)(model, msg),
+        None => playback::update::update(model, msg),
+    }
+}
+
+fn experiment(model: &mut Model, msg: ExperimentMsg) -> Outcome {
+    loaded(&VIEWING)?;
+    if matches!(msg, ExperimentMsg::SaveAsked { .. }) {
+        editing()?;
+    }
+    (loaded(&EXPERIMENT)?.update)(model, msg)
+}
+
+fn follow_up(next: Option<Msg>, model: &mut Model) -> Vec<Cmd> {
+    next.map_or_else(Vec::new, |next| update(model, next))
+}
+
+fn set<T>(field: &mut T, value: T) -> Vec<Cmd> {
+    *field = value;
+    Vec::new()
+}

@@ -1,0 +1,277 @@
+//! The store holds the model, applies messages to it and runs the commands that follow. It is the
+//! only part of the page with side effects: it knows which chunks have loaded. The page is a view
+//! of it; the browser and its script interface talk to it.
+
+mod draw_queue;
+pub(crate) mod tasks;
+
+use std::cell::{Cell, Ref, RefCell};
+use std::rc::{Rc, Weak};
+
+use splitbrain_base::chunk::File;
+use splitbrain_draw::surface::SurfaceHandle;
+use splitbrain_sim::time::Time;
+use yew::{Callback, Html};
+
+use crate::features::playback;
+use crate::shell::chunks::VIEWING;
+use crate::shell::chunks::wanted::missing_chunks;
+use crate::shell::router;
+use crate::shell::store::tasks::Tasks;
+use crate::state::edits::EditMsg;
+use crate::state::model::{Model, Place, Run, SharedPlayer};
+use crate::state::msg::{Cmd, Msg};
+use crate::state::notices::NoticeMsg;
+use crate::state::playback::PlaybackMsg;
+use crate::ui::context::Link;
+use crate::ui::platform::PlatformHandle;
+
+/// The time in a frame for simulation.
+const BUDGET_MS: f64 = 8.0;
+/// The number of events between two looks at the clock: in a cluster of a thousand nodes an event
+/// takes a while.
+const EVENTS_AT_ONCE: u32 = 32;
+
+pub struct Store {
+    me: Weak<Store>,
+    model: RefCell<Model>,
+    platform: RefCell<Option<PlatformHandle>>,
+    surface: RefCell<Option<SurfaceHandle>>,
+    refresh: RefCell<Callback<()>>,
+    watch: RefCell<Callback<()>>,
+    /// Whether derived data is still incomplete.
+    unfinished: Cell<bool>,
+    /// Whether the reader has pointed at the page or focused it.
+    has_intent: Cell<bool>,
+    /// Chunks that are being loaded.
+    coming: RefCell<Vec<&'static File>>,
+    link: RefCell<Option<(LinkKey, Link)>>,
+    tasks: Tasks,
+}
+
+/// The scenario that a link was encoded for, its length, and whether its whole run was known.
+type LinkKey = (u32, Option<Time>, bool);
+
+#[derive(Clone)]
+pub struct StoreHandle(pub Rc<Store>);
+
+impl PartialEq for StoreHandle {
+    fn eq(&self, other: &StoreHandle) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl StoreHandle {
+    pub fn new(model: Model) -> StoreHandle {
+        StoreHandle(Rc::new_cyclic(|me| Store {
+            me: me.clone(),
+            model: RefCell::new(model),
+            platform: RefCell::new(None),
+            surface: RefCell::new(None),
+            refresh: RefCell::new(Callback::noop()),
+            watch: RefCell::new(Callback::noop()),
+            unfinished: Cell::new(false),
+            has_intent: Cell::new(false),
+            coming: RefCell::default(),
+            link: RefCell::default(),
+            tasks: Tasks::default(),
+        }))
+    }
+}
+
+impl Store {
+    pub fn model(&self) -> Ref<'_, Model> {
+        self.model.borrow()
+    }
+
+    pub fn set_platform(&self, platform: PlatformHandle, surface: SurfaceHandle) {
+        *self.platform.borrow_mut() = Some(platform);
+        *self.surface.borrow_mut() = Some(surface);
+    }
+
+    pub fn platform(&self) -> Option<PlatformHandle> {
+        self.platform.borrow().clone()
+    }
+
+    pub fn surface(&self) -> Option<SurfaceHandle> {
+        self.surface.borrow().clone()
+    }
+
+    /// Sets the callback that draws the page after a change.
+    pub fn set_refresh(&self, refresh: Callback<()>) {
+        *self.refresh.borrow_mut() = refresh;
+    }
+
+    /// Sets the callback that informs scripts after a change.
+    pub fn set_watch(&self, watch: Callback<()>) {
+        *self.watch.borrow_mut() = watch;
+    }
+
+    /// The link to the present scenario, encoded once for each change; `None` until the chunk that
+    /// encodes it has loaded.
+    pub fn link(&self) -> Option<Link> {
+        let viewing = VIEWING.get()?;
+        let model = self.model.borrow();
+        let key = (model.generation, model.run().map(Run::until), model.finished());
+        let mut link = self.link.borrow_mut();
+        let (_, payload) = match link.take() {
+            Some(known) if known.0 == key => link.insert(known),
+            _ => link.insert((key, (viewing.link)(&model).map(Into::into))),
+        };
+        Some(payload.clone())
+    }
+
+    /// Applies the message to the model and runs the commands that follow.
+    pub fn dispatch(&self, msg: Msg) {
+        if let Some(viewing) = VIEWING.get() {
+            return (viewing.tasks.dispatch)(self, msg);
+        }
+        for cmd in self.update(msg) {
+            self.run(cmd);
+        }
+        self.show();
+    }
+
+    pub fn frame_arrived(&self, now_ms: f64) {
+        let has_script = self.model().has_script();
+        match VIEWING.get().filter(|_| has_script) {
+            Some(viewing) => (viewing.tasks.script_frame)(self, now_ms),
+            None => self.dispatch(Msg::Playback(PlaybackMsg::FrameArrived { now_ms })),
+        }
+    }
+
+    /// Lets a view wait for its turn to be drawn.
+    pub fn queued(self: &Rc<Store>, view: Html) -> Html {
+        match VIEWING.get() {
+            Some(viewing) => (viewing.tasks.queued)(self, view),
+            None => view,
+        }
+    }
+
+    /// Whether the page shows all of the model as it is.
+    pub fn is_drawn(&self) -> bool {
+        self.tasks.is_idle() && !self.unfinished.get()
+    }
+
+    fn update(&self, msg: Msg) -> Vec<Cmd> {
+        router::update(&mut self.model.borrow_mut(), msg)
+    }
+
+    fn run(&self, cmd: Cmd) {
+        let platform = self.platform();
+        match (&platform, cmd) {
+            (_, Cmd::Simulate) => self.simulate(),
+            (Some(platform), Cmd::DrawSeed) => {
+                if let Some(seed) = platform.fresh_seed() {
+                    self.dispatch(Msg::Edit(EditMsg::SeedChanged { seed }));
+                }
+            }
+            (_, Cmd::Fetch { file, then }) => self.fetch(file, Some(then)),
+            // The front page keeps its own address, whatever becomes of its run.
+            (_, Cmd::ShowLink) if self.model().place == Place::Start => {}
+            (Some(platform), Cmd::ShowLink) => {
+                self.link.take();
+                // The address names no scenario when no link can hold this one.
+                let payload = self.link().and_then(Result::ok).unwrap_or_default().to_string();
+                platform.run(Cmd::ShowPayload { payload, push: false }, &self.model.borrow());
+            }
+            (Some(platform), cmd) => platform.run(cmd, &self.model.borrow()),
+            (None, _) => {}
+        }
+    }
+
+    /// Asks for the chunks and the frames that the model needs, and draws the page.
+    fn show(&self) {
+        self.fetch_missing();
+        self.ask_frames();
+        let refresh = self.refresh.borrow().clone();
+        refresh.emit(());
+        let watch = self.watch.borrow().clone();
+        watch.emit(());
+    }
+
+    fn fetch_missing(&self) {
+        let missing = missing_chunks(&self.model.borrow(), self.has_intent.get());
+        for file in missing {
+            if !self.coming.borrow().contains(&file) {
+                self.coming.borrow_mut().push(file);
+                self.fetch(file, None);
+            }
+        }
+    }
+
+    /// Fetches the means to edit, so that they are there before the reader's first click.
+    pub fn expect_edits(&self) {
+        if !self.has_intent.replace(true) {
+            self.fetch_missing();
+        }
+    }
+
+    /// Whether a chunk that the page needs is on its way.
+    pub fn is_fetching(&self) -> bool {
+        !self.coming.borrow().is_empty()
+    }
+
+    /// Runs `work` within this frame's time budget. `work` returns whether it has finished; if not,
+    /// it is called again in the next frame.
+    pub fn work(&self, work: impl FnOnce(&dyn Fn() -> bool) -> bool) {
+        let start_ms = self.now_ms();
+        let has_time = || self.now_ms() - start_ms < BUDGET_MS;
+        self.unfinished.set(!work(&has_time));
+        self.ask_frames();
+    }
+
+    fn now_ms(&self) -> f64 {
+        self.platform().map_or(0.0, |platform| platform.now_ms())
+    }
+
+    fn ask_frames(&self) {
+        if let Some(platform) = self.platform() {
+            platform.set_frames(self.model.borrow().wants_frames() || !self.is_drawn());
+        }
+    }
+
+    /// Loads a chunk and applies the message that waits for it. The page stays usable meanwhile.
+    fn fetch(&self, file: &'static File, then: Option<Box<Msg>>) {
+        let me = self.me.clone();
+        file.fetch(move |whole| {
+            let Some(store) = me.upgrade() else { return };
+            if then.is_none() {
+                store.coming.borrow_mut().retain(|coming| *coming != file);
+            }
+            match then {
+                _ if !whole => store.dispatch(Msg::Notice(NoticeMsg::FetchFailed { then })),
+                Some(then) => store.dispatch(*then),
+                None => match VIEWING.get() {
+                    Some(viewing) => (viewing.tasks.follow_chunk)(&store),
+                    None => store.show(),
+                },
+            }
+        });
+    }
+
+    fn players(&self) -> Vec<SharedPlayer> {
+        self.model.borrow().runs.iter().map(|run| run.player.clone()).collect()
+    }
+
+    fn simulate(&self) {
+        let (players, start_ms) = (self.players(), self.now_ms());
+        // An event of a thousand nodes may take a millisecond, and one of a script several.
+        let events_max = if self.model().has_script() { 1 } else { EVENTS_AT_ONCE };
+        let (mut events, mut spent_ms) = (1, 0.0);
+        loop {
+            // All sides advance at the same pace, so that none keeps the playhead waiting.
+            let mut finished = true;
+            for player in &players {
+                finished &= player.borrow_mut().advance(events).finished;
+            }
+            events = events_max.min(events * 2);
+            let before_ms = std::mem::replace(&mut spent_ms, self.now_ms() - start_ms);
+            // The next events will probably take as long as the last ones.
+            if finished || spent_ms + (spent_ms - before_ms) >= BUDGET_MS {
+                break;
+            }
+        }
+        playback::update::follow_simulation(&mut self.model.borrow_mut());
+    }
+}

@@ -1,0 +1,138 @@
+//! Requests, the empty stage, problems in front of dialogs, and changes of the ring.
+
+use std::rc::Rc;
+
+use splitbrain_presentation::search_job::{FullBudget, Outcome, Report};
+use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::time::Time;
+
+use super::{opened, press, run, seek, update};
+use crate::shell::keyboard::{self, Focus, Press};
+use crate::state::edits::EditMsg;
+use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS};
+use crate::state::faults::FaultMsg;
+use crate::state::model::{Dialog, Model};
+use crate::state::msg::{Cmd, Msg};
+use crate::state::ring::RingMsg;
+
+fn word(text: &str) -> RequestText {
+    RequestText::new(text).expect("a word")
+}
+
+fn requests(model: &Model) -> Vec<(u64, u16, String)> {
+    let requests = run(model).scenario.requests.iter();
+    requests.map(|one| (one.at.us(), one.node.0, one.word.to_string())).collect()
+}
+
+#[test]
+fn requests_are_changed_in_place_and_changed_back() {
+    let mut model = opened("paxos.crash");
+    let before = requests(&model);
+    let request = TimedRequest { at: Time::from_ms(200), node: NodeId(1), word: word("red") };
+    update(&mut model, Msg::Fault(FaultMsg::RequestChanged { index: 0, request }));
+    assert_eq!(requests(&model), [before[1].clone(), (200_000, 1, "red".to_string())]);
+    update(&mut model, Msg::Edit(EditMsg::Undone));
+    assert_eq!(requests(&model), before);
+}
+
+#[test]
+fn a_problem_stands_in_front_of_the_dialog_it_arose_in() {
+    let mut model = opened("commit.transfer");
+    let node = NodeId(0);
+    update(&mut model, Msg::DialogOpened { dialog: Dialog::Ask { node } });
+    let request = TimedRequest { at: Time::ZERO, node, word: word("hello") };
+    update(&mut model, Msg::Fault(FaultMsg::RequestAdded { request }));
+    let problem = model.notices.problem.as_ref().expect("a problem");
+    assert!(problem.is_edit && problem.text.en.contains("hello"), "{problem:?}");
+    press(&mut model, "Escape");
+    assert_eq!((&model.notices.problem, &model.dialog), (&None, &Some(Dialog::Ask { node })));
+    press(&mut model, "Escape");
+    assert_eq!(model.dialog, None);
+}
+
+#[test]
+fn an_empty_stage_has_no_story() {
+    let mut model = opened("paxos.crash?n=5");
+    update(&mut model, Msg::Edit(EditMsg::StageEmptied));
+    let scenario = run(&model).scenario.clone();
+    assert!(scenario.requests.is_empty() && scenario.faults.is_empty());
+    assert!(scenario.base.is_none() && scenario.story.title.is_empty());
+    assert_eq!(run(&model).cluster.nodes.len(), 5);
+    update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "n", value: "5".to_string() }));
+    assert!(run(&model).scenario.story.title.is_empty());
+    update(&mut model, Msg::Edit(EditMsg::Undone));
+    update(&mut model, Msg::Edit(EditMsg::Undone));
+    assert_eq!(run(&model).scenario.base, Some("paxos.crash"));
+}
+
+#[test]
+fn control_and_y_redo() {
+    let mut model = opened("paxos.crash");
+    update(
+        &mut model,
+        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Crash { node: NodeId(2) } }),
+    );
+    let mut chord = |key: &str| {
+        let press = Press { key: key.to_string(), shift: false, chord: true, on: Focus::Page };
+        let msg = keyboard::message_for(&model, &press).expect("a message");
+        update(&mut model, msg);
+        run(&model).scenario.faults.len()
+    };
+    assert_eq!([chord("z"), chord("y")], [3, 4]);
+}
+
+/// The members of the ring that is drawn, and the places of their points.
+fn ring(model: &Model) -> (Vec<u16>, Vec<u32>) {
+    let run = run(model);
+    let ring = run.player.borrow().ring(model.ring.viewer, run.playhead).expect("a ring");
+    let members = ring.members.iter().filter(|member| member.up);
+    (
+        members.map(|member| member.node.0).collect(),
+        ring.points.iter().map(|point| point.position).collect(),
+    )
+}
+
+#[test]
+fn a_point_that_is_moved_at_the_start_stays_where_it_was_put() {
+    let mut model = opened("ring.vnodes1");
+    update(&mut model, Msg::Ring(RingMsg::RequestMade { node: NodeId(0), word: word("m1x8000") }));
+    assert!(ring(&model).1.contains(&0x8000_0000), "{:?}", run(&model).playhead);
+}
+
+#[test]
+fn whoever_joins_is_drawn_with_all_others() {
+    let mut model = opened("ring.join");
+    // E joins at this time, and nobody but E knows.
+    seek(&mut model, 1_001);
+    assert_eq!(ring(&model).0, [0, 1, 2, 3, 4]);
+    update(&mut model, Msg::Ring(RingMsg::NodeAdded));
+    assert_eq!(ring(&model).0, [0, 1, 2, 3, 4, 5]);
+}
+
+#[test]
+fn a_search_allows_more_faults_until_it_finds_something() {
+    let mut model = opened("commit.transfer");
+    let draft = Draft::default().round(0).expect("a first round");
+    let mut cmds =
+        update(&mut model, Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }));
+    let report = |outcome| ExplorerMsg::Reported {
+        report: Rc::new(Report { outcome, ..Report::default() }),
+    };
+    let mut announced = None;
+    for round in ROUNDS {
+        let [Cmd::Explore { request, next }] = &cmds[..] else { panic!("{round}: {cmds:?}") };
+        assert_eq!(Ok(request.budget), FullBudget::parse(round));
+        assert!(announced.is_none_or(|next| next == *request), "it may begin ahead of its turn");
+        announced = next.clone();
+        cmds = update(&mut model, Msg::Explorer(report(Outcome::Exhausted)));
+    }
+    assert_eq!(announced, None);
+    assert!(cmds.is_empty(), "after the last round it is over");
+    // A person's own bounds are kept.
+    let started = ExplorerMsg::Started { draft: Box::default() };
+    update(&mut model, Msg::Explorer(started));
+    assert!(update(&mut model, Msg::Explorer(report(Outcome::Exhausted))).is_empty());
+}

@@ -1,0 +1,202 @@
+//! An imported trace on the page: it is looked at, searched and linked, and nothing else.
+
+use splitbrain_import::trace::read::{Rule, Setting};
+use splitbrain_sim::time::Time;
+
+use crate::shell::chunks::current_link;
+use crate::shell::tests::{fresh, opened, press, run, seek, update};
+use crate::state::edits::EditMsg;
+use crate::state::faults::FaultMsg;
+use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
+use crate::state::model::Model;
+use crate::state::msg::{Cmd, Msg};
+use crate::state::notices::NoticeMsg;
+use crate::state::options::Options;
+use crate::state::ring::RingMsg;
+use crate::state::selection::Selection;
+
+const LOG: &str = "ask\nc {\"c\":1}\nhear\ns {\"c\":1,\"s\":1}\nwork\ns {\"c\":1,\"s\":2}\nhear \
+                   too\nc {\"c\":2,\"s\":2}\n";
+
+fn dropped(model: &mut Model, text: &str) -> Vec<Cmd> {
+    let (name, bytes) = ("talk.log".to_string(), text.as_bytes().to_vec());
+    update(model, Msg::FileRead { name, bytes })
+}
+
+fn send(model: &mut Model, msg: ImportedTraceMsg) -> Vec<Cmd> {
+    update(model, Msg::ImportedTrace(msg))
+}
+
+fn searched(query: &str) -> ImportedTraceMsg {
+    ImportedTraceMsg::Searched { query: query.to_string() }
+}
+
+#[test]
+fn a_guessed_encoding_is_said() {
+    let history = b"{:process 0 :type :invoke :f :write :value \"caf\xe9\"}\n";
+    for bytes in [&b"caf\xe9\nc {\"c\":1}\n"[..], history] {
+        let mut model = opened("paxos.peace");
+        update(&mut model, Msg::FileRead { name: "old.log".to_string(), bytes: bytes.to_vec() });
+        let banner = model.notices.banner.as_ref().expect("a banner");
+        assert!(banner.en.starts_with("old.log is not valid UTF-8"), "{banner:?}");
+        dropped(&mut model, LOG);
+        assert_eq!(model.notices.banner, None);
+    }
+}
+
+#[test]
+fn a_log_takes_the_place_of_the_run_and_its_link_brings_it_back() {
+    let mut model = opened("paxos.peace");
+    seek(&mut model, 20);
+    let cmds = dropped(&mut model, LOG);
+    assert_eq!(model.notices.problem, None);
+    assert!(cmds.contains(&Cmd::ShowLink), "{cmds:?}");
+    let payload = current_link(&model).expect("short");
+    // A short trace opens at its end, where all of it is to be seen.
+    assert_eq!((run(&model).events, run(&model).playhead.applied), (4, 4));
+    assert_eq!(run(&model).until(), Time::from_ms(4));
+    assert!(!model.editable() && model.finished() && !model.wants_frames());
+    let mut other = fresh(Options::default());
+    update(&mut other, Msg::LinkArrived { payload: payload.clone() });
+    assert_eq!(current_link(&other), Ok(payload));
+    assert_eq!(other.trace_hash(), model.trace_hash());
+    update(&mut model, Msg::LinkArrived { payload: "paxos.peace".to_string() });
+    assert!(model.imported_trace.is_none() && model.editable());
+}
+
+#[test]
+fn nothing_can_be_done_to_it() {
+    let mut model = opened("paxos.peace");
+    dropped(&mut model, LOG);
+    let hash = model.trace_hash();
+    for key in ["c", "r", "h", "w", "z", "b", "d"] {
+        press(&mut model, key);
+    }
+    for msg in [
+        Msg::Edit(EditMsg::Undone),
+        Msg::Edit(EditMsg::Redone),
+        Msg::Edit(EditMsg::Branched),
+        Msg::Fault(FaultMsg::AllHealed),
+        Msg::Ring(RingMsg::NodeAdded),
+    ] {
+        assert!(update(&mut model, msg).is_empty());
+    }
+    assert_eq!((model.trace_hash(), model.edits.branches.len()), (hash, 0));
+    assert_eq!(model.notices.problem, None);
+}
+
+#[test]
+fn a_damaged_one_leaves_what_is_open() {
+    let mut model = opened("paxos.peace");
+    dropped(&mut model, "{\"resourceSpans\": [{\"scopeSpans\": [\n");
+    let problem = model.notices.problem.clone().expect("a problem");
+    assert_eq!(problem.text.en, "Line 2: the JSON is malformed or truncated: expected a value.");
+    assert_eq!(run(&model).scenario.base, Some("paxos.peace"));
+    update(&mut model, Msg::Notice(NoticeMsg::ProblemClosed));
+    dropped(&mut model, LOG);
+    let payload = current_link(&model).expect("short");
+    update(&mut model, Msg::LinkArrived { payload: payload[..payload.len() - 9].to_string() });
+    let problem = model.notices.problem.clone().expect("a problem");
+    assert_eq!(problem.arrived, Some((payload.len() - 9, payload.len())));
+    assert_eq!(run(&model).events, 4);
+}
+
+fn opened_trace(model: &Model) -> &ImportedTrace {
+    model.imported_trace.as_ref().expect("a trace")
+}
+
+#[test]
+fn files_that_are_dropped_together_are_one_trace() {
+    let mut model = fresh(Options::default());
+    let (client, server) = ("ask\nc {\"c\":1}\n", "hear\ns {\"c\":1,\"s\":1}\n");
+    let files = [("c.log", client), ("s.log", server)];
+    let files = files.map(|(name, text)| (name.to_string(), text.as_bytes().to_vec()));
+    update(&mut model, Msg::FilesRead { files: files.to_vec() });
+    let trace = &opened_trace(&model).whole;
+    assert_eq!((trace.events.len(), trace.messages.len()), (2, 1));
+    let link = current_link(&model).expect("short");
+    update(&mut model, Msg::LinkArrived { payload: link });
+    assert_eq!(opened_trace(&model).whole.place(4), (Some("s.log"), 2));
+}
+
+#[test]
+fn a_log_of_unknown_form_is_read_by_what_one_types() {
+    let mut model = fresh(Options::default());
+    dropped(&mut model, "web> asks\ndb> hears\nweb> goes\n");
+    assert_eq!((run(&model).events, run(&model).cluster.nodes.len()), (3, 1));
+    assert_eq!(opened_trace(&model).report.value(Setting::Format), Some("plain"));
+    let typed = |expression: &str| ImportedTraceMsg::RuleTyped {
+        rule: Rule { expression: expression.to_string(), delimiter: String::new() },
+    };
+    // Half an expression leaves the events as they were.
+    send(&mut model, typed("(?<host>\\w+)> (?<event>"));
+    assert!(opened_trace(&model).problem.is_some());
+    assert_eq!(run(&model).events, 3);
+    send(&mut model, typed("(?<host>\\w+)> (?<event>.*)"));
+    assert_eq!((opened_trace(&model).problem.clone(), run(&model).cluster.nodes.len()), (None, 2));
+    let link = current_link(&model).expect("short");
+    update(&mut model, Msg::LinkArrived { payload: link });
+    assert_eq!(run(&model).cluster.nodes.len(), 2);
+}
+
+#[test]
+fn an_overridden_assumption_is_kept_in_the_link() {
+    let mut model = fresh(Options::default());
+    dropped(&mut model, "{\"who\":\"a\",\"msg\":\"asks\"}\n{\"who\":\"b\",\"msg\":\"hears\"}\n");
+    let pick = |value: &str| ImportedTraceMsg::SettingPicked {
+        setting: Setting::Host,
+        value: value.to_string(),
+    };
+    send(&mut model, pick("who"));
+    let link = current_link(&model).expect("short");
+    send(&mut model, pick(""));
+    assert_eq!(opened_trace(&model).whole.hosts, ["log"]);
+    update(&mut model, Msg::LinkArrived { payload: link });
+    assert_eq!(opened_trace(&model).whole.hosts, ["a", "b"]);
+}
+
+#[test]
+fn hosts_are_hidden_and_moved() {
+    let mut model = fresh(Options::default());
+    dropped(&mut model, LOG);
+    let names = |model: &Model| -> Vec<String> {
+        run(model).cluster.nodes.iter().map(|node| node.name.clone()).collect()
+    };
+    send(&mut model, ImportedTraceMsg::HostRaised { host: "s".to_string() });
+    assert_eq!(names(&model), ["s", "c"]);
+    let switch = || ImportedTraceMsg::HostSwitched { host: "c".to_string() };
+    send(&mut model, switch());
+    assert_eq!((names(&model), run(&model).events), (vec!["s".to_string()], 2));
+    let link = current_link(&model).expect("short");
+    update(&mut model, Msg::LinkArrived { payload: link });
+    assert_eq!(names(&model), ["s"]);
+    send(&mut model, switch());
+    assert_eq!(run(&model).events, 4);
+}
+
+#[test]
+fn what_is_found_is_stepped_through_and_the_rest_hidden() {
+    let mut model = fresh(Options::default());
+    dropped(&mut model, LOG);
+    send(&mut model, searched("HEAR"));
+    assert_eq!(*model.found(), [1, 3]);
+    for (forward, event) in [(true, 1), (true, 3), (true, 1), (false, 3), (false, 1)] {
+        send(&mut model, ImportedTraceMsg::Stepped { forward });
+        assert_eq!(model.selection.current, Selection::Event(event));
+        assert_eq!(run(&model).playhead.applied, event + 1);
+    }
+    send(&mut model, ImportedTraceMsg::Stepped { forward: true });
+    send(&mut model, ImportedTraceMsg::OnlySwitched);
+    // The second of two, and the playhead behind it.
+    assert_eq!((run(&model).events, model.selection.current), (2, Selection::Event(1)));
+    assert_eq!(run(&model).playhead.applied, 2);
+    let link = current_link(&model).expect("short");
+    send(&mut model, searched("nowhere"));
+    assert_eq!((run(&model).events, model.found().len()), (4, 0));
+    assert_eq!(model.selection.current, Selection::Event(3));
+    update(&mut model, Msg::LinkPasted { text: link });
+    assert_eq!(run(&model).events, 2);
+    send(&mut model, searched("/(/"));
+    assert!(model.imported_trace.as_ref().is_some_and(|foreign| foreign.search.problem.is_some()));
+    assert_eq!(run(&model).events, 4);
+}

@@ -1,0 +1,154 @@
+//! The run on the front page, and the addresses that the page links to.
+
+use splitbrain_presentation::roles::RoleStyle;
+
+use super::*;
+use crate::features::gallery::demo;
+use crate::features::gallery::demo_figure::CAPTIONS;
+use crate::features::story::narrator;
+use crate::state::gallery::DemoMsg;
+
+const FRAME_MS: u32 = 20;
+
+/// Applies a message as the store does, with the story that follows the run.
+fn send(model: &mut Model, msg: impl Into<Msg>) -> Vec<Cmd> {
+    let mut cmds = update(model, msg.into());
+    if cmds.contains(&Cmd::Simulate) {
+        model.runs.iter().for_each(|run| _ = run.player.borrow_mut().advance(u32::MAX));
+        playback::update::follow_simulation(model);
+    }
+    cmds.extend(narrator::sync(model, &mut None, &|| true));
+    cmds
+}
+
+fn frame(model: &mut Model, ms: u32) -> Vec<Cmd> {
+    send(model, PlaybackMsg::FrameArrived { now_ms: f64::from(ms) })
+}
+
+/// The real millisecond at which the condition first holds.
+fn first_ms(condition: impl Fn(&Run) -> bool) -> u32 {
+    let mut model = opened("");
+    let found = (0..30_000).step_by(FRAME_MS as usize).find(|ms| {
+        frame(&mut model, *ms);
+        condition(run(&model))
+    });
+    found.expect("it happens in the loop")
+}
+
+fn node(model: &Model, name: &str) -> NodeId {
+    run(model).cluster.nodes.iter().find(|node| node.name == name).expect("a node").id
+}
+
+#[test]
+fn a_message_moves_within_a_second_and_an_invariant_is_violated_within_ten() {
+    let flies = first_ms(|run| !run.player.borrow().picture(run.playhead).flying.is_empty());
+    assert!(flies < 1_000, "{flies}");
+    let violated = first_ms(|run| {
+        let violations = run.player.borrow().violations(Lang::En);
+        violations.iter().any(|found| found.event < run.playhead.applied)
+    });
+    assert!((7_000..10_000).contains(&violated), "{violated}");
+    let captions = CAPTIONS.map(|(from, ..)| first_ms(|run| run.playhead.time >= from) + FRAME_MS);
+    assert_eq!(captions.map(|ms| ms / 1_000), [0, 3, 7, 13]);
+}
+
+#[test]
+fn the_loop_replays_one_recording_and_leaves_no_trace() {
+    let mut model = opened("");
+    let (generation, events) = (model.generation, run(&model).events);
+    let mut restarts = Vec::new();
+    for ms in (0..41_000).step_by(FRAME_MS as usize) {
+        let before = run(&model).playhead.time;
+        assert_eq!(frame(&mut model, ms), [], "nothing is simulated, stored or shown as a link");
+        if run(&model).playhead.time < before {
+            restarts.push(ms / 1_000);
+        }
+    }
+    assert_eq!(restarts, [20, 40]);
+    assert_eq!((model.generation, run(&model).events), (generation, events));
+    assert_eq!((model.place, model.gallery.seen.as_str()), (Place::Start, ""));
+    assert_eq!(model.notices.announcement, "", "a screen reader is left in peace");
+}
+
+#[test]
+fn the_captions_are_true_of_the_run() {
+    let model = opened("");
+    let (run, player) = (run(&model), run(&model).player.borrow());
+    let primaries = |time: Time| {
+        let roles = player.roles(run.moment(time)).into_iter().zip(&run.cluster.nodes);
+        let primaries = roles.filter(|(role, _)| role.style == RoleStyle::Leader);
+        primaries.map(|(_, node)| node.name.to_string()).collect::<Vec<_>>().join(" ")
+    };
+    let starts = CAPTIONS.map(|(from, ..)| from);
+    assert_eq!(starts.map(primaries), ["S1", "S1", "S1 S2", "S1 S2"]);
+    assert_eq!([demo::SPLIT_BRAIN, Time::from_ms(312)].map(primaries), ["S1 S2", "S2"]);
+    let is_cut = |time| !player.picture(run.moment(time)).cuts.is_empty();
+    assert_eq!(starts.map(is_cut), [false, true, true, false]);
+    let timeline = player.timeline();
+    let answers = timeline.lines().filter_map(|line| line.trim().strip_prefix("answers "));
+    assert_eq!(answers.collect::<Vec<_>>(), ["x = 1 is written", "x = 2 is written", "x is 1"]);
+}
+
+#[test]
+fn the_loop_wants_no_frames_while_it_is_paused_or_out_of_view() {
+    let mut model = opened("");
+    for is_in_view in [false, true] {
+        send(&mut model, DemoMsg::Scrolled { is_in_view });
+        assert_eq!(model.wants_frames(), is_in_view);
+    }
+    press(&mut model, " ");
+    assert!(!model.wants_frames());
+}
+
+#[test]
+fn with_reduced_motion_the_figure_rests_at_the_split_brain() {
+    let mut from_the_start = fresh(Options { reduced_motion: Some(true), ..Options::default() });
+    send(&mut from_the_start, Msg::LinkArrived { payload: String::new() });
+    let mut later = opened("");
+    send(&mut later, SettingsMsg::MotionChanged { reduced: true });
+    for model in [from_the_start, later] {
+        assert!(!model.wants_frames());
+        assert_eq!(run(&model).playhead.time, demo::SPLIT_BRAIN);
+    }
+}
+
+#[test]
+fn a_click_crashes_a_server_and_the_run_plays_out_in_place() {
+    let mut model = opened("");
+    seek(&mut model, 50);
+    // Escape puts a tool away elsewhere.
+    press(&mut model, "Escape");
+    let s1 = node(&model, "S1");
+    let mut cmds = send(&mut model, SelectionMsg::NodeClicked { node: s1, at: None });
+    assert_eq!((status(&model, s1), demo::is_looping(&model)), (Status::Crashed, false));
+    for ms in (0..200_000).step_by(100) {
+        cmds.extend(frame(&mut model, ms));
+    }
+    assert!(model.is_story_over() && !model.playback.playing);
+    let notes: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
+    assert!(notes.iter().any(|note| note.contains("You crash S1")), "{notes:?}");
+    assert_eq!(model.place, Place::Start);
+    assert!(!cmds.iter().any(|cmd| matches!(cmd, Cmd::Remember { .. } | Cmd::ShowPayload { .. })));
+
+    let end = run(&model).playhead;
+    assert!(send(&mut model, DemoMsg::Opened).contains(&Cmd::ShowLink));
+    assert_eq!((model.place, run(&model).playhead), (Place::Run, end));
+    assert!(model.story.is_story());
+}
+
+#[test]
+fn an_edit_that_needs_the_whole_page_leaves_the_front_page() {
+    let mut model = opened("");
+    send(&mut model, EditMsg::StageEmptied);
+    assert_eq!((model.place, model.selection.tool), (Place::Run, Tool::Select));
+}
+
+#[test]
+fn addresses_name_the_sections_of_the_gallery_and_the_model_checker() {
+    for (address, section) in [("#gallery", ""), ("#gallery.incidents", "incidents")] {
+        let model = opened(address);
+        assert_eq!((model.place, model.gallery.section.as_str()), (Place::Gallery, section));
+    }
+    let model = opened("#model-check");
+    assert_eq!((model.place, model.dialog), (Place::Run, Some(Dialog::Explore)));
+}

@@ -1,0 +1,94 @@
+//! What the first download knows of an experiment, and its messages.
+
+use std::any::Any;
+
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_experiment::plot::{Mark, PlotKind};
+use splitbrain_experiment::statistics::Statistic;
+
+use crate::state::story::Mode;
+
+#[derive(Default)]
+pub struct Experiments {
+    /// The chunk's own state, once an experiment was opened.
+    pub state: Option<Box<dyn Any>>,
+    pub shown: ShownExperiment,
+}
+
+/// What the address bar, the Share dialog and scripts know of the experiment.
+#[derive(Default)]
+pub struct ShownExperiment {
+    pub link: String,
+    pub title: LocalizedText,
+    /// The plotted runs: those that are done, and all of them.
+    pub done: u64,
+    pub total: u64,
+    /// Whether runs are still to come, the tuner's included.
+    pub is_running: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum ExperimentMsg {
+    /// From the open run to its experiment.
+    Entered,
+    /// From the experiment to its scenario.
+    Left {
+        mode: Mode,
+    },
+    /// From one of the experiment's runs back to the plots.
+    Returned,
+    /// A figure has scrolled into view.
+    Seen,
+    Edited {
+        field: Field,
+        text: String,
+    },
+    /// More rows have arrived.
+    Progressed,
+    Canceled,
+    Continued,
+    /// Runs that have stopped early are to be simulated to their end.
+    CheckAsked,
+    StatisticPicked {
+        statistic: Statistic,
+    },
+    PlotPicked {
+        kind: PlotKind,
+    },
+    RunSelected {
+        mark: Mark,
+    },
+    RunOpened {
+        mark: Mark,
+    },
+    /// The scenario gets the values of this setting.
+    SettingUsed {
+        setting: usize,
+    },
+    /// Saves a plot as SVG, or else the table as CSV.
+    SaveAsked {
+        plot: Option<PlotKind>,
+    },
+}
+
+/// A field of the form. Its number is that of its row in a list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Measure,
+    Runs,
+    Duration,
+    Variable(usize),
+    Values(usize),
+    Fault(usize),
+    /// The mean time between outages, or the only time of another fault.
+    FaultTime(usize),
+    Downtime(usize),
+    Load,
+    Interval,
+    Writes,
+    Goal,
+    Constraint(usize),
+    ConstraintStatistic(usize),
+    Relation(usize),
+    Bound(usize),
+}

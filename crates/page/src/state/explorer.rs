@@ -1,0 +1,176 @@
+//! The state of the explorer: the search to start next, the task at work, and its results.
+
+use std::rc::Rc;
+
+use splitbrain_draw::violation_shares::ViolationShare;
+use splitbrain_presentation::search_job::{
+    Escape, FullBudget, FullJobRequest, Limits, Outcome, Report, SearchTask,
+};
+
+/// The number of random futures that are tried from each moment.
+pub const FUTURES: u32 = 40;
+/// The greatest number of moments of a run to try futures from.
+pub const MOMENTS: u32 = 32;
+
+/// Messages about the explorer.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ExplorerMsg {
+    Started {
+        draft: Box<Draft>,
+    },
+    FuturesAsked,
+    Paused {
+        paused: bool,
+    },
+    Stopped,
+    Reported {
+        report: Rc<Report>,
+    },
+    /// Play the first counterexample that was found.
+    Opened,
+    /// Play the run of the verdict at this position in the report.
+    Played {
+        position: usize,
+    },
+}
+
+/// The budget of a search without faults.
+const NO_FAULTS: &str = "";
+/// The faults that a search allows which widens by itself, round by round. Every rule that a short
+/// search can break is broken within one of these.
+pub const ROUNDS: [&str; 5] =
+    [NO_FAULTS, "timer=1", "crash=1", "crash=1,timer=2", "lose=1,timer=1"];
+/// The same for scripts, which have more timers.
+pub const SCRIPT_ROUNDS: [&str; 7] = [
+    NO_FAULTS,
+    "timer=1",
+    "timer=3",
+    "crash=1,timer=2",
+    "lose=1,timer=2",
+    "timer=6",
+    "crash=1,lose=1,timer=4",
+];
+/// The limits of one round.
+const ROUND_LIMITS: Limits = Limits { states: 400_000, megabytes: 512, seconds: 15 };
+
+/// The settings of the next search.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Draft {
+    /// The round of a search that widens by itself; `None` if the budget is a person's own.
+    pub round: Option<usize>,
+    /// The budgets of all rounds.
+    pub rounds: &'static [&'static str],
+    /// Whether the search starts at the playhead and not at the beginning.
+    pub here: bool,
+    /// The index of the property to violate; `None` for any.
+    pub wanted: Option<usize>,
+    pub budget: FullBudget,
+    pub limits: Limits,
+}
+
+impl Draft {
+    /// A round of the search that widens by itself; `None` after the last one.
+    pub fn round(&self, round: usize) -> Option<Draft> {
+        let budget = FullBudget::parse(self.rounds.get(round)?).ok()?;
+        Some(Draft { round: Some(round), budget, limits: ROUND_LIMITS, ..self.clone() })
+    }
+
+    /// Whether it was started from the editor of scripts, which shows what is found.
+    pub fn is_of_script(&self) -> bool {
+        self.round.is_some() && self.rounds == SCRIPT_ROUNDS
+    }
+}
+
+impl Default for Draft {
+    fn default() -> Draft {
+        Draft {
+            round: None,
+            rounds: &ROUNDS,
+            here: false,
+            wanted: None,
+            budget: FullBudget::default(),
+            limits: Limits { states: 1_000_000, megabytes: 512, seconds: 60 },
+        }
+    }
+}
+
+#[derive(Default)]
+pub struct Explorer {
+    pub draft: Draft,
+    pub task: Option<Task>,
+    /// The share of violating futures for each moment of the present run.
+    pub strip: Option<Rc<Vec<ViolationShare>>>,
+}
+
+/// A request to the explorer and its latest report.
+#[derive(Clone, PartialEq)]
+pub struct Task {
+    pub request: Rc<FullJobRequest>,
+    pub report: Rc<Report>,
+    pub paused: bool,
+}
+
+impl Explorer {
+    /// Forgets the results, which belong to another scenario.
+    pub fn forget_results(&mut self) {
+        self.task = None;
+        self.strip = None;
+    }
+
+    /// The task, if it is a search for violations.
+    pub fn search(&self) -> Option<&Task> {
+        self.task.as_ref().filter(|task| matches!(task.request.task, SearchTask::Violation { .. }))
+    }
+
+    /// Whether the run on the page is what a search from the editor of scripts has found.
+    pub fn has_opened(&self) -> bool {
+        let is_found = |task: &Task| task.has_found() && task.report.payload.is_some();
+        self.draft.is_of_script() && self.task.as_ref().is_some_and(is_found)
+    }
+}
+
+impl Task {
+    pub fn has_found(&self) -> bool {
+        self.report.outcome == Outcome::Found
+    }
+
+    pub fn has_failed(&self) -> bool {
+        matches!(self.report.outcome, Outcome::Failed(_))
+    }
+}
+
+/// The first moment from which on all futures violate a property, and the moment before it.
+pub fn inevitable_from(
+    strip: &[ViolationShare],
+) -> Option<(ViolationShare, Option<ViolationShare>)> {
+    let lost = |share: &ViolationShare| {
+        share.of > 0 && share.broken == share.of && share.escape != Escape::Exists
+    };
+    let index = strip.iter().rposition(|share| !lost(share)).map_or(0, |open| open + 1);
+    let first = *strip.get(index)?;
+    Some((first, index.checked_sub(1).map(|before| strip[before])))
+}
+
+#[cfg(test)]
+mod tests {
+    use splitbrain_sim::time::Time;
+
+    use super::*;
+
+    #[test]
+    fn inevitable_is_what_every_later_future_breaks() {
+        let share = |ms, broken| ViolationShare {
+            from: Time::from_ms(ms),
+            broken,
+            of: 4,
+            escape: Escape::Unknown,
+        };
+        let strip = [share(0, 1), share(1, 4), share(2, 3), share(3, 4), share(4, 4)];
+        assert_eq!(inevitable_from(&strip), Some((strip[3], Some(strip[2]))));
+        assert_eq!(inevitable_from(&strip[3..]), Some((strip[3], None)));
+        assert_eq!(inevitable_from(&strip[..1]), None);
+        assert_eq!(inevitable_from(&[]), None);
+        let lucky = ViolationShare { escape: Escape::Exists, ..strip[3] };
+        assert_eq!(inevitable_from(&[lucky, strip[4]]), Some((strip[4], Some(lucky))));
+    }
+}

@@ -1,0 +1,61 @@
+//! The state, sections and paths of the gallery.
+
+/// The sections of the gallery besides those of the protocols, which have the protocol's id.
+pub const EXPERIMENTS: &str = "experiments";
+pub const INCIDENTS: &str = "incidents";
+pub const DESIGNS: &str = "bugs";
+pub const CHALLENGES: &str = "challenges";
+pub const EXERCISES: &str = "exercises";
+
+/// The path through the stories that go on from one run to many. It cuts across protocols.
+pub const EXPERIMENT_PATH: [&str; 6] = [
+    "raft.election",
+    "register.tail",
+    "raft.availability",
+    "raft.tuning",
+    "swim.first",
+    "disks.durability",
+];
+/// The story with which the path of the disk array goes on to bit rot in a replicated log.
+pub const STORAGE_PATH_END: &str = "raft.rot";
+
+#[derive(Debug, Default)]
+pub struct GalleryState {
+    /// The stories that were seen to their end, each followed by a space.
+    pub seen: String,
+    /// The section that the address names; empty for the gallery as a whole.
+    pub section: String,
+    /// The story from whose page the gallery was opened.
+    pub came_from: Option<&'static str>,
+    /// Whether the front page's figure is scrolled out of view.
+    pub is_demo_out_of_view: bool,
+}
+
+/// Messages about the run on the front page.
+#[derive(Clone, Debug, PartialEq)]
+pub enum DemoMsg {
+    /// The figure was scrolled into or out of view.
+    Scrolled { is_in_view: bool },
+    /// The edited run is to be shown on a page of its own.
+    Opened,
+}
+
+/// The id of a section of the gallery, which is also its address.
+pub fn section_id(section: &str) -> String {
+    format!("gallery.{section}")
+}
+
+pub fn section_address(section: &str) -> String {
+    format!("#{}", section_id(section))
+}
+
+/// The section that an address names: empty for `gallery`, and `None` outside the gallery.
+pub fn section_of(address: &str) -> Option<&str> {
+    let rest = address.strip_prefix("gallery")?;
+    if rest.is_empty() { Some(rest) } else { rest.strip_prefix('.') }
+}
+
+/// Whether the story is among those of [`GalleryState::seen`].
+pub fn has_seen(seen: &str, id: &str) -> bool {
+    seen.split(' ').any(|known| known == id)
+}

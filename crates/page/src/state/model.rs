@@ -1,0 +1,246 @@
+//! The state of the page. A run is derived from its scenario and may be thrown away; every edit
+//! makes a new scenario.
+
+use std::any::Any;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
+use splitbrain_scenario::comparison::ScriptMapping;
+use splitbrain_scenario::link::Provenance;
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::state::editor::EditorState;
+use crate::state::edits::EditHistory;
+use crate::state::experiments::{Experiments, ShownExperiment};
+use crate::state::explorer::Explorer;
+use crate::state::gallery::GalleryState;
+use crate::state::grid::GridOptions;
+use crate::state::imported_history::SharedHistoryPage;
+use crate::state::imported_trace::ImportedTrace;
+use crate::state::lanes::LaneOptions;
+use crate::state::notices::Notices;
+use crate::state::options::{Layer, Options, Theme, View};
+use crate::state::panels::{LowerPane, PanelState};
+use crate::state::playback::Playback;
+use crate::state::ring::{RingAct, RingOptions};
+use crate::state::search::SearchState;
+use crate::state::selection::{SelectionState, Tool};
+use crate::state::settings::{Layout, Settings, System};
+use crate::state::sharing::Copied;
+use crate::state::story::StoryState;
+
+pub type SharedPlayer = Rc<RefCell<Box<dyn Player>>>;
+
+pub struct Model {
+    pub options: Options,
+    pub place: Place,
+    /// The runs of all sides of the scenario; empty while nothing is open.
+    pub runs: Vec<Run>,
+    /// The side with the focus: selection and panels belong to it.
+    pub side: usize,
+    /// Counts how often the runs were replaced.
+    pub generation: u32,
+    /// The engine and trace hash named by the link, until they are compared with the run.
+    pub provenance: Option<Provenance>,
+    pub dialog: Option<Dialog>,
+    pub copied: Option<Copied>,
+    // The state of each feature.
+    /// The state of the chunk `code`, once a real program was opened.
+    pub code: Option<Box<dyn Any>>,
+    pub editor: EditorState,
+    pub edits: EditHistory,
+    pub experiments: Experiments,
+    pub explorer: Explorer,
+    pub gallery: GalleryState,
+    pub grid: GridOptions,
+    /// The page of imported histories, once it was opened.
+    pub imported_history: Option<SharedHistoryPage>,
+    pub imported_trace: Option<ImportedTrace>,
+    pub lanes: LaneOptions,
+    pub notices: Notices,
+    pub panels: PanelState,
+    pub playback: Playback,
+    pub ring: RingOptions,
+    pub search: SearchState,
+    pub selection: SelectionState,
+    pub settings: Settings,
+    pub story: StoryState,
+}
+
+/// What the page shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    /// The front page, with a run to begin with.
+    Start,
+    Gallery,
+    /// What clients of another system saw.
+    History,
+    /// Many runs of a scenario, as plots.
+    Experiment,
+    /// The test of a real program, until it has a run to show.
+    Code,
+    Run,
+}
+
+/// The run of a scenario or of one of its sides. The playheads of all sides stand at the same time.
+#[derive(Clone)]
+pub struct Run {
+    /// The scenario with all of its sides. This is what is edited, linked and saved. An imported
+    /// trace has none.
+    pub whole: Option<ValidScenario>,
+    /// The scenario of this side alone.
+    pub scenario: Rc<Scenario>,
+    pub script_mapping: Rc<ScriptMapping>,
+    pub player: SharedPlayer,
+    pub cluster: Rc<ClusterInfo>,
+    pub playhead: Moment,
+    pub finished: bool,
+    pub simulated: Time,
+    pub events: u32,
+    /// The part that the space-time diagram shows, from and to; the diagram keeps it up to date.
+    pub in_view: Cell<(Time, Time)>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Dialog {
+    Share,
+    /// The choice of a run to compare with.
+    Compare,
+    Explore,
+    Help,
+    More,
+    Search,
+    /// A form for a new fault, or for the one at this position in the script.
+    Fault {
+        index: Option<usize>,
+        start: TimedFault,
+    },
+    Ask {
+        node: NodeId,
+    },
+    /// A form for a request to a member of the ring.
+    Place {
+        act: RingAct,
+        node: NodeId,
+    },
+}
+
+impl Model {
+    pub fn new(options: Options, lang: Lang, theme: Theme, system: System) -> Model {
+        let shows_cluster = options.view == View::Topology;
+        let pane = if options.view == View::Table { LowerPane::Log } else { LowerPane::Diagram };
+        let keys_on = options.keys;
+        Model {
+            place: Place::Run,
+            runs: Vec::new(),
+            side: 0,
+            generation: 0,
+            provenance: None,
+            dialog: None,
+            copied: None,
+            code: None,
+            editor: EditorState::default(),
+            edits: EditHistory::default(),
+            experiments: Experiments::default(),
+            explorer: Explorer::default(),
+            gallery: GalleryState::default(),
+            grid: GridOptions::default(),
+            imported_history: None,
+            imported_trace: None,
+            lanes: LaneOptions::default(),
+            notices: Notices::default(),
+            panels: PanelState { lower_pane: pane, ..PanelState::default() },
+            playback: Playback::new(options.speed),
+            ring: RingOptions { shows_cluster, ..RingOptions::default() },
+            search: SearchState::default(),
+            selection: SelectionState::default(),
+            settings: Settings {
+                lang,
+                theme,
+                system,
+                layout: Layout::Wide,
+                width: 0.0,
+                height: 0.0,
+                keys_on,
+            },
+            story: StoryState::default(),
+            options,
+        }
+    }
+
+    /// The run that has the focus.
+    pub fn run(&self) -> Option<&Run> {
+        self.runs.get(self.side)
+    }
+
+    /// The experiment, while the page shows it.
+    pub fn experiment(&self) -> Option<&ShownExperiment> {
+        (self.place == Place::Experiment).then_some(&self.experiments.shown)
+    }
+
+    /// Whether a run, an experiment or a test is open.
+    pub fn is_open(&self) -> bool {
+        self.run().is_some() || matches!(self.place, Place::Experiment | Place::Code)
+    }
+
+    /// Whether the run has no scenario: it is an imported trace, or the test of a real program.
+    pub fn is_imported(&self) -> bool {
+        self.run().is_some_and(|run| run.whole.is_none())
+    }
+
+    /// Whether the run is the test of a real program.
+    pub fn has_test(&self) -> bool {
+        self.is_imported() && self.imported_trace.is_none()
+    }
+
+    /// Whether a test is open, with or without a run.
+    pub fn is_testing(&self) -> bool {
+        self.place == Place::Code || self.has_test()
+    }
+
+    /// Whether every side is simulated to its end.
+    pub fn finished(&self) -> bool {
+        self.runs.iter().all(|run| run.finished)
+    }
+
+    /// The time up to which all sides are simulated.
+    pub fn simulated(&self) -> Time {
+        self.runs.iter().map(|run| run.simulated).min().unwrap_or_default()
+    }
+
+    pub fn reduced_motion(&self) -> bool {
+        self.options.reduced_motion.unwrap_or(self.settings.system.reduced_motion)
+    }
+
+    pub fn layer(&self) -> Layer {
+        self.options.layer
+    }
+
+    pub fn editable(&self) -> bool {
+        !self.options.readonly && !self.is_imported()
+    }
+
+    pub fn has_tools(&self) -> bool {
+        self.editable() && !self.options.hides("tools")
+    }
+
+    /// A story shows its toolbar on request, or when a key has picked a tool.
+    pub fn shows_tools(&self) -> bool {
+        let is_asked_for = self.story.shows_tools || self.selection.tool != Tool::Select;
+        self.has_tools() && (is_asked_for || !self.story.is_story())
+    }
+
+    /// Whether State belongs beside the stage. The workbench and a phone have a tab for it.
+    pub fn has_state_card(&self) -> bool {
+        self.story.is_story()
+            && self.layer() == Layer::Full
+            && self.settings.layout != Layout::Narrow
+            && !self.options.hides("state")
+    }
+}

@@ -1,0 +1,232 @@
+//! Messages, which report what has happened, and commands, which the page gives to the browser in
+//! return.
+
+use std::any::Any;
+use std::fmt;
+use std::rc::Rc;
+
+use splitbrain_base::chunk::File;
+use splitbrain_presentation::search_job::FullJobRequest;
+
+use crate::state::comparison::SideMsg;
+use crate::state::editor::{EditorMsg, Typing};
+use crate::state::edits::EditMsg;
+use crate::state::experiments::ExperimentMsg;
+use crate::state::explorer::ExplorerMsg;
+use crate::state::faults::FaultMsg;
+use crate::state::gallery::DemoMsg;
+use crate::state::grid::GridMsg;
+use crate::state::imported_history::HistoryMsg;
+use crate::state::imported_trace::ImportedTraceMsg;
+use crate::state::lanes::LaneMsg;
+use crate::state::model::Dialog;
+use crate::state::notices::NoticeMsg;
+use crate::state::panels::PanelMsg;
+use crate::state::playback::PlaybackMsg;
+use crate::state::ring::RingMsg;
+use crate::state::search::SearchMsg;
+use crate::state::selection::SelectionMsg;
+use crate::state::settings::SettingsMsg;
+use crate::state::sharing::{Copied, ExportMsg};
+use crate::state::story::{StoryMsg, WritingMsg};
+
+/// The name and the content of a file.
+pub type NamedFile = (String, Vec<u8>);
+
+/// The commands that follow a change, or the chunk to load before it can be made.
+pub type Outcome = Result<Vec<Cmd>, &'static File>;
+
+/// A message of one feature, or one that concerns the page as a whole.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Msg {
+    /// A `CodeMsg`.
+    Code(Opaque),
+    Demo(DemoMsg),
+    Edit(EditMsg),
+    Editor(EditorMsg),
+    Experiment(ExperimentMsg),
+    Explorer(ExplorerMsg),
+    Export(ExportMsg),
+    Fault(FaultMsg),
+    Grid(GridMsg),
+    ImportedHistory(HistoryMsg),
+    ImportedTrace(ImportedTraceMsg),
+    Lane(LaneMsg),
+    Notice(NoticeMsg),
+    Panel(PanelMsg),
+    Playback(PlaybackMsg),
+    Ring(RingMsg),
+    Search(SearchMsg),
+    Selection(SelectionMsg),
+    Settings(SettingsMsg),
+    Side(SideMsg),
+    Story(StoryMsg),
+    Writing(WritingMsg),
+    /// The payload in the address, or a message in its place.
+    LinkArrived {
+        payload: String,
+    },
+    LinkPasted {
+        text: String,
+    },
+    /// A file that was chosen, dropped or pasted: its beginning, or all of it if it is short.
+    FileRead {
+        /// Empty if the text was pasted.
+        name: String,
+        bytes: Vec<u8>,
+    },
+    /// Several files that were chosen or dropped together, with their names.
+    FilesRead {
+        files: Vec<NamedFile>,
+    },
+    DialogOpened {
+        dialog: Dialog,
+    },
+    DialogClosed,
+    SeedAsked,
+    TextCopied {
+        what: Copied,
+    },
+    CopyAsked {
+        text: String,
+        what: Copied,
+    },
+    FileAsked,
+}
+
+macro_rules! from_feature {
+    ($($variant:ident($type:ty)),* $(,)?) => {
+        $(impl From<$type> for Msg {
+            fn from(msg: $type) -> Msg {
+                Msg::$variant(msg)
+            }
+        })*
+    };
+}
+
+from_feature! {
+    Demo(DemoMsg),
+    Edit(EditMsg),
+    Editor(EditorMsg),
+    Experiment(ExperimentMsg),
+    Explorer(ExplorerMsg),
+    Export(ExportMsg),
+    Fault(FaultMsg),
+    Grid(GridMsg),
+    ImportedHistory(HistoryMsg),
+    ImportedTrace(ImportedTraceMsg),
+    Lane(LaneMsg),
+    Notice(NoticeMsg),
+    Panel(PanelMsg),
+    Playback(PlaybackMsg),
+    Ring(RingMsg),
+    Search(SearchMsg),
+    Selection(SelectionMsg),
+    Settings(SettingsMsg),
+    Side(SideMsg),
+    Story(StoryMsg),
+    Writing(WritingMsg),
+}
+
+/// A command that the platform carries out.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Cmd {
+    /// Shows the payload in the address bar; `push` adds an entry to the history.
+    ShowPayload {
+        payload: String,
+        push: bool,
+    },
+    /// Shows the link to the present scenario in the address bar.
+    ShowLink,
+    /// Applies theme and language to the document.
+    ApplyTheme,
+    Remember {
+        key: &'static str,
+        value: String,
+    },
+    Copy {
+        text: String,
+        what: Copied,
+    },
+    PickFile,
+    Download {
+        name: String,
+        text: String,
+    },
+    /// Saves an SVG picture as a PNG file with the payload in it.
+    DownloadPixels {
+        name: String,
+        svg: String,
+        payload: String,
+    },
+    ToggleFullscreen,
+    /// Scrolls to the picture, where something new is to be seen.
+    ScrollToTop,
+    DrawSeed,
+    /// Types into the editor.
+    Type(Typing),
+    Page(PageCmd),
+    /// Applies the message after so many milliseconds.
+    Wait(i32, Box<Msg>),
+    /// Loads a chunk, and then applies the message.
+    Fetch {
+        file: &'static File,
+        then: Box<Msg>,
+    },
+    /// Starts this search in place of any other. `next` follows if it finds nothing, and may begin
+    /// at once where there is a processor for it.
+    Explore {
+        request: Rc<FullJobRequest>,
+        next: Option<Rc<FullJobRequest>>,
+    },
+    /// Ends the check of an imported history, and starts another one if there is a request.
+    CheckHistory {
+        request: Option<String>,
+    },
+    /// Starts, redirects or stops the workers, as the open experiment requires.
+    RunExperiment,
+    /// A command for the workers that run real programs.
+    Code(Opaque),
+    ExplorerPause(bool),
+    ExplorerStop,
+    /// Simulates for some milliseconds of real time.
+    Simulate,
+}
+
+/// A command about the page itself: its address, its focus, its fields.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum PageCmd {
+    /// Finds the line of the script at a point of the screen, or that of the caret.
+    FindLine(Option<(f64, f64)>),
+    /// Takes the focus from a drawing that was clicked, so that Space goes on.
+    LeaveDrawing,
+    /// Says in the address whether a story is told, so that a reload shows the same.
+    ShowMode { is_story: bool },
+}
+
+/// A message or a command of the chunk `code`. Its type is erased so that the first download has
+/// no code to clone, compare or drop it.
+#[derive(Clone)]
+pub struct Opaque(Rc<dyn Any>);
+
+impl Opaque {
+    pub fn new(value: impl Any) -> Opaque {
+        Opaque(Rc::new(value))
+    }
+
+    pub fn get<T: Any>(&self) -> Option<&T> {
+        self.0.downcast_ref()
+    }
+}
+
+impl PartialEq for Opaque {
+    fn eq(&self, other: &Opaque) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl fmt::Debug for Opaque {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Opaque")
+    }
+}

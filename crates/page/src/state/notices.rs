@@ -1,0 +1,45 @@
+//! Open problems, banners and failed downloads.
+
+use splitbrain_presentation::player::LocalizedText;
+
+use crate::state::msg::Msg;
+
+#[derive(Debug, Default)]
+pub struct Notices {
+    pub problem: Option<Problem>,
+    pub banner: Option<LocalizedText>,
+    pub failed_download: Option<FailedDownload>,
+    /// The sentence for screen readers.
+    pub announcement: String,
+}
+
+/// Why something could not be opened or changed. The present run stays.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Problem {
+    /// Whether an edit was refused, and nothing was to be opened.
+    pub is_edit: bool,
+    pub title: LocalizedText,
+    pub text: LocalizedText,
+    /// The characters of a cut link that arrived, and how many it had.
+    pub arrived: Option<(usize, usize)>,
+    pub payload: String,
+}
+
+/// A failed download of a chunk, and the message that waits for it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FailedDownload {
+    pub then: Option<Box<Msg>>,
+}
+
+/// Messages that close a notice, or report and retry a failed download.
+#[derive(Clone, Debug, PartialEq)]
+pub enum NoticeMsg {
+    ProblemClosed,
+    BannerClosed,
+    /// A chunk could not be loaded; `then` is the message that waits for it.
+    FetchFailed {
+        then: Option<Box<Msg>>,
+    },
+    FetchedAgain,
+    FetchGivenUp,
+}

@@ -1,0 +1,92 @@
+//! The state and messages of playback.
+
+use splitbrain_sim::time::Time;
+
+/// Simulated microseconds in a real millisecond at speed 1×.
+pub const PACE_US_PER_MS: f64 = 10.0;
+/// The speeds to choose from, as multiples of the pace.
+pub const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
+const SPEED_NORMAL: usize = 3;
+/// How far an endless run reaches beyond the playhead when it has just been lengthened.
+const AHEAD_US: u64 = 2_000_000;
+/// The longest time between two frames that the playhead makes up for.
+const FRAME_MS_MAX: f64 = 100.0;
+
+#[derive(Debug, Default)]
+pub struct Playback {
+    pub playing: bool,
+    /// An index into [`SPEEDS`].
+    pub speed: usize,
+    /// The time that the playhead moves to once it is simulated.
+    pub seek_target: Option<Time>,
+    /// The latest time that was shown. An edit before it keeps the old run as a branch.
+    pub watched_until: Time,
+    /// The time of the last frame; `None` while there are no frames.
+    pub frame_ms: Option<f64>,
+    /// The part of a microsecond that the playhead has yet to move.
+    pub carry_us: f64,
+    pub length: RunLength,
+}
+
+/// How the length of the open run changes by itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RunLength {
+    /// The run grows until it has settled or is stuck.
+    pub grows: bool,
+    pub endless: Option<Endless>,
+    /// An endless run has reached the limit of its memory.
+    pub is_full: bool,
+}
+
+/// Why a run stays ahead of the playhead.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Endless {
+    /// "Keep running" was pressed. This holds until the next edit.
+    KeptRunning,
+    Sandbox,
+}
+
+/// The length that an endless run gets when its playhead is at `now`.
+pub fn ahead_of(now: Time) -> Time {
+    Time((now + AHEAD_US).us().next_multiple_of(100_000))
+}
+
+impl Playback {
+    /// Paused, at the nearest speed that can be chosen.
+    pub fn new(speed: Option<f64>) -> Playback {
+        Playback { speed: speed.map_or(SPEED_NORMAL, nearest_speed), ..Playback::default() }
+    }
+
+    /// Records a frame, and returns the real milliseconds by which play advances in it.
+    pub fn begin_frame(&mut self, now_ms: f64) -> f64 {
+        let last_ms = self.frame_ms.replace(now_ms).unwrap_or(now_ms);
+        (now_ms - last_ms).clamp(0.0, FRAME_MS_MAX)
+    }
+}
+
+fn nearest_speed(wanted: f64) -> usize {
+    let mut best = SPEED_NORMAL;
+    for (index, speed) in SPEEDS.iter().enumerate() {
+        if (speed - wanted).abs() < (SPEEDS[best] - wanted).abs() {
+            best = index;
+        }
+    }
+    best
+}
+
+/// Messages that move the playhead or change its speed.
+#[derive(Clone, Debug, PartialEq)]
+pub enum PlaybackMsg {
+    FrameArrived { now_ms: f64 },
+    PlayToggled,
+    Played,
+    Paused,
+    Stepped { events: i32 },
+    NoteStepped { notes: i32 },
+    SoughtTo { time: Time },
+    SoughtToEvent { event: u32 },
+    WentHome,
+    WentToEnd,
+    SpeedChanged { by: i32 },
+    SpeedPicked { index: usize },
+}

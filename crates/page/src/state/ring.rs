@@ -1,0 +1,109 @@
+//! Options and messages of the hash ring, and the words of requests to its members.
+
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};
+
+/// View options of the ring.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct RingOptions {
+    /// Whether the cluster is shown in place of the ring.
+    pub shows_cluster: bool,
+    /// The member whose view is drawn; `None` leaves the choice to the protocol.
+    pub viewer: Option<NodeId>,
+    /// The selected key, whose way to its replicas is shown.
+    pub key: Option<String>,
+}
+
+/// Requests to a member of the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RingAct {
+    Join,
+    Weight,
+    Put,
+}
+
+pub const WEIGHT_MAX: u32 = 16;
+/// The longest name of a key. The request has a letter before it that says what to do with the key.
+pub const KEY_LEN_MAX: usize = WORD_LEN_MAX - 1;
+
+impl RingAct {
+    /// The text of the request; `None` if the entry is not valid.
+    pub fn word(self, entered: &str) -> Option<RequestText> {
+        let entered = entered.trim();
+        match self {
+            RingAct::Join => RequestText::new("join"),
+            RingAct::Weight => {
+                let weight = entered.parse::<u32>().ok();
+                weight_word(weight.filter(|weight| (1..=WEIGHT_MAX).contains(weight))?)
+            }
+            RingAct::Put if entered.is_empty() => None,
+            RingAct::Put => RequestText::new(&format!("p{entered}")),
+        }
+    }
+}
+
+pub fn leave_word() -> Option<RequestText> {
+    RequestText::new("leave")
+}
+
+pub fn weight_word(weight: u32) -> Option<RequestText> {
+    RequestText::new(&format!("w{weight}"))
+}
+
+/// The request to move a node's point, by its number from 0, to another position, which is written
+/// with its first digits.
+pub fn move_word(number: u32, place: u32) -> Option<RequestText> {
+    RequestText::new(&format!("m{}x{:06x}", number + 1, place >> 8))
+}
+
+/// Whether the request changes the ring.
+pub fn changes_ring(word: RequestText) -> bool {
+    let text = word.as_str();
+    matches!(text, "join" | "leave") || text.starts_with(['w', 'm'])
+}
+
+/// Messages about the view of the ring, and requests to its members.
+#[derive(Clone, Debug, PartialEq)]
+pub enum RingMsg {
+    Shown {
+        ring: bool,
+    },
+    ViewerPicked {
+        viewer: Option<NodeId>,
+    },
+    KeyPicked {
+        name: Option<String>,
+    },
+    /// A new node joins the ring.
+    NodeAdded,
+    /// A request to a member of the ring, at the playhead.
+    RequestMade {
+        node: NodeId,
+        word: RequestText,
+    },
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn acts_are_words() {
+        let word = |act: RingAct, text: &str| act.word(text).map(|word| word.to_string());
+        assert_eq!(word(RingAct::Join, ""), Some("join".into()));
+        assert_eq!(word(RingAct::Weight, " 3 "), Some("w3".into()));
+        assert_eq!(word(RingAct::Put, "key7"), Some("pkey7".into()));
+        assert_eq!(leave_word().map(|word| word.to_string()), Some("leave".into()));
+        assert_eq!(
+            move_word(2, 0x8f3a_0100).map(|word| word.to_string()),
+            Some("m3x8f3a01".into())
+        );
+        assert_eq!(move_word(4_095, 0).map(|word| word.to_string()), Some("m4096x000000".into()));
+        for odd in ["", "0", "17", "-1", "1.5", "x"] {
+            assert_eq!(word(RingAct::Weight, odd), None, "{odd}");
+        }
+        for odd in ["", " ", "Key", "twelve-long", "abcdefghijkl"] {
+            assert_eq!(word(RingAct::Put, odd), None, "{odd}");
+        }
+    }
+}

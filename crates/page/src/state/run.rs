@@ -1,0 +1,202 @@
+//! What the page asks of a run.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use splitbrain_presentation::grid::{GridChoice, has_grid};
+use splitbrain_presentation::player::{LocalizedText, Moment, Player};
+use splitbrain_scenario::comparison;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::params::Params;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::{DiskConfig, Network};
+
+use crate::state::editor::OWN;
+use crate::state::model::{Model, Place, Run};
+use crate::state::playback::Endless;
+
+impl Run {
+    /// A finished run that was not simulated here. Its scenario has only a title and an end.
+    pub fn imported(player: Box<dyn Player>, kind: &'static str, title: &str, until: Time) -> Run {
+        let scenario = Rc::new(Scenario {
+            protocol: kind,
+            base: None,
+            params: Params::default(),
+            seed: 0,
+            until,
+            network: Network::default(),
+            disk: DiskConfig::default(),
+            requests: Vec::new(),
+            faults: Vec::new(),
+            story: Story { title: LocalizedText::new(title, title), ..Story::default() },
+            compared_with: Vec::new(),
+        });
+        Run {
+            whole: None,
+            scenario,
+            script_mapping: Rc::default(),
+            cluster: Rc::new(player.cluster().clone()),
+            events: player.event_count(),
+            player: Rc::new(RefCell::new(player)),
+            playhead: Moment::default(),
+            finished: true,
+            simulated: Time::ZERO,
+            in_view: Cell::new((Time::ZERO, until)),
+        }
+    }
+
+    /// The script that all sides share.
+    pub fn script(&self) -> &Rc<Scenario> {
+        self.whole.as_ref().map_or(&self.scenario, ValidScenario::shared)
+    }
+
+    /// The position after every event at or before `time`.
+    pub fn moment(&self, time: Time) -> Moment {
+        Moment { applied: self.player.borrow().events_until(time), time }
+    }
+
+    /// Whether its protocol is one that a user may have written.
+    pub fn is_script(&self) -> bool {
+        self.scenario.protocol == OWN
+    }
+
+    pub fn until(&self) -> Time {
+        self.scenario.until
+    }
+
+    /// Whether it has a grid whose cells show beliefs, and a curve in place of most lanes.
+    pub fn shows_beliefs(&self) -> bool {
+        has_grid(&self.cluster) && self.player.borrow().belief_changes().is_some()
+    }
+
+    /// Whether its faults make a node Byzantine.
+    pub fn has_byzantine(&self) -> bool {
+        let mut faults = self.scenario.faults.iter();
+        faults.any(|timed| matches!(timed.fault, Fault::Twin { .. } | Fault::Lie { .. }))
+    }
+
+    /// The number of faults that have taken effect before the playhead.
+    pub fn faults_applied(&self) -> usize {
+        let events = self.player.borrow().fault_outcomes().into_iter().filter_map(|it| it.event);
+        events.filter(|event| *event < self.playhead.applied).count()
+    }
+}
+
+impl Model {
+    /// The trace hash of all sides together.
+    pub fn trace_hash(&self) -> u64 {
+        comparison::trace_hash(self.runs.iter().map(|run| run.player.borrow().trace_hash()))
+    }
+
+    /// The trace hash, once all sides are simulated to their end.
+    pub fn known_hash(&self) -> Option<u64> {
+        self.finished().then(|| self.trace_hash())
+    }
+
+    /// Moves the playhead of the focused side, and those of the others to the same time.
+    pub fn move_playhead(&mut self, at: Moment) {
+        for (index, run) in self.runs.iter_mut().enumerate() {
+            run.playhead = if index == self.side { at } else { run.moment(at.time) };
+        }
+    }
+
+    /// Whether the next frame has anything to do.
+    pub fn wants_frames(&self) -> bool {
+        let is_unseen = self.place == Place::Start && self.gallery.is_demo_out_of_view;
+        self.run().is_some() && (self.playback.playing && !is_unseen || !self.finished())
+    }
+
+    /// Whether the run stays ahead of the playhead.
+    pub fn is_endless(&self) -> bool {
+        self.playback.length.endless.is_some() && !self.playback.length.is_full
+    }
+
+    pub fn is_sandbox(&self) -> bool {
+        self.playback.length.endless == Some(Endless::Sandbox)
+    }
+
+    /// Whether the run was edited here, or is a sandbox.
+    pub fn is_users_run(&self) -> bool {
+        !self.edits.undo.is_empty() || self.is_sandbox()
+    }
+
+    pub fn has_script(&self) -> bool {
+        self.runs.iter().any(Run::is_script)
+    }
+
+    /// Whether the run has a hash ring, shown or not.
+    pub fn has_ring(&self) -> bool {
+        // A script has none, and looking would run it again.
+        let run = self.run().filter(|run| !run.is_script());
+        run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
+    }
+
+    /// What is chosen of a large cluster, without the nodes that this run lacks.
+    pub fn grid_choice(&self, run: &Run) -> GridChoice {
+        let is_there =
+            |node: &NodeId| has_grid(&run.cluster) && node.index() < run.cluster.nodes.len();
+        GridChoice {
+            node: self.selection.current.node().filter(is_there),
+            direction: self.grid.direction,
+            pinned: self.grid.pinned.iter().copied().filter(is_there).collect(),
+            shows_graph: self.grid.shows_graph,
+        }
+    }
+
+    /// Whether the diagram has lanes. Under a grid of beliefs only pinned nodes have one.
+    pub fn has_lanes(&self, run: &Run) -> bool {
+        !run.shows_beliefs() || !self.grid_choice(run).pinned.is_empty()
+    }
+
+    /// Whether diagrams hide what comes after the playhead.
+    pub fn hides_future(&self) -> bool {
+        self.story.hides_future() || self.is_sandbox() && !self.story.is_story()
+    }
+
+    /// Events of the imported trace that the search has found, or those of the line of a script
+    /// that is pointed at.
+    pub fn found(&self) -> Rc<Vec<u32>> {
+        let found = self.imported_trace.as_ref().map(|foreign| &foreign.search.found);
+        let line =
+            Some(&self.editor.pointed_line).filter(|line| line.generation == self.generation);
+        found.or(line.map(|line| &line.events)).cloned().unwrap_or_default()
+    }
+
+    /// Moves all playheads before the first event.
+    pub fn rewind(&mut self) {
+        self.runs.iter_mut().for_each(|run| run.playhead = Moment::default());
+    }
+
+    /// The end of the run as it is shown: of a story the time after which nothing happens.
+    pub fn end_of(&self, run: &Run) -> Time {
+        let is_told = self.story.is_story() && self.story.told == Some(self.generation);
+        let end = self.story.schedule.end.max(run.playhead.time);
+        if is_told && !self.is_endless() { end } else { run.until() }
+    }
+
+    /// Whether the reader has changed the scenario, and the run is still the author's.
+    pub fn is_edit_without_effect(&self) -> bool {
+        let story = &self.story;
+        let is_edited = !story.is_original && !self.is_endless();
+        story.told == Some(self.generation) && is_edited && !story.is_changed()
+    }
+
+    /// Whether the story has nothing more to tell: its last note is shown, or it is over.
+    pub fn is_at_last_note(&self) -> bool {
+        let story = &self.story;
+        let is_last = story.note.is_some_and(|note| note + 1 == story.notes().len());
+        let is_authors_last = is_last && story.is_story() && !story.is_changed();
+        self.is_story_over() || is_authors_last || story.is_at_ending()
+    }
+
+    /// Whether the playhead has reached the end of what a story tells.
+    pub fn is_story_over(&self) -> bool {
+        let story = &self.story;
+        let is_last = story.note.is_none_or(|note| note + 1 >= story.notes().len());
+        let at = self.run().map(|run| run.playhead.time).unwrap_or_default();
+        story.told.is_some() && !self.is_endless() && is_last && at >= story.schedule.end
+    }
+}

@@ -1,0 +1,33 @@
+//! Messages that save or copy a run.
+
+use splitbrain_draw::figure::FigureKind;
+use splitbrain_presentation::export::Format;
+
+/// The text that was copied last, so that its button can confirm it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Copied {
+    Link,
+    Embed,
+    /// The setup code of a documentation site.
+    Setup,
+    /// The operations of a proof as a history of their own, or the command that repeats a test.
+    Test,
+    /// A sequence diagram.
+    Diagram,
+    Failed,
+}
+
+/// Requests to save or copy the run in some format.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ExportMsg {
+    SaveAsked,
+    ExportAsked {
+        format: Format,
+    },
+    /// Copies the part that the space-time diagram shows, as a sequence diagram.
+    DiagramCopied,
+    PictureAsked {
+        of: FigureKind,
+        png: bool,
+    },
+}

@@ -1,0 +1,412 @@
+//! The state of a story: its notes, the one that is being read, and what is shown beside the run.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_presentation::narration::ending::Ending;
+use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_presentation::narration::reading::Named;
+use splitbrain_presentation::narration::schedule::{Schedule, TimeScale};
+use splitbrain_presentation::narration::{Narration, Note};
+use splitbrain_presentation::player::{MessageView, Moment, Picture};
+use splitbrain_scenario::gallery::{ExperimentStory, Lesson, Source};
+use splitbrain_scenario::scenario::StoryNote;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::state::story_index::Story;
+
+/// How much of the page is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Mode {
+    /// Everything at once, in plain time.
+    #[default]
+    Workbench,
+    /// The picture and a note; play waits until the note is read.
+    Story,
+    /// The same with all that it takes to write the story.
+    Write,
+}
+
+/// The time that notes get, as a share of the usual reading time.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ReadingPace {
+    Half,
+    #[default]
+    Usual,
+    Faster,
+    Double,
+    /// Every note waits for the reader.
+    Wait,
+    /// Plain time, which nothing stops or shortens.
+    Even,
+}
+
+impl ReadingPace {
+    pub const ALL: [ReadingPace; 6] = [
+        ReadingPace::Half,
+        ReadingPace::Usual,
+        ReadingPace::Faster,
+        ReadingPace::Double,
+        ReadingPace::Wait,
+        ReadingPace::Even,
+    ];
+
+    /// How many times faster than usual; `None` if notes wait.
+    pub fn factor(self) -> Option<f64> {
+        match self {
+            ReadingPace::Half => Some(0.5),
+            ReadingPace::Usual | ReadingPace::Even => Some(1.0),
+            ReadingPace::Faster => Some(1.5),
+            ReadingPace::Double => Some(2.0),
+            ReadingPace::Wait => None,
+        }
+    }
+}
+
+/// The note at which play waits.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Reading {
+    pub passed_ms: f64,
+    pub total_ms: f64,
+}
+
+/// How far the reader is with the violation that stops play.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ViolationStage {
+    #[default]
+    Ahead,
+    Shown,
+    /// A step of its explanation is shown.
+    Explained(usize),
+    Passed,
+}
+
+/// Where play goes on after an edit, as soon as the new run is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Restart {
+    /// At the last note before the runs part.
+    AtDifference,
+    /// At the playhead, where the edit was made.
+    Here,
+    /// At this number of events.
+    At(u32),
+    /// Nowhere: this note is shown, which has just been written.
+    AtNote(usize),
+}
+
+/// A note that is being written.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct NoteDraft {
+    /// The time of the event that it tells of.
+    pub at: Time,
+    pub text: String,
+    /// The note whose place it takes.
+    pub old: Option<StoryNote>,
+}
+
+/// All that decides which nodes and messages light up.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LitKey {
+    pub mode: Mode,
+    pub told: Option<u32>,
+    pub note: Option<usize>,
+    pub violation: ViolationStage,
+    pub pointed: Option<Named>,
+    pub lang: Lang,
+}
+
+/// What the gallery knows of a story.
+#[derive(Clone, Copy, Debug)]
+pub struct GalleryFacts {
+    pub lesson: Lesson,
+    pub source: Option<&'static Source>,
+    pub experiment: Option<&'static ExperimentStory>,
+    /// The story that follows on the path.
+    pub next: Option<Story>,
+    /// The reader is to break something, so that the tools are there from the start.
+    pub is_challenge: bool,
+    pub is_exercise: bool,
+}
+
+impl Default for GalleryFacts {
+    fn default() -> GalleryFacts {
+        GalleryFacts {
+            lesson: Lesson::NONE,
+            source: None,
+            experiment: None,
+            next: None,
+            is_challenge: false,
+            is_exercise: false,
+        }
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct StoryState {
+    pub mode: Mode,
+    /// How runs were shown, so that the browser's way back shows them the same.
+    pub shown_as: Vec<(ValidScenario, Mode)>,
+    pub pace: ReadingPace,
+    /// Whether what comes after the playhead is drawn.
+    pub shows_future: bool,
+    pub shows_tools: bool,
+    /// Only picture and note are shown, as large as the screen allows.
+    pub is_presented: bool,
+    pub writing: Option<NoteDraft>,
+    /// Notes whose events no longer happen, from before the writer went on with the changed run.
+    pub set_aside: Vec<StoryNote>,
+    pub narration: Rc<Narration>,
+    /// What matters in the run that is told, and the generation of that run.
+    pub highlights: Rc<Highlights>,
+    pub highlights_of: Option<u32>,
+    /// The time of the frame in which the present note appeared, while the run plays in plain time.
+    pub shown_since_ms: Option<f64>,
+    pub facts: GalleryFacts,
+    /// What the run is called beside its title if it is not the author's any more.
+    pub tag: LocalizedText,
+    /// The keys of the rules that the reader has switched.
+    pub switched: Rc<Vec<&'static str>>,
+    /// The story asks for an experiment that has not been made.
+    pub is_experiment_open: bool,
+    /// The run is what the story's experiment makes of the author's.
+    pub is_experiment_made: bool,
+    pub schedule: Rc<Schedule>,
+    /// How each side ends; empty for an imported trace.
+    pub endings: Rc<Vec<Ending>>,
+    /// The last note says how the run ends.
+    pub has_ending_note: bool,
+    /// The generation of the run that the narration tells; `None` before it is told.
+    pub told: Option<u32>,
+    /// The latest note at or before the playhead.
+    pub note: Option<usize>,
+    pub reading: Option<Reading>,
+    /// Milliseconds in which a press is ignored, so that one meant for a note passes nothing by.
+    pub settling_ms: f64,
+    pub violation: ViolationStage,
+    pub restart: Option<Restart>,
+    /// The notes were written for this very run, so that they can be shown before it is told.
+    pub is_original: bool,
+    /// The run as it was opened; its notes were written for it.
+    pub opened: Option<ValidScenario>,
+    /// The picture at the present note, with the messages that it tells of.
+    pub picture: Option<(Moment, Rc<Picture>)>,
+    /// The nodes that the present note names.
+    pub named: Rc<Vec<NodeId>>,
+    /// The messages that the present note tells of.
+    pub messages: Rc<Vec<MessageView>>,
+    /// What `named` and `messages` were found for.
+    pub lit_for: Option<LitKey>,
+    /// What the word in the note names that is pointed at: only this lights up.
+    pub pointed: Option<Named>,
+    /// Whether text is selected, or the keyboard has reached what is about the note, which waits
+    /// meanwhile.
+    pub selects_text: bool,
+    /// The node of the picture that is pointed at: its words light up.
+    pub pointed_node: Option<NodeId>,
+}
+
+impl StoryState {
+    /// Forgets the last story. Preferences stay.
+    pub fn reset(&mut self, opened: Option<ValidScenario>) {
+        let StoryState { mode, pace, shows_future, is_presented, is_original, .. } = *self;
+        *self = StoryState {
+            mode,
+            shown_as: std::mem::take(&mut self.shown_as),
+            pace,
+            shows_future,
+            is_presented,
+            is_original,
+            opened,
+            ..StoryState::default()
+        };
+    }
+
+    /// Whether notes are read where play waits for them.
+    pub fn is_story(&self) -> bool {
+        self.mode != Mode::Workbench
+    }
+
+    /// The notes of the run; none until it is told.
+    pub fn notes(&self) -> &[Note] {
+        &self.narration.notes
+    }
+
+    pub fn note_times(&self) -> Rc<Vec<Time>> {
+        Rc::new(self.notes().iter().map(|note| note.moment.time).collect())
+    }
+
+    pub fn note_now(&self) -> Option<&Note> {
+        self.notes().get(self.note?)
+    }
+
+    /// Whether the present note is the one that says how the run ends.
+    pub fn is_at_ending(&self) -> bool {
+        self.has_ending_note && self.note.is_some_and(|note| note + 1 == self.notes().len())
+    }
+
+    /// Whether a broken promise, or a step of its explanation, stands in place of the notes.
+    pub fn is_at_violation(&self) -> bool {
+        matches!(self.violation, ViolationStage::Shown | ViolationStage::Explained(_))
+    }
+
+    /// The question that the present note answers.
+    pub fn question_before(&self) -> Option<&Note> {
+        let question = self.notes().get(self.note?.checked_sub(1)?)?;
+        let is_answered = question.moment == self.note_now()?.moment && question.is_question();
+        is_answered.then_some(question)
+    }
+
+    /// Whether what comes after the playhead is hidden. An explanation shows it.
+    pub fn hides_future(&self) -> bool {
+        let is_explained = matches!(self.violation, ViolationStage::Explained(_));
+        self.mode == Mode::Story && !self.shows_future && !is_explained
+    }
+
+    /// Whether a question stands at the playhead whose answer is still to come.
+    pub fn is_asking(&self, playhead: Moment) -> bool {
+        let asked = self.note_now().filter(|note| self.is_story() && note.is_question());
+        asked.is_some_and(|question| question.moment == playhead)
+    }
+
+    /// The moment whose roles and logs are shown. While a note asks what the last event did, they
+    /// must not give the answer away.
+    pub fn revealed(&self, playhead: Moment) -> Moment {
+        let held_back = u32::from(self.is_asking(playhead));
+        Moment { applied: playhead.applied.saturating_sub(held_back), ..playhead }
+    }
+
+    /// The time at which a picture tells most of the run: the last note before a promise breaks, or
+    /// else the note in the middle.
+    pub fn telling_time(&self) -> Option<Time> {
+        let mut times = self.notes().iter().map(|note| note.moment.time);
+        let time = match &self.narration.violation {
+            Some(violation) => times.rfind(|time| *time < violation.moment.time),
+            None => times.nth(self.notes().len() / 2),
+        };
+        time.filter(|time| *time > Time::ZERO)
+    }
+
+    /// Whether the run is not the author's any more.
+    pub fn is_changed(&self) -> bool {
+        self.narration.difference.is_some()
+    }
+
+    /// The summary of the run. What the author says of the whole run is not true of another one.
+    pub fn summary<'a>(&'a self, by_author: &'a LocalizedText) -> &'a LocalizedText {
+        if self.is_changed() { &self.tag } else { by_author }
+    }
+
+    /// The scale on which a story's time is drawn; plain time has no skips.
+    pub fn scale(&self) -> TimeScale {
+        let has_skips = self.is_story() && self.pace != ReadingPace::Even;
+        if has_skips { self.schedule.scale.clone() } else { TimeScale::default() }
+    }
+
+    /// The index of the latest note at or before a moment. Of a question and its answer at the same
+    /// event, the one that is being read stays; who comes there from elsewhere reads the question.
+    pub fn note_at(&self, at: Moment) -> Option<usize> {
+        let notes = self.notes();
+        let latest = match notes.iter().position(|note| note.moment == at) {
+            Some(first) => Some(first),
+            None => notes.iter().rposition(|note| note.moment <= at),
+        };
+        let stays = |now: &usize| {
+            let moment = |index: usize| notes.get(index).map(|note| note.moment);
+            moment(*now).is_some() && moment(*now) == latest.and_then(moment)
+        };
+        self.note.filter(stays).or(latest)
+    }
+}
+
+/// What readers of a story do.
+#[derive(Clone, Debug, PartialEq)]
+pub enum StoryMsg {
+    ModePicked {
+        mode: Mode,
+    },
+    /// An index into [`ReadingPace::ALL`](crate::state::story::ReadingPace).
+    PacePicked {
+        index: usize,
+    },
+    FutureShown {
+        shown: bool,
+    },
+    ToolsShown {
+        shown: bool,
+    },
+    /// A word of the note that names something in the picture is pointed at.
+    Pointed {
+        at: Option<Named>,
+    },
+    /// Text was selected, or no longer is.
+    TextSelected {
+        selected: bool,
+    },
+    /// A node of the picture is pointed at, or has the focus.
+    NodePointed {
+        node: Option<NodeId>,
+    },
+    WentOn,
+    StartedAgain,
+    /// Only picture and note are shown, as large as the screen allows, or no longer.
+    PresentationSwitched,
+    /// A step of the explanation of a violation, or the violation itself.
+    ReasonShown {
+        step: Option<usize>,
+    },
+    NotePicked {
+        index: usize,
+    },
+}
+
+/// What the writer of a story does.
+#[derive(Clone, Debug, PartialEq)]
+pub enum WritingMsg {
+    /// A note is to be written at the playhead.
+    NoteBegun,
+    /// This note is to be written again, at the playhead.
+    NoteOpened {
+        old: StoryNote,
+    },
+    NoteTyped {
+        text: String,
+    },
+    /// The note is to be read at another event.
+    NoteMoved {
+        at: Time,
+    },
+    NoteLeft,
+    NoteWritten,
+    NoteRemoved {
+        old: StoryNote,
+    },
+    TitleWritten {
+        text: String,
+    },
+    SummaryWritten {
+        text: String,
+    },
+}
+
+/// The text in the band: a note with the question that it answers, one that is being written, or
+/// what broke and why.
+pub fn text_in_band(story: &StoryState) -> LocalizedText {
+    if let Some(draft) = &story.writing {
+        return LocalizedText::same(&draft.text);
+    }
+    let texts = match (story.violation, &story.narration.violation) {
+        (ViolationStage::Shown, Some(violation)) => {
+            [Some(&violation.reason), violation.steps.last().map(|step| &step.text)]
+        }
+        (ViolationStage::Explained(step), Some(violation)) => {
+            [None, violation.steps.get(step).map(|step| &step.text)]
+        }
+        _ => [story.question_before(), story.note_now()].map(|note| Some(&note?.text)),
+    };
+    texts.into_iter().flatten().fold(LocalizedText::default(), |before, text| {
+        let [en, zh] = [Lang::En, Lang::Zh].map(|lang| text.get(lang));
+        LocalizedText::new(before.en + " " + en, before.zh + " " + zh)
+    })
+}

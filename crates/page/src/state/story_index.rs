@@ -1,0 +1,150 @@
+//! All stories in the order of the gallery, from files that a test generates
+//! (`crates/page/tests/it/gallery_index.rs`).
+
+use splitbrain_base::lang::StaticText;
+
+use crate::state::editor::OWN;
+use crate::state::gallery::{EXPERIMENT_PATH, STORAGE_PATH_END, has_seen};
+
+const INDEX: &str = include_str!("index.txt");
+/// The paths and challenges of the index without any text, for the progress that the front page
+/// shows. It is part of the first download, which the whole index is not.
+const FRONT_DOOR: &str = include_str!("front_door.txt");
+
+/// The path of scripts ends with the exercises, and then the models of real bugs.
+const FIRST_EXERCISE: &str = "own.again";
+const FIRST_DESIGN: &str = "own.cache";
+
+/// A question with the protocol that answers it, and the protocol's stories.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Topic {
+    /// The id of the protocol.
+    pub id: &'static str,
+    /// The protocol's name.
+    pub name: StaticText,
+    pub question: StaticText,
+    pub answer: StaticText,
+    /// Those of the path come first.
+    pub stories: Vec<Story>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Story {
+    pub id: &'static str,
+    pub kind: Kind,
+    pub seconds: u32,
+    pub title: StaticText,
+    /// The faults that a challenge allows.
+    pub allowed: StaticText,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// A step of the topic's path.
+    Path,
+    More,
+    Challenge,
+}
+
+pub fn topics() -> Vec<Topic> {
+    read(INDEX)
+}
+
+/// The topics with what the front page shows of them.
+pub fn topics_of_front_door() -> Vec<Topic> {
+    read(FRONT_DOOR)
+}
+
+/// The number of all stories, which the front page's file begins with.
+pub fn story_count() -> usize {
+    FRONT_DOOR.lines().next().and_then(|line| line.parse().ok()).unwrap_or_default()
+}
+
+fn read(index: &'static str) -> Vec<Topic> {
+    let mut topics: Vec<Topic> = Vec::new();
+    for line in index.lines() {
+        let columns: Vec<&'static str> = line.split('\t').collect();
+        match *columns {
+            [id, "topic", name, name_zh, question, question_zh, answer, answer_zh] => {
+                topics.push(Topic {
+                    id,
+                    name: StaticText::new(name, name_zh),
+                    question: StaticText::new(question, question_zh),
+                    answer: StaticText::new(answer, answer_zh),
+                    stories: Vec::new(),
+                });
+            }
+            [id, kind, seconds, title, title_zh, ref rest @ ..] => {
+                let story = Story {
+                    id,
+                    kind: match kind {
+                        "path" => Kind::Path,
+                        "more" => Kind::More,
+                        _ => Kind::Challenge,
+                    },
+                    seconds: seconds.parse().unwrap_or_default(),
+                    title: StaticText::new(title, title_zh),
+                    allowed: match *rest {
+                        [en, zh] => StaticText::new(en, zh),
+                        _ => StaticText::default(),
+                    },
+                };
+                topics.iter_mut().rev().take(1).for_each(|topic| topic.stories.push(story));
+            }
+            _ => {}
+        }
+    }
+    topics
+}
+
+impl Topic {
+    pub fn of_kind(&self, kind: Kind) -> impl Iterator<Item = &Story> {
+        self.stories.iter().filter(move |story| story.kind == kind)
+    }
+}
+
+/// The stories of [`EXPERIMENT_PATH`], in its order.
+pub fn experiments(topics: &[Topic]) -> Vec<&Story> {
+    EXPERIMENT_PATH.into_iter().filter_map(|id| find(topics, id)).collect()
+}
+
+/// The path of the disk array, and then [`STORAGE_PATH_END`].
+pub fn storage(topics: &[Topic]) -> Vec<&Story> {
+    let disks = topics.iter().filter(|topic| topic.id == "disks");
+    let path = disks.flat_map(|topic| topic.of_kind(Kind::Path));
+    path.chain(find(topics, STORAGE_PATH_END)).collect()
+}
+
+fn find<'a>(topics: &'a [Topic], id: &str) -> Option<&'a Story> {
+    topics.iter().flat_map(|topic| &topic.stories).find(|story| story.id == id)
+}
+
+/// The exercises, in which the reader fixes a script.
+pub fn exercises(topics: &[Topic]) -> Vec<&Story> {
+    scripts_from(topics, FIRST_EXERCISE).take_while(|story| story.id != FIRST_DESIGN).collect()
+}
+
+/// The scripts that model bugs of real systems.
+pub fn designs(topics: &[Topic]) -> Vec<&Story> {
+    scripts_from(topics, FIRST_DESIGN).collect()
+}
+
+fn scripts_from<'a>(topics: &'a [Topic], first: &'a str) -> impl Iterator<Item = &'a Story> {
+    let scripts = topics.iter().filter(|topic| topic.id == OWN);
+    scripts.flat_map(|topic| &topic.stories).skip_while(move |story| story.id != first)
+}
+
+pub fn challenges(topics: &[Topic]) -> Vec<&Story> {
+    topics.iter().flat_map(|topic| topic.of_kind(Kind::Challenge)).collect()
+}
+
+/// A challenge other than this one that was not solved yet.
+pub fn next_challenge(id: &str, solved: &str) -> Option<Story> {
+    let is_open = |story: &&Story| story.id != id && !has_seen(solved, story.id);
+    challenges(&topics()).into_iter().find(is_open).copied()
+}
+
+/// Minutes that so many seconds are rounded up to.
+pub fn minutes(seconds: u32) -> u32 {
+    seconds.div_ceil(60).max(1)
+}

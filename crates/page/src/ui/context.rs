@@ -1,0 +1,381 @@
+//! What every view is drawn from: the language, a way to send messages, the platform, the model
+//! with what is derived from it, and the views of those chunks that have loaded.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_draw::cluster::Pressed;
+use splitbrain_draw::cluster::byzantine::DrawByzantine;
+use splitbrain_draw::memo::DrawQueueHandle;
+use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
+use splitbrain_draw::surface::SurfaceHandle;
+use splitbrain_layout::drag_preview::Plan;
+use splitbrain_presentation::diagram::content::Content;
+use splitbrain_presentation::narration::schedule::TimeScale;
+use splitbrain_presentation::player::{
+    ClusterInfo, EventView, LocalizedText, Picture, ViolationView,
+};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+use yew::prelude::*;
+
+use crate::state::model::{Model, Run};
+use crate::state::msg::Msg;
+use crate::state::notices::Problem;
+use crate::state::search::SearchState;
+use crate::ui::derived::DerivedState;
+use crate::ui::glossary::Glossary;
+use crate::ui::platform::PlatformHandle;
+
+/// What views need besides their data. Equal as long as language and permissions stay the same, so
+/// that a view with the same data is not drawn again.
+#[derive(Clone, PartialEq)]
+pub struct UiContext {
+    pub lang: Lang,
+    pub send: Callback<Msg>,
+    pub platform: PlatformHandle,
+    pub surface: SurfaceHandle,
+    pub draw_queue: DrawQueueHandle,
+    pub editable: bool,
+}
+
+/// All that a view of one run may be drawn from.
+pub struct RenderContext<'a> {
+    pub ui: &'a UiContext,
+    pub model: &'a Model,
+    pub run: &'a Run,
+    /// The run's position among the sides of the scenario.
+    pub side: usize,
+    pub derived: &'a DerivedState,
+    pub callbacks: &'a DrawingCallbacks,
+    pub link: Option<&'a Link>,
+    pub loaded: LoadedViews,
+}
+
+/// The payload of the link to the present scenario, or why no link can hold it.
+pub type Link = Result<AttrValue, LocalizedText>;
+
+/// Handlers of what people do to the drawings of one side; made once, so that equal props are
+/// equal.
+pub struct DrawingCallbacks {
+    pub on_node: Callback<(NodeId, Pressed)>,
+    pub on_node_pointed: Callback<Option<NodeId>>,
+    pub on_message: Callback<(u32, Pressed)>,
+    pub on_cut: Callback<Vec<Fault>>,
+    pub on_cut_link: Callback<(NodeId, NodeId)>,
+    pub on_ground: Callback<()>,
+    pub on_event: Callback<u32>,
+    pub on_arrow: Callback<(u32, Pressed)>,
+    pub on_seek: Callback<Time>,
+    pub on_key: Callback<String>,
+    pub on_move: Callback<Plan>,
+    pub window: Callback<WindowRequest, Rc<Content>>,
+}
+
+/// Draws a part of the page for one side.
+pub type DrawSide = fn(&RenderContext) -> Html;
+/// Draws the cluster of one side.
+pub type DrawPicture = fn(&RenderContext, &Rc<Picture>) -> Html;
+/// Draws a part of the page for all sides together.
+pub type DrawSides = fn(&[RenderContext]) -> Html;
+
+/// Draws a page without a run.
+pub type DrawPage = fn(&UiContext, &Model) -> Html;
+
+/// The views of each chunk; `None` until its file has loaded.
+#[derive(Clone, Copy, Default)]
+pub struct LoadedViews {
+    pub viewing: Option<&'static ViewingViews>,
+    pub editing: Option<&'static EditingViews>,
+    pub full_page: Option<&'static FullPageViews>,
+    pub ring: Option<&'static RingViews>,
+    pub grid: Option<&'static GridViews>,
+    pub lanes: Option<&'static LaneViews>,
+    /// The logs of the servers.
+    pub logs: Option<DrawSide>,
+    /// The cluster on a phone, with a log beside each server.
+    pub log_rows: Option<DrawPicture>,
+    pub stripe: Option<&'static StripeViews>,
+    pub imported_trace: Option<DrawSide>,
+    /// The front page.
+    pub start: Option<&'static DrawSide>,
+    pub gallery: Option<&'static DrawGallery>,
+    pub search: Option<&'static SearchViews>,
+    pub editor: Option<&'static EditorViews>,
+    /// The page of imported histories.
+    pub imported_history: Option<&'static DrawPage>,
+    pub experiments: Option<&'static ExperimentViews>,
+    pub code: Option<&'static CodeViews>,
+}
+
+/// Views of the chunk `code`: the test of a real program.
+pub struct CodeViews {
+    /// The page while there is no run to show.
+    pub page: DrawPage,
+    /// The program, the verdict and the statistics.
+    pub results: DrawSide,
+    pub toolbar: DrawSide,
+    /// The menu of a node or a message.
+    pub menu: DrawSide,
+    pub stderr: DrawSide,
+    /// The faults and the options.
+    pub setup: DrawSide,
+    /// The chip that switches the diagram to plain time.
+    pub chip: DrawSide,
+    /// A part of the Share dialog.
+    pub share: DrawPage,
+    /// The diagram's scale and the length of its first view in µs, if they are the test's.
+    pub scale: fn(&Model) -> Option<(TimeScale, u64)>,
+}
+
+/// Views of the chunk `experiment`.
+pub struct ExperimentViews {
+    pub page: DrawPage,
+    /// Above a run that was opened from a plot: the way back to it.
+    pub way_back: DrawPage,
+}
+
+/// Views of the chunk `viewing`: the parts of the note's band that need the narration.
+pub struct ViewingViews {
+    pub violation: DrawSide,
+    /// Why a property in the list is violated.
+    pub explanation: fn(ExplanationProps) -> Html,
+    pub above_note: DrawSide,
+    pub after_end: DrawSide,
+    /// The menu under the title.
+    pub title_menu: DrawSide,
+    /// Suggested faults and repairs, and "Keep running".
+    pub try_next: DrawSide,
+}
+
+/// Views of the chunk `editing`: dialogs, menus, and panels that the first picture does without.
+pub struct EditingViews {
+    pub search_dialog: fn(&UiContext, &Model, LoadedViews) -> Html,
+    pub dialog: fn(&UiContext, &Model, &DerivedState, Option<&Link>, LoadedViews) -> Html,
+    /// The flag says whether there is a run to go back to.
+    pub problem: fn(&UiContext, &Problem, bool) -> Html,
+    pub menu: DrawSide,
+    pub challenge: DrawSide,
+    pub costs: DrawSide,
+    pub setup: DrawSide,
+    /// Forms for writing a story, and for the note at the playhead.
+    pub writing: DrawSide,
+    pub note_form: DrawSide,
+    pub written_notes: DrawSide,
+    pub check_badge: DrawSide,
+    /// The switches of the rules that a story is about.
+    pub story_rules: DrawSide,
+    pub undo: DrawSide,
+    /// Panels of the workbench: a story does without them.
+    pub inspector: DrawSide,
+    pub rules: DrawSide,
+    pub notes: DrawSide,
+    pub faults: DrawSide,
+    pub branches: DrawSide,
+    /// Under the scrubber: how many futures of each moment break a property.
+    pub strip: DrawSide,
+    /// The model checker's verdicts, below a script.
+    pub verdicts: DrawSide,
+    pub glossary: Glossary,
+}
+
+/// Views of the chunk `full_page`: all of the page but one picture and the transport.
+pub struct FullPageViews {
+    /// The whole page, from the side with the focus and all sides.
+    pub full: fn(&RenderContext, &[RenderContext]) -> Html,
+    pub pictures: DrawSides,
+    /// The diagram or the table that a figure may show in place of pictures.
+    pub diagram_or_table: DrawSides,
+    pub switch: DrawSides,
+    /// The note under the picture.
+    pub band: DrawSide,
+}
+
+/// Views of the hash ring.
+pub struct RingViews {
+    pub drawing: DrawSide,
+    pub palette: DrawSide,
+    pub bar: DrawSide,
+    pub legend: DrawSide,
+    pub load: DrawSide,
+    pub comparison: DrawSide,
+}
+
+/// Views of a large cluster.
+pub struct GridViews {
+    pub bar: DrawSide,
+    pub drawing: DrawPicture,
+    pub curve: DrawSide,
+}
+
+/// Views of the bits on disks.
+pub struct StripeViews {
+    pub card: fn(&RenderContext) -> Option<Html>,
+    pub height: fn(&RenderContext) -> u32,
+}
+
+/// Views of what clients saw.
+pub struct LaneViews {
+    /// The promises that hold so far, and why the strongest does not.
+    pub verdicts: DrawSide,
+    /// The bars on the lanes of the diagram.
+    pub drawing: LaneDrawing,
+    /// The outlines of Byzantine nodes in the cluster picture.
+    pub byzantine: DrawByzantine,
+    /// Whether compared sides are shown as rows, and the rows.
+    pub has_rows: fn(&[RenderContext]) -> bool,
+    pub rows: DrawSides,
+}
+
+/// The view of the chunk `gallery`.
+pub type DrawGallery = fn(&UiContext, &Model, LoadedViews) -> Html;
+
+/// The view of the chunk `search`, equal to itself only.
+pub struct SearchViews {
+    /// The reference is attached to the active result.
+    pub results: fn(&UiContext, &SearchState, &NodeRef) -> SearchResults,
+}
+
+impl PartialEq for SearchViews {
+    fn eq(&self, other: &SearchViews) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+#[derive(Default)]
+pub struct SearchResults {
+    pub count: usize,
+    /// The sentence above them.
+    pub status: String,
+    pub options: Html,
+}
+
+/// Views of the editor for protocols of one's own.
+pub struct EditorViews {
+    /// The script under a title bar.
+    pub column: DrawSide,
+    /// The script alone.
+    pub script: DrawSide,
+    /// Over the picture while it is not that of the text in the editor.
+    pub stale: DrawSide,
+}
+
+impl UiContext {
+    pub fn t(&self, text: StaticText) -> &'static str {
+        text.get(self.lang)
+    }
+
+    pub fn localized<'a>(&self, prose: &'a LocalizedText) -> &'a str {
+        prose.get(self.lang)
+    }
+
+    pub fn on_click(&self, msg: impl Into<Msg>) -> Callback<MouseEvent> {
+        self.sending(msg.into())
+    }
+
+    /// Not generic, so that the download has its closure only once.
+    fn sending(&self, msg: Msg) -> Callback<MouseEvent> {
+        let send = self.send.clone();
+        Callback::from(move |_| send.emit(msg.clone()))
+    }
+
+    /// For fields: acts on the text that was entered, if it fits.
+    pub fn on_entry(&self, act: impl Fn(String) + 'static) -> Callback<Event> {
+        let platform = self.platform.clone();
+        Callback::from(move |event: Event| {
+            if let Some(text) = platform.fitting_value(&event) {
+                act(text);
+            }
+        })
+    }
+
+    /// For fields: makes a message of the text that was entered, if it means anything.
+    pub fn on_value(&self, make: impl Fn(String) -> Option<Msg> + 'static) -> Callback<Event> {
+        let send = self.send.clone();
+        self.on_entry(move |text| {
+            if let Some(msg) = make(text) {
+                send.emit(msg);
+            }
+        })
+    }
+}
+
+impl RenderContext<'_> {
+    /// Whether the selection belongs to this side.
+    pub fn has_focus(&self) -> bool {
+        self.side == self.model.side
+    }
+
+    /// The payload of the run's link; empty while there is none.
+    pub fn payload(&self) -> &str {
+        self.link.and_then(|link| link.as_deref().ok()).unwrap_or_default()
+    }
+
+    /// A view of the chunk `viewing`; nothing until that has loaded.
+    pub fn viewing(&self, view: fn(&ViewingViews) -> DrawSide) -> Html {
+        self.loaded.viewing.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// A view of the chunk `editing`; nothing until that has loaded.
+    pub fn editing(&self, view: fn(&EditingViews) -> DrawSide) -> Html {
+        self.loaded.editing.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// The glossary, once its chunk has loaded. Figures do not link to it, because their frame may
+    /// not be allowed to open tabs.
+    pub fn glossary(&self) -> Option<&'static Glossary> {
+        self.loaded.editing.filter(|_| !self.model.options.embed).map(|views| &views.glossary)
+    }
+
+    /// A view of the hash ring; nothing until its chunk has loaded.
+    pub fn ring(&self, view: fn(&RingViews) -> DrawSide) -> Html {
+        self.loaded.ring.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// The editor, if the run is that of a script.
+    pub fn editor(&self) -> Option<&'static EditorViews> {
+        self.loaded.editor.filter(|_| self.run.is_script())
+    }
+
+    /// The way back to the experiment, if the run is one of its points.
+    pub fn way_back(&self) -> Html {
+        let draw = |views: &ExperimentViews| (views.way_back)(self.ui, self.model);
+        self.loaded.experiments.map_or_else(Html::default, draw)
+    }
+
+    /// A view of a real program's test; nothing for any other run.
+    pub fn code(&self, view: fn(&CodeViews) -> DrawSide) -> Html {
+        let views = self.loaded.code.filter(|_| self.model.has_test());
+        views.map_or_else(Html::default, |views| view(views)(self))
+    }
+
+    /// The panel beside an imported trace; nothing until its chunk has loaded.
+    pub fn imported_trace(&self) -> Html {
+        self.loaded.imported_trace.map_or_else(Html::default, |panel| panel(self))
+    }
+}
+
+impl LoadedViews {
+    /// A view of the chunk `full_page`; nothing until that has loaded.
+    pub fn full_page(
+        &self,
+        view: fn(&FullPageViews) -> DrawSides,
+        sides: &[RenderContext],
+    ) -> Html {
+        self.full_page.map_or_else(Html::default, |views| view(views)(sides))
+    }
+}
+
+#[derive(PartialEq)]
+pub struct ExplanationProps {
+    pub ui: UiContext,
+    pub cluster: Rc<ClusterInfo>,
+    pub scenario: Rc<Scenario>,
+    pub violation: ViolationView,
+    pub culprits: Rc<Vec<Rc<EventView>>>,
+    /// The sentence just above, which is not repeated.
+    pub repeats: String,
+}

@@ -1,0 +1,62 @@
+//! The frame of a modal dialog. It is the browser's own, which keeps the focus inside and gives it
+//! back.
+
+use splitbrain_draw::memo::memo_with_hooks;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::state::msg::Msg;
+use crate::ui::context::UiContext;
+use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::strings;
+
+#[derive(PartialEq)]
+pub struct DialogProps {
+    pub ui: UiContext,
+    /// Different for dialogs that are open at the same time.
+    pub id: &'static str,
+    /// What closing it sends.
+    pub close: Msg,
+    pub title: AttrValue,
+    pub wide: bool,
+    pub children: Html,
+}
+
+pub fn dialog(key: &'static str, props: DialogProps) -> Html {
+    memo_with_hooks(key.into(), |props, ctx| use_dialog(props).run(ctx), props)
+}
+
+#[hook]
+fn use_dialog(props: &DialogProps) -> Html {
+    let frame = use_node_ref();
+    {
+        let (frame, platform) = (frame.clone(), props.ui.platform.clone());
+        use_effect_with((), move |()| {
+            platform.show_dialog(&frame);
+            move || platform.close_dialog(&frame)
+        });
+    }
+    let (send, close) = (props.ui.send.clone(), props.close.clone());
+    let on_cancel = Callback::from(move |event: Event| {
+        event.prevent_default();
+        send.emit(close.clone());
+    });
+    let title_id = format!("{}-title", props.id);
+    html! {
+        <dialog
+            ref={frame} class={classes!("dialog", props.wide.then_some("wide"))}
+            aria-labelledby={title_id.clone()} oncancel={on_cancel}
+        >
+            <header>
+                <h2 id={title_id}>{ &props.title }</h2>
+                <button
+                    type="button" class="quiet round" aria-label={props.ui.t(strings::CLOSE)}
+                    onclick={props.ui.on_click(props.close.clone())}
+                >
+                    { picture(Icon::Close) }
+                </button>
+            </header>
+            <div class="body">{ props.children.clone() }</div>
+        </dialog>
+    }
+}

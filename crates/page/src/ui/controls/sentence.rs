@@ -1,0 +1,84 @@
+//! Sentences whose boxed parts are plain inputs and selects.
+
+use splitbrain_base::lang::{Piece, pieces};
+use yew::prelude::*;
+
+use crate::ui::context::UiContext;
+
+/// The sentence with a control for each of its fields.
+pub fn sentence(text: &str, control: impl Fn(&str) -> Html) -> Html {
+    let parts = pieces(text).map(|piece| match piece {
+        Piece::Text(text) => Html::from(text.to_string()),
+        Piece::Field(key) => control(key),
+    });
+    html! { <>{ for parts }</> }
+}
+
+/// The text that an input takes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Takes {
+    Milliseconds,
+    /// Milliseconds that may be negative.
+    Shift,
+    Number,
+    Word,
+}
+
+impl Takes {
+    /// The pattern that the browser checks, and whether the text is a number.
+    fn pattern(self) -> (&'static str, bool) {
+        match self {
+            Takes::Milliseconds => (r"\s*\d+(\.\d{1,3})?\s*(ms)?\s*", true),
+            Takes::Shift => (r"\s*[+−\-]?\d+(\.\d{1,3})?\s*", true),
+            Takes::Number => (r"\s*0*[1-9]\d*\s*", true),
+            Takes::Word => (r"\s*[a-z0-9]{1,12}\s*", false),
+        }
+    }
+}
+
+/// An input that is as wide as its text. `rule` is what the browser says of text that does not fit.
+pub fn input(
+    ui: &UiContext,
+    (label, rule): (&str, &str),
+    takes: Takes,
+    value: String,
+    on_entry: impl Fn(String) + 'static,
+) -> Html {
+    let (pattern, is_number) = takes.pattern();
+    let size = value.chars().count().max(2).to_string();
+    html! {
+        <input
+            type="text" class="blank" autocomplete="off" required={true} {pattern}
+            inputmode={if is_number { "decimal" } else { "text" }}
+            aria-label={label.to_string()} title={rule.to_string()}
+            {size} {value}
+            disabled={!ui.editable} onchange={ui.on_entry(on_entry)}
+        />
+    }
+}
+
+/// A select of values, each with its name.
+pub fn select(
+    ui: &UiContext,
+    label: &str,
+    options: impl Iterator<Item = (String, String)>,
+    chosen: &str,
+    on_entry: impl Fn(String) + 'static,
+) -> Html {
+    let options: Vec<(String, String)> = options.collect();
+    let place = options.iter().position(|(value, _)| value == chosen).unwrap_or_default() as u32;
+    let key = format!("{label} {}", options.len());
+    let options = options.into_iter().map(|(value, name)| {
+        let selected = value == chosen;
+        html! { <option {value} {selected}>{ name }</option> }
+    });
+    // Once a person has chosen, the attribute `selected` no longer counts, but the property does.
+    html! {
+        <select
+            {key} class="blank" aria-label={label.to_string()} disabled={!ui.editable}
+            ~selectedIndex={place} onchange={ui.on_entry(on_entry)}
+        >
+            { for options }
+        </select>
+    }
+}

@@ -1,0 +1,107 @@
+//! Data that the panels add after the first picture: costs, the causes of a violation, and the
+//! causal cone of the selected event.
+
+use std::rc::Rc;
+
+use splitbrain_presentation::narration::causes::with_causes;
+use splitbrain_presentation::narration::told::keep_delivered;
+use splitbrain_presentation::player::{EventView, Moment};
+
+use crate::state::model::{Model, Run};
+use crate::state::selection::Selection;
+use crate::ui::derived::{DerivedState, RunKey};
+
+/// The number of events up to which costs are counted again at each event.
+const COUNTED_EVENTS_MAX: u32 = 20_000;
+
+/// Follows [`super::panels::refresh`].
+pub fn refresh(derived: &mut DerivedState, model: &Model, run: &Run) {
+    let Some(key) = derived.run_key else { return };
+    derived.refresh_costs(run, (key, run.playhead));
+    if key.focused {
+        derived.refresh_culprits(model, run, key);
+        derived.refresh_picture_with_culprits(run);
+        derived.refresh_cone(model, run, key);
+    } else {
+        derived.forget_selection();
+    }
+}
+
+impl DerivedState {
+    /// Costs are counted in short runs with transactions only.
+    fn refresh_costs(&mut self, run: &Run, key: (RunKey, Moment)) {
+        if self.costs_key == Some(key) {
+            return;
+        }
+        self.costs_key = Some(key);
+        let costs = (run.events <= COUNTED_EVENTS_MAX).then(|| run.player.borrow().costs(key.1));
+        let costs = costs.filter(|costs| !costs.works.is_empty());
+        if self.costs.as_deref() != costs.as_ref() {
+            self.costs = costs.map(Rc::new);
+        }
+    }
+
+    /// The selection belongs to another side.
+    fn forget_selection(&mut self) {
+        (self.culprits_key, self.cone_key, self.picture_with_culprits) = (None, None, None);
+        if self.cone.is_some() || !self.culprit_events.is_empty() {
+            (self.cone, self.event_node) = (None, None);
+            self.culprits = Rc::default();
+            self.culprit_events = Rc::default();
+        }
+    }
+
+    fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
+        // The stories of built-in protocols have notes that say where to look.
+        let is_stopped = run.is_script() && model.story.is_at_violation();
+        let stopped_at = model.story.narration.violation.as_ref().filter(|_| is_stopped);
+        let property = model.panels.violation_shown.or(stopped_at.map(|story| story.property));
+        let wanted = property.map(|property| (key, property));
+        if self.culprits_key == wanted {
+            return;
+        }
+        (self.culprits_key, self.picture_with_culprits) = (wanted, None);
+        let shown = wanted
+            .and_then(|(_, property)| self.violations.iter().find(|v| v.property == property));
+        let player = run.player.borrow();
+        let events = shown.map(|violation| with_causes(&**player, violation)).unwrap_or_default();
+        let culprits = events
+            .iter()
+            .filter_map(|event| player.event(*event, model.settings.lang))
+            .map(Rc::new);
+        let culprits: Vec<Rc<EventView>> = culprits.collect();
+        self.culprit_events = Rc::new(events);
+        self.culprits = Rc::new(culprits);
+    }
+
+    fn refresh_picture_with_culprits(&mut self, run: &Run) {
+        let last = self.culprits.last().filter(|_| run.is_script());
+        let is_there = |last: &&Rc<EventView>| {
+            run.playhead == Moment { applied: last.index + 1, time: last.time }
+        };
+        let Some(picture) = last.filter(is_there).and(self.picture.as_deref()) else {
+            self.picture_with_culprits = None;
+            return;
+        };
+        if self.picture_with_culprits.is_none() {
+            let (mut picture, player) = (picture.clone(), run.player.borrow());
+            let messages = self.culprits.iter().filter_map(|event| player.message(event.message?));
+            keep_delivered(&mut picture, &messages.collect::<Vec<_>>(), run.playhead);
+            self.picture_with_culprits = Some(Rc::new(picture));
+        }
+    }
+
+    fn refresh_cone(&mut self, model: &Model, run: &Run, key: RunKey) {
+        let wanted = match model.selection.current {
+            Selection::Event(event) if event < run.events => Some((key, event)),
+            _ => None,
+        };
+        if self.cone_key != wanted {
+            self.cone_key = wanted;
+            let player = run.player.borrow();
+            self.cone = wanted.map(|(_, event)| Rc::new(player.cone(event)));
+            let event = wanted.and_then(|(_, event)| player.outline(event));
+            self.event_node = event.and_then(|event| event.node);
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! The lanes of clients with the verdict on what they were told, kept until the run goes on.
+
+use std::rc::Rc;
+
+use splitbrain_catalog as catalog;
+use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
+use splitbrain_presentation::side_row::SideRow;
+use splitbrain_presentation::side_row::price::{Prices, in_peace, measure};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::state::model::{Model, Run};
+
+/// A run that measures prices ends long before that, unless a script never does.
+const TURNS_MAX: u32 = 10;
+const EVENTS_AT_ONCE: u32 = 2_000;
+
+#[derive(Default)]
+pub struct LaneState {
+    /// The generation of the run, and how many of its events were judged.
+    key: Option<(u32, u32)>,
+    pub judged: Option<Rc<JudgedLanes>>,
+    /// The promise whose break is explained: the one that the reader has chosen, or else the
+    /// strongest that is broken by now.
+    pub explained: Option<Promise>,
+    /// Whether the verdicts stand above the diagram.
+    pub has_verdicts: bool,
+    /// The row of this side, while it is compared with others and has clients.
+    pub row: Option<Rc<SideRow>>,
+    /// The prices of this side, and the run in which they were measured.
+    prices: Option<(Scenario, Option<Prices>)>,
+}
+
+pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
+    if is_due(state, model, run) {
+        state.key = Some((model.generation, run.events));
+        let player = run.player.borrow();
+        let lanes = player.lanes();
+        let judge = || Rc::new(JudgedLanes::new(lanes, player.clients()));
+        state.judged = (!lanes.is_empty()).then(judge);
+        let is_row = model.runs.len() > 1 && player.clients() == Clients::Nodes;
+        state.row = is_row.then(|| {
+            let client = lanes.operations.first().map_or(NodeId(0), |first| first.client);
+            let prices = prices(state, &run.scenario, client);
+            Rc::new(SideRow::new(&**player, prices))
+        });
+    }
+    let Some(judged) = &state.judged else {
+        (state.explained, state.has_verdicts) = (None, false);
+        return;
+    };
+    let is_broken =
+        |promise: &Promise| matches!(judged.at(*promise, run.playhead.applied), Status::Broken(_));
+    let promises = judged.promises();
+    let is_kept = |promise: &Promise| !matches!(judged.at(*promise, u32::MAX), Status::Broken(_));
+    // A story says beside its notes what must hold. Beside a transaction that ends differently at
+    // two nodes, ticks about the order of reads and writes would say that all is well.
+    let is_all_well = model.story.is_story() && promises.iter().all(is_kept);
+    state.has_verdicts = !promises.is_empty() && !is_all_well;
+    let chosen =
+        model.lanes.promise_chosen.filter(|chosen| promises.contains(chosen) && is_broken(chosen));
+    state.explained = chosen.or_else(|| promises.into_iter().find(is_broken));
+}
+
+/// What an operation of this side costs in peace, measured again if that may have changed.
+fn prices(state: &mut LaneState, side: &Scenario, client: NodeId) -> Option<Prices> {
+    let scenario = in_peace(side, client);
+    if let Some((_, prices)) = state.prices.as_ref().filter(|(known, _)| *known == scenario) {
+        return *prices;
+    }
+    let prices = catalog::play(&scenario).ok().and_then(|mut player| {
+        let is_over = (0..TURNS_MAX).any(|_| player.advance(EVENTS_AT_ONCE).finished);
+        is_over.then(|| measure(&*player))?
+    });
+    state.prices = Some((scenario, prices));
+    prices
+}
+
+/// A verdict holds for every moment of what was judged. So a run that is still simulated is judged
+/// again only when it has become twice as long, or is watched beyond that.
+fn is_due(state: &LaneState, model: &Model, run: &Run) -> bool {
+    match state.key {
+        Some((generation, events)) if generation == model.generation => {
+            let is_late = run.finished || run.playhead.applied > events || run.events / 2 >= events;
+            events != run.events && is_late
+        }
+        _ => true,
+    }
+}

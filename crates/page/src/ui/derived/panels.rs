@@ -1,0 +1,170 @@
+//! Data of the panels around the picture: state and properties as text, and the log.
+
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
+use splitbrain_draw::spacetime::FaultMark;
+use splitbrain_presentation::allowance::Allowance;
+use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::grid::has_grid;
+use splitbrain_presentation::history::ClientAct;
+use splitbrain_presentation::narration::dead_end::DeadEnd;
+use splitbrain_presentation::player::{EventView, FaultOutcome, Moment, Player};
+use splitbrain_presentation::request_form;
+use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
+use splitbrain_scenario::fault_table::FaultParts;
+use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::protocol::NodeId;
+
+use crate::state::model::{Model, Run};
+use crate::ui::derived::{DerivedState, FaultEffect, LOG_ROWS, LogPage, RunKey, StateKey};
+use crate::ui::strings::faults;
+
+/// The number of nodes up to which all states are shown; of more only the selected node's is.
+const CROWD: usize = 64;
+/// While a large cluster plays, its panels change this often, in ms. Nobody reads them faster.
+const PANEL_PERIOD_MS: f64 = 250.0;
+
+/// Brings up to date what the panels show, after [`DerivedState::refresh`]. Returns false if
+/// they are left as they were. `of_test` gives the faults of a real program's test.
+pub fn refresh(
+    derived: &mut DerivedState,
+    model: &Model,
+    run: &Run,
+    of_test: Option<fn(&Model) -> Vec<FaultMark>>,
+) -> bool {
+    let Some(key) = derived.run_key else { return false };
+    if derived.script_key != Some(key) {
+        derived.refresh_script(run, model.settings.lang);
+        if let Some(marks) = of_test.map(|marks| marks(model)) {
+            derived.marks.fault_times = Rc::new(marks.iter().map(|mark| mark.at).collect());
+            derived.marks.faults = Rc::new(marks);
+        }
+        derived.script_key = Some(key);
+    }
+    derived.refresh_overview(run, (key, model.story.is_story()));
+    let now_ms = model.playback.frame_ms.filter(|_| model.playback.playing);
+    let now_ms = now_ms.filter(|_| has_grid(&run.cluster));
+    let period = now_ms.map(|now_ms| (key, (now_ms / PANEL_PERIOD_MS) as u64));
+    if std::mem::replace(&mut derived.panels_key, period) == period && period.is_some() {
+        return false;
+    }
+    let at = run.playhead;
+    let selected = model.selection.current.node();
+    let alone = (run.cluster.nodes.len() > CROWD).then_some(selected);
+    let alone = if key.focused { alone } else { Some(None) };
+    let time = (!model.playback.playing).then_some(at.time);
+    let state = StateKey { run: key, applied: at.applied, time, alone };
+    if derived.state_key != Some(state) {
+        derived.refresh_state(run, model.settings.lang, alone);
+        derived.state_key = Some(state);
+    }
+    let third = LOG_ROWS / 3;
+    let first = (at.applied / third).saturating_sub(1) * third;
+    if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {
+        derived.refresh_log(run, model.settings.lang, (key, first));
+    }
+    true
+}
+
+impl DerivedState {
+    fn refresh_script(&mut self, run: &Run, lang: Lang) {
+        let player = run.player.borrow();
+        self.fault_effects = Rc::new(fault_effects(run, &player.fault_outcomes()));
+        let label = |timed: &TimedFault| {
+            let name = FaultParts::of(&timed.fault).message()?;
+            let at = Moment { applied: player.events_until(timed.at), time: timed.at };
+            let id = player.find_message(name, at)?;
+            player.message(id).map(|message| message.label)
+        };
+        let labels = run.script().faults.iter().map(label).collect();
+        self.fault_labels = Rc::new(labels);
+        let words = |(index, timed): (usize, &TimedFault)| {
+            let label =
+                run.script_mapping.faults.get(index).and_then(|at| self.fault_labels.get(*at));
+            let label = label.and_then(Option::as_deref);
+            FaultMark {
+                at: timed.at,
+                node: FaultParts::of(&timed.fault).nodes().next(),
+                word: faults::describe(&run.cluster, &timed.fault, label, lang),
+            }
+        };
+        let faults = run.scenario.faults.iter().enumerate();
+        self.marks.faults = Rc::new(faults.map(words).collect());
+        let story = &run.scenario.story;
+        let dead_end = DeadEnd::of(&**player, &self.violations, story);
+        self.dead_end = dead_end.filter(|_| run.is_script() || is_found_run(story));
+    }
+
+    fn refresh_overview(&mut self, run: &Run, key: (RunKey, bool)) {
+        if self.overview_key.replace(key) != Some(key) {
+            self.overview = Rc::new(Overview::new(&**run.player.borrow(), key.1));
+        }
+    }
+
+    fn refresh_state(&mut self, run: &Run, lang: Lang, alone: Option<Option<NodeId>>) {
+        let player = run.player.borrow();
+        let shown =
+            run.cluster.nodes.iter().filter(|node| alone.is_none_or(|a| a == Some(node.id)));
+        let derived = shown.map(|node| {
+            let fresh = player.node(node.id, run.playhead);
+            // Equal data keeps its pointer.
+            match self.nodes.iter().find(|(id, _)| *id == node.id) {
+                Some((_, old)) if **old == fresh => (node.id, old.clone()),
+                _ => (node.id, Rc::new(fresh)),
+            }
+        });
+        self.nodes = Rc::new(derived.collect());
+        let properties = player.properties(run.playhead, lang);
+        self.checks = player.checks(&properties, run.playhead);
+        if *self.properties != properties {
+            self.properties = Rc::new(properties);
+        }
+    }
+
+    /// Adds rows to the event list, as many as one allowance is enough for.
+    fn refresh_log(&mut self, run: &Run, lang: Lang, (key, first): (RunKey, u32)) {
+        let is_same_run = self.log_key.replace((key, first)).is_some_and(|(of, _)| of == key);
+        let known = if is_same_run { &self.log.rows[..] } else { &[] };
+        let player = run.player.borrow();
+        let allowance = Allowance::small(&**player);
+        let row = |index: u32| match known.get(index.wrapping_sub(self.log.first) as usize) {
+            Some(row) => Some(row.clone()),
+            None => allowance.is_left().then(|| listed(&**player, index, lang))?.map(Rc::new),
+        };
+        let rows = (first..run.events.min(first + LOG_ROWS)).map_while(row).collect();
+        self.log = Rc::new(LogPage { first, total: run.events, rows });
+    }
+}
+
+/// An event as the list shows it: a request says who makes it, and notes are in the view's words.
+fn listed(player: &dyn Player, index: u32, lang: Lang) -> Option<EventView> {
+    let mut event = player.event(index, lang)?;
+    if let Some((node, word)) = event.node.zip(player.request_word(index)) {
+        let acts = player.client_acts(index);
+        if !acts.iter().any(|act| matches!(act, ClientAct::Refused(_))) {
+            event.text = request_form::told(player.cluster(), node, word, lang);
+        }
+    }
+    if !event.notes.is_empty() {
+        let mut notes = event.notes.iter();
+        for line in event.details.iter_mut().filter(|line| line.starts_with("* ")) {
+            *line = notes.next().map_or_else(|| line.clone(), |note| format!("* {note}"));
+        }
+    }
+    Some(event)
+}
+
+/// The effect of each fault of the script. The list is shorter than the script while the run is not
+/// simulated that far.
+fn fault_effects(run: &Run, strikes: &[FaultOutcome]) -> Vec<FaultEffect> {
+    let mut struck = strikes.iter();
+    let fate = |index: usize| {
+        if run.script_mapping.faults_left_out.contains(&index) {
+            return Some(FaultEffect::NotOnThisSide);
+        }
+        let strike = struck.next()?;
+        Some(if strike.event.is_some() { FaultEffect::Applied } else { FaultEffect::NoEffect })
+    };
+    (0..run.script().faults.len()).map_while(fate).collect()
+}

@@ -1,0 +1,68 @@
+//! What the page needs of the browser, as a trait, so that tests can replace it.
+
+use std::any::Any;
+use std::ops::Deref;
+use std::rc::Rc;
+
+use yew::{Callback, Event, NodeRef};
+
+use crate::state::model::Model;
+use crate::state::msg::Cmd;
+use crate::state::selection::Point;
+
+/// Returns the focus to the element that had it.
+pub type ReturnFocus = Box<dyn FnOnce()>;
+
+pub trait Platform {
+    fn now_ms(&self) -> f64;
+    /// Starts or stops the frames that arrive as `PlaybackMsg::FrameArrived`.
+    fn set_frames(&self, wanted: bool);
+    /// Works in a task of its own, after so many milliseconds.
+    fn later(&self, ms: i32, work: Box<dyn FnOnce()>);
+    fn run(&self, cmd: Cmd, model: &Model);
+    /// A random seed.
+    fn fresh_seed(&self) -> Option<u64>;
+    /// The text in the field that sent the event.
+    fn value(&self, event: &Event) -> String;
+    /// The same, if the text fits the field. If not, the browser says at the field what is wrong.
+    fn fitting_value(&self, event: &Event) -> Option<String>;
+    /// The text in the named field of a form.
+    fn field(&self, form: &NodeRef, name: &str) -> String;
+    /// Gives the focus to the element with this id.
+    fn focus(&self, id: &str);
+    /// Scrolls the element with this id to the top of the window, and gives it the focus.
+    fn jump_to(&self, id: &str);
+    /// Reports whether the element with this id is in view, until the returned value is dropped.
+    fn watch_in_view(&self, id: &str, report: Callback<bool>) -> Box<dyn Any>;
+    /// Clicks the element with this id.
+    fn press(&self, id: &str);
+    fn show_dialog(&self, dialog: &NodeRef);
+    fn close_dialog(&self, dialog: &NodeRef);
+    /// Places a floating element beside a position on the screen or the focused element, so that
+    /// all of it is visible. It takes the focus, and the returned function gives it back.
+    fn float(&self, element: &NodeRef, at: Option<Point>) -> ReturnFocus;
+    /// Scrolls the list around the element just far enough to show it.
+    fn reveal(&self, element: &NodeRef);
+    /// The page's address without query and fragment.
+    fn address(&self) -> String;
+    /// The address of the documentation, if it was published with the page.
+    fn docs(&self) -> Option<String>;
+}
+
+/// A shared platform, equal to itself only.
+#[derive(Clone)]
+pub struct PlatformHandle(pub Rc<dyn Platform>);
+
+impl PartialEq for PlatformHandle {
+    fn eq(&self, other: &PlatformHandle) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Deref for PlatformHandle {
+    type Target = dyn Platform;
+
+    fn deref(&self) -> &Self::Target {
+        &*self.0
+    }
+}

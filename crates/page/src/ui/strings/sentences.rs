@@ -1,0 +1,154 @@
+//! Sentences with names, times and numbers filled in.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_base::{localized, text};
+use splitbrain_presentation::costs::BlockView;
+use splitbrain_presentation::player::{ClusterInfo, EventView, LocalizedText, ViolationView};
+use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::protocol::{NodeId, PropertyKind};
+use splitbrain_sim::time::Time;
+
+use crate::ui::strings::faults;
+
+/// The name of the branch that keeps a run from before an edit: it says what the edit added or
+/// removed.
+pub fn branch_of_edit(cluster: &ClusterInfo, old: &Scenario, new: &Scenario) -> LocalizedText {
+    let added = new.faults.iter().find(|fault| !old.faults.contains(fault));
+    let gone = old.faults.iter().find(|fault| !new.faults.contains(fault));
+    match (added, gone) {
+        (Some(fault), _) => {
+            let what = faults::describe_both(cluster, &fault.fault);
+            LocalizedText::new(
+                format!("without “{}” at {} ms", what.en, fault.at),
+                format!("没有 {} ms 的“{}”", fault.at, what.zh),
+            )
+        }
+        (None, Some(fault)) => {
+            let what = faults::describe_both(cluster, &fault.fault);
+            LocalizedText::new(
+                format!("with “{}” at {} ms", what.en, fault.at),
+                format!("有 {} ms 的“{}”", fault.at, what.zh),
+            )
+        }
+        (None, None) if old.compared_with.len() != new.compared_with.len() => {
+            LocalizedText::new("before the comparison changed", "对比改变之前")
+        }
+        (None, None) if old.params != new.params || old.compared_with != new.compared_with => {
+            LocalizedText::new("before the rules changed", "规则改变之前")
+        }
+        (None, None) if old.seed != new.seed => {
+            LocalizedText::new(format!("seed {}", old.seed), format!("种子 {}", old.seed))
+        }
+        (None, None) => LocalizedText::new("before the edit", "编辑之前"),
+    }
+}
+
+pub fn branch_by_hand(number: u32, at: Time) -> LocalizedText {
+    localized!("branch {number} at {at} ms", "分支 {number}，{at} ms")
+}
+
+pub fn branch_left(at: Time) -> LocalizedText {
+    localized!("left at {at} ms", "在 {at} ms 处离开")
+}
+
+pub fn ms(time: Time) -> String {
+    format!("{time} ms")
+}
+
+/// A time in whole milliseconds, for sentences.
+pub fn ms_whole(time: Time) -> String {
+    format!("{} ms", (time.us() + 500) / 1_000)
+}
+
+/// A time with at most one decimal, so that it does not flicker while the run plays.
+pub fn ms_short(time: Time) -> String {
+    let tenths = time.us() / 100;
+    if tenths.is_multiple_of(10) {
+        format!("{}", tenths / 10)
+    } else {
+        format!("{}.{}", tenths / 10, tenths % 10)
+    }
+}
+
+pub fn speed(times: f64) -> String {
+    format!("{}×", Time((times * 1_000.0).round() as u64))
+}
+
+pub fn characters(count: usize, lang: Lang) -> String {
+    text!(lang, "{count} characters", "{count} 个字符")
+}
+
+/// A button that shows more of a long list, of which so much is left.
+pub fn more_lines(left: usize, lang: Lang) -> String {
+    text!(lang, "Show more ({left} left)", "显示更多（还有 {left} 条）")
+}
+
+pub fn failed_at(cluster: &ClusterInfo, violation: &ViolationView, lang: Lang) -> String {
+    let at = violation.at;
+    // A liveness goal is not broken, it is not reached.
+    let kind = cluster.properties.get(violation.property).map(|known| known.property.kind);
+    let liveness = kind == Some(PropertyKind::Liveness);
+    match (liveness, lang) {
+        (false, Lang::En) => format!("violated at {at} ms"),
+        (false, Lang::Zh) => format!("在 {at} ms 被违反"),
+        (true, Lang::En) => format!("stalled at {at} ms"),
+        (true, Lang::Zh) => format!("在 {at} ms 判定停滞"),
+    }
+}
+
+/// `R1: T1 prepared since 27 ms, holds 1a, waits for C1`
+pub fn blocked(cluster: &ClusterInfo, view: &BlockView, lang: Lang) -> String {
+    let BlockView { block, since } = view;
+    let name = |id: NodeId| cluster.nodes.get(id.index()).map_or("?", |node| node.name.as_str());
+    let (who, work, keys) = (name(block.node), &block.work, &block.keys);
+    let (state, from) = (cluster.state_label(block.state).get(lang), block.waits_for.get(lang));
+    match (lang, block.is_down) {
+        (Lang::En, false) => {
+            format!("{who}: {work} {state} since {since} ms, holds {keys}, waiting for {from}")
+        }
+        (Lang::En, true) => format!("{who}: {work} {state}, holds {keys}, must restart first"),
+        (Lang::Zh, false) => {
+            format!("{who}：{work} 自 {since} ms 起{state}，持有 {keys} 的锁，等待 {from}")
+        }
+        (Lang::Zh, true) => format!("{who}：{work} {state}，持有 {keys} 的锁，须先重启"),
+    }
+}
+
+pub fn since(time: Time, lang: Lang) -> String {
+    text!(lang, "since {time} ms", "自 {time} ms 起")
+}
+
+/// The node and its remarks on an event; without remarks the event itself.
+pub fn event_with_notes(cluster: &ClusterInfo, event: &EventView) -> String {
+    let who = event.node.map(|node| faults::node_name(cluster, node)).unwrap_or_default();
+    let what = if event.notes.is_empty() { event.text.clone() } else { notes(event) };
+    format!("{who} {what}").trim_start().to_string()
+}
+
+/// The notes of an event, or their beginning: a script can make more than a browser lays out at
+/// once.
+pub fn notes(event: &EventView) -> String {
+    shortened(&event.notes.join(", "))
+}
+
+/// The beginning of a text that may be too long for a row of a list.
+pub fn shortened(text: &str) -> String {
+    const CHARACTERS_MAX: usize = 200;
+    match text.char_indices().nth(CHARACTERS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_string(),
+    }
+}
+
+/// The address of a chapter of the documentation.
+pub fn chapter(docs: &str, chapter: &str, lang: Lang) -> String {
+    let folder = if lang == Lang::Zh { "zh/" } else { "" };
+    let (page, anchor) = chapter.split_once('#').unwrap_or((chapter, ""));
+    let anchor = if anchor.is_empty() { String::new() } else { format!("#{anchor}") };
+    format!("{docs}{folder}{page}.html{anchor}")
+}
+
+/// Two texts joined by a colon, such as the label of a control for one item of a list.
+pub fn act_on(act: &str, thing: &str, lang: Lang) -> String {
+    text!(lang, "{act}: {thing}", "{act}：{thing}")
+}

@@ -1,0 +1,41 @@
+// The chunk graph. wasm-split makes a small piece for each set of chunks that share code. Here the pieces
+// are joined into a few files, and a chunk waits for those that hold a piece of its own.
+
+/** What shares code with this chunk is in the first download, because every protocol needs most of it. */
+const FIRST = "paxos";
+const FRONT_PAGE = ["backup", "start"];
+const FOR_SCRIPTS = ["own", "scripts", "editor"];
+
+/**
+ * The file for a piece that these chunks share.
+ * @param {string[]} users
+ */
+function fileOf(users) {
+  if (users.includes(FIRST)) return "early";
+  const [isOfPage, isOfFront] = [users.includes("full_page"), users.some((user) => FRONT_PAGE.includes(user))];
+  if (users.includes("viewing")) return isOfPage || isOfFront ? "shared" : "common";
+  if (isOfPage) return "shared_page";
+  if (isOfFront) return "clients";
+  return users.every((user) => FOR_SCRIPTS.includes(user)) ? "interpreter" : "shared_editing";
+}
+
+/**
+ * The pieces of the first download and of each shared file, and the shared files that each chunk needs.
+ * @param {string} loader the JavaScript that wasm-split writes
+ */
+export function chunkGraph(loader) {
+  /** @type {Record<string, string[]>} */
+  const files = {};
+  /** @type {Record<string, string[]>} */
+  const needs = {};
+  for (const [, list, piece] of loader.matchAll(/^\/\* ([\w, ]+) \*\/\nconst __(chunk_\d+) = /gm)) {
+    const users = list.split(", ");
+    const file = fileOf(users);
+    (files[file] ??= []).push(piece);
+    if (file === "early") continue;
+    for (const user of users) needs[user] = [...new Set(needs[user]).add(file)];
+  }
+  const { early, ...later } = files;
+  if (!early) throw new Error("wasm-split's loader lists no shared pieces");
+  return { early, later, needs };
+}
