@@ -233,12 +233,14 @@ chunk! {
             curve: grid::views::curve,
         },
         figure: splitbrain_draw::grid::figure::DRAWINGS,
+        styles: styles!("grid"),
         refresh: derived::grid::refresh,
     };
 
     /// The front page.
-    static START: DrawSide = "start" of gallery::start::start;
-    static GALLERY: DrawGallery = "gallery" of gallery::stories::stories;
+    static START: (DrawSide, Css) = "start" of (gallery::start::start, styles!("start"));
+    static GALLERY: (DrawGallery, Css) =
+        "gallery" of (gallery::stories::stories, styles!("start", "gallery"));
     static SEARCH: SearchViews = "search" of SearchViews { results: search::results::results };
 }
 
@@ -254,6 +256,7 @@ chunk! {
             comparison: ring::views::comparison,
         },
         figure: splitbrain_draw::ring::figure,
+        styles: styles!("ring"),
         refresh: derived::ring::refresh,
     };
 
@@ -335,8 +338,8 @@ pub fn loaded_views() -> LoadedViews {
         imported_history: LANES.get().map(|chunk| &chunk.history_page),
         experiments: EXPERIMENT.get().map(|chunk| &chunk.views),
         code: CODE.get().map(|chunk| &chunk.views),
-        start: START.get(),
-        gallery: GALLERY.get(),
+        start: START.get().map(|(view, _)| view),
+        gallery: GALLERY.get().map(|(view, _)| view),
         search: SEARCH.get(),
         editor: EDITOR.get().map(|(views, _)| views),
     }
@@ -354,8 +357,12 @@ pub fn loaded_drawings() -> Drawings {
 }
 
 /// The style sheets of the chunks that have loaded, in the order of the cascade.
-pub fn loaded_styles() -> [Option<Css>; 4] {
+pub fn loaded_styles() -> [Option<Css>; 8] {
     [
+        RING.get().map(|chunk| chunk.styles),
+        GRID.get().map(|chunk| chunk.styles),
+        START.get().map(|(_, styles)| *styles),
+        GALLERY.get().map(|(_, styles)| *styles),
         LOGS.get().map(|chunk| chunk.styles),
         EDITOR.get().map(|(_, styles)| *styles),
         EDITING.get().map(|chunk| chunk.styles),

@@ -132,12 +132,14 @@ pub struct Lanes {
 }
 
 pub struct Ring {
+    pub styles: &'static str,
     pub views: RingViews,
     pub figure: DrawRing,
     pub refresh: Refresh<derived::ring::RingState>,
 }
 
 pub struct Grid {
+    pub styles: &'static str,
     pub views: GridViews,
     pub figure: GridDrawings,
     pub refresh: fn(&mut derived::grid::GridState, &Model, &Run, &Picture),
