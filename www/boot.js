@@ -21,6 +21,7 @@ const chunks = [
   (more || isFigure) && "viewing",
   more && !isFigure && "editing",
   !isFigure && !isHistory && !isFrontPage && !isExperiment && "full_page",
+  ["raft", "multipaxos", "vr", "pbft", "sandbox"].includes(protocol) && "logs",
   isFrontPage && "start",
   isExperiment && "experiment",
 ];

@@ -52,6 +52,7 @@ function theme(folder, title, { chapters, reference, rest }) {
     nav: [
       { text: chapters, link: `${folder}${CHAPTERS[0][0]}`, activeMatch: match(CHAPTERS) },
       { text: reference, link: `${folder}${REFERENCE[0][0]}`, activeMatch: match(REFERENCE) },
+      { text: ["Sandbox", "沙盒"][title - 1], link: "/../#sandbox", target: "_self" },
     ],
     sidebar: [
       { text: chapters, items: menu(CHAPTERS, title, folder) },

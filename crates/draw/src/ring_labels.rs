@@ -58,6 +58,12 @@ pub fn keys(count: u64, lang: Lang) -> String {
     }
 }
 
+/// What a transfer carries: a key moves once for each of its replicas that changes node.
+pub fn replicas(count: u64, lang: Lang) -> String {
+    let s = if count == 1 { "" } else { "s" };
+    text!(lang, "{} replica{s}", "{} 个副本", grouped(count))
+}
+
 /// The lines in the middle of the ring with their CSS classes, the most important first.
 pub fn middle(
     cluster: &ClusterInfo,

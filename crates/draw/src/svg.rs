@@ -1,8 +1,8 @@
 //! Shapes that several drawings use: glyphs, crosses, texts, numbers as attributes.
 
+pub use splitbrain_layout::internal::hue_of;
 use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::{Point, Rect, Size};
-use splitbrain_presentation::logs::term_hue;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue};
 use yew::prelude::*;
 
@@ -125,12 +125,6 @@ pub fn value_class(text: &str) -> Option<&'static str> {
     [("“blue”", "v-blue"), ("“green”", "v-green"), ("“red”", "v-red")]
         .into_iter()
         .find_map(|(value, class)| text.contains(value).then_some(class))
-}
-
-/// The colour of a message of this kind and term.
-pub fn hue_of(cluster: &ClusterInfo, kind: u8, term: Option<u32>) -> Hue {
-    let kind = cluster.message_kinds.get(usize::from(kind));
-    kind.map_or(Hue::Ink, |kind| term.map_or(kind.hue, term_hue))
 }
 
 pub fn anchor_name(anchor: Anchor) -> &'static str {

@@ -8,6 +8,8 @@ pub mod diagram;
 pub mod drag_preview;
 pub mod grid;
 pub mod history;
+#[doc(hidden)]
+pub mod internal;
 pub mod label_placer;
 pub mod lane_bars;
 pub mod lane_crowd;

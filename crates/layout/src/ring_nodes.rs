@@ -3,6 +3,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Picture, Player, Status};
 use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
@@ -132,7 +133,13 @@ impl NodePlacer<'_> {
             markers.push(marker);
         }
         let groups = self.group_labels(&mut placer);
-        for marker in &mut markers {
+        // Most nodes are plain members, which their points show.
+        let is_plain = |node: NodeId| {
+            let (role, status) = self.nodes.looks[node.index()];
+            let is_running = matches!(status, Status::Up | Status::Writing);
+            is_running && role.name == names::MEMBER
+        };
+        for marker in markers.iter_mut().filter(|marker| !is_plain(marker.node)) {
             let (text, Point { x, y }) = (role(marker.node), marker.at);
             let label = |x, y, anchor| Label::new(text, Point::new(x, y), anchor, 12.0);
             let below = label(x, y + radius + 18.0, Anchor::Middle);

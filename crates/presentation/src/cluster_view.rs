@@ -135,9 +135,10 @@ fn client_status(operation: &ClientOperation, sent: &[SentMessage], at: Moment) 
 fn recent_kinds(player: &dyn Player, sent: &[SentMessage]) -> Vec<KindLook> {
     let mut kinds: Vec<KindLook> = Vec::new();
     for &SentMessage { id, kind, .. } in sent.iter().take(MESSAGES_EXPLAINED) {
-        if kinds.iter().all(|known| known.kind != kind) {
+        let class = player.message_class(id);
+        if kinds.iter().all(|known| (known.kind, known.class) != (kind, class)) {
             let term = player.log_message(id).and_then(|message| message.term());
-            kinds.push(KindLook { kind, class: player.message_class(id), term });
+            kinds.push(KindLook { kind, class, term });
         }
     }
     kinds

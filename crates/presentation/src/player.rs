@@ -24,6 +24,7 @@ use crate::ending::Ending;
 pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
 use crate::groups::{Group, groups_with_twins};
 use crate::history::ClientAct;
+use crate::internal::table::Table;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
@@ -162,6 +163,10 @@ pub trait Player: Any {
     /// Whether the nodes store a stripe, whose bits can be drawn.
     fn has_stripe(&self) -> bool {
         false
+    }
+    #[doc(hidden)]
+    fn table(&self, _at: Moment) -> Option<Table> {
+        None
     }
     /// The bits on the disks; `None` for protocols that store no stripe.
     fn stripe(&self, _at: Moment) -> Option<Stripe> {

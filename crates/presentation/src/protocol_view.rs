@@ -10,6 +10,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::checks::SoFar;
 use crate::costs::{Attribution, Block, Lock, Written};
 use crate::history::{Completion, Operation};
+use crate::internal::table::TableView;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::lanes::{Clients, Holding};
 use crate::logs::{LogMessage, Logs, Origin};
@@ -210,6 +211,11 @@ pub trait ProtocolView: Protocol {
     }
     /// The bits that disks store.
     fn stripe_view(&self) -> &dyn StripeView<Self> {
+        &()
+    }
+
+    #[doc(hidden)]
+    fn table_view(&self) -> &dyn TableView<Self> {
         &()
     }
 

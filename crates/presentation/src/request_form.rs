@@ -146,7 +146,7 @@ impl Requester {
             Requester::Client => {
                 StaticText::new("a client asks {node} {what}", "客户端请求 {node} {what}")
             }
-            Requester::Node => StaticText::new("{node} wants {what}", "{node} 请求{what}"),
+            Requester::Node => StaticText::new("{node} asks {what}", "{node} 请求{what}"),
             Requester::Operator | Requester::Timer => StaticText::same("{what}"),
         }
     }

@@ -77,6 +77,14 @@ fn page_rows(page: &str, en: &[Section], zh: &[Section]) -> String {
             if page == REFERENCE { "" } else { &text },
         ];
         rows.push_str(&(columns.join("\t") + "\n"));
+        for run @ [link, text, line] in &one.runs {
+            let [_, text_zh, line_zh] = one_zh.runs.iter().find(|it| it[0] == *link).unwrap_or(run);
+            let (title, title_zh) =
+                (format!("{}: {text}", one.title), format!("{}：{text_zh}", one_zh.title));
+            let (page, page_zh) = (short_title(&en[0].title), short_title(&zh[0].title));
+            let columns = ["run", link, link, "", page, page_zh, &title, &title_zh, line, line_zh];
+            rows.push_str(&(columns.join("\t") + "\n"));
+        }
     }
     rows
 }

@@ -20,6 +20,8 @@ pub struct Section {
     pub opening: std::ops::Range<usize>,
     /// The ids of the stories that the section lists.
     pub stories: Vec<String>,
+    /// The runs other than stories that it links: address, text of the link, and its line.
+    pub runs: Vec<[String; 3]>,
     /// The comma-separated forms of a glossary term that are linked, if not just its title.
     pub forms: Option<String>,
 }
@@ -52,12 +54,30 @@ pub fn sections(markdown: &str) -> Vec<Section> {
             (None, Some(section)) if line.starts_with(FORMS) => {
                 section.forms = Some(line[FORMS.len()..].trim_end_matches("-->").trim().into());
             }
-            (None, Some(section)) => section.text.push_str(&format!("{line}\n")),
+            (None, Some(section)) => {
+                section.runs.extend(runs(line));
+                section.text.push_str(&format!("{line}\n"));
+            }
             (None, None) => {}
         }
     }
     sections.iter_mut().for_each(remove_markup);
     sections
+}
+
+fn runs(line: &str) -> Vec<[String; 3]> {
+    let attribute = |name: &str| line.split_once(name)?.1.split('"').next();
+    let links = line.split('[').filter_map(|link| {
+        let (text, rest) = link.split_once("](../")?;
+        Some((rest.trim_start_matches("../").strip_prefix('#')?.split(')').next()?, text))
+    });
+    let all = links.chain(attribute("<split-brain run=\"").zip(attribute(" label=\"")));
+    let all = all.map(|(address, text)| [address.replace("&amp;", "&"), plain(text), plain(line)]);
+    // A mark in a table is no title.
+    let all = all.filter(|[_, text, _]| text.contains(char::is_alphanumeric));
+    // A checksum and a trace hash alone leave a story as it is.
+    let is_change = |pair: &str| !pair.starts_with("c=") && !pair.starts_with("e=");
+    all.filter(|[address, ..]| address.split(['?', '&']).skip(1).any(is_change)).collect()
 }
 
 fn heading(line: &str) -> Option<Section> {

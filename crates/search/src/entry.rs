@@ -35,6 +35,8 @@ pub enum Kind {
     Challenge,
     Exercise,
     Sandbox,
+    /// A run with a rule turned off, or one that the documentation links.
+    Run,
     Tool,
     /// A page of the documentation, or a section of one.
     Docs,
@@ -77,6 +79,8 @@ fn parse(line: &'static str) -> Option<Entry> {
         "challenge" => (Kind::Challenge, page, 0.8),
         "exercise" => (Kind::Exercise, page, 0.8),
         "sandbox" => (Kind::Sandbox, page, 0.9),
+        "rule" => (Kind::Run, page, 0.9),
+        "run" => (Kind::Run, page, 0.7),
         "tool" => (Kind::Tool, page, 1.0),
         "file" => (Kind::Tool, Target::FilePicker, 1.0),
         "chapter" => (Kind::Docs, Target::Docs(address), 0.85),

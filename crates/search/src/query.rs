@@ -2,7 +2,7 @@
 
 use crate::index::{Index, TermId};
 use crate::keywords::Gap;
-use crate::words::{is_chinese, is_one_typo_apart, pairs, stem, words};
+use crate::words::{is_chinese, is_one_typo_apart, pairs, simplified, stem, words};
 
 /// The rest of a pasted text is ignored.
 const CHARACTERS_MAX: usize = 200;
@@ -39,7 +39,7 @@ pub struct Term {
 
 impl Index {
     pub(crate) fn read(&self, text: &str) -> Query<'_> {
-        let text: String = text.chars().take(CHARACTERS_MAX).collect();
+        let text: String = text.chars().take(CHARACTERS_MAX).map(simplified).collect();
         let typed = words(&text);
         let words = self.respelled(&typed, text.ends_with(char::is_alphanumeric));
         let mut terms = self.terms_of(&words);

@@ -23,6 +23,13 @@ fn half_width(sign: char) -> char {
     }
 }
 
+/// The index is in Simplified Chinese.
+pub fn simplified(sign: char) -> char {
+    let pairs = include_str!("../data/traditional.txt").split_whitespace();
+    let mut pairs = pairs.take_while(|_| is_han(sign));
+    pairs.find_map(|pair| pair.strip_prefix(sign)?.chars().next()).unwrap_or(sign)
+}
+
 fn is_han(sign: char) -> bool {
     matches!(sign, '\u{3400}'..='\u{9FFF}')
 }

@@ -23,7 +23,7 @@ export default [
     async run(tab) {
       await open(tab, RAFT);
       await seek(tab, 100);
-      await pickTool(tab, "Twin");
+      await pickTool(tab, "Byzantine twin");
       await tab.click(node("S1"));
       await faults(tab, "100y2");
       await tab.click(node("S2"));

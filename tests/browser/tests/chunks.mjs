@@ -124,6 +124,8 @@ export default [
       await tab.goto(`${BASE}?ui=full&at=60#paxos.crash`);
       await tab.find(AGAIN);
       await tab.find(".time svg path");
+      await tab.click(".properties >> role=button|~All");
+      await tab.until("all invariants", () => document.querySelectorAll(".properties .inv").length > 1);
       const [properties, paths] = await panels();
       assert.ok(paths > 5, `${paths} paths`);
       server.refused.length = 0;

@@ -28,7 +28,7 @@ export default [
       assert.match(await told(tab, "R2"), /blocked since 27 ms .*locked: 2b T1/);
       assert.doesNotMatch(await told(tab, "R3"), /blocked/);
       assert.equal(await tab.count(".cluster .lock"), 3);
-      assert.match(await tab.text(".properties"), /blocked: R1, R2/);
+      assert.match(await tab.text(".properties"), /Blocked: R1, R2/);
       const blocked = "R1: T1 prepared since 27 ms, holds 1a, waiting for C1";
       assert.ok((await tab.text(".properties .blocked")).startsWith(blocked));
       assert.ok((await tab.count(".spacetime .span.blocked")) >= 2);

@@ -31,6 +31,8 @@ export default [
         ["quorum", "glossary.html#quorum", "_blank"],
         ["split brain", "glossary.html#split-brain", "_blank"],
       ]);
+      await tab.click(".properties >> role=button|~All");
+      await tab.until("all invariants", () => document.querySelectorAll(".properties .inv").length > 1);
       assert.deepEqual((await links(tab, ".properties a.glossary-term"))[0], ["Agreement", "glossary.html#agreement", "_blank"]);
       await axe(tab);
 

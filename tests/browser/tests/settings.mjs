@@ -41,9 +41,9 @@ export default [
       await tab.until("nothing checked", () => /^0 hold0 violated9 not checked$/.test(document.querySelector(".tally")?.textContent));
       await tab.evaluate(() => window.splitbrain.seek(900_000));
       await tab.until("a tally", () => /^8 hold0 violated1 not checked$/.test(document.querySelector(".tally").textContent));
-      assert.match(await tab.text(".properties li.unchecked"), /Not checked: no client has read a register yet/);
       await tab.click(`.properties >> ${button("All 9")}`);
       await tab.until("nine invariants and a goal", () => document.querySelectorAll(".properties li.inv").length === 10);
+      assert.match(await tab.text(".properties li.unchecked"), /Not checked: no client has read a register yet/);
     },
   },
 ];

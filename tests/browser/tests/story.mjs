@@ -57,7 +57,7 @@ export default [
       await openStory(tab, "commit.transfer");
       const isWide = await tab.evaluate(() => {
         const stage = document.querySelector(".stage");
-        return stage.clientWidth > 0.9 * innerWidth && Boolean(stage.querySelector(".node.writing"));
+        return stage.clientWidth + document.querySelector(".mechanism").clientWidth > 0.9 * innerWidth && Boolean(stage.querySelector(".node.writing"));
       });
       assert.ok(isWide);
     },

@@ -8,11 +8,13 @@ use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::next_steps::next_steps;
 use splitbrain_presentation::player::{Moment, Outline, Picture, Player, Status, Verdict};
+use splitbrain_presentation::request_form::offer;
 use splitbrain_presentation::settling::{EndState, settling};
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
+use splitbrain_testkit::runs::link_of;
 
 /// The moments of a fault, in percent of the story's length.
 const MOMENTS: [u64; 3] = [10, 45, 100];
@@ -103,6 +105,23 @@ fn loses_goal_after(player: &dyn Player, first: u32) -> bool {
     (first..player.event_count()).map(holds).skip_while(|holds| !holds).any(|holds| !holds)
 }
 
+/// Whether a request that was made after the last fault has succeeded, on a side with a quorum.
+fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
+    let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max();
+    let mut picture = picture.clone();
+    for node in picture.nodes.iter_mut().filter(|node| node.status == Status::Paused) {
+        node.status = Status::Crashed;
+    }
+    let groups = player.groups(&picture, end_of(player));
+    let served = player.lanes().operations.iter().filter(|one| {
+        Some(one.asked.event) > last_fault && matches!(one.end, OperationEnd::Answered(_))
+    });
+    let clients: Vec<NodeId> = served.map(|one| one.client).collect();
+    groups.iter().any(|group| {
+        group.has_quorum == Some(true) && clients.iter().any(|it| group.nodes.contains(it))
+    })
+}
+
 /// The claims of `text` that the final state does not bear out.
 fn false_claims(player: &dyn Player, text: &str) -> Vec<&'static str> {
     let picture = player.picture(end_of(player));
@@ -128,8 +147,19 @@ fn false_claims(player: &dyn Player, text: &str) -> Vec<&'static str> {
     let is_explained = text.contains("A request is waiting at") || text.contains("livelock");
     let cut_off = subjects(player, text, "cut off").unwrap_or_default();
     let is_cut = |node: &NodeId| picture.cuts.iter().any(|(a, b)| a == node || b == node);
+    let verdict = text.split('.').next().unwrap();
+    let stuck = subjects(player, verdict, "stuck").unwrap_or_default();
+    let stuck = if player.clients() == Clients::Nodes { stuck } else { Vec::new() };
     let claims = [
-        ("verdict", is_settled || text.starts_with("The cluster is stuck.")),
+        ("verdict", is_settled || verdict.ends_with(" stuck")),
+        ("cluster", verdict != "The cluster is stuck" || !goes_on(player, &picture)),
+        (
+            "subject",
+            stuck.iter().all(|node| {
+                open.contains(&&player.cluster().nodes[node.index()].name)
+                    || look(*node).status == Status::Paused
+            }),
+        ),
         ("settled", !is_settled || is_done),
         ("stuck", is_settled || !is_done || has_log || is_explained),
         ("no request", !text.contains("No request is waiting") || is_done),
@@ -195,6 +225,55 @@ fn every_story_settles_or_gets_stuck_after_any_fault_and_says_so_truthfully() {
     assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
 }
 
+#[test]
+fn random_edits_of_every_sandbox_end_with_true_words() {
+    let (mut mistakes, mut partly_stuck) = (Vec::new(), 0);
+    for (info, seed) in
+        catalog::PROTOCOLS.iter().flat_map(|info| (0..40).map(move |seed| (info, seed)))
+    {
+        let mut state: u64 = seed;
+        let mut number = |below: usize| {
+            state = state
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
+            (state >> 33) as usize % below
+        };
+        let mut scenario = Scenario { seed, ..catalog::sandbox(info.id).unwrap().to_scenario() };
+        let cluster = catalog::open(&scenario).unwrap().cluster().clone();
+        for _ in 0..=number(2) {
+            let [node, other] = [(); 2].map(|()| NodeId(number(cluster.nodes.len()) as u16));
+            let mut side = vec![node.min(other), node.max(other)];
+            side.dedup();
+            let fault = match number(4) {
+                0 => Fault::Crash { node },
+                1 => Fault::Pause { node },
+                _ => Fault::Partition { side },
+            };
+            scenario = with_fault(scenario, Time::from_ms(1 + number(700) as u64), fault);
+        }
+        let last =
+            scenario.requests.last().map_or(Time::ZERO, |it| it.at).max(Time::from_ms(1_000));
+        for &node in cluster.askable.iter().take(2) {
+            let asked: Vec<_> = scenario.requests.iter().map(|it| it.word).collect();
+            scenario.requests.extend(offer(&cluster.requests, &asked).map(|word| TimedRequest {
+                at: last,
+                node,
+                word,
+            }));
+        }
+        scenario.until = scenario.until.max(last);
+        if catalog::validate(scenario.clone()).is_ok() {
+            let player = grown(&scenario);
+            let is_stuck = settling(&*player).unwrap().state == EndState::Stuck;
+            partly_stuck +=
+                usize::from(is_stuck && goes_on(&*player, &player.picture(end_of(&*player))));
+            mistakes.extend(mistake(&scenario).map(|why| format!("{}: {why}", link_of(&scenario))));
+        }
+    }
+    assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
+    assert!(partly_stuck > 20, "{partly_stuck}");
+}
+
 fn ending_of(link: &str) -> Ending {
     let decoded = splitbrain_scenario::link::decode(link, &catalog::protocols()).expect("a link");
     Ending::of(&*grown(&decoded.scenario)).expect("a simulated run")
@@ -212,6 +291,12 @@ fn endings_say_why_in_the_words_of_the_field() {
         ("raft.first?f=240c2.240c3", ["is stuck", "No request is waiting", "S3 cannot win"]),
         ("raft.first?f=240x2.240x3", ["is stuck", "No group has a majority", "cut off"]),
         ("raft.first?f=115c2.115c3.5000r2", ["has settled", "No request is waiting", "S2 is down"]),
+        (
+            "raft?n=5&until=4200&q=5-2-timeout.70-0-wx1.150-1-rx.1000-1-wx1.1200-0-rx&f=700x0-2",
+            ["C1 is stuck.", "C1 and S1 are cut off", "S3 is the leader"],
+        ),
+        ("paxos?f=200c0", ["has settled", "“blue” is chosen", "P1 is down"]),
+        ("commit?f=200c0", ["has settled", "T1 committed", "C1 is down"]),
         ("backup.first?f=50c2", ["has settled", "S3 is the primary", "S1 is down"]),
         ("lock.pause?f=10c5", ["is stuck", "This is a livelock", "D is down"]),
         ("own.election?f=500c0", ["is stuck", "This is a livelock", "N1 is down"]),

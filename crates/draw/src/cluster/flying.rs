@@ -1,5 +1,6 @@
 //! The moving layer of the cluster: messages in flight and running timers.
 
+use splitbrain_layout::internal::is_hollow;
 use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::stage::captions::shows_timer;
 use splitbrain_layout::stage::flights::{Flight, HEAD};
@@ -12,7 +13,7 @@ use yew::prelude::*;
 
 use crate::cluster::ClusterProps;
 use crate::cluster::shapes::{
-    disc, is_hollow, loss, message_outline, path, rounded, sliding, timer, tone,
+    clearing, disc, loss, message_outline, path, rounded, sliding, timer, tone,
 };
 use crate::labels;
 use crate::shapes::{Shape, class_if, draw_joined};
@@ -94,7 +95,7 @@ fn crowd(
     let (mut trails, mut signs) = (Vec::new(), Vec::new());
     for (flight, message) in messages {
         let (hue, at) = (hue(props, message), flight.rect.centre());
-        let outline = || message_outline(flight.class, flight.rect);
+        let outline = || message_outline(&props.cluster, message.kind, flight.class, flight.rect);
         let (look, class, outline) = match (message.lost, message.waiting) {
             (true, _) => ("", "cross", cross(at, 4.0)),
             (_, true) => ("waiting", "glyph", outline()),
@@ -198,7 +199,7 @@ fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> H
             { disc("hit", at, HIT) }
             { path("focus", rounded(rect, 6.0, 14.0)) }
             if !flying.lost {
-                { path("glyph", message_outline(flight.class, rect)) }
+                { path("glyph", message_outline(&props.cluster, flying.kind, flight.class, rect)) }
             } else {
                 if place == flight.end && flight.ends_at_crack {
                     { path("burst", burst(at, half)) }
@@ -236,6 +237,7 @@ fn words(props: &ClusterProps, stage: &Stage, flight: &Flight, flying: &InFlight
         <g key={flying.message} class={classes!(hue(props, flying), beneath, hollow)}>
             { for payload.map(|it| moving_text(&it, classes!("payload"), props.playing)) }
             if let Some(label) = &flight.label {
+                { clearing(label.rect) }
                 { moving_text(label, classes!("message-label"), props.playing) }
             }
         </g>

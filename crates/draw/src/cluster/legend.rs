@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::internal::is_hollow;
 use splitbrain_layout::stage::captions::{LegendEntry, Symbol};
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::ClusterInfo;
 use yew::prelude::*;
 
-use crate::cluster::shapes::{DISK, is_hollow, loss, message_outline, path, sign, timer};
+use crate::cluster::shapes::{DISK, loss, message_outline, path, sign, timer};
 use crate::svg::{head, hue_class, hue_of, text};
 
 pub type LegendProps = (Rc<ClusterInfo>, Vec<LegendEntry>, Lang);
@@ -28,7 +29,15 @@ pub fn legend((cluster, entries, lang): &LegendProps) -> Html {
                 let kind = cluster.message_kinds.get(usize::from(look.kind));
                 (
                     classes!(hue_class(hue), is_hollow(look.class).then_some("hollow")),
-                    path("glyph", message_outline(look.class, Rect::around(*at, 11.0, 11.0))),
+                    path(
+                        "glyph",
+                        message_outline(
+                            cluster,
+                            look.kind,
+                            look.class,
+                            Rect::around(*at, 11.0, 11.0),
+                        ),
+                    ),
                     kind.map_or("", |kind| kind.meaning.get(*lang)),
                 )
             }

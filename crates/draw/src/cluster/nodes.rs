@@ -13,8 +13,10 @@ use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::cluster::Pressed;
-use crate::cluster::shapes::{DISK, disc, path, rounded, sign, sized_text, sliding, symbol};
-use crate::svg::{at, head, is_press, polyline, px, screen, translation, value_class};
+use crate::cluster::shapes::{
+    DISK, clearing, disc, hexagon, path, rounded, sign, sized_text, sliding, symbol,
+};
+use crate::svg::{at, head, is_press, px, screen, translation, value_class};
 use crate::symbols::{BOLT, CROWN, PAUSE};
 
 /// The radius of a target for a finger, in pixels. In a crowd it is less, so that targets keep
@@ -124,6 +126,7 @@ fn node(props: &NodesProps, node: &PlacedNode) -> Html {
             </g>
             { signs(stage, node) }
             <g transform={translation(Point::new(-node.at.x, -node.at.y))}>
+                { for node.lines.iter().map(|line| clearing(line.label.rect)) }
                 { badge(node) }
                 { for node.lines.iter().map(label_line) }
             </g>
@@ -148,10 +151,7 @@ fn face(stage: &Stage, node: &PlacedNode) -> Html {
     let is_crown_inside = has_crown && !style.is_client() && radius >= 18.0;
     let body = match style {
         RoleStyle::Client | RoleStyle::LockHolder => laptop(stage.screen()),
-        RoleStyle::Service => {
-            let corner = |sixth: u8| ORIGIN.along(Point::at_turn(f64::from(sixth) / 6.0), radius);
-            path("body", polyline(&[0, 1, 2, 3, 4, 5].map(corner)) + "z")
-        }
+        RoleStyle::Service => path("body", hexagon(ORIGIN, radius)),
         _ if has_crown => html! {
             <>{ disc("glow", ORIGIN, stage.rim()) }{ disc("body", ORIGIN, radius) }</>
         },

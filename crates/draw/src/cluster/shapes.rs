@@ -1,13 +1,14 @@
 //! The shapes that the cluster picture and its legend share.
 
+use splitbrain_layout::internal::{Outline, is_hollow, outline};
 use splitbrain_layout::label_placer::Label;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::groups::Group;
-use splitbrain_presentation::player::Glyph;
+use splitbrain_presentation::player::{ClusterInfo, Glyph};
 use splitbrain_presentation::roles::MessageClass;
 use yew::prelude::*;
 
-use crate::svg::{anchor_name, at, circle, cross, glyph, px, translation};
+use crate::svg::{anchor_name, area, at, circle, cross, glyph, polyline, px, translation};
 
 /// A disk, 9 units wide. To be stroked.
 pub const DISK: &str = "M-4.5-4.5h9v9h-9zM-4.5 0h9";
@@ -65,24 +66,27 @@ pub fn rounded(rect: Rect, grown: f64, corner: f64) -> String {
     format!("M{start}h{w}{arc}{r} {r}v{h}{arc}-{r} {r}h-{w}{arc}-{r}-{r}v-{h}{arc}{r}-{r}z")
 }
 
-/// The outline of a message: box, capsule, diamond, dot or ring.
-pub fn message_outline(class: MessageClass, rect: Rect) -> String {
+pub fn message_outline(cluster: &ClusterInfo, kind: u8, class: MessageClass, rect: Rect) -> String {
     let (centre, half) = (rect.centre(), rect.height() / 2.0);
     let wide = Rect::around(centre, rect.width().max(half * 2.7), half * 2.0);
-    match class {
-        MessageClass::Data => rounded(wide, 0.0, half * 0.45),
-        MessageClass::Request => rounded(wide, 0.0, half),
-        MessageClass::Vote | MessageClass::PreVote | MessageClass::DeniedVote => {
-            glyph(Glyph::Diamond, centre, half)
-        }
-        MessageClass::Heartbeat => circle(centre, (half * 0.9).round()),
-        MessageClass::HeartbeatReply | MessageClass::Reply => circle(centre, (half * 0.75).round()),
+    match outline(cluster, kind, class) {
+        Outline::Box => rounded(wide, 0.0, half * 0.45),
+        Outline::Capsule => rounded(wide, 0.0, half),
+        Outline::Dot => circle(centre, (half * if is_hollow(class) { 0.75 } else { 0.9 }).round()),
+        Outline::Hexagon => hexagon(centre, half * 1.2),
+        Outline::Wedge => glyph(Glyph::Triangle, centre, -half),
+        Outline::Glyph(shape) => glyph(shape, centre, half),
     }
 }
 
-pub fn is_hollow(class: MessageClass) -> bool {
-    use MessageClass::{DeniedVote, HeartbeatReply, Reply, Request};
-    matches!(class, Request | Reply | HeartbeatReply | DeniedVote)
+pub fn hexagon(centre: Point, radius: f64) -> String {
+    let corner = |sixth: u8| centre.along(Point::at_turn(f64::from(sixth) / 6.0), radius);
+    polyline(&[0, 1, 2, 3, 4, 5].map(corner)) + "z"
+}
+
+/// The background of a label, which interrupts the lines that pass behind it.
+pub fn clearing(rect: Rect) -> Html {
+    area(&rect, classes!("clearing"))
 }
 
 /// The mark of a lost message.

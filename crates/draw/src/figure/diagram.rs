@@ -10,7 +10,7 @@ use splitbrain_layout::{Point, Size, text_width};
 use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::logs::term_hue;
-use splitbrain_presentation::player::{ClusterInfo, Hue, Window};
+use splitbrain_presentation::player::{ClusterInfo, Hue, MessageKind, Window};
 use splitbrain_sim::sort::sort_by_number;
 use yew::prelude::*;
 
@@ -32,7 +32,7 @@ pub fn draw(figure: &Figure, lanes: Option<LaneLayer>) -> (Html, Size) {
     let Figure { player, at, lang, .. } = *figure;
     let cluster = Rc::new(player.cluster().clone());
     let view = View::between(figure.from.min(at.time), at.time);
-    let overview = Overview { sorts_lanes: true, ..Overview::new(player, false) };
+    let overview = Overview::new(player, false);
     let violations = player.violations(lang).into_iter().filter(|found| found.event < at.applied);
     let events = violations.flat_map(|violation| violation.culprits).collect();
     let pinned = figure.grid.pinned.clone();
@@ -63,16 +63,23 @@ pub fn draw(figure: &Figure, lanes: Option<LaneLayer>) -> (Html, Size) {
 /// What the colours of the messages in the window stand for: their terms, or else their types.
 fn colours(cluster: &ClusterInfo, window: &Window, lang: Lang) -> Vec<(Hue, String)> {
     let kinds = &cluster.message_kinds;
-    if let Some(word) = kinds.iter().find_map(|kind| kind.term_word) {
-        let mut terms: Vec<u32> = window.messages.iter().filter_map(|it| it.term).collect();
-        sort_by_number(&mut terms, |term| (*term).into());
-        terms.dedup();
-        let named = |term| (term_hue(term), format!("{} {term}", word.get(lang)));
-        return terms.into_iter().map(named).collect();
-    }
+    let word = kinds.iter().find_map(|kind| kind.term_word);
+    let has_own_hue =
+        |kind: &MessageKind| word.is_none() || kind.term_word.is_none() && kind.hue != Hue::Ink;
+    let of_terms = window
+        .messages
+        .iter()
+        .filter(|it| !kinds.get(usize::from(it.kind)).is_some_and(has_own_hue));
+    let mut terms: Vec<u32> = of_terms.filter_map(|it| it.term).collect();
+    sort_by_number(&mut terms, |term| (*term).into());
+    terms.dedup();
+    let terms = terms
+        .into_iter()
+        .filter_map(|term| Some((term_hue(term), format!("{} {term}", word?.get(lang)))));
     let is_there = |index| window.messages.iter().any(|it| usize::from(it.kind) == index);
-    let there = kinds.iter().enumerate().filter(|(index, _)| is_there(*index));
-    there.map(|(_, kind)| (kind.hue, kind.name.to_string())).collect()
+    let there =
+        kinds.iter().enumerate().filter(|(index, kind)| is_there(*index) && has_own_hue(kind));
+    terms.chain(there.map(|(_, kind)| (kind.hue, kind.name.to_string()))).collect()
 }
 
 /// The legend of these colours, placed below a diagram of this size, and its height.

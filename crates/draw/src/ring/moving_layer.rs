@@ -41,7 +41,8 @@ pub fn layer(props: &RingProps, scene: &Scene, hover: Hit) -> Html {
     let moves = transfers(props, scene);
     let labels = moves.len() <= LABELS_MAX;
     let dots = moves.iter().take(DRAWN_MAX).map(|moving| {
-        let words = labels.then(|| ring_labels::keys(u64::from(moving.transfer.keys), props.lang));
+        let words =
+            labels.then(|| ring_labels::replicas(u64::from(moving.transfer.keys), props.lang));
         let label =
             words.and_then(|words| placer.place(around(&words, moving.at, moving.half, 12.0)));
         dot(props, moving, label)

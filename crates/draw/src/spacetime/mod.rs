@@ -2,6 +2,7 @@
 
 mod bars;
 mod breaks;
+mod fit;
 mod hits;
 pub mod laid_out;
 pub mod lane_layer;
@@ -123,6 +124,9 @@ pub struct SpacetimeProps {
     /// The first view is the whole run, as in a curve above the diagram.
     #[prop_or_default]
     pub starts_whole: bool,
+    /// The view follows the latest messages, because the run has no end.
+    #[prop_or_default]
+    pub fits_activity: bool,
     /// The longest first view on the scale, if it is not the usual one.
     #[prop_or_default]
     pub first_span_us: Option<u64>,
@@ -169,7 +173,7 @@ impl PartialEq for SpacetimeProps {
             && self.lanes == other.lanes
             && (self.down, self.size) == (other.down, other.size)
             && (self.starts_whole, self.first_span_us) == (other.starts_whole, other.first_span_us)
-            && self.id == other.id
+            && (&self.id, self.fits_activity) == (&other.id, other.fits_activity)
             && self.on_event == other.on_event
             && self.on_message == other.on_message
             && self.on_seek == other.on_seek

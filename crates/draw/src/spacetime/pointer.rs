@@ -12,8 +12,9 @@ use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::labels;
+use crate::spacetime::fit::fit;
 use crate::spacetime::laid_out::LaidOut;
-use crate::spacetime::{SpacetimeProps, WindowRequest};
+use crate::spacetime::{MARKS_MAX, SpacetimeProps, WindowRequest};
 
 const DRAG_PX: f64 = 4.0;
 const ZOOM_STEP: f64 = 1.5;
@@ -43,6 +44,8 @@ pub struct Viewport {
     view: View,
     /// Set once a person has zoomed or panned: the view no longer resets by itself.
     touched: bool,
+    /// Whether the view reaches back over a silence; `None` until it is fitted to the activity.
+    is_widened: Option<bool>,
     until: Time,
     size: (f64, f64),
     down: bool,
@@ -81,6 +84,7 @@ impl Viewport {
         Viewport {
             view,
             touched: false,
+            is_widened: None,
             until: last,
             size,
             down: props.down,
@@ -92,6 +96,9 @@ impl Viewport {
     /// Follows the playhead when it has moved, unless a pointer is dragging it.
     pub fn look(&mut self, props: &SpacetimeProps, size: (f64, f64), drag: &DragState) -> View {
         let until = props.scale.shown(props.until);
+        if props.fits_activity && !self.touched && *drag != DragState::Seeking {
+            return self.fit(props, size);
+        }
         // A run that has only become longer keeps its view.
         let has_grown = until > self.until && props.time >= self.time;
         let turned = (self.until != until && !has_grown) || self.down != props.down;
@@ -112,6 +119,37 @@ impl Viewport {
         }
         self.time = props.time;
         self.size = size;
+        self.view
+    }
+
+    /// Fits the view again when the playhead leaves it, and when a message ends a long silence.
+    fn fit(&mut self, props: &SpacetimeProps, size: (f64, f64)) -> View {
+        let (before, now) = (props.scale.shown(self.time), props.scale.shown(props.time));
+        let sent = |view: View| -> Vec<Time> {
+            let (from, to) = (props.scale.time(view.from_time()), props.scale.time(view.to_time()));
+            let revealed = Revealed { parts: props.revealed.parts, ..Revealed::default() };
+            let wanted = WindowRequest {
+                from,
+                to,
+                marks_max: MARKS_MAX,
+                overview: props.overview.clone(),
+                revealed,
+            };
+            let content = props.window.emit(wanted);
+            content.window.messages.iter().map(|it| props.scale.shown(it.sent_at)).collect()
+        };
+        let is_stale = self.is_widened.is_none_or(|is_widened| {
+            !(self.view.from_time()..=self.view.to_time()).contains(&now)
+                || (self.revision, self.size) != (props.revision, size)
+                || is_widened && before < now && !sent(View::between(before, now)).is_empty()
+        });
+        if is_stale {
+            *self = Viewport::new(props, size);
+            let usual = self.view;
+            self.view = fit(usual.span, now, &sent).unwrap_or(usual);
+            self.is_widened = Some(self.view.span > usual.span);
+        }
+        self.time = props.time;
         self.view
     }
 

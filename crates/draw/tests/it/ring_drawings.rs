@@ -207,7 +207,7 @@ fn it_is_told_in_words_and_numbers() {
         "This is A’s view.",
         "C’s member list differs",
         ">key7<",
-        "12 keys",
+        "12 replicas",
         "<th scope=\"row\">",
     ] {
         assert!(text.contains(words), "{words}");

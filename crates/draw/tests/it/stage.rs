@@ -2,8 +2,9 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::cut_gesture::segments_cross;
+use splitbrain_layout::internal::{hue_of, is_hollow, outline};
 use splitbrain_layout::stage::areas::MARK_SPACING;
-use splitbrain_layout::stage::captions::legend;
+use splitbrain_layout::stage::captions::{Symbol, legend};
 use splitbrain_layout::stage::flights::{Flight, Traffic, place_flights};
 use splitbrain_layout::stage::gesture::cuts_drawn;
 use splitbrain_layout::stage::node_text::node_texts;
@@ -253,7 +254,9 @@ fn every_story_is_legible_and_names_every_role() {
                 drawn.assert_nodes_are_in_their_groups(&case);
                 drawn.assert_messages_die_at_the_first_crack(&case);
                 let nodes = drawn.scene.nodes.iter();
-                let mut titles = nodes.map(|node| node.lines.iter().any(|it| it.style.is_none()));
+                let mut titles = nodes.map(|node| {
+                    node.text.title.is_empty() || node.lines.iter().any(|it| it.style.is_none())
+                });
                 if size.width >= USUAL.width && titles.len() <= 12 && !titles.all(|has| has) {
                     unlabelled.push(case);
                 }
@@ -261,6 +264,54 @@ fn every_story_is_legible_and_names_every_role() {
         }
     }
     assert_eq!(unlabelled, [""; 0]);
+}
+
+#[test]
+fn legends_have_one_entry_for_each_mark_in_flight() {
+    let stories = splitbrain_catalog::entries().map(|entry| (entry.make)());
+    let sandboxes = splitbrain_catalog::PROTOCOLS
+        .iter()
+        .map(|info| splitbrain_catalog::sandbox(info.id).unwrap().to_scenario());
+    let (mut wrong, mut marks) = (Vec::new(), 0);
+    for scenario in stories.chain(sandboxes) {
+        let player = finished(&scenario);
+        let cluster = player.cluster();
+        let mark = |kind, class, term| {
+            (outline(cluster, kind, class), is_hollow(class), hue_of(cluster, kind, term))
+        };
+        let notes = scenario.story.notes.iter().map(|note| note.at);
+        let times = notes
+            .chain((1..10).map(|step| Time::from_ms(15 * step)))
+            .filter(|it| *it <= scenario.until);
+        for (time, size) in times
+            .flat_map(|time| [SMALL, USUAL, LARGE].map(|size| (time, size)))
+            .filter(|_| cluster.nodes.len() <= 25)
+        {
+            let Drawn { picture, view, stage, flights, .. } =
+                Drawn::of_run(&*player, time, size, Lang::En);
+            let case =
+                format!("{} at {time} ms, {size:?}", scenario.base.unwrap_or(scenario.protocol));
+            let (mut known, mut names) = (Vec::new(), String::new());
+            for entry in legend(&stage, cluster, &picture, &view, Lang::En) {
+                let Symbol::Message(look) = entry.symbol else { continue };
+                let mark = mark(look.kind, look.class, look.term);
+                assert!(!known.contains(&mark), "{case}: {mark:?} has two entries");
+                known.push(mark);
+                names += &entry.label.text;
+            }
+            for message in flights
+                .iter()
+                .map(|it| &picture.flying[it.index])
+                .filter(|it| !it.lost && size == LARGE)
+            {
+                let name = cluster.message_kinds[usize::from(message.kind)].name;
+                wrong.extend((!names.contains(name)).then(|| format!("{case}: {name}")));
+                marks += 1;
+            }
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+    assert!(marks > 1_000);
 }
 
 #[test]

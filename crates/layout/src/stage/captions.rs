@@ -5,10 +5,12 @@ use splitbrain_base::text;
 use splitbrain_presentation::cluster_view::{ClusterView, KindLook};
 use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::internal::names;
-use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::picture::CROWD;
+use splitbrain_presentation::player::{ClusterInfo, MessageKind, Picture, Status};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
 use splitbrain_sim::sort::sort_by_number;
 
+use crate::internal::{hue_of, is_hollow, outline};
 use crate::label_placer::{Anchor, Label};
 use crate::stage::areas::Area;
 use crate::stage::node_text::open_vote;
@@ -151,7 +153,7 @@ fn symbols(
     picture: &Picture,
     view: &ClusterView,
     lang: Lang,
-) -> Vec<(Symbol, &'static str)> {
+) -> Vec<(Symbol, String)> {
     let timer = match term_word(cluster) {
         Some(&names::VIEW) => VIEW_TIMEOUT,
         Some(_) => ELECTION_TIMEOUT,
@@ -169,14 +171,48 @@ fn symbols(
         (has_vote, Symbol::Vote, VOTE),
         (is_writing, Symbol::Disk, DISK),
     ];
-    let signs = signs.map(|(is_shown, symbol, name)| is_shown.then(|| (symbol, name.get(lang))));
-    let kinds = view.recent_kinds.iter().filter_map(|look| {
-        let kind = cluster.message_kinds.get(usize::from(look.kind))?;
-        let is_translated = lang == Lang::Zh && !kind.name_zh.is_empty();
-        Some((Symbol::Message(*look), if is_translated { kind.name_zh } else { kind.name }))
-    });
-    let (first, last) = (signs[..3].iter().flatten(), signs[3..].iter().flatten());
-    first.copied().chain(kinds).chain(last.copied()).collect()
+    let signs =
+        signs.map(|(is_shown, symbol, name)| is_shown.then(|| (symbol, name.get(lang).into())));
+    let (mut entries, mut marks) = (Vec::<(Symbol, String)>::new(), Vec::new());
+    let mut add = |look: KindLook| {
+        let Some(kind) = cluster.message_kinds.get(usize::from(look.kind)) else {
+            return entries.len();
+        };
+        let name = variant_name(kind, look.class, lang);
+        let mark = (
+            outline(cluster, look.kind, look.class),
+            is_hollow(look.class),
+            hue_of(cluster, look.kind, look.term),
+        );
+        let is_named = |(_, names): &(Symbol, String)| names.split(" / ").any(|it| it == name);
+        // Kinds that look the same share an entry.
+        match marks.iter().position(|known| *known == mark) {
+            _ if entries.iter().any(is_named) => {}
+            Some(index) => entries[index].1 += &format!(" / {name}"),
+            None => {
+                marks.push(mark);
+                entries.push((Symbol::Message(look), name));
+            }
+        }
+        entries.len()
+    };
+    let flying = picture.flying.iter().zip(&view.messages).take(CROWD).filter(|(it, _)| !it.lost);
+    let flying = flying
+        .fold(0, |_, (it, look)| add(KindLook { kind: it.kind, class: look.class, term: it.term }));
+    view.recent_kinds.iter().for_each(|look| _ = add(*look));
+    let recent = entries.split_off(flying);
+    let [timer, lost, vote, disk] = signs;
+    entries.extend([timer, lost, vote].into_iter().flatten().chain(recent).chain(disk));
+    entries
+}
+
+fn variant_name(kind: &MessageKind, class: MessageClass, lang: Lang) -> String {
+    let name = if lang == Lang::Zh && !kind.name_zh.is_empty() { kind.name_zh } else { kind.name };
+    // Other protocols have a kind for each answer.
+    match class == MessageClass::DeniedVote && kind.term_word == Some(&names::TERM) {
+        true => text!(lang, "{name}: no", "{name}：拒绝"),
+        false => name.into(),
+    }
 }
 
 /// As much of the legend as fits into its row.
@@ -196,7 +232,11 @@ pub fn legend(
         room -= if fits { width(name) } else { 0.0 };
         fits
     });
-    shown.truncate(LEGEND_ENTRIES_MAX);
+    let is_flying = |(symbol, _): &&(Symbol, String)| match symbol {
+        Symbol::Message(look) => picture.flying.iter().any(|it| it.kind == look.kind),
+        _ => false,
+    };
+    shown.truncate(LEGEND_ENTRIES_MAX.max(shown.iter().take_while(is_flying).count()));
     // A fixed order keeps entries in their places while messages come and go.
     sort_by_number(&mut shown, |(symbol, _)| match symbol {
         Symbol::Timer | Symbol::Lost => 0,
@@ -204,11 +244,11 @@ pub fn legend(
         Symbol::Vote | Symbol::Disk => u128::MAX,
     });
     let (mut left, y) = (row.left + ENTRY_GAP, row.top + 10.0);
-    let entry = |(symbol, name): (Symbol, &str)| {
+    let entry = |(symbol, name): (Symbol, String)| {
         let start = Point::new(left + SYMBOL_WIDTH, y + FONT_PX * 0.36);
         let at = Point::new(left + 8.0, y);
-        left += width(name);
-        LegendEntry { symbol, at, label: Label::new(name, start, Anchor::Start, FONT_PX) }
+        left += width(&name);
+        LegendEntry { symbol, at, label: Label::new(&name, start, Anchor::Start, FONT_PX) }
     };
     shown.into_iter().map(entry).collect()
 }

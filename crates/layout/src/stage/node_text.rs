@@ -3,6 +3,7 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::byzantine::Byzantine;
 use splitbrain_presentation::cluster_view::{ClientStatus, ClusterView};
+use splitbrain_presentation::internal::names;
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode, NodeLook, Picture, Status};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
@@ -12,6 +13,7 @@ use crate::cluster::{CRASHED, CaptionStyle, WRITING, caption_lines};
 /// A longer badge is a line of the label instead.
 const BADGE_CHARS_MAX: usize = 5;
 
+const LEASE_UNCHECKED: StaticText = StaticText::new("can’t notice expiry", "察觉不到租约过期");
 const IDLE: StaticText = StaticText::new("idle", "空闲");
 const BYZANTINE: StaticText = StaticText::new("Byzantine", "拜占庭节点");
 const TALKS_TO: StaticText = StaticText::new("talks to", "通信对象");
@@ -65,6 +67,7 @@ pub fn node_texts(
     view: &ClusterView,
     lang: Lang,
 ) -> Vec<NodeText> {
+    let is_uniform = view.roles.iter().all(|role| role.name == names::MEMBER);
     let nodes = cluster.nodes.iter().zip(&picture.nodes).zip(view.roles.iter().zip(&view.clients));
     let text =
         |((node, look), (role, status)): ((&ClusterNode, &NodeLook), (&NodeRole, &Option<_>))| {
@@ -73,6 +76,13 @@ pub fn node_texts(
             if let Some(line) = byzantine_line(cluster, &view.byzantine, node.id, lang) {
                 text.description = format!("{}, {line}", text.description);
                 text.lines.push((line, CaptionStyle::Trouble));
+            }
+            if is_uniform && look.status != Status::Crashed {
+                text.title.clear();
+            }
+            // Its lease may have run out, and the crown shows only what it last knew.
+            if role.style == RoleStyle::LockHolder && look.status == Status::Paused {
+                text.lines.push((LEASE_UNCHECKED.get(lang).into(), CaptionStyle::Trouble));
             }
             NodeText { vote: open_vote(look, role, &view.roles), ..text }
         };

@@ -277,7 +277,7 @@ fn lines(stage: &Stage, node: &PlacedNode, form: Form, is_inline: bool) -> Vec<L
         if is_cut_short {
             add(&text.name, None, font);
         }
-        if !is_cut_short || form.has_detail {
+        if (!is_cut_short || form.has_detail) && !text.title.is_empty() {
             add(&text.title, is_cut_short.then_some(CaptionStyle::Plain), font);
         }
     }

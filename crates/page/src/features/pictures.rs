@@ -169,6 +169,7 @@ fn lanes(context: &RenderContext) -> Html {
         faults: derived.marks.faults.clone(),
         lanes: lane_layer(context),
         down: model.settings.layout == Layout::Narrow,
+        fits_activity: model.is_sandbox() && !run.shows_beliefs(),
         starts_whole: run.shows_beliefs(),
         id: format!("spacetime-{side}"),
         on_event: callbacks.on_event.clone(),

@@ -1,6 +1,7 @@
 //! Hands a link or a file to the feature that can open it.
 
 use splitbrain_base::chunk::File;
+use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_experiment::link::is_experiment;
 use splitbrain_import::trace::read::{Source, is_linked};
@@ -76,6 +77,14 @@ pub fn files(model: &mut Model, files: &[NamedFile]) -> Outcome {
     };
     warn_of_encoding(model, &named);
     Ok(cmds)
+}
+
+pub fn unreadable(model: &mut Model, name: &str) -> Vec<Cmd> {
+    let why = localized!(
+        "“{name}” can’t be read. If it is a folder, open it and drop the files that it contains.",
+        "无法读取“{name}”。如果它是文件夹，请打开它并拖入其中的文件。"
+    );
+    fail(model, why, None, "")
 }
 
 fn warn_of_encoding(model: &mut Model, files: &[(&str, &[u8])]) {

@@ -48,6 +48,7 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         (Msg::LinkPasted { text }, _) => (loaded(&VIEWING)?.open_link)(model, text, true)?,
         (Msg::FileRead { name, bytes }, _) => (editing()?.open_file)(model, name, bytes)?,
         (Msg::FilesRead { files }, _) => (editing()?.open_files)(model, files)?,
+        (Msg::FileUnreadable { name }, _) => (editing()?.refuse_file)(model, name),
         (Msg::DialogOpened { dialog }, _) => (editing()?.open_dialog)(model, dialog.clone()),
         (Msg::DialogClosed, _) => (editing()?.close_dialog)(model),
         (Msg::SeedAsked, _) => vec![Cmd::DrawSeed],

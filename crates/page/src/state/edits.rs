@@ -59,6 +59,15 @@ pub enum EditMsg {
     LossChanged {
         ppm: u32,
     },
+    /// Every link without a setting of its own takes from `min` to `max`.
+    LatencyChanged {
+        min: Time,
+        max: Time,
+    },
+    /// The sandbox gets the rules, network, requests and faults of this link, and starts again.
+    FailureStaged {
+        link: &'static str,
+    },
     Undone,
     Redone,
     Branched,

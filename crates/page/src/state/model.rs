@@ -115,6 +115,8 @@ pub enum Dialog {
     Explore,
     Help,
     More,
+    /// Protocols and tools.
+    Menu,
     Search,
     /// A form for a new fault, or for the one at this position in the script.
     Fault {

@@ -79,6 +79,10 @@ pub enum Msg {
     FilesRead {
         files: Vec<NamedFile>,
     },
+    /// The browser could not read it, as it can't read a folder.
+    FileUnreadable {
+        name: String,
+    },
     DialogOpened {
         dialog: Dialog,
     },

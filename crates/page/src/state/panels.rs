@@ -69,6 +69,7 @@ pub enum Sheet {
 pub enum Dropdown {
     Title,
     Tools,
+    Failures,
     Notes,
 }
 
@@ -78,6 +79,7 @@ impl Dropdown {
         match self {
             Dropdown::Title => "title-menu",
             Dropdown::Tools => "more-tools",
+            Dropdown::Failures => "failures",
             Dropdown::Notes => "note-list",
         }
     }

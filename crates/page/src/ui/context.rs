@@ -169,8 +169,13 @@ pub struct EditingViews {
     /// The switches of the rules that a story is about.
     pub story_rules: DrawSide,
     pub undo: DrawSide,
+    /// The buttons of the protocol's characteristic failures.
+    pub failures: DrawSide,
     /// Panels of the workbench: a story does without them.
     pub inspector: DrawSide,
+    pub tools: DrawSide,
+    pub events: DrawSide,
+    pub log: DrawSide,
     pub rules: DrawSide,
     pub notes: DrawSide,
     pub faults: DrawSide,
@@ -201,6 +206,7 @@ pub struct RingViews {
     pub bar: DrawSide,
     pub legend: DrawSide,
     pub load: DrawSide,
+    pub flows: DrawSide,
     pub comparison: DrawSide,
 }
 

@@ -22,13 +22,27 @@ impl PartialEq for Glossary {
 
 /// The text as a link to a term's definition, which opens in a new tab so that the run stays.
 pub fn link(ui: &UiContext, text: &str, anchor: Option<&str>) -> Html {
-    let href = anchor.and_then(|anchor| {
-        Some(sentences::chapter(&ui.platform.docs()?, &format!("glossary#{anchor}"), ui.lang))
-    });
-    match href {
+    match address(ui, anchor) {
         Some(href) => html! {
             <a class="glossary-term" {href} target="_blank" title={ui.t(IN_GLOSSARY)}>{ text }</a>
         },
         None => html! { { text } },
     }
+}
+
+/// The same link beside the label of a control, because a click on the label operates the control.
+pub fn help(ui: &UiContext, anchor: Option<&str>) -> Html {
+    let name = ui.t(IN_GLOSSARY);
+    html! {
+        if let Some(href) = address(ui, anchor) {
+            <a class="glossary-help" {href} target="_blank" title={name} aria-label={name}>
+                { "?" }
+            </a>
+        }
+    }
+}
+
+fn address(ui: &UiContext, anchor: Option<&str>) -> Option<String> {
+    let term = format!("glossary#{}", anchor?);
+    Some(sentences::chapter(&ui.platform.docs()?, &term, ui.lang))
 }

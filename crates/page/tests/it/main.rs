@@ -2,5 +2,6 @@
 
 mod changed_runs;
 mod gallery_index;
+mod rule_runs;
 mod search_index;
 mod small_pictures;

@@ -1,11 +1,14 @@
-//! The stories and sandboxes that the search finds without the chunk of any protocol:
+//! The stories, sandboxes and rules that the search finds without the chunk of any protocol:
 //! `crates/search/data/stories.txt`, in the format of `crates/search/src/entry.rs`.
 //!
 //! `UPDATE=1 cargo test -p splitbrain-page --test it _index` rewrites it; read the diff.
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, TOPICS};
+use splitbrain_page::features::edits::rule_runs;
 use splitbrain_page::state::editor::OWN;
+use splitbrain_presentation::player::ParamText;
 use splitbrain_scenario::gallery::{Entry, Topic};
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;
@@ -19,12 +22,14 @@ const SANDBOX: StaticText = StaticText::new(
 
 #[test]
 fn the_search_has_every_story_and_sandbox() {
-    let (mut stories, mut sandboxes) = (String::new(), String::new());
+    let [mut stories, mut sandboxes, mut rules]: [String; 3] = Default::default();
     for (info, (id, topic)) in PROTOCOLS.iter().zip(TOPICS) {
-        let name = catalog::open(&(info.plain)()).expect("it opens").cluster().protocol;
+        let cluster = catalog::open(&(info.plain)()).expect("it opens").cluster().clone();
+        let name = cluster.protocol;
         for entry in in_order(info.entries().collect(), topic) {
             stories.push_str(&story(entry, topic, name));
         }
+        rules.extend(cluster.params.iter().filter_map(|param| rule(id, name, param)));
         // The editor is the sandbox of scripts.
         if *id != OWN {
             let id = format!("{id}.sandbox");
@@ -35,7 +40,16 @@ fn the_search_has_every_story_and_sandbox() {
             sandboxes.push_str(&(columns.join("\t") + "\n"));
         }
     }
-    assert_snapshot(repo_path("crates/search/data/stories.txt"), &(stories + &sandboxes));
+    assert_snapshot(repo_path("crates/search/data/stories.txt"), &(stories + &sandboxes + &rules));
+}
+
+fn rule(protocol: &str, name: StaticText, param: &ParamText) -> Option<String> {
+    let (link, _) = rule_runs::of(protocol, param.spec.key)?;
+    let (id, meaning) = (format!("{protocol}:{}", param.spec.key), param.meaning);
+    let title = localized!("Why it is needed: {}", "为什么需要：{}", param.title);
+    let columns =
+        ["rule", &id, link, "", name.en, name.zh, &title.en, &title.zh, meaning.en, meaning.zh];
+    Some(columns.join("\t") + "\n")
 }
 
 fn story(entry: &Entry, topic: &Topic, protocol: StaticText) -> String {

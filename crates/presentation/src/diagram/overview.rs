@@ -7,6 +7,7 @@ use splitbrain_sim::time::Time;
 use crate::allowance::Allowance;
 use crate::byzantine::Byzantine;
 use crate::diagram::hideable::{Hideable, HideableSet};
+use crate::grid::has_grid;
 use crate::groups::Group;
 use crate::player::{EventCategory, Moment, Player};
 
@@ -45,7 +46,7 @@ pub struct Partition {
 }
 
 impl Overview {
-    /// In a story the lanes are sorted by group, and stay the same from beginning to end.
+    /// The lanes are sorted by group. In a story they stay the same from beginning to end.
     pub fn new(player: &dyn Player, is_story: bool) -> Overview {
         let count = player.event_count().checked_sub(1);
         let count = count.map_or(0, |last| player.event_messages(last).1.end);
@@ -53,6 +54,10 @@ impl Overview {
         let searched = (0..first).chain(count.saturating_sub(SEARCHED_MAX).max(first)..count);
         let mut hideable: HideableSet =
             searched.filter_map(|id| Hideable::of(player.message_class(id))).collect();
+        // Pings are all that a failure detector does.
+        if player.belief_changes().is_some() && !has_grid(player.cluster()) {
+            hideable = HideableSet::default();
+        }
         let roles = player.roles(Moment::default());
         let nodes = player.cluster().nodes.iter().zip(roles);
         let clients: Vec<NodeId> =
@@ -67,7 +72,7 @@ impl Overview {
         let partitions = partitions(player);
         let end = Moment { applied: player.event_count(), time: player.progress().simulated };
         let byzantine = player.byzantine(end);
-        Overview { hideable, partitions, clients, kept_clients, sorts_lanes: is_story, byzantine }
+        Overview { hideable, partitions, clients, kept_clients, sorts_lanes: true, byzantine }
     }
 }
 

@@ -34,6 +34,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::checks::SoFar;
 use crate::dyn_protocol::value::{DebugText, DynDisplay, DynValue, OrDefault, Value};
 use crate::dyn_protocol::view::{DynProtocolView, Erased};
+use crate::internal::table::TableView;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
 use crate::player::ParamControl;
@@ -441,6 +442,10 @@ impl ProtocolView for DynProtocol {
     }
 
     fn membership_view(&self) -> &dyn MembershipView<DynProtocol> {
+        self.view()
+    }
+
+    fn table_view(&self) -> &dyn TableView<DynProtocol> {
         self.view()
     }
 

@@ -12,6 +12,7 @@ use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{OrDefault, Value};
 use crate::dyn_protocol::view::{Any, Displayable, Erased, with};
 use crate::history::{Completion, Operation};
+use crate::internal::table::{Table, TableView};
 use crate::lanes::Clients;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::logs::signatures::Signatures;
@@ -187,5 +188,11 @@ impl<P: ProtocolView> StripeView<DynProtocol> for Erased<P> {
 
     fn possible_secrets(&self, world: World, disks: &[NodeId]) -> Vec<u8> {
         self.0.stripe_view().possible_secrets(&TypedWorld::new(world), disks)
+    }
+}
+
+impl<P: ProtocolView> TableView<DynProtocol> for Erased<P> {
+    fn table(&self, world: World) -> Option<Table> {
+        self.0.table_view().table(&TypedWorld::new(world))
     }
 }

@@ -13,6 +13,7 @@ use crate::checks::SoFar;
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
+use crate::internal::table::TableView;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
 use crate::player::{ClusterInfo, LocalizedText, ParamControl, RanPart};
@@ -40,6 +41,7 @@ pub trait DynProtocolView:
     + RingView<DynProtocol>
     + MembershipView<DynProtocol>
     + StripeView<DynProtocol>
+    + TableView<DynProtocol>
 {
     fn reads_clock(&self) -> bool;
     fn assumptions(&self) -> Assumptions;

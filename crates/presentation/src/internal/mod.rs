@@ -2,3 +2,4 @@
 
 pub mod markers;
 pub mod names;
+pub mod table;

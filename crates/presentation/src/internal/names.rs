@@ -7,6 +7,7 @@ words! {
     TERM: "term", "任期";
     VIEW: "view", "视图";
     CANDIDATE: "Candidate", "候选人";
+    MEMBER: "Member", "成员";
 
     PAXOS: "Paxos", "Paxos";
     MULTI_PAXOS: "Multi-Paxos", "Multi-Paxos";

@@ -7,7 +7,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::final_state::FinalState;
-use crate::internal::names::VIEW;
+use crate::internal::names::{PAXOS, VIEW};
 use crate::lanes::{ClientOperation, Clients, rounded, value_word};
 use crate::player::{Player, Status};
 use crate::roles::RoleStyle;
@@ -57,7 +57,7 @@ impl Writer<'_> {
         let is_full = self.end.activity.is_full || self.player.event_count() >= MEMORY_EVENTS_MAX;
         match self.end.state {
             EndState::Settled => text!(self.lang, "The cluster has settled", "集群已稳定"),
-            EndState::Stuck => text!(self.lang, "The cluster is stuck", "集群已停滞"),
+            EndState::Stuck => self.stuck(),
             EndState::Limit if is_full => text!(
                 self.lang,
                 "The run stopped at its memory limit, neither settled nor stuck",
@@ -76,11 +76,37 @@ impl Writer<'_> {
         }
     }
 
+    /// Who is stuck. It is not the cluster while a group may still serve other requests.
+    fn stuck(&self) -> String {
+        let state = self.state;
+        let is_leaderless = state.lacks_leader() || self.end.churn.is_some();
+        let is_down = state.lacks_quorum() || is_leaderless || self.is_livelock();
+        let waits = |node: &NodeId| {
+            state.operations.iter().any(|(operation, _)| operation.client == *node)
+                || state.paused_with_requests.contains(node)
+        };
+        let waiting: Vec<NodeId> = state.nodes().filter(waits).collect();
+        match self.player.clients() {
+            Clients::Nodes if !is_down && !waiting.is_empty() => {
+                let (who, is) = self.subject(&waiting);
+                text!(self.lang, "{who} {is} stuck", "{who} 已停滞")
+            }
+            Clients::Transactors if !is_down => {
+                text!(self.lang, "A transaction is stuck", "有事务已停滞")
+            }
+            _ if is_leaderless && !state.lacks_quorum() => {
+                text!(self.lang, "Leader election is stuck", "领导者选举已停滞")
+            }
+            _ => text!(self.lang, "The cluster is stuck", "集群已停滞"),
+        }
+    }
+
     /// What has been achieved, if nothing waits.
     fn achieved(&self) -> Option<String> {
         match self.player.clients() {
             Clients::Nodes => Some(text!(self.lang, "No request is waiting", "没有请求在等待")),
             _ if self.is_script() => None,
+            _ if self.player.cluster().protocol == PAXOS => self.chosen().or_else(|| self.goal()),
             _ => self.goal(),
         }
     }
@@ -287,6 +313,12 @@ impl Writer<'_> {
             }
             false => text!(self.lang, "{who} cannot win an election", "{who} 无法赢得选举"),
         })
+    }
+
+    /// The evidence for Agreement, which names the chosen value.
+    fn chosen(&self) -> Option<String> {
+        let agreement = self.player.properties(self.state.at, self.lang).into_iter().next()?;
+        (!agreement.text.is_empty()).then(|| capitalised(&agreement.text))
     }
 
     /// The protocol's own sentence about its liveness goal.

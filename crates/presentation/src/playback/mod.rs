@@ -38,6 +38,7 @@ use crate::byzantine::Byzantine;
 use crate::checks::Check;
 use crate::costs::Costs;
 use crate::history::ClientAct;
+use crate::internal::table::Table;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
@@ -383,6 +384,10 @@ impl<P: ProtocolView> Player for Playback<P> {
 
     fn belief_changes(&self) -> Option<&[BeliefChange]> {
         self.cost_tracker.beliefs.as_ref().map(|log| &log.changes[..])
+    }
+
+    fn table(&self, at: Moment) -> Option<Table> {
+        self.run.with_state_at(at.applied, |sim, _| self.protocol().table_view().table(sim.world()))
     }
 
     fn has_stripe(&self) -> bool {

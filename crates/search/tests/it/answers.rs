@@ -39,8 +39,12 @@ fn a_protocols_name_is_a_filter() {
 fn every_story_is_found_by_its_title() {
     let mut misses = Vec::new();
     for story in entries().iter().filter(|entry| matches!(entry.target, Target::Page(_))) {
-        for title in [story.title.en, story.title.zh] {
-            if !ids(&search(title)).iter().take(5).any(|id| *id == story.id) {
+        let finds = |query: &str| ids(&search(query)).iter().take(5).any(|id| *id == story.id);
+        for (title, context) in
+            [(story.title.en, story.context.en), (story.title.zh, story.context.zh)]
+        {
+            // Several protocols have a rule of the same name.
+            if !(finds(title) || story.kind == Kind::Run && finds(&format!("{context} {title}"))) {
                 misses.push(title);
             }
         }

@@ -9,11 +9,10 @@ use crate::features::code::status::status;
 use crate::features::code::work::Module;
 use crate::features::code::{address, example, remembered_list, strings as words, styles};
 use crate::features::notices::banner::banner;
-use crate::features::panels::header::{self, LangButtonProps};
+use crate::features::panels::header::{self};
 use crate::state::model::Model;
 use crate::state::msg::Msg;
 use crate::state::options::Layer;
-use crate::state::settings::Layout;
 use crate::ui::context::UiContext;
 use crate::ui::strings::{self, sentences};
 
@@ -51,19 +50,13 @@ pub fn page(ui: &UiContext, model: &Model) -> Html {
 }
 
 fn top(ui: &UiContext, model: &Model) -> Html {
-    let narrow = model.settings.layout == Layout::Narrow;
-    html! {
-        <header class="top">
-            { header::mark(ui, narrow) }
-            <div class="crumb"><b>{ ui.t(words::YOUR_CODE) }</b></div>
-            <span class="grow" />
-            if narrow {
-                { header::lang_button(&LangButtonProps { ui: ui.clone() }) }
-            } else {
-                { header::settings(ui, model.settings.theme) }
-            }
-        </header>
-    }
+    let title = html! { <div class="crumb"><b>{ ui.t(words::YOUR_CODE) }</b></div> };
+    header::top(
+        ui,
+        model.settings.layout,
+        model.settings.theme,
+        header::Parts { title, ..Default::default() },
+    )
 }
 
 fn choose_file(ui: &UiContext) -> Html {

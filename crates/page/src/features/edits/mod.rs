@@ -3,9 +3,11 @@
 pub(crate) mod branches;
 mod changes;
 pub(crate) mod param_field;
+pub mod rule_runs;
 pub(crate) mod rules;
 pub(crate) mod run_length;
 pub(crate) mod setup;
+mod staging;
 mod strings;
 pub(crate) mod undo;
 pub(crate) mod update;

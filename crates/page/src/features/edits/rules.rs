@@ -8,6 +8,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::features::edits::param_field::{Setting, Settings, param_field, value_words};
+use crate::features::edits::rule_runs;
 use crate::features::edits::strings as words;
 use crate::state::edits::EditMsg;
 use crate::ui::context::UiContext;
@@ -39,7 +40,12 @@ fn use_rules(props: &RulesProps) -> Html {
         settings.iter().partition(|rule| off.contains(&rule.param.spec.key));
     let rules = first.into_iter().chain(rest).map(|setting| {
         let shown = props.shown == Some(setting.param.spec.key);
-        rule(RuleProps { ui: ui.clone(), setting: setting.clone(), shown })
+        rule(RuleProps {
+            ui: ui.clone(),
+            setting: setting.clone(),
+            shown,
+            protocol: scenario.protocol,
+        })
     });
     html! {
         <section class="rules" aria-labelledby="rules-title" id="rules">
@@ -55,6 +61,7 @@ struct RuleProps {
     ui: UiContext,
     setting: Setting,
     shown: bool,
+    protocol: &'static str,
 }
 
 fn rule(props: RuleProps) -> Html {
@@ -79,13 +86,14 @@ fn use_rule(props: &RuleProps) -> Html {
             }
         });
     }
-    let title = glossary::link(ui, ui.t(param.title), anchor_of(ui.t(param.title), ui.lang));
+    let title = ui.t(param.title);
+    let help = glossary::help(ui, anchor_of(title, ui.lang));
     if *control == ParamControl::List {
         return html! {
             <div ref={frame} class={classes!("rule", props.shown.then_some("shown"))}>
                 <div>
-                    { title }<small>{ ui.t(param.meaning) }</small>
-                    { param_field(ui, setting) }
+                    { title }{ help }<small>{ ui.t(param.meaning) }</small>
+                    { param_field(ui, setting) }{ example(props) }
                 </div>
             </div>
         };
@@ -113,13 +121,24 @@ fn use_rule(props: &RuleProps) -> Html {
             }
             <div>
                 <label for={format!("switch-{}", spec.key)}>
-                    <span id={format!("rule-{}", spec.key)}>{ title }</span>
+                    <span id={format!("rule-{}", spec.key)}>{ title }</span>{ help }
                     <small>{ words }</small>
                 </label>
                 if offered.len() > 2 && (!is_default || is_quorum) {
                     { param_field(ui, setting) }
                 }
+                { example(props) }
             </div>
         </div>
+    }
+}
+
+/// Under a rule that is off, the link to a run that needs it.
+fn example(RuleProps { ui, setting, protocol, .. }: &RuleProps) -> Html {
+    let run = rule_runs::of(protocol, setting.param.spec.key);
+    html! {
+        if let Some((link, _)) = run.filter(|_| setting.param.is_off(&setting.value)) {
+            <a class="matters" href={format!("#{link}")}>{ ui.t(words::WHERE_IT_MATTERS) }</a>
+        }
     }
 }

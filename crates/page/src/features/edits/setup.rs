@@ -1,11 +1,12 @@
-//! The setup of a run: number of nodes, seed, duration and random loss; and what the model leaves
-//! out.
+//! The setup of a run: number of nodes, seed, duration, latency and loss; and what the model
+//! leaves out.
 
 use std::rc::Rc;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::Latency;
 use yew::prelude::*;
 
 use crate::features::edits::param_field::{Settings, param_field};
@@ -46,12 +47,23 @@ pub fn setup(props: &SetupProps) -> Html {
         let ppm = u32::try_from(thousandths * 10).ok().filter(|ppm| *ppm <= 1_000_000)?;
         Some(Msg::Edit(EditMsg::LossChanged { ppm }))
     });
+    let on_latency = ui.on_value(|text| {
+        let (one, other) = text.split_once(['-', '–']).unwrap_or((&text, &text));
+        let (one, other) = (parse_ms(one)?, parse_ms(other)?);
+        Some(Msg::Edit(EditMsg::LatencyChanged { min: one.min(other), max: one.max(other) }))
+    });
+    let latency = match scenario.network.default.latency {
+        Latency::Fixed { us } => Time(us).to_string(),
+        Latency::Uniform { min_us, max_us } => format!("{}–{}", Time(min_us), Time(max_us)),
+        _ => ui.t(words::OTHER_DISTRIBUTION).into(),
+    };
     let loss = Time(u64::from(scenario.network.default.loss_ppm / 10));
     html! {
         <section class="setup" aria-labelledby="setup-title">
             <h2 id="setup-title">{ ui.t(words::SETUP) }</h2>
             <div>{ for params }</div>
             { field(ui, &UNTIL, scenario.until.to_string(), on_until) }
+            { field(ui, &LATENCY, latency, on_latency) }
             { field(ui, &LOSS, loss.to_string(), on_loss) }
             { field(ui, &SEED, scenario.seed.to_string(), on_seed) }
             <button
@@ -75,6 +87,11 @@ const UNTIL: Field = Field {
     label: words::UNTIL,
     pattern: r"\s*\d{1,15}(\.\d{0,3})?\s*(ms)?\s*",
     format: words::UNTIL_FORMAT,
+};
+const LATENCY: Field = Field {
+    label: words::LATENCY,
+    pattern: r"\s*\d{1,7}(\.\d{0,3})?\s*((-|–)\s*\d{1,7}(\.\d{0,3})?)?\s*(ms)?\s*",
+    format: words::LATENCY_FORMAT,
 };
 const LOSS: Field = Field {
     label: words::LOSS,

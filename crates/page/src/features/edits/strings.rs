@@ -12,6 +12,10 @@ words! {
     SEED: "Seed", "种子";
     SEED_NEW: "New seed", "换一个种子";
     UNTIL: "Run length (ms)", "运行时长（毫秒）";
+    LATENCY: "Message latency (ms)", "消息延迟（ms）";
+    LATENCY_FORMAT: "A time such as 10, or a range such as 8–14", "一个时间（如 10）或范围（如 8–14）";
+    OTHER_DISTRIBUTION: "long-tailed", "长尾分布";
+    WHERE_IT_MATTERS: "Show a run where this matters", "查看这条规则起作用的运行";
     LOSS: "Message loss (%)", "随机丢包率（%）";
     UNTIL_FORMAT: "Milliseconds, such as 500 or 12.5", "毫秒数，例如 500 或 12.5";
     LOSS_FORMAT: "A percentage from 0 to 100", "0 到 100 之间的百分数";

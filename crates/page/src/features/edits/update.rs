@@ -7,11 +7,14 @@ use splitbrain_scenario::comparison::Variant;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::Latency;
 
 use crate::features::edits::run_length;
+use crate::features::edits::staging;
 use crate::features::faults::numbering::keeping_twins;
 use crate::features::gallery::demo;
 use crate::features::notices::problems;
+use crate::features::notices::update::refuse_edit;
 use crate::features::story::narrator;
 use crate::features::{open, playback};
 use crate::state::edits::{Branch, EditMsg, Version};
@@ -35,7 +38,7 @@ pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
             take(&mut model.edits.branches, index);
             Vec::new()
         }
-        _ if !model.editable() => Vec::new(),
+        _ if !model.editable() => refuse_edit(model),
         EditMsg::StageEmptied => empty_stage(model),
         EditMsg::ParamChanged { key, value } => switch_rule(model, key, &value),
         EditMsg::ExperimentMade => make_experiment(model),
@@ -44,6 +47,15 @@ pub fn update(model: &mut Model, msg: EditMsg) -> Vec<Cmd> {
         EditMsg::OriginalRestored => restore_original(model),
         EditMsg::SeedChanged { seed } => play_out(model, |scenario| scenario.seed = seed),
         EditMsg::UntilChanged { until } => set_length(model, until),
+        EditMsg::FailureStaged { link } => staging::stage(model, link),
+        EditMsg::LatencyChanged { min, max } => play_out(model, |scenario| {
+            let (min_us, max_us) = (min.us(), max.us());
+            scenario.network.default.latency = if min == max {
+                Latency::Fixed { us: min_us }
+            } else {
+                Latency::Uniform { min_us, max_us }
+            };
+        }),
         EditMsg::KeptRunning => keep_running(model),
         EditMsg::LossChanged { ppm } => {
             play_out(model, |scenario| scenario.network.default.loss_ppm = ppm)

@@ -24,7 +24,6 @@ use crate::state::options::Layer;
 use crate::state::settings::Layout;
 use crate::state::story::Mode;
 use crate::ui::context::UiContext;
-use crate::ui::controls::icon::{Icon, picture};
 use crate::ui::strings;
 
 #[derive(PartialEq)]
@@ -73,38 +72,25 @@ fn use_arrival(props: &ArrivalProps) -> Html {
 }
 
 fn top(ui: &UiContext, model: &Model, state: &State) -> Html {
-    let layout = model.settings.layout;
-    let share = ui.on_click(Msg::DialogOpened { dialog: Dialog::Share });
-    html! {
-        <header class="top">
-            { header::mark(ui, layout != Layout::Wide) }
-            <div class="crumb">
-                <a class="protocol" href={format!("#{GALLERY}")}>{ ui.t(state.form.protocol) }</a>
-                <span class="chevron" aria-hidden="true">{ "›" }</span>
-                <b>{ ui.localized(&model.experiments.shown.title) }</b>
-            </div>
-            <span class="grow" />
-            if layout != Layout::Narrow {
-                <div class="modes">{ header::modes(ui, None) }</div>
-            }
-            if layout == Layout::Wide {
-                { header::settings(ui, model.settings.theme) }
-            }
-            { header::more(ui) }
-            if layout == Layout::Narrow {
-                <button
-                    type="button" class="quiet round" aria-label={ui.t(strings::SHARE)}
-                    onclick={share}
-                >
-                    { picture(Icon::Share) }
-                </button>
-            } else {
-                <button type="button" class="primary" onclick={share}>
-                    { ui.t(strings::SHARE) }
-                </button>
-            }
-        </header>
-    }
+    let title = html! {
+        <div class="crumb">
+            <a class="protocol" href={format!("#{GALLERY}")}>{ ui.t(state.form.protocol) }</a>
+            <span class="chevron" aria-hidden="true">{ "›" }</span>
+            <b>{ ui.localized(&model.experiments.shown.title) }</b>
+        </div>
+    };
+    let controls = html! {
+        if model.settings.layout != Layout::Narrow {
+            <div class="modes">{ header::modes(ui, None) }</div>
+        }
+    };
+    let action = header::share(ui, model.settings.layout);
+    header::top(
+        ui,
+        model.settings.layout,
+        model.settings.theme,
+        header::Parts { title, controls, action, ..Default::default() },
+    )
 }
 
 fn columns(ui: &UiContext, model: &Model, state: &State) -> Html {

@@ -66,6 +66,9 @@ fn use_explore(props: &ExploreProps) -> Html {
             } else {
                 <p>{ ui.t(words::HOW) }</p>
                 { rules(props) }
+                if has_rules(props) {
+                    <p><a href="#own">{ ui.t(words::OWN_DESIGN) }</a></p>
+                }
             }
             { buttons(props) }
             <details open={!has_rules(props)}>

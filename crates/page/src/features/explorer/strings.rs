@@ -16,6 +16,7 @@ use crate::state::explorer::{Task, inevitable_from};
 
 words! {
     TITLE: "Model checker", "模型检查器";
+    OWN_DESIGN: "Check a design of your own: write it as a script", "检查你自己的设计：把它写成脚本";
     HOW:
         "Tries every interleaving of messages, first without faults and then with a few, and gives each property a verdict: holds, violated or not checked.",
         "穷举消息的所有交错，先不注入故障，再注入少量故障，然后对每条性质给出结论：成立、被违反或未检查。";

@@ -155,7 +155,14 @@ fn requests(props: &FaultsProps, most: usize) -> Vec<Line> {
         Line {
             at: request.at,
             key: format!("request {index}"),
-            sentence: RequestSentence { ui, cluster, request, on_change }.draw(),
+            sentence: RequestSentence {
+                ui,
+                cluster,
+                request,
+                asked: &props.scenario.requests,
+                on_change,
+            }
+            .draw(),
             words: format!("{} ← “{}”", faults::node_name(cluster, request.node), request.word),
             edit: None,
             remove: Msg::Fault(FaultMsg::RequestRemoved { index }),

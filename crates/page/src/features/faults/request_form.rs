@@ -21,6 +21,7 @@ pub struct AskProps {
     pub ui: UiContext,
     pub cluster: Rc<ClusterInfo>,
     pub start: TimedRequest,
+    pub asked: Vec<TimedRequest>,
 }
 
 pub fn ask(props: AskProps) -> Html {
@@ -29,7 +30,7 @@ pub fn ask(props: AskProps) -> Html {
 
 #[hook]
 fn use_ask(props: &AskProps) -> Html {
-    let (ui, cluster) = (&props.ui, &props.cluster);
+    let (ui, cluster, asked) = (&props.ui, &props.cluster, &props.asked);
     // Enter changes a field and submits the form before anything is drawn again.
     let draft: Rc<RefCell<TimedRequest>> = use_mut_ref(|| props.start.clone());
     let redraw = use_force_update();
@@ -49,7 +50,7 @@ fn use_ask(props: &AskProps) -> Html {
     html! {
         <form onsubmit={submit} class="form">
             <p class="what">
-                { RequestSentence { ui, cluster, request: &request, on_change }.draw() }
+                { RequestSentence { ui, cluster, request: &request, asked, on_change }.draw() }
             </p>
             <p class="hint">{ ui.t(form.hint) }</p>
             <div class="buttons">

@@ -2,7 +2,9 @@
 //! node and value can be changed.
 
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::request_form::{Entry, RequestForm, Requester, read, requester};
+use splitbrain_presentation::request_form::{
+    Entry, RequestForm, Requester, offer, read, requester,
+};
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
@@ -19,6 +21,8 @@ pub struct RequestSentence<'a> {
     pub ui: &'a UiContext,
     pub cluster: &'a ClusterInfo,
     pub request: &'a TimedRequest,
+    /// The requests of the scenario.
+    pub asked: &'a [TimedRequest],
     /// Called with the request as it was changed.
     pub on_change: Callback<TimedRequest>,
 }
@@ -78,21 +82,21 @@ impl RequestSentence<'_> {
         select(self.ui, self.ui.t(strings::NODE), nodes, &chosen, on_entry)
     }
 
-    /// The choice among the forms. Another form begins with the best request that it offers.
+    /// The choice among the forms. Another form begins with a request that nobody has made yet.
     fn verb(&self, form: &RequestForm) -> Html {
         if form.offers.is_empty() {
             return html! { <span>{ self.ui.t(form.verb) }</span> };
         }
+        let asked: Vec<RequestText> = self.asked.iter().map(|request| request.word).collect();
+        let best = |form| Some(offer(std::slice::from_ref(form), &asked)?.to_string());
         let forms = self.cluster.requests.iter();
-        let forms = forms.filter_map(|form| {
-            Some((form.offers.first()?.to_string(), self.ui.t(form.verb).to_string()))
-        });
+        let forms = forms.filter_map(|form| Some((best(form)?, self.ui.t(form.verb).to_string())));
         let on_entry = self.on_entry(|request, text| {
             request.word = RequestText::new(&text)?;
             Some(())
         });
-        let chosen = form.offers.first().copied().unwrap_or_default();
-        select(self.ui, self.ui.t(words::REQUEST_KIND), forms, chosen, on_entry)
+        let chosen = best(form).unwrap_or_default();
+        select(self.ui, self.ui.t(words::REQUEST_KIND), forms, &chosen, on_entry)
     }
 
     fn field(&self, form: &RequestForm, entries: &[String], index: usize) -> Html {

@@ -17,21 +17,19 @@ use crate::ui::strings::sentences;
 pub const SANDBOX: &str = "#sandbox";
 
 pub fn top(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
-    let narrow = model.settings.layout == Layout::Narrow;
-    html! {
-        <header class="top">
-            { header::mark(ui, narrow) }
-            { field(ui, model, loaded) }
-            <span class="grow" />
-            if model.settings.layout == Layout::Wide {
-                { memo(links, ui.clone()) }
-            }
-            if !narrow {
-                { header::settings(ui, model.settings.theme) }
-            }
-            { header::more(ui) }
-        </header>
-    }
+    let is_wide = model.settings.layout == Layout::Wide;
+    let controls = if is_wide { memo(links, ui.clone()) } else { Html::default() };
+    header::top(
+        ui,
+        model.settings.layout,
+        model.settings.theme,
+        header::Parts {
+            title: field(ui, model, loaded),
+            controls,
+            has_search: true,
+            ..Default::default()
+        },
+    )
 }
 
 /// Holds the links where the header has no room for them.

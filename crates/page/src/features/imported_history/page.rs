@@ -52,30 +52,29 @@ fn all(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
 }
 
 fn top(ui: &UiContext, model: &Model, opened: &Opened) -> Html {
-    let narrow = model.settings.layout == Layout::Narrow;
     let has_file = !matches!(opened.stage, Stage::Waiting);
-    html! {
-        <header class="top">
-            { header::mark(ui, narrow) }
-            <div class="crumb">
-                <span class="protocol">{ ui.t(words::HISTORY) }</span>
-                if has_file {
-                    <span class="chevron" aria-hidden="true">{ "›" }</span>
-                    <b>{ name(ui, opened).to_string() }</b>
-                }
-            </div>
-            <span class="grow" />
-            if !narrow {
-                { header::settings(ui, model.settings.theme) }
-            }
-            { header::more(ui) }
+    let title = html! {
+        <div class="crumb">
+            <span class="protocol">{ ui.t(words::HISTORY) }</span>
             if has_file {
-                <button type="button" class="primary" onclick={ui.on_click(Msg::FileAsked)}>
-                    { ui.t(words::OPEN_FILE) }
-                </button>
+                <span class="chevron" aria-hidden="true">{ "›" }</span>
+                <b>{ name(ui, opened).to_string() }</b>
             }
-        </header>
-    }
+        </div>
+    };
+    let action = html! {
+        if has_file {
+            <button type="button" class="primary" onclick={ui.on_click(Msg::FileAsked)}>
+                { ui.t(words::OPEN_FILE) }
+            </button>
+        }
+    };
+    header::top(
+        ui,
+        model.settings.layout,
+        model.settings.theme,
+        header::Parts { title, action, ..Default::default() },
+    )
 }
 
 fn name<'a>(ui: &UiContext, opened: &'a Opened) -> &'a str {

@@ -1,5 +1,6 @@
 //! The header: the name of the page, the title of the run, and the buttons for all of it.
 
+use splitbrain_base::lang::StaticText;
 use yew::prelude::*;
 
 use crate::features::open::GALLERY;
@@ -36,54 +37,71 @@ pub struct HeaderProps {
     pub menu: Option<Html>,
 }
 
-pub fn header(props: &HeaderProps) -> Html {
-    let ui = &props.ui;
-    let (narrow, wide) = (props.layout == Layout::Narrow, props.layout == Layout::Wide);
-    let opens = |dialog: Dialog| ui.on_click(Msg::DialogOpened { dialog });
-    // What a smaller page has no room for is in the dialog "More".
+/// What a page puts into the header that all pages share.
+#[derive(Default)]
+pub struct Parts {
+    pub title: Html,
+    pub controls: Html,
+    /// The main button, at the end.
+    pub action: Html,
+    /// The title is the search field.
+    pub has_search: bool,
+}
+
+/// What a smaller page has no room for is in the dialog "More".
+pub fn top(ui: &UiContext, layout: Layout, theme: Theme, parts: Parts) -> Html {
+    let (narrow, wide) = (layout == Layout::Narrow, layout == Layout::Wide);
+    let menu = Msg::DialogOpened { dialog: Dialog::Menu };
     html! {
         <header class="top">
             { mark(ui, !wide) }
-            { breadcrumb(props) }
+            if !narrow {
+                { opener(ui, Icon::Menu, strings::SITE_MENU, menu) }
+            }
+            { parts.title }
             <span class="grow" />
-            if !narrow && !props.is_log {
+            { parts.controls }
+            if !narrow && !parts.has_search {
+                { opener(ui, Icon::Search, SEARCH, SearchMsg::Asked.into()) }
+            }
+            if wide {
+                { settings(ui, theme) }
+            }
+            { opener(ui, Icon::More, strings::MORE, Msg::DialogOpened { dialog: Dialog::More }) }
+            { parts.action }
+        </header>
+    }
+}
+
+/// The header of a run.
+pub fn header(props: &HeaderProps) -> Html {
+    let (ui, layout) = (&props.ui, props.layout);
+    let controls = html! {
+        <>
+            if layout != Layout::Narrow && !props.is_log {
                 <div class="modes">{ modes(ui, Some(props.mode)) }</div>
             }
-            if wide && ui.editable {
+            if layout == Layout::Wide && ui.editable {
                 <button
                     type="button" class="quiet" aria-haspopup="dialog"
-                    onclick={opens(Dialog::Compare)}
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Compare })}
                 >
                     { ui.t(strings::SIDES) }
                 </button>
             }
-            if !narrow {
-                <button
-                    type="button" class="quiet round" aria-label={ui.t(SEARCH)}
-                    aria-haspopup="dialog" onclick={ui.on_click(SearchMsg::Asked)}
-                >
-                    { picture(Icon::Search) }
-                </button>
-            }
-            if wide {
-                { settings(ui, props.theme) }
-            }
-            if narrow {
-                <button
-                    type="button" class="quiet round" aria-label={ui.t(strings::SHARE)}
-                    onclick={opens(Dialog::Share)}
-                >
-                    { picture(Icon::Share) }
-                </button>
-            }
-            { more(ui) }
-            if !narrow {
-                <button type="button" class="primary" onclick={opens(Dialog::Share)}>
-                    { ui.t(strings::SHARE) }
-                </button>
-            }
-        </header>
+        </>
+    };
+    let (title, action) = (breadcrumb(props), share(ui, layout));
+    top(ui, layout, props.theme, Parts { title, controls, action, has_search: false })
+}
+
+pub fn share(ui: &UiContext, layout: Layout) -> Html {
+    let msg = Msg::DialogOpened { dialog: Dialog::Share };
+    if layout == Layout::Narrow {
+        return opener(ui, Icon::Share, strings::SHARE, msg);
     }
+    let onclick = ui.on_click(msg);
+    html! { <button type="button" class="primary" {onclick}>{ ui.t(strings::SHARE) }</button> }
 }
 
 /// The protocol and the title. A phone has one button for both, in two lines.
@@ -143,7 +161,7 @@ pub fn modes(ui: &UiContext, shown: Option<Mode>) -> Html {
 }
 
 /// The name of the page, which leads to the front page.
-pub fn mark(ui: &UiContext, narrow: bool) -> Html {
+fn mark(ui: &UiContext, narrow: bool) -> Html {
     html! {
         <a class="mark" href="#" aria-label={ui.t(words::BRAND)}>
             { picture(Icon::Mark) }
@@ -154,21 +172,20 @@ pub fn mark(ui: &UiContext, narrow: bool) -> Html {
     }
 }
 
-/// The button for all that is needed now and then.
-pub fn more(ui: &UiContext) -> Html {
+/// An icon that opens a dialog.
+fn opener(ui: &UiContext, icon: Icon, name: StaticText, msg: Msg) -> Html {
     html! {
         <button
-            type="button" class="quiet round" aria-label={ui.t(strings::MORE)}
-            aria-haspopup="dialog"
-            onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::More })}
+            type="button" class="quiet round" aria-label={ui.t(name)} title={ui.t(name)}
+            aria-haspopup="dialog" onclick={ui.on_click(msg)}
         >
-            { picture(Icon::More) }
+            { picture(icon) }
         </button>
     }
 }
 
 /// Help, language and theme.
-pub fn settings(ui: &UiContext, theme: Theme) -> Html {
+fn settings(ui: &UiContext, theme: Theme) -> Html {
     let theme_label = format!("{}: {}", ui.t(strings::THEME), ui.t(theme_word(theme)));
     html! {
         <>
@@ -210,7 +227,7 @@ pub fn lang_button(props: &LangButtonProps) -> Html {
     }
 }
 
-pub fn theme_word(theme: Theme) -> splitbrain_base::lang::StaticText {
+pub fn theme_word(theme: Theme) -> StaticText {
     match theme {
         Theme::Auto => words::THEME_AUTO,
         Theme::Light => words::THEME_LIGHT,
@@ -230,7 +247,8 @@ pub fn next_theme(theme: Theme) -> Theme {
 
 pub fn title(model: &Model, run: &Run) -> String {
     if model.is_sandbox() {
-        let roles = run.player.borrow().roles(Default::default());
+        let mut roles = run.player.borrow().roles(Default::default());
+        roles.truncate(run.cluster.originals().len());
         let servers = roles.iter().filter(|role| !role.style.is_client()).count();
         return crate::features::playback::strings::sandbox(
             servers,

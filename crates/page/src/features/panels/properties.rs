@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{StaticText, name_and_meaning};
+use splitbrain_base::text;
 use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_experiment::numbers::capitalized;
 use splitbrain_presentation::checks::{BYZANTINE_NODE, Check};
 use splitbrain_presentation::player::{
     ClusterInfo, EventView, PropertyView, Verdict, ViolationView,
@@ -15,6 +17,7 @@ use yew::prelude::*;
 
 use crate::features::panels::checks::{class_and_word, icon};
 use crate::features::panels::strings as words;
+use crate::state::editor::OWN;
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::panels::PanelMsg;
@@ -22,8 +25,7 @@ use crate::ui::context::{ExplanationProps, UiContext};
 use crate::ui::glossary::{self, Glossary};
 use crate::ui::strings::{self, sentences};
 
-/// So few invariants are always listed in full.
-const LISTED_MAX: usize = 3;
+const OWN_LISTED_MAX: usize = 3;
 
 #[derive(PartialEq)]
 pub struct PropertiesProps {
@@ -72,9 +74,12 @@ fn use_property_list(props: &PropertiesProps) -> Html {
     };
     let (safety, liveness): (Vec<Row>, Vec<Row>) =
         (of_kind(PropertyKind::Safety), of_kind(PropertyKind::Liveness));
-    let is_long = safety.len() > LISTED_MAX;
-    let listed =
-        if is_long && !*lists_all { chosen(&safety, props.of_story) } else { safety.clone() };
+    // The others are folded into the tally. Whoever writes a script wants to see each of its own.
+    let is_own = props.scenario.protocol == OWN && safety.len() <= OWN_LISTED_MAX;
+    let matters =
+        |(view, _): &&Row| is_own || view.violation.is_some() || Some(view.index) == props.of_story;
+    let is_long = !safety.iter().all(|row| matters(&row));
+    let listed = safety.iter().filter(|row| *lists_all || matters(row));
     let toggle = {
         let lists_all = lists_all.clone();
         Callback::from(move |_: MouseEvent| lists_all.set(!*lists_all))
@@ -99,7 +104,7 @@ fn use_property_list(props: &PropertiesProps) -> Html {
                     }
                 </div>
                 { tally(ui, &safety) }
-                <ul>{ for listed.iter().map(|shown| row(props, *shown)) }</ul>
+                <ul>{ for listed.map(|shown| row(props, *shown)) }</ul>
             </div>
             if !liveness.is_empty() {
                 <div class="check-card">
@@ -119,21 +124,6 @@ fn use_property_list(props: &PropertiesProps) -> Html {
             }
         </section>
     }
-}
-
-/// Every invariant that the run violates at any time, the story's, and one that is not checked.
-/// If that leaves nothing, the first.
-fn chosen<'a>(rows: &[Row<'a>], of_story: Option<usize>) -> Vec<Row<'a>> {
-    let matters = |view: &PropertyView| view.violation.is_some() || Some(view.index) == of_story;
-    let mut listed: Vec<Row> = rows.iter().copied().filter(|(view, _)| matters(view)).collect();
-    if listed.is_empty() {
-        listed.extend(rows.first());
-    }
-    let is_unchecked = |(_, check): &&Row| matches!(check, Check::NotChecked(_));
-    if !listed.iter().any(|row| is_unchecked(&row)) {
-        listed.extend(rows.iter().find(is_unchecked));
-    }
-    listed
 }
 
 fn tally(ui: &UiContext, rows: &[Row]) -> Html {
@@ -156,7 +146,11 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
     let title = property.name.name(ui.lang);
     let anchor = props.glossary.and_then(|glossary| (glossary.anchor_of)(title, ui.lang));
     let (_, meaning) = name_and_meaning(ui.t(property.name));
+    let is_goal = props.cluster.properties[property.index].property.kind == PropertyKind::Liveness;
     let mut fact = match check {
+        // The mark says that a goal is reached, and the text why it is not.
+        Check::Holds if is_goal => String::new(),
+        Check::NotChecked(reason) if is_goal && reason.en.is_empty() => capitalized(&property.text),
         Check::NotChecked(reason) => {
             let reason = if reason.en.is_empty() { &property.text } else { ui.t(reason) };
             sentences::act_on(ui.t(words::NOT_CHECKED_YET), reason, ui.lang)
@@ -166,7 +160,7 @@ fn row(props: &PropertiesProps, (property, check): Row) -> Html {
     if let Verdict::Waiting { since } | Verdict::Stalled { since } = property.verdict
         && check != Check::NotChecked(BYZANTINE_NODE)
     {
-        fact = format!("{fact} {}", sentences::since(since, ui.lang));
+        fact = text!(ui.lang, "{fact} ({})", "{fact}（{}）", sentences::since(since, ui.lang));
     }
     html! {
         <li class={classes!("inv", class)} key={property.index}>

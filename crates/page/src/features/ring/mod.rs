@@ -1,6 +1,7 @@
 //! The hash ring: its view options, and requests to its members.
 
 mod comparison;
+mod flows;
 mod load;
 pub(crate) mod place;
 pub(crate) mod ring_tools;

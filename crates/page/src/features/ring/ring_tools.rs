@@ -4,9 +4,10 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_draw::ring_labels::{self, name};
+use splitbrain_draw::ring_labels::name;
+use splitbrain_draw::svg::hue_class;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
-use splitbrain_presentation::ring_data::RingPicture;
+use splitbrain_presentation::ring_data::{OWNER_HUES, RingPicture, dress};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;
@@ -174,12 +175,8 @@ fn viewers(props: &BarProps) -> Html {
         html! { <option value={node.0.to_string()} selected={chosen}>{ label }</option> }
     });
     let any = words::any_member(name(cluster, picture.viewer), ui.lang);
-    let differ = ring_labels::disagreement(cluster, picture, ui.lang);
     html! {
         <>
-            if let Some(differ) = differ {
-                <span class="differ" title={differ}>{ "≠ " }{ picture.disagreeing.len() }</span>
-            }
             <label class="viewer">
                 <span>{ ui.t(words::VIEW_OF) }</span>
                 <select onchange={on_change}>
@@ -193,6 +190,10 @@ fn viewers(props: &BarProps) -> Html {
 
 pub fn legend(ui: &UiContext, picture: &RingPicture) -> Html {
     let apart = picture.bound_keys.is_some();
+    // A moved key has the colour of its new owner.
+    let flows = picture.change.as_ref().map_or(&[][..], |change| &change.flows);
+    let hues = OWNER_HUES.into_iter().filter(|hue| flows.iter().any(|it| dress(it.1).hue == *hue));
+    let moved = hues.map(|hue| html! { <i class={classes!("sign", "moved", hue_class(hue))} /> });
     let sign = |class: &'static str, label: StaticText| {
         html! { <li><i class={classes!("sign", class)} aria-hidden="true" />{ ui.t(label) }</li> }
     };
@@ -202,7 +203,9 @@ pub fn legend(ui: &UiContext, picture: &RingPicture) -> Html {
                 { sign("point", words::LEGEND_POINT) }
             }
             { sign("plain", words::LEGEND_KEY) }
-            { sign("moved", words::LEGEND_MOVED) }
+            if !flows.is_empty() {
+                <li>{ for moved }{ ui.t(words::LEGEND_MOVED) }</li>
+            }
             if apart {
                 { sign("apart", words::LEGEND_APART) }
             }

@@ -1,12 +1,18 @@
 //! The hash ring and its panels, each with the part of the model that it is drawn from.
 
+use std::rc::Rc;
+
+use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo;
 use splitbrain_draw::ring::{RingProps, ring};
 use splitbrain_layout::drag_preview::Plan;
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::ring_data::RingPicture;
 use yew::prelude::*;
 
 use crate::features::ring::ring_tools::{self, BarProps};
-use crate::features::ring::{comparison, load, place};
+use crate::features::ring::{comparison, flows, load, place};
+use crate::features::table;
 use crate::state::model::{Dialog, Model};
 use crate::state::msg::Msg;
 use crate::state::ring::{RingAct, RingMsg, move_word};
@@ -123,4 +129,21 @@ pub fn place_dialog(ui: &UiContext, model: &Model, context: &DerivedState) -> Ht
         }
     };
     place::place(ui, &run.cluster, picture, act, (node, offered))
+}
+
+/// A picture, compared by pointer because it may have thousands of points.
+struct Flows(Lang, Rc<ClusterInfo>, Rc<RingPicture>);
+
+impl PartialEq for Flows {
+    fn eq(&self, other: &Flows) -> bool {
+        self.0 == other.0 && Rc::ptr_eq(&self.2, &other.2)
+    }
+}
+
+pub fn flows(context: &RenderContext) -> Html {
+    let Some(picture) = context.derived.ring.picture.clone() else { return Html::default() };
+    let draw = |Flows(lang, cluster, picture): &Flows| {
+        table::draw(*lang, cluster, &flows::table(cluster, picture))
+    };
+    memo(draw, Flows(context.ui.lang, context.run.cluster.clone(), picture))
 }

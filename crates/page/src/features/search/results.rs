@@ -101,6 +101,7 @@ fn kind_name(kind: Kind) -> StaticText {
         Kind::Challenge => words::CHALLENGE,
         Kind::Exercise => words::EXERCISE,
         Kind::Sandbox => words::SANDBOX,
+        Kind::Run => words::RUN,
         Kind::Tool => words::TOOL,
         Kind::Docs => words::DOCS,
         Kind::Question => words::QUESTION,

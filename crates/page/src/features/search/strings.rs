@@ -17,6 +17,7 @@ words! {
     CHALLENGE: "Challenge", "挑战";
     EXERCISE: "Exercise", "练习";
     SANDBOX: "Sandbox", "沙盒";
+    RUN: "Run", "运行";
     TOOL: "Tool", "工具";
     DOCS: "Docs", "文档";
     QUESTION: "FAQ", "常见问题";

@@ -13,7 +13,7 @@ words! {
     SKEW: "Clock skew", "时钟偏移";
     SLOW: "Slow", "放慢";
     LOSE_DISK: "Wipe disk", "清空磁盘";
-    TWIN: "Twin", "孪生节点";
+    TWIN: "Byzantine twin", "拜占庭孪生";
     DONE: "Done", "完成";
     ASK: "Request", "请求";
     HEAL_ALL: "Heal all", "全部恢复";

@@ -16,15 +16,13 @@ type Entry = (Tool, Icon, StaticText);
 
 const HARMLESS: [Entry; 2] =
     [(Tool::Select, Icon::Select, strings::SELECT), (Tool::Ask, Icon::Request, words::ASK)];
-pub const FAULTS: [Entry; 6] = [
+pub const FAULTS: [Entry; 11] = [
     (Tool::Crash, Icon::Crash, strings::CRASH),
     (Tool::Pause, Icon::PauseNode, words::PAUSE_NODE),
     (Tool::Cut, Icon::Partition, words::PARTITION),
     (Tool::Drop, Icon::Drop, words::DROP),
     (Tool::Delay, Icon::Delay, words::DELAY),
     (Tool::Clock, Icon::Clock, words::SKEW),
-];
-const MORE_FAULTS: [Entry; 5] = [
     (Tool::Duplicate, Icon::Duplicate, words::DUPLICATE),
     (Tool::Corrupt, Icon::Corrupt, words::CORRUPT),
     (Tool::Slow, Icon::Slow, words::SLOW),
@@ -37,26 +35,43 @@ pub struct PaletteProps {
     pub ui: UiContext,
     pub tool: Tool,
     pub shows_more: bool,
+    pub protocol: &'static str,
     /// The name of the twin whose side is being picked.
     pub twin: Option<String>,
 }
 
+/// The faults that matter most to a protocol. The others are under "More".
+fn leading(protocol: &str) -> &'static [Tool] {
+    use Tool::{Clock, Corrupt, Crash, Cut, Delay, Drop, LoseDisk, Pause, Slow, Twin};
+    match protocol {
+        "disks" => &[LoseDisk, Crash, Corrupt],
+        "lock" => &[Pause, Clock, Crash, Cut],
+        "pbft" => &[Twin, Crash, Cut, Drop],
+        "swim" => &[Cut, Pause, Slow, Crash],
+        _ => &[Crash, Pause, Cut, Drop, Delay],
+    }
+}
+
 pub fn palette(props: &PaletteProps) -> Html {
-    let PaletteProps { ui, tool, shows_more, twin } = props;
+    let PaletteProps { ui, tool, shows_more, twin, protocol } = props;
+    let first = leading(protocol);
+    let shown: Vec<Entry> =
+        first.iter().filter_map(|tool| FAULTS.into_iter().find(|it| it.0 == *tool)).collect();
+    let others: Vec<Entry> = FAULTS.into_iter().filter(|it| !first.contains(&it.0)).collect();
     let buttons = |entries: &[Entry], class| -> Html {
         entries.iter().map(|entry| button(ui, *entry, class, *tool)).collect()
     };
     // "More" gives way to the name of its picked tool.
-    let picked = MORE_FAULTS.iter().find(|entry| entry.0 == *tool);
+    let picked = others.iter().find(|entry| entry.0 == *tool);
     let label = html! { { ui.t(picked.map_or(strings::MORE, |entry| entry.2)) } };
     let class = classes!(picked.map(|_| "hurts on"));
-    let more = shows_more.then(|| buttons(&MORE_FAULTS, "hurts"));
+    let more = shows_more.then(|| buttons(&others, "hurts"));
     html! {
         <div class="palette">
             <div class="tools" role="toolbar" aria-label={ui.t(strings::TOOLS)}>
                 { buttons(&HARMLESS, "") }
                 <span class="gap" />
-                { buttons(&FAULTS, "hurts") }
+                { buttons(&shown, "hurts") }
                 { dropdown(ui, Dropdown::Tools, class, label, more) }
                 <span class="gap" />
                 { button(ui, (Tool::Restart, Icon::Restart, words::RESTART), "heals", *tool) }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::state::msg::Msg;
 use crate::state::story::{StoryMsg, StoryState, ViolationStage};
 use crate::ui::context::RenderContext;
+use crate::ui::strings::sentences::ms_whole;
 
 /// A line of the list.
 pub struct Line<'a> {
@@ -50,7 +51,7 @@ pub fn note_list(context: &RenderContext) -> Html {
                     type="button" class="quiet" aria-current={is_now.then_some("step")}
                     onclick={ui.on_click(Msg::Story(msg))}
                 >
-                    <span class="at mono">{ time.us() / 1_000 }</span>
+                    <span class="at mono">{ ms_whole(time) }</span>
                     <span>{ text.get(ui.lang) }</span>
                 </button>
             </li>

@@ -42,7 +42,7 @@ fn rule(ui: &UiContext, param: &ParamText, value: &str) -> Html {
     // The full name of a quorum has its usual size, which is true only while the rule is kept.
     let full_name = rule_name(param);
     let name = if is_kept { full_name.get(ui.lang) } else { param.title.get(ui.lang) };
-    let name = glossary::link(ui, name, anchor_of(name, ui.lang));
+    let help = glossary::help(ui, anchor_of(name, ui.lang));
     let (id, switch_id) = (format!("law-{}", spec.key), format!("law-switch-{}", spec.key));
     html! {
         <div class="law" key={spec.key}>
@@ -57,7 +57,7 @@ fn rule(ui: &UiContext, param: &ParamText, value: &str) -> Html {
                 })
             }
             <div>
-                <label {id} for={switch_id}>{ name }</label>
+                <label {id} for={switch_id}>{ name }</label>{ help }
                 <p>
                     if value == spec.default {
                         { ui.t(param.meaning) }

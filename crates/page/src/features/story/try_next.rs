@@ -20,6 +20,7 @@ pub fn try_next(context: &RenderContext) -> Html {
     }
     let is_at_ending = model.story.is_at_ending();
     let steps = if is_at_ending || model.is_endless() { steps(context) } else { Vec::new() };
+    let is_fresh = model.is_sandbox() && model.edits.undo.is_empty() && !model.has_script();
     let button = |step: NextStep| {
         let (icon, class) = match step.fault {
             Fault::Crash { .. } => (Icon::Crash, Some("fault")),
@@ -35,8 +36,11 @@ pub fn try_next(context: &RenderContext) -> Html {
     };
     html! {
         <div class="try-next" role="group" aria-label={ui.t(words::TRY_NEXT)}>
-            if !steps.is_empty() {
+            if is_fresh || !steps.is_empty() {
                 <span aria-hidden="true">{ ui.t(words::TRY_NEXT) }</span>
+            }
+            if is_fresh {
+                { context.editing(|views| views.failures) }
             }
             { for steps.into_iter().map(button) }
             if !model.is_endless() {
@@ -53,5 +57,9 @@ fn steps(context: &RenderContext) -> Vec<NextStep> {
     let Some(picture) = &derived.picture else { return Vec::new() };
     let ending = model.story.endings.get(side).filter(|_| model.story.is_at_ending());
     let is_stuck = ending.is_some_and(|ending| ending.settling.state == EndState::Stuck);
-    next_steps(&run.cluster, picture, &run.player.borrow().roles(run.playhead), is_stuck)
+    let mut steps =
+        next_steps(&run.cluster, picture, &run.player.borrow().roles(run.playhead), is_stuck);
+    let ahead = || run.scenario.faults.iter().filter(|timed| timed.at > run.playhead.time);
+    steps.retain(|step| ahead().all(|timed| timed.fault != step.fault));
+    steps
 }

@@ -4,6 +4,7 @@
 use yew::prelude::*;
 
 use crate::features::panels::header::title;
+use crate::features::table;
 use crate::features::{editor, story};
 use crate::shell::app::folding::Room;
 use crate::shell::app::side_panel::side_panel;
@@ -34,7 +35,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                     { stage::challenge(context) }
                     <div class="upper">
                         { stage::stages(context, contexts) }
-                        { state_card(context) }
+                        { card(context) }
                     </div>
                     { stage::note(context) }
                     { lower_pane::foldable(context, contexts, is_open) }
@@ -67,12 +68,17 @@ fn left_column(context: &RenderContext) -> Html {
     html! { <aside class="left" data-scroll="y" aria-label={ui.t(name)}>{ content }</aside> }
 }
 
-/// The nodes' state in a story, on request. Where there are logs it is a tab of their card.
-fn state_card(context: &RenderContext) -> Html {
+/// The protocol's table, or in a story the nodes' state on request. Where there are logs, that is a
+/// tab of their card.
+fn card(context: &RenderContext) -> Html {
     let RenderContext { ui, model, derived, .. } = *context;
     let has_card = derived.logs.logs.is_some() && model.runs.len() == 1;
     if has_card || !model.has_state_card() || model.panels.shown_card() != CardTab::State {
-        return Html::default();
+        return if panels::has_room_for_table(model) {
+            table::card(context)
+        } else {
+            Html::default()
+        };
     }
     html! {
         <div class="state-card">

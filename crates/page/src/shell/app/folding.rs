@@ -87,7 +87,8 @@ impl Room {
             diagram,
             diagram_min,
             shared: (!never_folds).then_some(height.saturating_sub(taken)),
-            starts_folded: story.is_story() && (is_first || has_ring),
+            starts_folded: story.is_story() && (is_first || has_ring)
+                || has_ring && model.is_sandbox(),
         }
     }
 

@@ -16,7 +16,7 @@ mod strings;
 
 use std::rc::Rc;
 
-use splitbrain_draw::memo::{DrawQueueHandle, memo};
+use splitbrain_draw::memo::DrawQueueHandle;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_presentation::grid::has_grid;
 use splitbrain_presentation::player::Window;
@@ -83,7 +83,9 @@ impl Component for App {
             editable: model.editable(),
         };
         let page = frame::page(&ui, &model, link.as_ref(), &self.sides, chunks::loaded_views());
-        html! { <>{ page }{ memo(styles, chunks::loaded_styles().map(|it| it.is_some())) }</> }
+        // Not in a component of their own, which could be drawn a frame after the views.
+        let sheets = chunks::loaded_styles().map(|it| AttrValue::Static(it.unwrap_or_default()));
+        html! { <>{ page }{ for sheets.map(|sheet| html! { <style>{ sheet }</style> }) }</> }
     }
 }
 
@@ -122,12 +124,6 @@ impl App {
                 && history.is_none_or(|page| page.borrow_mut().work(has_time))
         });
     }
-}
-
-/// The argument says which sheets have loaded, so that no frame compares their text.
-fn styles<const N: usize>(_: &[bool; N]) -> Html {
-    let sheets = chunks::loaded_styles().into_iter();
-    sheets.map(|sheet| html! { <style>{ sheet.unwrap_or_default() }</style> }).collect()
 }
 
 fn queued(store: &StoreHandle) -> Callback<Html, Html> {

@@ -26,6 +26,7 @@ use crate::features::settings::help::{HelpProps, help};
 use crate::features::settings::more::{MoreProps, more};
 use crate::features::sharing::dialog::{ShareProps, share};
 use crate::features::sharing::experiment::share_experiment;
+use crate::features::site_menu;
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::msg::Msg;
 use crate::state::settings::Layout;
@@ -42,18 +43,16 @@ pub fn dialog(
     loaded: LoadedViews,
 ) -> Html {
     let Some(dialog) = &model.dialog else { return Html::default() };
-    // These two need no run.
+    // These three need no run.
+    if let Dialog::Menu = dialog {
+        return framed(ui, model, strings::SITE_MENU, true, memo(site_menu::menu, ui.clone()));
+    }
     if let Dialog::Help = dialog {
         let body = memo(help, HelpProps { ui: ui.clone(), keys_on: model.settings.keys_on });
         return framed(ui, model, strings::HELP, false, body);
     }
     if let Dialog::More = dialog {
-        let has_modes = model.place == Place::Run && !model.is_imported();
-        let mode =
-            (has_modes && model.settings.layout == Layout::Narrow).then_some(model.story.mode);
-        let (theme, is_experiment) = (model.settings.theme, model.place == Place::Experiment);
-        let body = memo(more, MoreProps { ui: ui.clone(), theme, mode, is_experiment });
-        return framed(ui, model, strings::MORE, false, body);
+        return more_dialog(ui, model);
     }
     if let (Dialog::Share, Some(shown)) = (dialog, model.experiment()) {
         let body = share_experiment(ui, shown, model.copied, model.settings.shown_theme());
@@ -74,7 +73,7 @@ pub fn dialog(
         Dialog::Explore => {
             framed(ui, model, explorer::strings::TITLE, true, explorer(ui, model, run, derived))
         }
-        Dialog::Help | Dialog::More | Dialog::Search => Html::default(),
+        Dialog::Help | Dialog::Menu | Dialog::More | Dialog::Search => Html::default(),
         Dialog::Fault { index, start } => {
             let title = if index.is_some() { strings::EDIT } else { strings::FAULT_NEW };
             let body = fault_form(FaultFormProps {
@@ -91,7 +90,12 @@ pub fn dialog(
         }
         Dialog::Ask { node } => {
             let Some(start) = first_request(run, *node) else { return Html::default() };
-            let body = ask(AskProps { ui: ui.clone(), cluster: run.cluster.clone(), start });
+            let body = ask(AskProps {
+                ui: ui.clone(),
+                cluster: run.cluster.clone(),
+                start,
+                asked: run.script().requests.clone(),
+            });
             framed(ui, model, strings::ASK_TITLE, false, body)
         }
     }
@@ -165,4 +169,14 @@ fn framed(ui: &UiContext, model: &Model, title: StaticText, wide: bool, body: Ht
     let props =
         DialogProps { ui: ui.clone(), id: "dialog", close, title: title.into(), wide, children };
     frame::dialog(title, props)
+}
+
+fn more_dialog(ui: &UiContext, model: &Model) -> Html {
+    let has_modes = model.place == Place::Run && !model.is_imported();
+    let mode = (has_modes && model.settings.layout == Layout::Narrow).then_some(model.story.mode);
+    let (theme, is_experiment) = (model.settings.theme, model.place == Place::Experiment);
+    let body = memo(more, MoreProps { ui: ui.clone(), theme, mode, is_experiment });
+    // A phone's header has no room for the menu's button.
+    let menu = (model.settings.layout == Layout::Narrow).then(|| site_menu::menu(ui));
+    framed(ui, model, strings::MORE, false, html! { <>{ body }{ menu }</> })
 }

@@ -8,11 +8,13 @@ use crate::features::edits::{branches, rules, setup, undo};
 use crate::features::panels::{costs, header, inspector, log, properties, violations};
 use crate::features::playback::transport;
 use crate::features::story::what_happened;
+use crate::features::table;
 use crate::features::{editor, faults, pictures};
 use crate::state::model::Model;
 use crate::state::options::{Layer, View};
 use crate::state::panels::Dropdown;
 use crate::state::selection::Selection;
+use crate::state::story::Mode;
 use crate::ui::context::RenderContext;
 use crate::ui::strings;
 
@@ -124,6 +126,9 @@ pub fn branches(context: &RenderContext) -> Html {
 pub fn state(context: &RenderContext) -> Html {
     html! {
         <>
+            if !has_room_for_table(context.model) {
+                { table::card(context) }
+            }
             { context.ring(|views| views.load) }
             { context.editing(|views| views.inspector) }
             if !context.model.options.hides("properties") {
@@ -245,4 +250,10 @@ pub fn transport(context: &RenderContext, tools: Html) -> Html {
 /// Whether the view options ask for a diagram or a table in place of the picture.
 pub fn shows_no_picture(model: &Model) -> bool {
     matches!(model.options.view, View::Spacetime | View::Table)
+}
+
+/// Whether the protocol's table fits beside the picture. Otherwise State has it.
+pub fn has_room_for_table(model: &Model) -> bool {
+    const WIDTH_MIN: f64 = 1_200.0;
+    model.settings.width >= WIDTH_MIN && model.runs.len() == 1 && model.story.mode != Mode::Write
 }

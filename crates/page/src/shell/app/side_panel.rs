@@ -62,7 +62,7 @@ pub fn shows_checks(context: &RenderContext) -> bool {
 
 pub fn content(context: &RenderContext, tab: Tab) -> Html {
     match tab {
-        Tab::Events => panels::events(context),
+        Tab::Events => context.editing(|views| views.events),
         Tab::State => panels::state(context),
         Tab::Rules => context.editing(|views| views.rules),
         Tab::Stderr => context.code(|views| views.stderr),

@@ -11,6 +11,7 @@ use crate::features::{pictures, ring};
 use crate::state::panels::Dropdown;
 use crate::state::settings::Layout;
 use crate::ui::context::RenderContext;
+use crate::ui::controls::dropdown::dropdown;
 use crate::ui::strings;
 use crate::ui::strings::faults::node_name;
 
@@ -64,16 +65,32 @@ fn stage(context: &RenderContext) -> Html {
     }
 }
 
+/// The bar keeps its place while its tools load.
 pub fn toolbar(context: &RenderContext) -> Html {
+    html! { <div class="toolbar">{ context.editing(|views| views.tools) }</div> }
+}
+
+pub fn tools(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
+    let protocol = context.run.scenario.protocol;
     let tools = if ring::views::is_shown(context) {
         context.ring(|views| views.palette)
     } else {
         let shows_more = model.panels.dropdown == Some(Dropdown::Tools);
         let twin = twin::in_progress(model).map(|twin| node_name(&context.run.cluster, twin.id));
-        memo(palette, PaletteProps { ui: ui.clone(), tool: model.selection.tool, shows_more, twin })
+        memo(
+            palette,
+            PaletteProps { ui: ui.clone(), tool: model.selection.tool, shows_more, twin, protocol },
+        )
     };
-    html! { <div class="toolbar">{ tools }{ context.editing(|views| views.undo) }</div> }
+    let failures = (!context.run.is_script() && !model.story.is_story()).then(|| {
+        let is_open = model.panels.dropdown == Some(Dropdown::Failures);
+        let items = is_open.then(|| context.editing(|views| views.failures));
+        let label = html! { { ui.t(strings::FAILURES) } };
+        dropdown(ui, Dropdown::Failures, classes!("failures"), label, items)
+    });
+    let undo = context.editing(|views| views.undo);
+    html! { <>{ failures }{ tools }{ undo }</> }
 }
 
 /// What a challenge asks for, and how the attempt stands.

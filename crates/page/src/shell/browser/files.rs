@@ -41,6 +41,8 @@ pub fn read(files: &FileList, store: &Rc<Store>) {
     let read: Rc<RefCell<Vec<Option<Vec<u8>>>>> = Rc::new(RefCell::new(vec![None; files.len()]));
     let names: Vec<String> = files.iter().map(File::name).collect();
     for (nth, file) in files.iter().enumerate() {
+        let (told, name) = (store.clone(), file.name());
+        let failed = Closure::once(move |_: JsValue| told.dispatch(Msg::FileUnreadable { name }));
         let (store, read, names) = (store.clone(), read.clone(), names.clone());
         let done = Closure::once(move |bytes: JsValue| {
             read.borrow_mut()[nth] = Some(js_sys::Uint8Array::new(&bytes).to_vec());
@@ -60,9 +62,10 @@ pub fn read(files: &FileList, store: &Rc<Store>) {
         let blob: &Blob = file;
         // One byte more than the limit shows that a history is too long, and so a trace.
         if let Ok(start) = blob.slice_with_f64_and_f64(0.0, (HISTORY_BYTES_MAX + 1) as f64) {
-            let _ = start.array_buffer().then(&done);
+            let _ = start.array_buffer().then2(&done, &failed);
         }
         done.forget();
+        failed.forget();
     }
 }
 

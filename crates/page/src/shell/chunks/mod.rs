@@ -27,7 +27,7 @@ use crate::features::{
     imported_history, imported_trace, lanes, logs, pictures, ring, search, selection, story,
     stripe,
 };
-use crate::shell::app::{full_page, lower_pane, modal, panels};
+use crate::shell::app::{full_page, lower_pane, modal, panels, stage};
 #[cfg(target_arch = "wasm32")]
 use crate::shell::browser::canvas::paint;
 use crate::shell::chunks::tables::{
@@ -93,7 +93,11 @@ chunk! {
             check_badge: features::panels::checks::badge,
             story_rules: story::rules::rules,
             undo: edits::undo::buttons,
+            failures: features::failures::buttons,
             inspector: panels::inspector,
+            tools: stage::tools,
+            events: panels::events,
+            log: panels::log,
             rules: panels::rules,
             notes: story::note_list::note_list,
             faults: panels::faults,
@@ -102,9 +106,10 @@ chunk! {
             verdicts: explorer::verdicts::below_script,
             glossary: Glossary { mentions, anchor_of },
         },
-        styles: styles!("explore", "foreign"),
+        styles: styles!("writing", "explore", "foreign"),
         open_file: input::file,
         open_files: input::files,
+        refuse_file: input::unreadable,
         open_dialog: dialogs::open,
         close_dialog: dialogs::close,
         open_demo: gallery::demo::open,
@@ -216,7 +221,7 @@ chunk! {
             has_rows: side_rows::are_shown,
             rows: side_rows::rows,
         },
-        styles: styles!("rows", "history"),
+        styles: styles!("levels", "rows", "history"),
         figure: splitbrain_draw::lanes::layer_at,
         refresh: derived::lanes::refresh,
         next_break: lanes::next_break::next_break,
@@ -237,6 +242,14 @@ chunk! {
         refresh: derived::grid::refresh,
     };
 
+    /// The table of replicated logs.
+    pub static LOGS: Logs = "logs" of Logs {
+        styles: styles!("logs", "log-rows"),
+        view: logs::logs,
+        rows: logs::rows::rows,
+        refresh: derived::logs::refresh,
+    };
+
     /// The front page.
     static START: (DrawSide, Css) = "start" of (gallery::start::start, styles!("start"));
     static GALLERY: (DrawGallery, Css) =
@@ -253,18 +266,12 @@ chunk! {
             bar: ring::views::bar,
             legend: ring::views::legend,
             load: ring::views::load,
+            flows: ring::views::flows,
             comparison: ring::views::comparison,
         },
         figure: splitbrain_draw::ring::figure,
         styles: styles!("ring"),
         refresh: derived::ring::refresh,
-    };
-
-    pub static LOGS: Logs = "raft" beside(catalog::RAFT.file, "3") of Logs {
-        styles: styles!("log-rows"),
-        view: logs::logs,
-        rows: logs::rows::rows,
-        refresh: derived::logs::refresh,
     };
 
     static STRIPE: (StripeViews, StripeDrawing) = "disks" beside(catalog::DISKS.file, "1") of (

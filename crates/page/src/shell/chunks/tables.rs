@@ -55,6 +55,7 @@ pub struct Editing {
     pub views: EditingViews,
     pub open_file: fn(&mut Model, &str, &[u8]) -> Outcome,
     pub open_files: fn(&mut Model, &[NamedFile]) -> Outcome,
+    pub refuse_file: fn(&mut Model, &str) -> Vec<Cmd>,
     pub open_dialog: Update<Dialog>,
     pub close_dialog: Action,
     pub open_demo: Action,

@@ -7,7 +7,7 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 
 use crate::shell::app::panels;
 use crate::shell::chunks::{
-    EDITING, EDITOR, FULL_PAGE, GALLERY, GRID, LANES, SEARCH, START, VIEWING,
+    EDITING, EDITOR, FULL_PAGE, GALLERY, GRID, LANES, LOGS, SEARCH, START, VIEWING,
 };
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::options::Layer;
@@ -28,6 +28,7 @@ pub fn missing_chunks(model: &Model, has_intent: bool) -> Vec<&'static File> {
         (EDITOR.file, is_full && model.run().is_some_and(Run::is_script)),
         (GRID.file, model.runs.iter().any(|run| has_grid(&run.cluster))),
         (LANES.file, model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged)),
+        (LOGS.file, model.runs.iter().any(|run| run.cluster.has_terms())),
         // The first run is shown before these are fetched.
         (VIEWING.file, has_problem || model.is_open()),
         (EDITING.file, has_problem || model.is_open() && (is_full || has_intent)),

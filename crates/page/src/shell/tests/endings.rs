@@ -118,10 +118,12 @@ fn every_experiment_and_every_side_of_a_comparison_comes_to_an_end() {
     for entry in catalog::entries().filter(|entry| entry.lesson.experiment.is_some()) {
         let mut model = opened_at(entry.id, 0);
         send(&mut model, EditMsg::ExperimentMade);
-        let is_told = last_note(&model).contains("The cluster ") || !model.story.is_changed();
+        let note = last_note(&model);
+        let is_told =
+            note.contains(" has settled.") || note.contains(" stuck.") || !model.story.is_changed();
         let states = states(&model);
         if !is_told || states.len() != model.runs.len() || !states.iter().all(is_decided) {
-            undecided.push(format!("{}: {}", entry.id, last_note(&model)));
+            undecided.push(format!("{}: {note}", entry.id));
         }
     }
     assert!(undecided.is_empty(), "{undecided:?}");

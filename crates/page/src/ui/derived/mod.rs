@@ -15,6 +15,7 @@ use splitbrain_draw::spacetime::FaultMark;
 use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::costs::Costs;
 use splitbrain_presentation::diagram::overview::Overview;
+use splitbrain_presentation::internal::table::Table;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::player::{
     Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView,
@@ -53,6 +54,8 @@ pub struct DerivedState {
     pub grid: GridState,
     pub lanes: LaneState,
     pub logs: LogState,
+    pub table: Option<Rc<Table>>,
+    table_key: Option<(RunKey, u32)>,
     pub nodes: Rc<Vec<(NodeId, Rc<NodeView>)>>,
     pub properties: Rc<Vec<PropertyView>>,
     /// The state of each of `properties`.

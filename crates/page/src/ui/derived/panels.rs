@@ -59,6 +59,13 @@ pub fn refresh(
         derived.refresh_state(run, model.settings.lang, alone);
         derived.state_key = Some(state);
     }
+    // A question must not show its answer.
+    let revealed = model.story.revealed(at);
+    if derived.table_key.replace((key, revealed.applied)) != Some((key, revealed.applied)) {
+        let has_room = !has_grid(&run.cluster) && !run.is_script();
+        derived.table =
+            has_room.then(|| run.player.borrow().table(revealed)).flatten().map(Rc::new);
+    }
     let third = LOG_ROWS / 3;
     let first = (at.applied / third).saturating_sub(1) * third;
     if key.focused && (derived.log_key != Some((key, first)) || derived.lacks_rows()) {

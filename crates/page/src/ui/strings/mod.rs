@@ -53,5 +53,7 @@ words! {
     OPEN_FILE: "Open a file…", "打开文件…";
     IN_GLOSSARY: "Open the definition in a new tab", "在新标签页中查看定义";
     NOT_EDITABLE: "That can’t be changed in this run.", "这次运行不支持此修改。";
+    FAILURES: "Failures", "典型故障";
+    SITE_MENU: "Protocols and tools", "协议与工具";
     HELP: "Help", "帮助";
 }

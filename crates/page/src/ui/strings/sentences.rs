@@ -115,6 +115,7 @@ pub fn blocked(cluster: &ClusterInfo, view: &BlockView, lang: Lang) -> String {
 }
 
 pub fn since(time: Time, lang: Lang) -> String {
+    let time = ms_short(time);
     text!(lang, "since {time} ms", "自 {time} ms 起")
 }
 

@@ -6,6 +6,7 @@ mod clients;
 mod faults;
 mod leaders;
 mod selection;
+mod twins;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::fault::TimedFault;
@@ -178,6 +179,7 @@ impl Highlights {
                     self.tell_remark(player, node, at, outline.kind, remark);
                 }
                 self.tell_operations(player, &operations, at);
+                self.tell_equivocation(player, node, at);
             }
             self.list.extend(violations.iter().find(|one| one.at.event == event).cloned());
             self.scanned = event + 1;

@@ -11,6 +11,7 @@ mod roles;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
+use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
@@ -228,9 +229,11 @@ impl ProtocolView for HashRing {
             }
             Finding::Moves { moved, keys, .. } => {
                 // The narration has just said which nodes changed.
-                let count = Finding::Moves { changed: Vec::new(), moved: *moved, keys: *keys };
-                let zh = format!("{keys} 个键中有 {moved} 个需要迁移");
-                return LocalizedText::new(count.to_string(), zh);
+                let s = if *keys == 1 { "" } else { "s" };
+                return localized!(
+                    "the owner changes for {moved} of {keys} key{s}",
+                    "{keys} 个键中有 {moved} 个改变归属节点"
+                );
             }
             Finding::Strays { from, to, keys } => {
                 let (from, to) = (name(*from), name(*to));

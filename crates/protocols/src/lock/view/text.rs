@@ -46,8 +46,8 @@ pub const PROPERTIES: [PropertyText; 4] = [
     PropertyText {
         property: ONE_BELIEVER,
         text: StaticText::new(
-            "Mutual exclusion — at most one client thinks it holds the lock",
-            "互斥 — 至多一个客户端认为自己持有锁",
+            "Mutual exclusion — at most one client’s lease is valid by its own clock",
+            "互斥 — 按各自的时钟，至多一个客户端的租约有效",
         ),
     },
     PropertyText {

@@ -40,7 +40,7 @@ message_kinds! {
     enum Kind {
         Prepare = MessageKind::of_term("Prepare", BALLOT, Glyph::Square)
             .saying("Phase 1a: asks for promises that cover all slots", "阶段 1a：请求覆盖所有槽位的承诺"),
-        Promise = MessageKind::of_term("Promise", BALLOT, Glyph::Square)
+        Promise = MessageKind::of_term("Promise", BALLOT, Glyph::Triangle)
             .saying(
                 "Phase 1b: promises to reject lower ballots, and reports accepted proposals",
                 "阶段 1b：承诺拒绝更低的编号，并报告已接受的提案",

@@ -5,12 +5,14 @@
 mod remarks;
 pub mod requests;
 mod roles;
+mod table;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::history::{Edn, Operation};
+use splitbrain_presentation::internal::table::TableView;
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
     Caption, ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, NodeBadge, Outline,
@@ -243,6 +245,10 @@ impl ProtocolView for Paxos {
             },
         };
         LocalizedText { en, zh }
+    }
+
+    fn table_view(&self) -> &dyn TableView<Self> {
+        self
     }
 
     fn client_view(&self) -> &dyn ClientView<Self> {

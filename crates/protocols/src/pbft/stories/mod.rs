@@ -2,6 +2,7 @@
 
 mod equivocation;
 mod lies;
+mod normal;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_scenario::gallery::{Entry, Gallery, Topic, build};
@@ -16,7 +17,7 @@ impl Gallery for Pbft {
     const ID: &'static str = "pbft";
     const HAS_CLIENTS: bool = true;
     const ENTRIES: &'static [&'static [Entry]] =
-        &[&[equivocation::TWIN, equivocation::THREE, lies::REPLIES, lies::NEW_VIEW]];
+        &[&[normal::FIRST, equivocation::TWIN, equivocation::THREE, lies::REPLIES, lies::NEW_VIEW]];
     const TOPIC: Topic = Topic {
         question: StaticText::new("Agree although some nodes lie", "节点作恶时如何达成共识"),
         answer: StaticText::new(
@@ -32,7 +33,7 @@ impl Gallery for Pbft {
             "Byzantine generals",
             "拜占庭将军",
         ],
-        path: &["pbft.twin", "pbft.three", "pbft.replies", "pbft.newview"],
+        path: &["pbft.first", "pbft.twin", "pbft.three", "pbft.replies", "pbft.newview"],
     };
 
     fn plain() -> Scenario {

@@ -37,11 +37,11 @@ message_kinds! {
     enum Kind {
         Request = MessageKind::new("Request", Hue::Ink, Glyph::Disc)
             .saying("A client’s signed request", "客户端签名的请求"),
-        PrePrepare = MessageKind::of_term("PrePrepare", VIEW, Glyph::Square)
+        PrePrepare = MessageKind::new("PrePrepare", Hue::Blue, Glyph::Square)
             .saying("The primary assigns a sequence number to a request", "主节点为请求分配序号"),
-        Prepare = MessageKind::of_term("Prepare", VIEW, Glyph::Diamond)
+        Prepare = MessageKind::new("Prepare", Hue::Orange, Glyph::Diamond)
             .saying("A backup tells everyone which request it accepted", "备份告知所有副本自己接受了哪个请求"),
-        Commit = MessageKind::of_term("Commit", VIEW, Glyph::Triangle)
+        Commit = MessageKind::new("Commit", Hue::Green, Glyph::Triangle)
             .saying("The sender has seen a quorum accept the request", "发送者已看到法定人数接受该请求"),
         Reply = MessageKind::new("Reply", Hue::Ink, Glyph::Ring)
             .saying("One replica’s result", "某个副本的执行结果"),

@@ -44,11 +44,11 @@ message_kinds! {
     enum Kind {
         PreVote = MessageKind::of_term("PreVote", TERM, Glyph::Ring)
             .saying("Checks whether an election is winnable", "试探自己能否当选"),
-        WouldVote = MessageKind::of_term("Would vote", TERM, Glyph::Ring)
+        WouldVote = MessageKind::of_term("Would vote", TERM, Glyph::Disc)
             .saying("A non-binding yes or no", "同意或拒绝，没有约束力"),
         RequestVote = MessageKind::of_term("RequestVote", TERM, Glyph::Square)
             .saying("A candidate requests a vote for its term", "候选人为自己的任期请求选票"),
-        Vote = MessageKind::of_term("Vote", TERM, Glyph::Square)
+        Vote = MessageKind::of_term("Vote", TERM, Glyph::Triangle)
             .saying("Granted or denied; one vote per term", "同意或拒绝；每个任期只投一票"),
         AppendEntries = MessageKind::of_term("AppendEntries", TERM, Glyph::Square)
             .saying("New entries for a follower’s log", "要追加到跟随者日志的条目"),
@@ -64,7 +64,7 @@ message_kinds! {
                 "跟随者的日志到该索引为止与领导者匹配",
             )
             .background(),
-        Refused = MessageKind::of_term("Refused", TERM, Glyph::Diamond)
+        Refused = MessageKind::of_term("Refused", TERM, Glyph::Square)
             .saying(
                 "The term is stale, or the consistency check failed",
                 "任期已过期，或一致性检查失败",

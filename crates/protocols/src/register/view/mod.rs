@@ -152,7 +152,7 @@ impl ProtocolView for QuorumRegister {
                 "有请求尚未完成，但能连通法定人数个副本",
             ),
             Goal::Impossible => (
-                "a request is blocked, because no quorum is reachable",
+                "a request is blocked, because its client reaches no quorum",
                 "有请求被阻塞，因为连通的副本不足法定人数",
             ),
         };

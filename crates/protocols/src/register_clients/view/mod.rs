@@ -148,7 +148,7 @@ pub fn goal_text(goal: Goal) -> LocalizedText {
             "有请求尚未完成，但能连通可以处理它的服务器",
         ),
         Goal::Impossible => (
-            "a request is blocked, because no server that could serve it is reachable",
+            "a request is blocked, because its client reaches no server that could serve it",
             "有请求被阻塞，因为连不上任何可以处理它的服务器",
         ),
     };

@@ -297,9 +297,10 @@ pub fn goal_text(goal: Goal) -> LocalizedText {
         Goal::Possible => {
             ("a request is pending, and a majority is reachable", "有请求尚未完成，多数派可达")
         }
-        Goal::Impossible => {
-            ("a request is pending, and no majority is reachable", "有请求尚未完成，多数派不可达")
-        }
+        Goal::Impossible => (
+            "no waiting client reaches a majority that can serve it",
+            "等待中的客户端都联系不到能提供服务的多数派",
+        ),
     };
     LocalizedText::new(en, zh)
 }

@@ -54,7 +54,7 @@ pub fn goal_text(world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
             )
         }
         Goal::Possible | Goal::Impossible => localized!(
-            "every crash is known to {informed} of the running nodes, out of {running}",
+            "the news of every crash has reached {informed} of {running} running nodes",
             "{running} 个运行中的节点里，有 {informed} 个已得知所有崩溃"
         ),
     };

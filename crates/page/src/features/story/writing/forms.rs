@@ -15,6 +15,7 @@ use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::story::{NoteDraft, StoryMsg, WritingMsg};
 use crate::ui::context::{RenderContext, UiContext};
+use crate::ui::strings::sentences::ms_whole;
 use crate::ui::strings::{self, sentences};
 
 /// The field for the text of a note.
@@ -102,7 +103,7 @@ fn told_note(context: &RenderContext, index: usize, note: &StoryNote) -> Html {
                 type="button" class="quiet" aria-current={is_now.then_some("step")}
                 title={ui.t(words::REWRITE)} onclick={open}
             >
-                <span class="at mono">{ note.at.us() / 1_000 }</span>
+                <span class="at mono">{ ms_whole(note.at) }</span>
                 <span>{ note.text.get(ui.lang) }</span>
             </button>
         </li>

@@ -7,6 +7,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::internal::table::{Table, TableView};
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
@@ -160,15 +161,27 @@ impl ProtocolView for PaxosCommit {
     }
 
     fn goal_text(&self, world: &dyn WorldView<PaxosCommit>, goal: Goal) -> LocalizedText {
-        bank::goal_text(self.roles, goal, || blocked(self, world))
+        let outcomes =
+            (goal == Goal::Reached).then(|| bank::table::outcomes(self, world)).flatten();
+        outcomes.unwrap_or_else(|| bank::goal_text(self.roles, goal, || blocked(self, world)))
     }
 
     fn cost_view(&self) -> &dyn CostView<Self> {
         self
     }
 
+    fn table_view(&self) -> &dyn TableView<Self> {
+        self
+    }
+
     fn client_view(&self) -> &dyn ClientView<Self> {
         self
+    }
+}
+
+impl TableView for PaxosCommit {
+    fn table(&self, world: &dyn WorldView<PaxosCommit>) -> Option<Table> {
+        Some(bank::table::table(self, world))
     }
 }
 

@@ -7,6 +7,7 @@ pub mod client_history;
 pub(crate) mod remarks;
 pub mod requests;
 pub(crate) mod roles;
+pub(crate) mod table;
 pub mod text;
 
 use splitbrain_base::lang::StaticText;

@@ -1,0 +1,8 @@
+//! The run that shows why a rule is needed.
+
+/// The link, and the phrase by which tests tell the difference if no property does.
+pub fn of(protocol: &str, rule: &str) -> Option<(&'static str, &'static str)> {
+    let start = format!("{protocol} {rule} ");
+    let rest = include_str!("rule_runs.txt").lines().find_map(|line| line.strip_prefix(&start))?;
+    Some(rest.split_once(' ').unwrap_or((rest, "")))
+}

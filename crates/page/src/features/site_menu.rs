@@ -1,0 +1,52 @@
+//! The menu of protocols and tools, which every header opens.
+
+use splitbrain_base::lang::StaticText;
+use splitbrain_base::words;
+use yew::prelude::*;
+
+use crate::features::search::strings::SEARCH;
+use crate::state::editor::OWN;
+use crate::state::msg::Msg;
+use crate::state::search::SearchMsg;
+use crate::state::story_index::topics;
+use crate::ui::context::UiContext;
+use crate::ui::strings::{self, sentences};
+
+words! {
+    SANDBOXES: "Sandboxes", "沙盒";
+    OPEN_TRACE: "Open a trace or a log…", "打开轨迹或日志…";
+    DOCS: "Documentation", "文档";
+}
+
+const TOOLS: [(&str, StaticText); 6] = [
+    ("#gallery", StaticText::new("All stories", "全部讲解")),
+    ("#gallery.experiments", StaticText::new("Run experiments", "运行实验")),
+    ("#model-check", StaticText::new("Model-check a protocol", "对协议做模型检查")),
+    ("#own", StaticText::new("Write a protocol", "编写协议")),
+    ("#history", StaticText::new("Check a history", "检查历史记录")),
+    ("#code", StaticText::new("Test your code", "测试你的代码")),
+];
+
+pub fn menu(ui: &UiContext) -> Html {
+    let link = |href: String, name: StaticText| {
+        html! { <a {href} onclick={ui.on_click(Msg::DialogClosed)}>{ ui.t(name) }</a> }
+    };
+    let button = |msg: Msg, name: StaticText| {
+        html! { <button type="button" onclick={ui.on_click(msg)}>{ ui.t(name) }</button> }
+    };
+    let protocols = topics().into_iter().filter(|topic| topic.id != OWN);
+    let docs = ui.platform.docs().map(|docs| sentences::chapter(&docs, "index", ui.lang));
+    html! {
+        <nav class="site-menu" aria-label={ui.t(strings::SITE_MENU)}>
+            <h3>{ ui.t(strings::TOOLS) }</h3>
+            <div>
+                { button(SearchMsg::Asked.into(), SEARCH) }
+                { for TOOLS.map(|(href, name)| link(href.into(), name)) }
+                { button(Msg::FileAsked, OPEN_TRACE) }
+                { for docs.map(|href| link(href, DOCS)) }
+            </div>
+            <h3>{ ui.t(SANDBOXES) }</h3>
+            <div>{ for protocols.map(|it| link(format!("#{}.sandbox", it.id), it.name)) }</div>
+        </nav>
+    }
+}

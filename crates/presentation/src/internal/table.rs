@@ -1,0 +1,36 @@
+//! A table beside the picture that shows a protocol's mechanism.
+
+use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::world_view::WorldView;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Table {
+    pub title: StaticText,
+    /// The first is that of the rows' nodes.
+    pub columns: &'static [StaticText],
+    pub rows: Vec<(NodeId, Vec<Cell>)>,
+    /// What the rows amount to.
+    pub summary: LocalizedText,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Cell(pub LocalizedText, pub Tone);
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Plain,
+    /// Not yet backed by a quorum or a decision.
+    Pending,
+    Decided,
+    Refused,
+}
+
+pub trait TableView<P: Protocol = Self> {
+    fn table(&self, _world: &dyn WorldView<P>) -> Option<Table> {
+        None
+    }
+}
+
+impl<P: Protocol> TableView<P> for () {}
