@@ -175,7 +175,6 @@ pub struct EditingViews {
     pub inspector: DrawSide,
     pub tools: DrawSide,
     pub events: DrawSide,
-    pub log: DrawSide,
     pub rules: DrawSide,
     pub notes: DrawSide,
     pub faults: DrawSide,

@@ -97,7 +97,6 @@ chunk! {
             inspector: panels::inspector,
             tools: stage::tools,
             events: panels::events,
-            log: panels::log,
             rules: panels::rules,
             notes: story::note_list::note_list,
             faults: panels::faults,
