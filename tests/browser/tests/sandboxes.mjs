@@ -7,7 +7,7 @@ import { BASE } from "../server.mjs";
 const FAILURES = [
   ["paxos", "Dueling proposers", ".told-note", /stuck.*no value is chosen/],
   ["paxos", "Two values chosen", ".inv.bad", /Agreement/],
-  ["commit", "Blocked participant", ".told-note", /R1 and R2 are blocked/],
+  ["commit", "Blocked participant", ".properties", /Blocked: R1, R2/],
   ["ring", "Hot spot", ".inv.bad", /A owns 240 keys/],
   ["ring", "Mass move under modulo", ".stage", /77.0/],
   ["raft", "Stale read", ".inv.bad", /Linearizab/],
