@@ -44,7 +44,8 @@ fn the_search_has_every_story_and_sandbox() {
 }
 
 fn rule(protocol: &str, name: StaticText, param: &ParamText) -> Option<String> {
-    let (link, _) = rule_runs::of(protocol, param.spec.key)?;
+    // Search ignores the word "algorithm", which is this rule's whole title. Its run is a story.
+    let (link, _) = rule_runs::of(protocol, param.spec.key).filter(|_| param.spec.key != "algo")?;
     let (id, meaning) = (format!("{protocol}:{}", param.spec.key), param.meaning);
     let title = localized!("Why it is needed: {}", "为什么需要：{}", param.title);
     let columns =
