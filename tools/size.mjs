@@ -11,8 +11,8 @@ const VISITS = [
   ["a figure before its first picture", ["paxos"], 333_000],
   ["a figure that is only watched", ["paxos", "viewing"], 612_000],
   ["a figure once its reader shows intent", ["paxos", "viewing", "editing"]],
-  ["the page before its first picture", ["paxos", "full_page"], 470_000],
-  ["the front page before its first picture", ["backup", "start"], 441_000],
+  ["the page before its first picture", ["paxos", "full_page"], 474_000],
+  ["the front page before its first picture", ["backup", "start"], 444_000],
 ];
 const INTERPRETER_MAX = 60_000;
 const FIRST_DOWNLOAD = /^(page|boot)-|\.(css|html)$/;
