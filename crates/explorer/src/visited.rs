@@ -6,6 +6,8 @@
 //! Two states with the same fingerprint count as one. Among a hundred million states, the
 //! probability of that is one in four thousand.
 
+use std::hint::select_unpredictable;
+
 /// The number of parts of the table. Parts grow one by one, which takes little memory at a time,
 /// and several threads can each own some of them.
 pub const PARTS: usize = 64;
@@ -15,6 +17,9 @@ const SLOTS_MIN: usize = 8;
 
 /// The initial number of slots of the first part.
 const SLOTS_IN_FIRST_PART: usize = 32;
+
+/// Up to this many slots, which fit into a processor's cache, a memo table is kept sparse.
+const SPARSE_SLOTS_MAX: usize = 1 << 14;
 
 /// The parent of initial states. No state has this fingerprint.
 pub const NO_PARENT: u64 = 0;
@@ -54,6 +59,14 @@ impl Part {
     pub fn get(&self, fingerprint: u64) -> Option<u64> {
         let slot = self.slots[self.slot(fingerprint)];
         (slot.fingerprint == fingerprint).then_some(slot.parent)
+    }
+
+    /// Like [`Part::get`], but looks only at the first slot where the key could be, and has no
+    /// branch.
+    #[inline]
+    pub(crate) fn get_from_first_slot(&self, key: u64) -> Option<u64> {
+        let slot = self.slots[self.first_slot(key)];
+        select_unpredictable(slot.fingerprint == key, Some(slot.parent), None)
     }
 
     /// The memory of this part.
@@ -106,6 +119,15 @@ impl Part {
         true
     }
 
+    /// Inserts into a table that is read far more often. While it is small it stays three quarters
+    /// empty, because a second probe is a mispredicted branch.
+    pub(crate) fn memoize(&mut self, key: u64, value: u64) -> bool {
+        if self.count * 4 > self.slots.len() && self.slots.len() < SPARSE_SLOTS_MAX {
+            self.grow();
+        }
+        self.insert(key, value)
+    }
+
     fn grow(&mut self) {
         let larger = vec![FREE; self.slots.len() * 3 / 2];
         let old = std::mem::replace(&mut self.slots, larger);
@@ -135,8 +157,7 @@ impl Visited {
     /// has no branch, so that the processor waits for the memory behind many fingerprints at once.
     #[inline]
     pub fn is_in_first_slot(&self, fingerprint: u64) -> bool {
-        let part = &self.parts[part_of(fingerprint)];
-        part.slots[part.first_slot(fingerprint)].fingerprint == fingerprint
+        self.parts[part_of(fingerprint)].get_from_first_slot(fingerprint).is_some()
     }
 
     #[inline]

@@ -113,21 +113,22 @@ impl Levels {
     /// Explores these states on one thread.
     pub fn explore(&mut self, chunks: &[Chunk], values: &mut dyn FillTables) {
         let mut successors = std::mem::take(&mut self.successors);
-        let mut steps = Vec::new();
-        let mut are_known = Vec::new();
+        let (mut parents, mut steps, mut are_known) = (Vec::new(), Vec::new(), Vec::new());
         let mut states = chunks.iter().flat_map(Chunk::states).peekable();
         while states.peek().is_some() {
+            parents.clear();
             steps.clear();
             for (_, state) in states.by_ref().take(STATES_AT_ONCE) {
                 successors.find_all(&mut self.tables, values, &state);
-                let found = successors.list.iter();
-                steps.extend(found.map(|successor| (state, successors.parent, *successor)));
+                steps.extend(successors.list.iter().map(|successor| (parents.len(), *successor)));
+                parents.push((state, successors.parent));
             }
             self.generated += steps.len() as u64;
             let fingerprints = steps.iter().map(|(.., successor)| successor.fingerprint);
             are_known.clear();
             are_known.extend(fingerprints.map(|one| self.visited.is_in_first_slot(one)));
-            for ((state, parent, successor), is_known) in steps.iter().zip(&are_known) {
+            for ((from, successor), is_known) in steps.iter().zip(&are_known) {
+                let (state, parent) = &parents[*from];
                 if !is_known && self.visited.insert(successor.fingerprint, *parent) {
                     let distance = self.steps + 1;
                     check(&self.tables, self.checked, successor, distance, &mut self.found);
@@ -203,44 +204,45 @@ impl Builder {
     ) -> PackedState<'_> {
         let Builder { nodes, messages } = self;
         nodes.clear();
-        nodes.extend(state.nodes);
+        nodes.extend_from_slice(state.nodes);
         if successor.reaction != NONE {
             nodes[successor.place as usize] = tables.reactions[successor.reaction as usize].node;
         }
         if tables.link_order.has_fifo() {
             tables.messages_after(state, successor, messages);
         } else {
-            unordered_messages_after(tables, state, successor, messages);
-        }
-        if tables.relevance.is_some() {
-            messages.retain(|message| {
-                let to = usize::from(tables.messages[*message as usize].to);
-                tables.matters(nodes[to], *message) != Some(false)
-            });
+            unordered_messages_after(tables, state, successor, nodes, messages);
         }
         let Successor { sum, surroundings, observer, .. } = *successor;
         PackedState { sum, surroundings, observer, nodes, messages }
     }
 }
 
-/// The common case of [`Tables::messages_after`], in which no link keeps its order.
+/// The common case of [`Tables::messages_after`], in which no link keeps its order. Only here are
+/// messages left out; `nodes` are those after the step.
 fn unordered_messages_after(
     tables: &Tables,
     state: &PackedState<'_>,
     successor: &Successor,
+    nodes: &[u32],
     messages: &mut Vec<u32>,
 ) {
+    let to = |message: u32| tables.messages[message as usize].to;
+    let matters = |message| tables.matters(nodes[usize::from(to(message))], message) != Some(false);
     messages.clear();
-    messages.extend(state.messages);
-    if successor.removed != NONE {
-        messages.remove(successor.removed as usize);
+    for (at, message) in (0..).zip(state.messages.iter().copied()) {
+        // A message can cease to matter only when its receiver reacts.
+        if at != successor.removed
+            && (u32::from(to(message)) != successor.place || matters(message))
+        {
+            messages.push(message);
+        }
     }
     if successor.added != NONE {
         tables.insert_by_rank(messages, successor.added);
     }
     if successor.reaction != NONE {
-        for message in &tables.reactions[successor.reaction as usize].sent {
-            tables.insert_by_rank(messages, *message);
-        }
+        let sent = tables.reactions[successor.reaction as usize].sent.iter().copied();
+        sent.filter(|message| matters(*message)).for_each(|it| tables.insert_by_rank(messages, it));
     }
 }

@@ -50,7 +50,7 @@ impl<P: Protocol> Values<P> {
     pub fn decide_relevance(&mut self, tables: &mut Tables, node: u32, message: u32) {
         let matters = self.seems_to_matter(node, message);
         let Some(relevance) = &mut tables.relevance else { return };
-        if relevance.insert(reaction_key(node, message), matters.into()) && !matters {
+        if relevance.memoize(reaction_key(node, message), matters.into()) && !matters {
             self.relevance.left_out.push((message, node));
         }
     }

@@ -4,6 +4,8 @@
 //! A state's hash is the wrapping sum of the hashes of its parts. A step therefore updates it by
 //! subtracting the parts that it removes and adding the new ones, without building the state.
 
+use std::ops::Range;
+
 use crate::protocol_search::fifo::{connections_key, sum_of_messages};
 use crate::protocol_search::frontier::PackedState;
 use crate::protocol_search::permutations::Symmetry;
@@ -39,7 +41,10 @@ pub struct Successors {
     pub list: Vec<Successor>,
     /// The table entries that were needed and missing. `list` is complete only if this is empty.
     pub missing: Vec<Missing>,
-    /// The messages that the current step makes irrelevant.
+    unobserved: Vec<Unobserved>,
+    /// For each node, the indexes of the state's messages to it, if messages are left out.
+    inboxes: Vec<Vec<u32>>,
+    /// The messages that the steps make irrelevant.
     left_out: Vec<u32>,
     /// The parent's sum of hashes under each permutation of interchangeable nodes.
     sums: Vec<u64>,
@@ -47,6 +52,16 @@ pub struct Successors {
     sums_after: Vec<u64>,
     /// The messages after a step, where links keep their order.
     messages_after: Vec<u32>,
+}
+
+/// A step whose observer is not known yet, and is missing from its sum.
+struct Unobserved {
+    step: Successor,
+    nodes_sum: u64,
+    /// The [`observation_key`].
+    key: u64,
+    /// Its part of [`Successors::left_out`].
+    left_out: Range<usize>,
 }
 
 impl Successors {
@@ -78,7 +93,9 @@ impl Successors {
         self.parent = self.fingerprint(tables, state);
         self.list.clear();
         self.missing.clear();
-        if tables.observers[state.observer as usize].is_pruned {
+        self.left_out.clear();
+        let observer = &tables.observers[state.observer as usize];
+        if observer.is_pruned {
             return;
         }
         let surroundings = &tables.surroundings[state.surroundings as usize];
@@ -86,9 +103,25 @@ impl Successors {
             self.missing.push(Missing::NextSurroundings(state.surroundings));
             return;
         };
-        let hashes = state.nodes.iter().map(|node| tables.nodes[*node as usize].hash);
-        let nodes_sum = hashes.fold(0, u64::wrapping_add);
-        let mut steps = Steps { tables, state, next, nodes_sum, found: self };
+        if tables.relevance.is_some() {
+            self.fill_inboxes(tables, state);
+        }
+        let (mut nodes_sum, mut kinds) = (0u64, 0);
+        for node in state.nodes.iter().map(|node| &tables.nodes[*node as usize]) {
+            nodes_sum = nodes_sum.wrapping_add(node.hash);
+            kinds |= node.kinds;
+        }
+        kinds &= next.affordable | if self.timers_are_free { StepKind::Fire.bit() } else { 0 };
+        let mut steps = Steps {
+            tables,
+            state,
+            next,
+            kinds,
+            nodes_sum,
+            observer_hash: observer.hash,
+            sum_of_rest: state.sum.wrapping_sub(surroundings.hash).wrapping_sub(observer.hash),
+            found: self,
+        };
         if tables.link_order.has_fifo() {
             steps.add_ordered_messages();
         } else {
@@ -106,6 +139,15 @@ impl Successors {
             steps.add(Change { surroundings: *surroundings, ..steps.no_change() });
         }
         steps.add_local_steps(&[StepKind::Rot]);
+        steps.observe();
+    }
+
+    fn fill_inboxes(&mut self, tables: &Tables, state: &PackedState<'_>) {
+        self.inboxes.resize_with(state.nodes.len(), Vec::new);
+        self.inboxes.iter_mut().for_each(Vec::clear);
+        for (at, message) in (0..).zip(state.messages) {
+            self.inboxes[usize::from(tables.messages[*message as usize].to)].push(at);
+        }
     }
 }
 
@@ -123,7 +165,12 @@ struct Steps<'a> {
     tables: &'a Tables,
     state: &'a PackedState<'a>,
     next: &'a NextSurroundings,
+    /// The kinds of local steps that some node has and the budget can pay for, as bits.
+    kinds: u8,
     nodes_sum: u64,
+    observer_hash: u64,
+    /// The state's sum without its surroundings and its observer.
+    sum_of_rest: u64,
     found: &'a mut Successors,
 }
 
@@ -267,7 +314,7 @@ impl<'a> Steps<'a> {
     /// Adds the nodes' local steps of these kinds, ordered by kind and then by node.
     fn add_local_steps(&mut self, kinds: &[StepKind]) {
         let places = 0..self.state.nodes.len();
-        let present = places.clone().fold(0, |kinds, place| kinds | self.node(place).kinds);
+        let present = self.kinds;
         for kind in kinds.iter().filter(|kind| present & kind.bit() != 0) {
             for place in places.clone() {
                 let node = self.node(place);
@@ -300,17 +347,13 @@ impl<'a> Steps<'a> {
         }
     }
 
-    /// Adds the successor that a change leads to, or records which table entry is missing for it.
+    /// Adds the step that a change leads to, or records which table entry is missing for it.
     fn add(&mut self, change: Change) {
         let Change { surroundings, stimulus, removed, added } = change;
         let tables = self.tables;
-        let mut sum = self.state.sum;
-        let mut nodes_sum = self.nodes_sum;
         let after = &tables.surroundings[surroundings as usize];
-        if surroundings != self.state.surroundings {
-            let before = tables.surroundings[self.state.surroundings as usize].hash;
-            sum = sum.wrapping_sub(before).wrapping_add(after.hash);
-        }
+        let mut sum = self.sum_of_rest.wrapping_add(after.hash);
+        let mut nodes_sum = self.nodes_sum;
         if removed != NONE {
             let message = self.state.messages[removed as usize];
             sum = sum.wrapping_sub(tables.messages[message as usize].hash);
@@ -318,7 +361,7 @@ impl<'a> Steps<'a> {
         if added != NONE {
             sum = sum.wrapping_add(tables.messages[added as usize].hash);
         }
-        self.found.left_out.clear();
+        let first_left_out = self.found.left_out.len();
         let mut place = NONE;
         let mut reaction = NONE;
         if let Some((at, stimulus)) = stimulus {
@@ -332,38 +375,62 @@ impl<'a> Steps<'a> {
             let known = &tables.reactions[known as usize];
             sum = sum.wrapping_add(known.node_change).wrapping_add(known.sent_sum);
             nodes_sum = nodes_sum.wrapping_add(known.node_change);
-            if tables.relevance.is_some() && !self.leave_out(at, known, removed) {
-                return;
-            }
-            for message in &self.found.left_out {
-                sum = sum.wrapping_sub(tables.messages[*message as usize].hash);
+            if tables.relevance.is_some() {
+                let Some(left_out) = self.leave_out(at, known, removed) else { return };
+                sum = sum.wrapping_sub(left_out);
             }
         }
-        let observer = self.state.observer;
-        let observer_hash = tables.observers[observer as usize].hash;
-        let key = observation_key(observer_hash, nodes_sum, after.seen);
-        let Some(seen) = tables.observations.get(key) else {
-            let nodes = self.nodes_after(place, reaction);
-            self.found.missing.push(Missing::Observation { key, observer, surroundings, nodes });
-            return;
-        };
-        let seen = seen as u32;
-        if seen != observer {
-            let hash = tables.observers[seen as usize].hash;
-            sum = sum.wrapping_sub(observer_hash).wrapping_add(hash);
+        let (fingerprint, observer) = (0, NONE);
+        self.found.unobserved.push(Unobserved {
+            step: Successor {
+                fingerprint,
+                sum,
+                surroundings,
+                observer,
+                place,
+                reaction,
+                removed,
+                added,
+            },
+            nodes_sum,
+            key: observation_key(self.observer_hash, nodes_sum, after.seen),
+            left_out: first_left_out..self.found.left_out.len(),
+        });
+    }
+
+    /// Completes the steps with what the observer makes of them. Its table is too large for the
+    /// processor's cache, so all steps look at it together first.
+    fn observe(&mut self) {
+        let tables = self.tables;
+        let mut unobserved = std::mem::take(&mut self.found.unobserved);
+        for Unobserved { step, key, .. } in &mut unobserved {
+            step.observer =
+                tables.observations.get_from_first_slot(*key).map_or(NONE, |it| it as u32);
         }
-        let fingerprint = 0;
-        let observer = seen;
-        let mut successor =
-            Successor { fingerprint, sum, surroundings, observer, place, reaction, removed, added };
-        if tables.link_order.has_fifo() {
-            return self.add_with_fifo(successor, nodes_sum);
+        let has_fifo = tables.link_order.has_fifo();
+        for Unobserved { mut step, nodes_sum, key, left_out } in unobserved.drain(..) {
+            if step.observer == NONE {
+                let Some(seen) = tables.observations.get(key) else {
+                    let (observer, surroundings) = (self.state.observer, step.surroundings);
+                    let nodes = self.nodes_after(step.place, step.reaction);
+                    let missing = Missing::Observation { key, observer, surroundings, nodes };
+                    self.found.missing.push(missing);
+                    continue;
+                };
+                step.observer = seen as u32;
+            }
+            step.sum = step.sum.wrapping_add(tables.observers[step.observer as usize].hash);
+            if has_fifo {
+                self.add_with_fifo(step, nodes_sum);
+                continue;
+            }
+            step.fingerprint = match &tables.symmetry {
+                Some(symmetry) => self.canonical_fingerprint(symmetry, &step, left_out),
+                None => fingerprint_of(step.sum),
+            };
+            self.found.list.push(step);
         }
-        successor.fingerprint = match &tables.symmetry {
-            Some(symmetry) => self.canonical_fingerprint(symmetry, &successor),
-            None => fingerprint_of(sum),
-        };
-        self.found.list.push(successor);
+        self.found.unobserved = unobserved;
     }
 
     /// Adds a step in a network with FIFO links. Messages change their positions there, so the sums
@@ -398,34 +465,42 @@ impl<'a> Steps<'a> {
     }
 
     /// Finds the messages that no longer matter after a reaction: those in flight to the node, and
-    /// those that it sends. Returns whether the tables know all about them.
-    fn leave_out(&mut self, place: usize, reaction: &Reaction, removed: u32) -> bool {
-        let state = self.state;
-        let tables = self.tables;
-        let to = |message: u32| usize::from(tables.messages[message as usize].to);
-        let has_changed = reaction.node != reaction.before;
-        let waiting = (0..)
-            .zip(state.messages)
-            .filter(|(at, message)| has_changed && *at != removed && to(**message) == place);
-        let mut is_known = true;
-        for message in waiting.map(|(_, message)| *message).chain(reaction.sent.iter().copied()) {
-            let receiver = to(message);
-            let node = if receiver == place { reaction.node } else { state.nodes[receiver] };
-            match tables.matters(node, message) {
-                Some(true) => {}
-                Some(false) => self.found.left_out.push(message),
-                None => {
-                    self.found.missing.push(Missing::Relevance { node, message });
-                    is_known = false;
-                }
+    /// those that it sends. Returns the sum of their hashes, if the tables know all about them.
+    fn leave_out(&mut self, place: usize, reaction: &Reaction, removed: u32) -> Option<u64> {
+        let (state, tables) = (self.state, self.tables);
+        let Successors { inboxes, left_out, missing, .. } = &mut *self.found;
+        let (mut sum, mut is_known) = (0u64, true);
+        let mut check = |node: u32, message: u32| match tables.matters(node, message) {
+            Some(true) => {}
+            Some(false) => {
+                left_out.push(message);
+                sum = sum.wrapping_add(tables.messages[message as usize].hash);
+            }
+            None => {
+                missing.push(Missing::Relevance { node, message });
+                is_known = false;
+            }
+        };
+        if reaction.node != reaction.before {
+            for at in inboxes[place].iter().filter(|at| **at != removed) {
+                check(reaction.node, state.messages[*at as usize]);
             }
         }
-        is_known
+        for message in &reaction.sent {
+            let receiver = usize::from(tables.messages[*message as usize].to);
+            check(if receiver == place { reaction.node } else { state.nodes[receiver] }, *message);
+        }
+        is_known.then_some(sum)
     }
 
     /// Returns the successor's least fingerprint under any permutation, which all symmetric states
     /// share. Updates the parent's sums incrementally.
-    fn canonical_fingerprint(&mut self, symmetry: &Symmetry, to: &Successor) -> u64 {
+    fn canonical_fingerprint(
+        &mut self,
+        symmetry: &Symmetry,
+        to: &Successor,
+        left_out: Range<usize>,
+    ) -> u64 {
         let state = self.state;
         let tables = self.tables;
         let sums = &mut self.found.sums_after;
@@ -452,7 +527,7 @@ impl<'a> Steps<'a> {
             for message in &reaction.sent {
                 add(sums, symmetry.messages.hashes(*message));
             }
-            for message in &self.found.left_out {
+            for message in &self.found.left_out[left_out] {
                 subtract(sums, symmetry.messages.hashes(*message));
             }
         }

@@ -55,6 +55,20 @@ pub enum StepKind {
 }
 
 impl StepKind {
+    /// Each kind with each cost that a step of that kind may have.
+    pub const COSTS: [(StepKind, Cost); 10] = [
+        (StepKind::Fire, Cost::Timer),
+        (StepKind::Sync, Cost::Nothing),
+        (StepKind::Choose, Cost::Nothing),
+        (StepKind::Crash, Cost::Crash),
+        (StepKind::Crash, Cost::TornWrite),
+        (StepKind::Restart, Cost::Restart),
+        (StepKind::Restart, Cost::LostDisk),
+        (StepKind::Pause, Cost::Pause),
+        (StepKind::Resume, Cost::Nothing),
+        (StepKind::Rot, Cost::Rot),
+    ];
+
     /// One bit for each kind.
     pub fn bit(self) -> u8 {
         1 << self as u8
@@ -102,6 +116,8 @@ pub struct SurroundingsRow {
 pub struct NextSurroundings {
     /// For each [`Cost`], the surroundings after paying it; [`NONE`] if the budget is used up.
     pub spent: [u32; COSTS.len()],
+    /// A [bit](StepKind::bit) for each kind of local step that the budget can still pay for.
+    pub affordable: u8,
     /// The requests still to come, in order.
     pub requests: Box<[RequestStep]>,
     /// The surroundings after each possible cut or heal.
@@ -195,14 +211,14 @@ pub trait FillTables {
 
 /// The key of the reaction of a node to a stimulus, different for each pair.
 pub fn reaction_key(node: u32, stimulus: u32) -> u64 {
-    // Zero marks a free slot and `mix` keeps it zero, so the node is counted from 1.
-    mix((u64::from(node) + 1) << 32 | u64::from(stimulus))
+    // Fibonacci hashing. Zero marks a free slot and would stay zero, so the node is counted from 1.
+    ((u64::from(node) + 1) << 32 | u64::from(stimulus)).wrapping_mul(0x9e37_79b9_7f4a_7c15)
 }
 
 /// The key of what an observer sees: its own hash, the sum of the nodes' hashes, and what it sees
-/// of the surroundings.
+/// of the surroundings. All are [mixed](mix) already.
 pub fn observation_key(observer: u64, nodes: u64, surroundings: u64) -> u64 {
-    mix(observer ^ mix(nodes.wrapping_add(surroundings))).max(1)
+    observer.wrapping_add(nodes).wrapping_add(surroundings).max(1)
 }
 
 /// Spreads every bit over all others (the last step of SplitMix64), so that sums of hashes don't
@@ -220,6 +236,7 @@ pub fn fingerprint_of(sum: u64) -> u64 {
 
 impl Tables {
     /// Whether a message still matters to a node; `None` if that is not decided yet.
+    #[inline]
     pub fn matters(&self, node: u32, message: u32) -> Option<bool> {
         match &self.relevance {
             // A node that is busy or down may need it later.

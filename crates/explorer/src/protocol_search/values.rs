@@ -269,7 +269,9 @@ impl<P: Protocol> Values<P> {
             .into_iter()
             .map(|action| self.surroundings(tables, now.after(&self.model.protocol, &action)));
         let links = links.collect();
-        let next = NextSurroundings { spent, requests, links };
+        let paid = StepKind::COSTS.iter().filter(|(_, cost)| spent[*cost as usize] != NONE);
+        let affordable = paid.fold(0, |kinds, (kind, _)| kinds | kind.bit());
+        let next = NextSurroundings { spent, affordable, requests, links };
         tables.surroundings[number as usize].next = Some(next);
     }
 
@@ -301,7 +303,7 @@ impl<P: Protocol> Values<P> {
         let node = after;
         let sent = sent.into();
         tables.reactions.push(Reaction { before, stimulus, node, node_change, sent, sent_sum });
-        tables.reaction_numbers.insert(key, number.into());
+        tables.reaction_numbers.memoize(key, number.into());
         number
     }
 
@@ -373,7 +375,8 @@ impl<P: Protocol> FillTables for Values<P> {
                 let surroundings = self.surroundings.values[*surroundings as usize].clone();
                 let after = self.observe(tables, *observer, &surroundings, nodes);
                 tables.observations.insert(*key, after.into());
-                if tables.relevance.is_some() {
+                // An observer that has not changed would only repeat itself.
+                if tables.relevance.is_some() && after != *observer {
                     let again = self.observe(tables, after, &surroundings, nodes);
                     self.relevance.is_stutter_sensitive |= again != after;
                 }
