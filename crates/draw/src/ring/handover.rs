@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::ring::scene::Scene;
 use crate::ring::static_layer::StaticLayerProps;
-use crate::svg::{at, head, hue_class, px};
+use crate::svg::{at, circle, head, hue_class, px};
 
 /// More arrows than this would hide the keys.
 const ARROWS_MAX: usize = 12;
@@ -57,22 +57,27 @@ pub fn slides(props: &StaticLayerProps) -> Html {
     let scene = &*props.scene;
     let Some(change) = &scene.of.picture.change else { return Html::default() };
     let radius = px(scene.field.moved_half);
-    let dots = handovers(scene).into_iter().map(|Handover { from, to, owner }| {
+    let handovers = handovers(scene);
+    // Each animated shape is a layer of the compositor, so those that stand still are one.
+    let vacated: String =
+        handovers.iter().map(|it| circle(it.from, scene.field.moved_half)).collect();
+    let dots = handovers.into_iter().map(|Handover { from, to, owner }| {
         let way = format!("--x:{}px;--y:{}px", px(to.x - from.x), px(to.y - from.y));
         html! {
-            <g class={hue_class(dress(owner).hue)}>
-                <circle class="vacated" cx={px(from.x)} cy={px(from.y)} r={radius.clone()} />
-                <circle
-                    class="sliding" cx={px(from.x)} cy={px(from.y)} r={radius.clone()} style={way}
-                />
-            </g>
+            <circle
+                class={classes!("sliding", hue_class(dress(owner).hue))}
+                cx={px(from.x)} cy={px(from.y)} r={radius.clone()} style={way}
+            />
         }
     });
     let size = scene.of.map.size;
+    // A new element starts the animation again.
+    let slides = html! {
+        <g key={change.text.en.clone()}><path class="vacated" d={vacated} />{ for dots }</g>
+    };
     html! {
         <svg class="layer" aria-hidden="true" width={px(size.width)} height={px(size.height)}>
-            // A new element starts the animation again.
-            { for [html! { <g key={change.text.en.clone()}>{ for dots }</g> }] }
+            { for [slides] }
         </svg>
     }
 }
