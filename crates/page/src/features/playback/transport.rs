@@ -58,7 +58,7 @@ pub fn transport(props: &TransportProps) -> Html {
             { button(ui, Icon::On, words::STEP_ON, PlaybackMsg::Stepped { events: 1 }) }
             <div class="scrub">{ props.scrubber.clone() }</div>
             <span class="reading">
-                <b>{ sentences::ms_short(props.time) }</b>
+                <b style={clock_width(props.time)}>{ sentences::ms_short(props.time) }</b>
                 if !brief && !props.endless {
                     <span class="until">{ " / " }{ sentences::ms_short(props.until) }</span>
                 }
@@ -82,6 +82,12 @@ pub fn transport(props: &TransportProps) -> Html {
             }
         </footer>
     }
+}
+
+/// Keeps room for the clock's decimal. The scrubber would otherwise twitch at each whole number.
+fn clock_width(time: Time) -> String {
+    let digits = (time.us() / 1_000).max(100).ilog10() + 1;
+    format!("min-width:{}.6ch", digits + 1)
 }
 
 fn button(ui: &UiContext, icon: Icon, label: StaticText, msg: PlaybackMsg) -> Html {
