@@ -134,7 +134,7 @@ in_browser() {
 }
 
 part_frames() {
-    in_browser frame-cost.mjs
+    in_browser playback-cost.mjs
     in_browser frames.mjs
     in_browser front-loop.mjs
 }

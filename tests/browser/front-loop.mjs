@@ -6,7 +6,7 @@ import { launch } from "./tab.mjs";
 
 const LOOKS = { width: 1440, height: 900, calm: false };
 const MINUTES = [5, 20, 40, 60];
-/** The longest frame that the page does not shorten. */
+/** A frame that the page does not shorten. */
 const FRAME_MS = 100;
 
 const server = await serve();
@@ -42,6 +42,12 @@ async function hour() {
     window.requestAnimationFrame = (frame) => {
       channel.port1.postMessage(null);
       return waiting.push(frame);
+    };
+    performance.now = () => window.__clock;
+    // The page rests between events: its timers, too, fire in the next frame, which is that much later.
+    window.setTimeout = (wake, ms) => {
+      window.__clock += Math.max(0, ms - frameMs);
+      return window.requestAnimationFrame(() => wake());
     };
     channel.port2.onmessage = () => {
       if (waiting.length > 0) window.__clock += frameMs;

@@ -1,16 +1,18 @@
 //! The drawings: cluster, grid, hash ring, stripe, space-time diagram and scrubber. They are drawn
 //! from plain data of `presentation::player` and report what people do through callbacks.
 //!
-//! A browser repaints the whole bounding box of a changed shape, and without a graphics card it
-//! copies the rectangle around all changes. To keep frames cheap, drawings are contained layers,
-//! long shapes at the playhead are cut into pieces (`spacetime/timed.rs`), text moves by a
-//! transform, and the time is written only ten times a second.
+//! Between events the compositor moves the marks ([`glide`]), and nothing is drawn. Drawing has to
+//! be cheap too: a browser repaints the whole bounding box of a changed shape, and without a
+//! graphics card it copies the rectangle around all changes. So drawings are contained layers, long
+//! shapes at the playhead are cut into pieces (`spacetime/timed.rs`), text moves by a transform,
+//! and the time is written only ten times a second.
 //!
 //! Start with [`cluster::cluster`] and its [`cluster::ClusterProps`], and with [`spacetime`].
 
 pub mod avatar;
 pub mod cluster;
 pub mod figure;
+pub mod glide;
 pub mod grid;
 pub mod labels;
 pub mod lanes;

@@ -9,6 +9,7 @@ use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
+use crate::glide::{self, Glide};
 use crate::labels;
 use crate::memo::{memo, memo_with_hooks};
 use crate::surface::SurfaceHandle;
@@ -23,6 +24,9 @@ pub struct ScrubberProps {
     pub lang: Lang,
     pub until: Time,
     pub time: Time,
+    /// Set while the compositor moves the handle.
+    #[prop_or_default]
+    pub glide: Option<Rc<Glide>>,
     #[prop_or_default]
     pub unit: Unit,
     /// Stretches without events are drawn short.
@@ -86,6 +90,7 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
     };
     let place = |time: Time| percent(props.scale.shown(time), props.scale.shown(until));
     let (now, known) = (place(props.time), place(props.simulated));
+    let glide = props.glide.as_deref();
     html! {
         <div
             ref={element} class={classes!("scrubber", (*held).then_some("held"))} role="slider"
@@ -114,10 +119,32 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
                     })
                 }
                 { props.strip.clone() }
-                <circle class="handle" cx={now} cy="13" r="7.5" />
+                if glide.is_none() {
+                    <circle class="handle" cx={now} cy="13" r="7.5" />
+                }
             </svg>
+            { glide.map(|glide| (glide.handle)(glide, props, until)).unwrap_or_default() }
         </div>
     }
+}
+
+pub(crate) type DrawHandle = fn(&Glide, &ScrubberProps, Time) -> Html;
+
+/// The handle on a track that ends at `until`, and the part of the track that it is about to pass.
+pub(crate) fn gliding_handle(glide: &Glide, props: &ScrubberProps, until: Time) -> Html {
+    let [start, end] = [props.time, until].map(|time| props.scale.shown(time));
+    let (mut done, mut handle) = (Vec::new(), Vec::new());
+    for time in glide.times(props.time) {
+        let at = props.scale.shown(time).min(end);
+        let passed = percent(Time(at.since(start)), end);
+        done.push(format!("translateX({}) scale({passed},1)", percent(start, end)));
+        handle.push(format!("translateX({})", percent(at, end)));
+    }
+    let disc = html! { <svg aria-hidden="true"><circle class="handle" r="7.5" /></svg> };
+    glide::layer(vec![
+        glide.moved("done".into(), classes!("done"), done, Html::default()),
+        glide.moved("handle".into(), Classes::new(), handle, disc),
+    ])
 }
 
 #[derive(PartialEq)]

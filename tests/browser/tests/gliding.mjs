@@ -1,29 +1,115 @@
-// What a frame of playback may change. Its time is measured by frame-cost.mjs.
+// Between events the compositor moves the marks. What that costs is measured by ../playback-cost.mjs.
 import assert from "node:assert/strict";
-import { open } from "../acts.mjs";
+import { open, reach, state } from "../acts.mjs";
 
-const FRAMES = 90;
+const DRAWINGS = 12;
+/** As in `features/playback/lookahead.rs` and `glide.rs`. */
+const [REST_MS_MIN, KEYFRAME_MS] = [48, 80];
+const PHONE = { width: 360, height: 640 };
+const [PLAYHEAD, HANDLE] = [".spacetime .playhead .now", ".scrubber .handle"];
 
-export default ["raft", "pbft", "paxos.duel?seed=42", "sandbox"].map((link) => ({
-  name: `frames: ${link} lays out no text and changes no wide shape of the diagram in most frames`,
+/** Plays from the first flight, until the compositor moves its message. */
+async function glide(tab, link, query, message = ".stage .message") {
+  await open(tab, link, query);
+  await tab.until("a message", (message) => Boolean(document.querySelector(message)) || window.splitbrain.step(1), message);
+  await tab.evaluate(() => window.splitbrain.play());
+  await tab.until("a gliding message", (message) => Boolean(document.querySelector(message)?.closest(".gliding")), message);
+}
+
+/** Runs in the page: stops the clock at the second keyframe, and pauses. Returns the marks' places at three moments. */
+async function pauseAtKeyframe({ marks, keyframeMs }) {
+  const places = () =>
+    marks.map((selector) => {
+      const box = document.querySelector(selector).getBoundingClientRect();
+      return [box.x + box.width / 2, box.y + box.height / 2];
+    });
+  const animations = document.getAnimations().filter(({ effect }) => effect.target.closest(".gliding, .unseen"));
+  const { startTime } = animations[0];
+  animations.forEach((animation) => (animation.currentTime = 0));
+  const drawn = places();
+  animations.forEach((animation) => (animation.currentTime = keyframeMs));
+  const glided = places();
+  const areBoxes = animations.every(({ effect }) => effect.target instanceof HTMLElement);
+  performance.now = () => startTime + keyframeMs;
+  window.splitbrain.pause();
+  delete performance.now;
+  await window.__frames(2);
+  return { drawn, glided, paused: places(), areBoxes };
+}
+
+const distance = ([x, y], [otherX, otherY]) => Math.hypot(x - otherX, y - otherY);
+
+const pausing = [
+  ["paxos.peace", [".stage .message .glyph", PLAYHEAD, HANDLE]],
+  ["ring", [".stage .message .load", PLAYHEAD, HANDLE]],
+  ["raft", [".log-rows .message .packet"], PHONE],
+].map(([link, marks, size]) => ({
+  name: `gliding: ${link} pauses with its marks where they were seen`,
+  everywhere: !size,
+  tab: size,
+  async run(tab) {
+    await glide(tab, link, "?speed=0.1", marks[0]);
+    const seen = await tab.evaluate(pauseAtKeyframe, { marks, keyframeMs: KEYFRAME_MS });
+    const { drawn, glided, paused, areBoxes } = seen;
+    assert.ok(distance(drawn[0], glided[0]) > 0.2, JSON.stringify(seen));
+    assert.ok(glided.every((place, nth) => distance(place, paused[nth]) < 0.2), JSON.stringify(seen));
+    assert.ok(areBoxes, "a high-density screen animates shapes on the main thread");
+    assert.equal(await tab.count(".gliding"), 0);
+  },
+}));
+
+const resting = ["raft", "pbft", "paxos.duel?seed=42", "sandbox"].map((link) => ({
+  name: `gliding: ${link} is drawn at intervals, mostly without moving text or changing wide shapes`,
   async run(tab) {
     await open(tab, link, "?speed=0.1");
     await tab.find(".spacetime .playhead");
-    const counts = await tab.evaluate(async (frames) => {
-      const seen = { moved: new Set(), text: new Set(), wide: new Set() };
-      let frame = 0;
-      new MutationObserver((changes) => {
-        for (const { target } of changes) {
-          if (target.matches(".cluster .message")) seen.moved.add(frame);
-          if (target.matches("text")) seen.text.add(frame);
-          if (target.matches(".spacetime :not(clipPath) > :is(rect, path)") && target.getBBox().width > 100) seen.wide.add(frame);
-        }
-      }).observe(document.querySelector("main"), { subtree: true, attributes: true });
+    const counts = await tab.evaluate(async (drawings) => {
+      const seen = { text: new Set(), wide: new Set() };
       window.splitbrain.seek(26_000);
       window.splitbrain.play();
-      for (; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
-      return { moved: seen.moved.size, text: seen.text.size, wide: seen.wide.size };
-    }, FRAMES);
-    assert.ok(counts.moved > FRAMES / 3 && Math.max(counts.text, counts.wide) < counts.moved / 3, JSON.stringify(counts));
+      await window.__frames(2);
+      const [start, first] = [performance.now(), window.splitbrain.frames()];
+      new MutationObserver((changes) => {
+        for (const { target } of changes) {
+          const isWide = target.matches(".spacetime :not(clipPath) > :is(rect, path)") && target.getBBox().width > 100;
+          if (target.matches("text")) seen.text.add(window.splitbrain.frames());
+          if (isWide) seen.wide.add(window.splitbrain.frames());
+        }
+      }).observe(document.querySelector("main"), { subtree: true, attributes: true });
+      while (window.splitbrain.frames() <= first + drawings) await window.__frames(1);
+      return { ms: performance.now() - start, text: seen.text.size, wide: seen.wide.size };
+    }, DRAWINGS);
+    // A slow machine only makes the intervals longer.
+    assert.ok(counts.ms >= DRAWINGS * REST_MS_MIN, JSON.stringify(counts));
+    assert.ok(Math.max(counts.text, counts.wide) <= DRAWINGS / 3, JSON.stringify(counts));
   },
 }));
+
+export default [
+  ...pausing,
+  ...resting,
+  {
+    name: "gliding: a moving message can be clicked",
+    everywhere: true,
+    async run(tab) {
+      await glide(tab, "paxos.peace", "?speed=0.1");
+      // Without a clock nothing moves away from under the pointer, however slow the machine is.
+      await tab.evaluate(() => {
+        const stopped = performance.now();
+        performance.now = () => stopped;
+      });
+      await tab.steady("a message at rest", () => document.querySelector(".gliding .message .hit").getBoundingClientRect().x);
+      await tab.click(".gliding .message .hit");
+      await reach(tab, "a selected message", (now) => now.selection?.startsWith("message"));
+    },
+  },
+  ...["?motion=reduced", "?speed=2"].map((query) => ({
+    name: `gliding: nothing glides with ${query}`,
+    async run(tab) {
+      await open(tab, "paxos.duel?seed=42", query);
+      await tab.evaluate(() => window.splitbrain.play());
+      await reach(tab, "playing", (now) => now.time > 5_000);
+      assert.deepEqual([(await state(tab)).playing, await tab.count(".gliding")], [true, 0]);
+    },
+  })),
+];

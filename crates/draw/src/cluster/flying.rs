@@ -71,6 +71,9 @@ pub fn messages(props: &ClusterProps, frame: &Frame, element: &NodeRef) -> Html 
             continue;
         }
         trails.push(trail(props, (flight, way, flying), &frame.labels));
+        if props.glide.is_some() {
+            continue;
+        }
         marks.push(message(props, flight, flying));
         if flight.payload.is_some() || flight.label.is_some() {
             texts.push(words(props, flight, flying));
@@ -88,7 +91,7 @@ pub fn messages(props: &ClusterProps, frame: &Frame, element: &NodeRef) -> Html 
     }
 }
 
-fn hue(props: &ClusterProps, message: &InFlightMessage) -> &'static str {
+pub fn hue(props: &ClusterProps, message: &InFlightMessage) -> &'static str {
     hue_class(hue_of(&props.cluster, message.kind, message.term))
 }
 
@@ -152,7 +155,7 @@ fn trail(props: &ClusterProps, (flight, way, message): Flying, labels: &[Rect]) 
         shape.add("whole", stroke(&part(0.0, stop)));
         return shape;
     }
-    let (behind, width) = (part(0.0, flown), (flight.rect.height() * 0.24).min(CLEARANCE));
+    let (behind, width) = (part(0.0, flown), wake_reach(flight));
     match message.delayed {
         true => shape.add("thin", stroke(&behind)),
         false => shape.add("wake", wake(&behind, [route.start, route.at(flown)], width)),
@@ -162,6 +165,11 @@ fn trail(props: &ClusterProps, (flight, way, message): Flying, labels: &[Rect]) 
         shape.add("ahead", stroke(&part(stop - GAP, flown)));
     }
     shape
+}
+
+/// How far a wake reaches to either side of its route, where it is widest.
+pub fn wake_reach(flight: &Flight) -> f64 {
+    (flight.rect.height() * 0.24).min(CLEARANCE)
 }
 
 /// An outline around a line that widens from `start` to `end`, to `width` on either side.
@@ -175,7 +183,7 @@ fn wake(line: &[Segment], [start, end]: Segment, width: f64) -> String {
     outline
 }
 
-fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> Html {
+pub fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> Html {
     let (id, place) = (flying.message, flight.rect.centre());
     // One attribute moves all shapes of a message.
     let transform = props.playing.then(|| translation(place));
@@ -232,7 +240,7 @@ fn message(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> H
 
 /// The payload and the label of a message. They lie outside of its button, whose name would have
 /// to repeat them letter for letter.
-fn words(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> Html {
+pub fn words(props: &ClusterProps, flight: &Flight, flying: &InFlightMessage) -> Html {
     let at = flight.rect.centre().along(Point::new(0.0, 1.0), FONT_PX * 0.36);
     let payload = flight.payload.clone().map(|text| Label {
         text,

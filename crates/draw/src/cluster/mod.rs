@@ -3,6 +3,7 @@
 pub mod byzantine;
 mod flying;
 pub mod gesture;
+pub(crate) mod gliding;
 mod ground;
 pub mod legend;
 mod nodes;
@@ -33,6 +34,7 @@ use crate::cluster::gesture::{CutGesture, Cutting, DrawCutting};
 use crate::cluster::ground::{GroundProps, ground};
 use crate::cluster::legend::DrawLegend;
 use crate::cluster::nodes::{NodesProps, nodes};
+use crate::glide::Glide;
 use crate::memo::{memo, memo_with_hooks};
 use crate::surface::{SurfaceHandle, use_size};
 use crate::svg::{moving_class, px};
@@ -42,6 +44,9 @@ const STEP_MAX_US: u64 = 40_000;
 const TRAILS_MAX: usize = 12;
 /// More links than this are drawn thinner.
 const WIRES_MAX: usize = 30;
+/// The usual [`ClusterProps::insets`] and [`ClusterProps::size`].
+pub const INSETS: (f64, f64) = (12.0, 12.0);
+pub const SIZE: (f64, f64) = (860.0, 470.0);
 
 /// Where on the screen something was clicked; `None` if it was pressed by a key.
 pub type Pressed = Option<(f64, f64)>;
@@ -74,14 +79,17 @@ pub struct ClusterProps {
     /// The run plays, so nodes slide to their new places at a cut or a heal.
     #[prop_or_default]
     pub playing: bool,
+    /// Set while the compositor moves the messages.
+    #[prop_or_default]
+    pub glide: Option<Rc<Glide>>,
     /// Reduced motion: whole arrows instead of moving dots.
     #[prop_or_default]
     pub still: bool,
     /// Space in pixels that is kept free at the upper and lower edge.
-    #[prop_or((12.0, 12.0))]
+    #[prop_or(INSETS)]
     pub insets: (f64, f64),
     /// The size until the element is measured.
-    #[prop_or((860.0, 470.0))]
+    #[prop_or(SIZE)]
     pub size: (f64, f64),
     #[prop_or_default]
     pub on_node: Callback<(NodeId, Pressed)>,
@@ -115,6 +123,7 @@ impl PartialEq for ClusterProps {
             && (self.cutting.is_some(), self.still) == (other.cutting.is_some(), other.still)
             && self.legend.is_some() == other.legend.is_some()
             && self.playing == other.playing
+            && self.glide == other.glide
             && (self.insets, self.size) == (other.insets, other.size)
             && self.on_node == other.on_node
             && self.on_node_pointed == other.on_node_pointed
@@ -169,6 +178,8 @@ fn use_cluster(props: &ClusterProps) -> Html {
     let Cutting { listeners, links, preview } =
         props.cutting.map(|draw| draw(&gesture)).unwrap_or_default();
     let [onpointerdown, onpointermove, onpointerup, onpointercancel] = listeners;
+    let gliding =
+        |glide: &Glide| (glide.messages)(glide, props, &stage, &scene, &frame, motion.revision);
     html! {
         <div
             ref={element.clone()} class={class(props, &motion)}
@@ -180,31 +191,29 @@ fn use_cluster(props: &ClusterProps) -> Html {
             { props.legend.map(|draw| draw(props, &stage)).unwrap_or_default() }
             { moving(props, &stage, &frame, &motion, &element, Html::default()) }
             { memo(nodes, nodes_props(props, &stage, &scene.0)) }
+            { props.glide.as_deref().map(gliding).unwrap_or_default() }
             { preview }
         </div>
     }
 }
 
 /// Ways depend on a scene's labels, and are kept as long as it is.
-type RoutedScene = (Scene, RefCell<Routes>);
+pub(crate) type RoutedScene = (Scene, RefCell<Routes>);
 
-/// What is placed again in every frame.
-struct Frame {
+/// What is placed again whenever the playhead moves.
+pub(crate) struct Frame {
     flights: Vec<(Flight, Trail)>,
     /// The labels of the scene and of the messages, at which all lines are interrupted.
     labels: Vec<Rect>,
 }
 
 impl Frame {
-    fn new(props: &ClusterProps, stage: &Stage, (scene, routes): &RoutedScene) -> Frame {
-        let (cluster, picture, view) = (&*props.cluster, &*props.picture, &*props.view);
-        let (still, selected) = (props.still, props.selected_message);
-        let traffic = Traffic { stage, cluster, picture, view, still, selected };
-        let flights =
-            routed_flights(traffic, &props.labels, scene.space.clone(), &mut routes.borrow_mut());
-        let mut labels = label_boxes(&scene.space).to_vec();
+    fn new(props: &ClusterProps, stage: &Stage, scene: &RoutedScene) -> Frame {
+        let flights = place_flights(props, &props.picture, stage, scene);
+        let mut labels = label_boxes(&scene.0.space).to_vec();
         for (flight, _) in &flights {
             if let Some(label) = &flight.label
+                && props.glide.is_none()
                 && flying::is_alone(props, flight, flights.len())
             {
                 labels.push(label.rect);
@@ -212,6 +221,18 @@ impl Frame {
         }
         Frame { flights, labels }
     }
+}
+
+fn place_flights(
+    props: &ClusterProps,
+    picture: &Picture,
+    stage: &Stage,
+    (scene, routes): &RoutedScene,
+) -> Vec<(Flight, Trail)> {
+    let (cluster, view) = (&*props.cluster, &*props.view);
+    let (still, selected) = (props.still, props.selected_message);
+    let traffic = Traffic { stage, cluster, picture, view, still, selected };
+    routed_flights(traffic, &props.labels, scene.space.clone(), &mut routes.borrow_mut())
 }
 
 /// How the present stage replaced the one before. The style sheet does the animation.
@@ -328,7 +349,7 @@ fn nodes_props(props: &ClusterProps, stage: &Rc<Stage>, scene: &Scene) -> NodesP
     }
 }
 
-/// The layer that changes in every frame.
+/// The layer that changes whenever the playhead moves.
 fn moving(
     props: &ClusterProps,
     stage: &Stage,

@@ -1,6 +1,7 @@
 //! The hash ring at the playhead, in a static layer, a moving layer and one for the pointer.
 
 mod buckets;
+mod gliding;
 mod handover;
 mod moving_layer;
 mod nodes;
@@ -23,6 +24,7 @@ use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::cluster::Pressed;
+use crate::glide::Glide;
 use crate::memo::{memo, memo_with_hooks};
 use crate::ring::nodes::nodes;
 use crate::ring::pointer::{DragState, PointerHandlers, valid};
@@ -55,6 +57,9 @@ pub struct RingProps {
     /// Reduced motion: whole lines with arrowheads instead of travelling dots.
     #[prop_or_default]
     pub still: bool,
+    /// Set while the compositor moves the dots.
+    #[prop_or_default]
+    pub glide: Option<Rc<Glide>>,
     /// A card beside the ring says what `h(x) mod n` would move.
     #[prop_or_default]
     pub has_card: bool,
@@ -81,6 +86,7 @@ impl PartialEq for RingProps {
             && Rc::ptr_eq(&self.transfers, &other.transfers)
             && Rc::ptr_eq(&self.cluster_picture, &other.cluster_picture)
             && Rc::ptr_eq(&self.nodes, &other.nodes)
+            && self.glide == other.glide
             && self.has_card == other.has_card
             && self.named_keys == other.named_keys
             && self.selected == other.selected
@@ -165,6 +171,8 @@ fn use_ring(props: &RingProps) -> Html {
     let framed = FramedPicture(props.picture.clone(), map);
     let (selected, on_node) = (props.selected, props.on_node.clone());
     let still = StaticLayerProps { scene: scene.clone(), selected, on_node };
+    let moving = (!planned).then(|| moving_layer::layers(props, &scene, shown));
+    let (moving, gliding) = moving.unwrap_or_default();
     html! {
         <div
             ref={element.clone()} {class}
@@ -179,14 +187,13 @@ fn use_ring(props: &RingProps) -> Html {
                 class={moving_class(&props.cluster)} aria-hidden="true" width={px(map.size.width)}
                 height={px(map.size.height)}
             >
-                if !planned {
-                    { moving_layer::layer(props, &scene, shown) }
-                }
+                { moving }
             </svg>
             { memo(nodes, still.clone()) }
             if !planned && !props.still {
                 { memo(handover::slides, still.clone()) }
             }
+            { gliding }
             { memo(middle, still) }
             { memo(handles, Handles(framed, props.on_move.is_some() && !has_discs)) }
             <p class={classes!("told", status.is_empty().then_some("nothing"))} role="status">
@@ -204,7 +211,7 @@ pub fn figure(props: &RingProps) -> Html {
     html! {
         <div class="ring drawing">
             { static_layer(&still) }
-            <svg class="layer">{ moving_layer::layer(props, &still.scene, Hit::Nothing) }</svg>
+            <svg class="layer">{ moving_layer::layers(props, &still.scene, Hit::Nothing).0 }</svg>
             { nodes(&still) }
             { middle(&still) }
         </div>

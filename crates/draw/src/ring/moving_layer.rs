@@ -5,15 +5,15 @@ use splitbrain_layout::label_placer::{Anchor, Label, LabelPlacer};
 use splitbrain_layout::ring::{Arc, Hit, dress, point_of, range, turns};
 use splitbrain_layout::ring_moves::{Curve, MoveLine, move_lines, replica_lines};
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::player::InFlightMessage;
+use splitbrain_presentation::player::{InFlightMessage, Picture};
 use splitbrain_presentation::ring_data::{KeyPath, RingKeys};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
-use crate::ring::RingProps;
 use crate::ring::buckets::walls;
 use crate::ring::scene::Scene;
 use crate::ring::static_layer::curve_of;
+use crate::ring::{RingProps, gliding};
 use crate::ring_labels::{self, name};
 use crate::svg::{at, circle, cross, head, hue_class, line, px, text};
 
@@ -26,7 +26,8 @@ const MESSAGES_MAX: usize = 40;
 /// How far a message on a cut link gets: at most this share of its way, and of the ring's radius.
 const CUT_REACH: f64 = 0.35;
 
-pub fn layer(props: &RingProps, scene: &Scene, hover: Hit) -> Html {
+/// The shapes of the layer, and the dots that the compositor moves above it.
+pub fn layers(props: &RingProps, scene: &Scene, hover: Hit) -> (Html, Html) {
     let mut placer = scene.nodes.placer.clone();
     for rect in scene.buckets.iter().flat_map(|buckets| &buckets.rects).take(64) {
         placer.reserve(Rect::new(rect.left, rect.top - 18.0, rect.width(), 18.0));
@@ -38,34 +39,38 @@ pub fn layer(props: &RingProps, scene: &Scene, hover: Hit) -> Html {
     let is_other = |key: &&KeyPath| props.path.as_ref().is_none_or(|path| path.name != key.name);
     let keys = props.path.as_deref().into_iter().chain(props.named_keys.iter().filter(is_other));
     let keys: Vec<Html> = keys.filter_map(|key| named_key(scene, key, &mut placer)).collect();
-    let moves = transfers(props, scene);
-    let labels = moves.len() <= LABELS_MAX;
-    let dots = moves.iter().take(DRAWN_MAX).map(|moving| {
+    let moves = transfers(props, &props.cluster_picture, scene);
+    let has_labels = moves.len() <= LABELS_MAX;
+    let with_label = |moving: MoveLine| {
         let words =
-            labels.then(|| ring_labels::replicas(u64::from(moving.transfer.keys), props.lang));
+            has_labels.then(|| ring_labels::replicas(u64::from(moving.transfer.keys), props.lang));
         let label =
             words.and_then(|words| placer.place(around(&words, moving.at, moving.half, 12.0)));
-        dot(props, moving, label)
-    });
+        (moving, label)
+    };
+    let moves: Vec<_> = moves.into_iter().take(DRAWN_MAX).map(with_label).collect();
+    let dots = moves.iter().map(|(moving, label)| transfer(props, moving, label.as_ref()));
     let messages = props.cluster_picture.flying.iter().filter_map(|it| message(props, scene, it));
-    html! {
+    let shapes = html! {
         <>
             { under_pointer(scene, hover) }
             <g>{ for messages.take(MESSAGES_MAX) }</g>
             <g>{ for dots }</g>
             <g class="followed">{ followed }{ for keys }</g>
         </>
-    }
+    };
+    let gliding = props.glide.as_ref().map(|glide| gliding::dots(glide, props, scene, &moves));
+    (shapes, gliding.unwrap_or_default())
 }
 
-fn is_cut(props: &RingProps, flying: &InFlightMessage) -> bool {
+pub fn is_cut(props: &RingProps, flying: &InFlightMessage) -> bool {
     props.cluster_picture.cuts.binary_search(&(flying.from, flying.to)).is_ok()
 }
 
 /// The keys on their way. Those on a cut link are drawn like any message that will be lost.
-fn transfers(props: &RingProps, scene: &Scene) -> Vec<MoveLine> {
+pub fn transfers(props: &RingProps, picture: &Picture, scene: &Scene) -> Vec<MoveLine> {
     let fraction = |message: u32| {
-        let flying = props.cluster_picture.flying.iter().find(|it| it.message == message)?;
+        let flying = picture.flying.iter().find(|it| it.message == message)?;
         (!is_cut(props, flying)).then_some(flying.fraction)
     };
     let mut moves = move_lines(&scene.of.map, &scene.of.picture, &props.transfers, fraction);
@@ -99,8 +104,9 @@ fn way(scene: &Scene, from: NodeId, to: NodeId) -> Option<Curve> {
     Some(Curve { from, bend: Point::new(middle.x, middle.y + sag), to })
 }
 
-/// A request or reply, or any message on a cut link, which stops short and leaves a cross.
-fn message(props: &RingProps, scene: &Scene, flying: &InFlightMessage) -> Option<Html> {
+/// The way of a request or reply, or of any message on a cut link, and the share of it that the
+/// message has travelled. On a cut link it stops short.
+pub fn course(props: &RingProps, scene: &Scene, flying: &InFlightMessage) -> Option<(Curve, f64)> {
     let is_cut = is_cut(props, flying);
     let kind = props.cluster.message_kinds.get(usize::from(flying.kind))?;
     let is_transfer = || props.transfers.iter().any(|it| it.message == flying.message);
@@ -116,6 +122,12 @@ fn message(props: &RingProps, scene: &Scene, flying: &InFlightMessage) -> Option
         false if props.still && !flying.lost => 1.0,
         false => f64::from(flying.fraction),
     };
+    Some((curve, share))
+}
+
+fn message(props: &RingProps, scene: &Scene, flying: &InFlightMessage) -> Option<Html> {
+    let (curve, share) = course(props, scene, flying)?;
+    let is_cut = is_cut(props, flying);
     let done = Curve { bend: curve.from.towards(curve.bend, share), to: curve.at(share), ..curve };
     Some(html! {
         <g class={classes!("message", is_cut.then_some("doomed"))}>
@@ -124,32 +136,49 @@ fn message(props: &RingProps, scene: &Scene, flying: &InFlightMessage) -> Option
                 <path class="cross" d={cross(done.to, 5.0)} />
             } else if props.still && !is_cut {
                 <path class="load" d={head(curve.at(0.9), curve.to, 9.0)} />
-            } else {
-                <path class="load" d={circle(done.to, 4.0)} />
+            } else if props.glide.is_none() {
+                { message_dot(done.to) }
             }
         </g>
     })
+}
+
+pub fn message_dot(at: Point) -> Html {
+    html! { <path class="load" d={circle(at, 4.0)} /> }
 }
 
 fn quadratic(curve: &Curve) -> String {
     format!("M{}Q{} {}", at(curve.from), at(curve.bend), at(curve.to))
 }
 
-fn dot(props: &RingProps, moving: &MoveLine, label: Option<Label>) -> Html {
-    let curve = &moving.curve;
-    let hue = hue_class(dress(moving.transfer.to).hue);
+pub fn transfer_class(moving: &MoveLine) -> Classes {
+    classes!("transfer", hue_class(dress(moving.transfer.to).hue))
+}
+
+fn transfer(props: &RingProps, moving: &MoveLine, label: Option<&Label>) -> Html {
     html! {
-        <g class={classes!("transfer", hue)}>
-            <path class="way" d={quadratic(curve)} />
+        <g class={transfer_class(moving)}>
+            <path class="way" d={quadratic(&moving.curve)} />
+            if props.glide.is_none() {
+                { transfer_dot(props, moving, label) }
+            }
+        </g>
+    }
+}
+
+pub fn transfer_dot(props: &RingProps, moving: &MoveLine, label: Option<&Label>) -> Html {
+    let curve = &moving.curve;
+    html! {
+        <>
             if props.still {
                 <path class="head" d={head(curve.at(0.9), curve.to, 9.0)} />
             } else {
                 <path class="load" d={circle(moving.at, moving.half)} />
             }
-            if let Some(label) = &label {
+            if let Some(label) = label {
                 { text(label, classes!("amount")) }
             }
-        </g>
+        </>
     }
 }
 

@@ -3,6 +3,7 @@
 mod bars;
 mod breaks;
 mod fit;
+pub(crate) mod gliding;
 mod hits;
 pub mod laid_out;
 pub mod lane_layer;
@@ -34,6 +35,7 @@ use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
+use crate::glide::Glide;
 use crate::labels;
 use crate::memo::{DrawQueueHandle, memo_with_hooks};
 use crate::spacetime::laid_out::{LaidOut, Source};
@@ -125,6 +127,9 @@ pub struct SpacetimeProps {
     /// While the run plays, the time to show as text.
     #[prop_or_default]
     pub clock: Option<Time>,
+    /// Set while the compositor moves the playhead.
+    #[prop_or_default]
+    pub glide: Option<Rc<Glide>>,
     /// Returns the events and messages between two times. Called again when the times or `revision`
     /// change.
     pub window: Callback<WindowRequest, Rc<Content>>,
@@ -201,6 +206,7 @@ impl PartialEq for SpacetimeProps {
             && (&self.overview, &self.revealed) == (&other.overview, &other.revealed)
             && (self.until, self.time, self.clock) == (other.until, other.time, other.clock)
             && (&self.scale, self.hides_future) == (&other.scale, other.hides_future)
+            && self.glide == other.glide
             && self.named == other.named
             && self.revision == other.revision
             && (self.selected, self.violation) == (other.selected, other.violation)

@@ -1,7 +1,7 @@
 //! The moving parts of the diagram: the playhead and messages in flight.
 
 use splitbrain_layout::axes::Axes;
-use splitbrain_layout::diagram::{Detail, arrow_at};
+use splitbrain_layout::diagram::{Arrow, Detail, arrow_at};
 use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::{Point, Rect, text_width};
 use splitbrain_sim::time::Time;
@@ -29,17 +29,21 @@ pub fn clip(id: String, rect: &Rect) -> Html {
     html! { <clipPath {id}>{ area(rect, Classes::new()) }</clipPath> }
 }
 
-pub fn messages_in_flight(diagram: &LaidOut, time: Time) -> Html {
+/// The arrows that have a dot at `time`, each with its place.
+pub fn arrows_in_flight(diagram: &LaidOut, time: Time) -> impl Iterator<Item = (&Arrow, Point)> {
     let (axes, shapes) = (&diagram.axes, &diagram.scene.shapes);
-    if shapes.detail != Detail::Full || !(axes.start..=axes.end + 0.5).contains(&axes.along(time)) {
-        return Html::default();
-    }
-    let dots = shapes.arrows.iter().filter_map(|arrow| {
-        let at = arrow_at(arrow, time)?;
-        let hue = hue_of(&diagram.cluster, arrow.kind, arrow.term);
-        let class = classes!("traveller", hue_class(hue));
-        Some(html! { <path key={arrow.message} {class} d={circle(at, 2.8)} /> })
-    });
+    let is_in_view = (axes.start..=axes.end + 0.5).contains(&axes.along(time));
+    let arrows = if shapes.detail == Detail::Full && is_in_view { &shapes.arrows[..] } else { &[] };
+    arrows.iter().filter_map(move |arrow| Some((arrow, arrow_at(arrow, time)?)))
+}
+
+pub fn traveller(diagram: &LaidOut, arrow: &Arrow, at: Point) -> Html {
+    let class = classes!("traveller", hue_class(hue_of(&diagram.cluster, arrow.kind, arrow.term)));
+    html! { <path key={arrow.message} {class} d={circle(at, 2.8)} /> }
+}
+
+pub fn messages_in_flight(diagram: &LaidOut, time: Time) -> Html {
+    let dots = arrows_in_flight(diagram, time).map(|(arrow, at)| traveller(diagram, arrow, at));
     html! { <g>{ for dots }</g> }
 }
 

@@ -207,6 +207,7 @@ pub fn picture() -> Picture {
 
 fn cluster_props(size: (f64, f64)) -> ClusterProps {
     ClusterProps {
+        glide: None,
         byzantine: None,
         labels: Rc::default(),
         named: Rc::default(),
@@ -344,6 +345,7 @@ fn spacetime_props(size: (f64, f64), down: bool) -> SpacetimeProps {
     let fault =
         |ms: u64, word: &str| FaultMark { at: Time::from_ms(ms), node: None, word: word.into() };
     SpacetimeProps {
+        glide: None,
         clock: None,
         flight_us: 10_000,
         dead_end: None,
@@ -475,6 +477,7 @@ fn a_crowded_window_is_density() {
 fn the_scrubber_is_a_slider_with_its_ticks() {
     let ms = |list: &[u64]| Rc::new(list.iter().map(|ms| Time::from_ms(*ms)).collect::<Vec<_>>());
     let text = render(scrubber(ScrubberProps {
+        glide: None,
         endless: false,
         scale: Default::default(),
         strip: yew::Html::default(),

@@ -87,7 +87,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
     let label_lang = if in_chinese.is_some() { Lang::Zh } else { Lang::En };
     let labels = Rc::new(player.labels(picture, run.playhead, label_lang));
     let is_cutting = model.selection.tool == Tool::Cut && (ui.editable || model.has_test());
-    let props = yew::props!(ClusterProps {
+    let props = ClusterProps {
         surface: ui.surface.clone(),
         lang: ui.lang,
         cluster: run.cluster.clone(),
@@ -101,14 +101,17 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
         cutting: context.loaded.editing.filter(|_| is_cutting).map(|views| views.cutting),
         legend: context.loaded.viewing.filter(|_| shows_legend(model)).map(|views| views.legend),
         playing: model.playback.playing,
+        glide: context.glide(),
         still: model.reduced_motion(),
+        insets: cluster::INSETS,
+        size: cluster::SIZE,
         on_node: callbacks.on_node.clone(),
         on_node_pointed: model.story.is_story().then(|| callbacks.on_node_pointed.clone()),
         on_message: callbacks.on_message.clone(),
         on_cut: callbacks.on_cut.clone(),
         on_cut_link: callbacks.on_cut_link.clone(),
         on_ground: callbacks.on_ground.clone(),
-    });
+    };
     let canvas = html! {
         <div class="canvas">
             { ui.draw_queue.draw(cluster::cluster(props)) }
@@ -194,6 +197,7 @@ fn lanes(context: &RenderContext) -> Html {
         told: told.map(|_| model.story.messages.clone()),
         time: run.playhead.time.min(until),
         clock: model.playback.playing.then_some(derived.clock.min(until)),
+        glide: context.glide(),
         window: callbacks.window.clone(),
         revision: derived.marks.revision,
         selected,
@@ -271,11 +275,12 @@ pub fn strip(context: &RenderContext) -> Html {
 
 pub fn scrubber(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
-    scrubber::scrubber(yew::props!(ScrubberProps {
+    scrubber::scrubber(ScrubberProps {
         surface: ui.surface.clone(),
         lang: ui.lang,
         until: scrubber_end(model, run),
         time: run.playhead.time,
+        glide: context.glide(),
         unit: run.cluster.unit,
         scale: model.story.scale(),
         simulated: run.simulated,
@@ -284,8 +289,8 @@ pub fn scrubber(context: &RenderContext) -> Html {
         notes: model.story.note_times(),
         violations: derived.marks.violation_times.clone(),
         strip: context.editing(|views| views.strip),
-        on_seek: callbacks.on_seek.clone()
-    }))
+        on_seek: callbacks.on_seek.clone(),
+    })
 }
 
 /// Returns the time at the scrubber's right end. For an endless run, that is a little beyond what

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use splitbrain_draw::glide::Glide;
 use splitbrain_presentation::internal::pace::Pace;
 use splitbrain_sim::time::Time;
 
@@ -10,8 +11,9 @@ pub const SPEEDS: [f64; 8] = [0.1, 0.25, 0.5, 1.0, 2.0, 4.0, 10.0, 50.0];
 const SPEED_NORMAL: usize = 3;
 /// How far an endless run is extended beyond the playhead, in simulated µs.
 const AHEAD_US: u64 = 2_000_000;
-/// The most real time that one frame advances playback by, so that a stall causes no jump.
-const FRAME_MS_MAX: f64 = 100.0;
+/// The most real time that one frame advances playback by. The compositor moves the marks that far
+/// ahead, so a stall causes no jump.
+pub const FRAME_MS_MAX: f64 = 240.0;
 
 #[derive(Debug, Default)]
 pub struct Playback {
@@ -30,6 +32,8 @@ pub struct Playback {
     /// The cache key of `pace`.
     pub paced_for: Option<PaceKey>,
     pub length: RunLength,
+    /// The keyframes of each side while the compositor moves its marks; otherwise empty.
+    pub glides: Vec<Rc<Glide>>,
 }
 
 /// The state of a run that its pace depends on.

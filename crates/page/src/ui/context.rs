@@ -8,6 +8,7 @@ use splitbrain_draw::cluster::Pressed;
 use splitbrain_draw::cluster::byzantine::DrawByzantine;
 use splitbrain_draw::cluster::gesture::DrawCutting;
 use splitbrain_draw::cluster::legend::DrawLegend;
+use splitbrain_draw::glide::Glide;
 use splitbrain_draw::memo::DrawQueueHandle;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
@@ -326,6 +327,11 @@ impl RenderContext<'_> {
     /// Whether the selection belongs to this side.
     pub fn has_focus(&self) -> bool {
         self.side == self.model.side
+    }
+
+    /// This side's keyframes, while the compositor moves its marks.
+    pub fn glide(&self) -> Option<Rc<Glide>> {
+        self.model.playback.glides.get(self.side).cloned()
     }
 
     /// The payload of the run's link; empty while there is none.

@@ -56,7 +56,11 @@ pub fn follow_motion_setting(model: &mut Model) {
 /// Advances the loop's playhead by `passed_ms` of real time.
 pub fn advance(model: &mut Model, passed_ms: f64) {
     let Some(now) = model.run().map(|run| run.playhead.time) else { return };
-    move_to(model, Time(after(now.us() as f64, passed_ms).round() as u64));
+    move_to(model, time_after(now, passed_ms));
+}
+
+pub fn time_after(now: Time, passed_ms: f64) -> Time {
+    Time(after(now.us() as f64, passed_ms).round() as u64)
 }
 
 /// Returns the simulated time in µs that the loop reaches `passed_ms` of real time after `us`. Past

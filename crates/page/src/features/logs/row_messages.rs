@@ -1,9 +1,9 @@
 //! The messages between the phone's rows.
 
 use splitbrain_draw::cluster::shapes::message_outline;
-use splitbrain_draw::labels;
 use splitbrain_draw::svg::{at, head, is_press, polyline, px, screen};
 use splitbrain_draw::symbols::CROSS;
+use splitbrain_draw::{glide, labels};
 use splitbrain_layout::Rect;
 use splitbrain_layout::internal::is_hollow;
 use splitbrain_layout::log_rows::{LogRows, part};
@@ -22,8 +22,11 @@ use crate::state::selection::Selection;
 const PAYLOAD_MAX: f64 = 54.0;
 /// The most messages drawn; more would only hide each other.
 const MESSAGES_MAX: usize = 80;
+/// The width of a trail, as in `log-rows.css`.
+const TRAIL_PX: f64 = 1.6;
 
-pub fn messages(props: &RowsProps, layout: &LogRows) -> Html {
+/// The shapes of the messages, and the marks that the compositor moves above them.
+pub fn messages(props: &RowsProps, layout: &LogRows) -> (Html, Html) {
     let all = || props.picture.flying.iter().zip(&props.view.messages).take(MESSAGES_MAX);
     let has_data = |link| {
         all().any(|(flying, look)| {
@@ -31,8 +34,9 @@ pub fn messages(props: &RowsProps, layout: &LogRows) -> Html {
         })
     };
     let mut labelled = Vec::new();
-    let mut shown = Vec::new();
-    for (flying, MessageLook { class, payload, .. }) in all() {
+    let (mut shown, mut gliding) = (Vec::new(), Vec::new());
+    let pictures = props.glide.as_ref().map(|it| it.pictures(&props.picture)).unwrap_or_default();
+    for (index, (flying, MessageLook { class, payload, .. })) in all().enumerate() {
         let link = (flying.from, flying.to);
         if *class == MessageClass::Heartbeat && has_data(link) {
             continue;
@@ -50,32 +54,50 @@ pub fn messages(props: &RowsProps, layout: &LogRows) -> Html {
             payload.as_deref().filter(|text| has_room && text_width(text, 12.0) < PAYLOAD_MAX);
         labelled.extend(payload.map(|_| pair));
         let is_whole = (props.is_still || flying.delivered) && !flying.lost;
-        let share = if flying.lost && is_cut {
-            1.0
-        } else if is_whole {
-            0.5
-        } else if payload.is_some() {
-            // A label stays clear of the avatars at both ends.
-            0.3 + 0.4 * f64::from(flying.fraction)
-        } else {
-            f64::from(flying.fraction)
+        let passed = |flying: &InFlightMessage| {
+            let share = if is_whole { 0.5 } else { share(flying, is_cut, payload.is_some()) };
+            part(&route.corners, share)
         };
-        let done = part(&route.corners, share);
+        let done = passed(flying);
         let Some(spot) = done.last().copied() else { continue };
         let trail = if is_whole { &route.corners } else { &done };
         let tip = match trail[..] {
             [.., from, to] if is_whole && !is_cut => Some(head(from, to, 6.0)),
             _ => None,
         };
+        let (id, colour) = (flying.message, term_class(flying.term.unwrap_or(0)));
         shown.push(html! {
-            <g key={flying.message} class={term_class(flying.term.unwrap_or(0))}>
+            <g key={id} class={colour}>
                 <path class={classes!("trail", is_cut.then_some("doomed"))} d={polyline(trail)} />
                 { tip.map(|d| html! { <path class="tip" {d} /> }) }
-                { message(props, flying, spot, *class, payload) }
+                if props.glide.is_none() {
+                    { message(props, flying, spot, *class, payload) }
+                }
             </g>
         });
+        if let Some(glide) = &props.glide {
+            let places = pictures.iter().filter_map(|picture| passed(&picture.flying[index]).pop());
+            let places: Vec<Point> = places.collect();
+            let mark = message(props, flying, Point::default(), *class, payload);
+            let mark = html! { <g class={colour}>{ mark }</g> };
+            gliding.push(glide.tail(format!("trail {id}"), &places, classes!(colour), TRAIL_PX));
+            gliding.push(glide.mark(format!("message {id}"), &places, mark));
+        }
     }
-    html! { <g>{ for shown }</g> }
+    let gliding = props.glide.is_some().then(|| glide::layer(gliding));
+    (html! { <g>{ for shown }</g> }, gliding.unwrap_or_default())
+}
+
+/// The share of its route at which a moving message is drawn.
+fn share(flying: &InFlightMessage, is_cut: bool, has_payload: bool) -> f64 {
+    if flying.lost && is_cut {
+        1.0
+    } else if has_payload {
+        // A label stays clear of the avatars at both ends.
+        0.3 + 0.4 * f64::from(flying.fraction)
+    } else {
+        f64::from(flying.fraction)
+    }
 }
 
 fn message(

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_draw::cluster::Pressed;
+use splitbrain_draw::glide::Glide;
 use splitbrain_draw::memo::{memo, memo_with_hooks};
 use splitbrain_draw::surface::use_size;
 use splitbrain_draw::svg::{is_press, px, screen};
@@ -40,6 +41,8 @@ pub struct RowsProps {
     pub is_cutting: bool,
     /// Reduced motion: whole arrows instead of moving messages.
     pub is_still: bool,
+    /// Set while the compositor moves the messages.
+    pub glide: Option<Rc<Glide>>,
     pub on_node: Callback<(NodeId, Pressed)>,
     pub on_message: Callback<(u32, Pressed)>,
     pub on_cut: Callback<Vec<Fault>>,
@@ -59,6 +62,7 @@ pub fn rows(context: &RenderContext, picture: &Rc<Picture>) -> Html {
         selection: model.selection.current,
         is_cutting: model.selection.tool == Tool::Cut && (ui.editable || model.has_test()),
         is_still: model.reduced_motion(),
+        glide: context.glide(),
         on_node: callbacks.on_node.clone(),
         on_message: callbacks.on_message.clone(),
         on_cut: callbacks.on_cut.clone(),
@@ -88,6 +92,7 @@ fn use_rows(props: &RowsProps) -> Html {
     let height = px(layout.size.height);
     let ids = groups.iter().flat_map(|group| &group.nodes);
     let class = classes!("log-rows", props.is_cutting.then_some("cutting"));
+    let (messages, gliding) = row_messages::messages(props, &layout);
     html! {
         <div {class}>
             <div class="scroller" ref={element}>
@@ -99,13 +104,14 @@ fn use_rows(props: &RowsProps) -> Html {
                 </svg>
                 { memo(rows_and_labels, texts) }
                 { for nodes.iter().map(|text| request(&layout, text)) }
-                <svg class="above" {width} {height}>
-                    { row_messages::messages(props, &layout) }
+                <svg class="above" {width} height={height.clone()}>
+                    { messages }
                     <g>{ for ids.map(|id| node(props, &layout, &nodes[id.index()])) }</g>
                     if props.is_cutting {
                         { row_areas::cut_lines(props, &layout) }
                     }
                 </svg>
+                <div class="marks" style={format!("height:{height}px")}>{ gliding }</div>
             </div>
             { logs.why(explanation.as_ref(), true, rot) }
         </div>

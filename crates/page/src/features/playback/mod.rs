@@ -1,5 +1,6 @@
 //! Playback: the playhead, its speed, and the transport that moves it.
 
+pub(crate) mod lookahead;
 pub(crate) mod pace;
 pub(crate) mod strings;
 pub(crate) mod transport;

@@ -1,5 +1,7 @@
 //! Moving the playhead: playing, stepping, seeking, and the simulation that runs ahead of it.
 
+use std::rc::Rc;
+
 use splitbrain_presentation::internal::pace::Pace;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::link::Comparison;
@@ -51,10 +53,7 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
 fn advance_playhead(model: &mut Model, passed_ms: f64) {
     let Some(now) = model.run().map(|run| run.playhead.time) else { return };
     let simulated = model.simulated();
-    let plain = Pace::default();
-    let pace = if model.story.is_in_plain_time() { &plain } else { &*model.playback.pace };
-    let played_ms = passed_ms * SPEEDS[model.playback.speed] + model.playback.carry_ms;
-    let due_ms = pace.ms_at(now) + played_ms;
+    let (pace, due_ms) = due(model, now, passed_ms);
     let mut reached = pace.time_at(due_ms).max(now).min(simulated);
     let stop = next_note(model, now).filter(|note| *note <= reached);
     reached = stop.unwrap_or(reached);
@@ -75,6 +74,24 @@ fn advance_playhead(model: &mut Model, passed_ms: f64) {
     } else if over || stop.is_some() {
         pause(model);
     }
+}
+
+/// The pace in use, and the point on it that play reaches `passed_ms` after `now`.
+fn due(model: &Model, now: Time, passed_ms: f64) -> (Rc<Pace>, f64) {
+    let playback = &model.playback;
+    let pace = if model.story.is_in_plain_time() { Rc::default() } else { playback.pace.clone() };
+    let due_ms = pace.ms_at(now) + (passed_ms * SPEEDS[playback.speed] + playback.carry_ms);
+    (pace, due_ms)
+}
+
+/// The time that the playhead reaches `passed_ms` after `now`, unless a story sets the pace.
+pub fn time_after(model: &Model, now: Time, passed_ms: f64) -> Time {
+    if demo::is_looping(model) {
+        return demo::time_after(now, passed_ms);
+    }
+    let (pace, due_ms) = due(model, now, passed_ms);
+    let reached = pace.time_at(due_ms).min(model.simulated());
+    next_note(model, now).map_or(reached, |note| note.min(reached))
 }
 
 /// The note after `now`, if play is to stop there.

@@ -41,6 +41,7 @@ pub fn drawing(context: &RenderContext) -> Html {
         selected: model.selection.current.node(),
         path: derived.ring.path.clone(),
         still: model.reduced_motion(),
+        glide: context.glide(),
         has_card: run.scenario.compared_with.is_empty(),
         on_node: callbacks.on_node.clone(),
         on_key: callbacks.on_key.clone(),

@@ -1,5 +1,6 @@
 //! The band under the picture with the note that is being read.
 
+use splitbrain_draw::svg::px;
 use splitbrain_layout::text_width;
 use yew::prelude::*;
 
@@ -168,10 +169,10 @@ fn continue_button(context: &RenderContext) -> Html {
 /// Draws the progress bar of the current note's reading time.
 fn reading_time(context: &RenderContext) -> Html {
     let Some(reading) = context.model.story.reading else { return Html::default() };
-    let percent = (100.0 * reading.passed_ms / reading.total_ms.max(1.0)).min(100.0) as u32;
+    let percent = px((100.0 * reading.passed_ms / reading.total_ms.max(1.0)).min(100.0));
     html! {
         <div class="reading-time" aria-hidden="true">
-            <i style={format!("width:{percent}%")} />
+            <i style={format!("scale:{percent}% 1")} />
         </div>
     }
 }

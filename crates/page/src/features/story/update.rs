@@ -40,7 +40,7 @@ pub fn play_back(model: &mut Model, msg: PlaybackMsg) -> Vec<Cmd> {
 }
 
 /// Whether play follows the schedule of the story. An endless run goes on after it in plain time.
-fn is_paced(model: &Model) -> bool {
+pub fn is_paced(model: &Model) -> bool {
     let story = &model.story;
     let is_past = model.run().is_some_and(|run| run.playhead.time >= story.schedule.end);
     let runs_on = model.is_endless() && is_past && story.reading.is_none();
@@ -195,23 +195,36 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
         model.playback.playing = model.story.settling_ms > 0.0;
     } else if !is_reading(model, passed_ms) {
         advance(model, passed_ms);
-    } else if model.story.note_now().is_some_and(|note| !note.by_author) {
-        advance_during_note(model, passed_ms);
+    } else if let Some(reached) = time_during_note(model, passed_ms) {
+        move_to(model, reached);
     }
     remember(model)
 }
 
-/// Advances the playhead while a generated note is being read, to just before the next stop at
-/// most.
-fn advance_during_note(model: &mut Model, passed_ms: f64) {
+/// The time that the playhead reaches in `passed_ms`, up to the next stop; `None` while it waits.
+pub fn time_after(model: &Model, passed_ms: f64) -> Option<Time> {
     let story = &model.story;
+    if story.told != Some(model.generation) || story.settling_ms > 0.0 {
+        return None;
+    }
+    if story.reading.is_some() {
+        return time_during_note(model, passed_ms);
+    }
+    let now = model.run()?.playhead;
+    let reached = story.schedule.after(now.time, passed_ms);
+    Some(next_stop(model, now).map_or(reached, |(_, stop)| stop.time.min(reached)))
+}
+
+/// The same while a note is read. Only a generated note lets the playhead go on, to just before the
+/// next stop at most.
+fn time_during_note(model: &Model, passed_ms: f64) -> Option<Time> {
+    let story = &model.story;
+    let is_generated = story.note_now().is_some_and(|note| !note.by_author);
     let waits = story.pace.factor().is_none() || story.pointed.is_some() || model.reduced_motion();
-    let Some(now) = model.run().map(|run| run.playhead).filter(|_| !waits) else { return };
+    let now = model.run().filter(|_| is_generated && !waits)?.playhead;
     let stop = next_stop(model, now).map_or(story.schedule.end, |(_, moment)| moment.time);
     let reached = story.schedule.after(now.time, passed_ms).min(Time(stop.us().saturating_sub(1)));
-    if reached > now.time {
-        move_to(model, reached);
-    }
+    (reached > now.time).then_some(reached)
 }
 
 /// Advances the current note's reading time, unless the reader hovers over one of its words or

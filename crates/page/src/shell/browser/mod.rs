@@ -1,5 +1,6 @@
 //! The browser: the only layer that names web_sys, js_sys and wasm_bindgen.
 
+pub(crate) mod animation;
 mod api;
 mod boot;
 pub(crate) mod canvas;

@@ -62,7 +62,8 @@ macro_rules! styles {
 }
 
 chunk! {
-    /// What a reader needs after the first picture: links, narration, and events for the host page.
+    /// What a reader needs after the first picture: links, narration, gliding marks, and events for
+    /// the host page.
     pub static VIEWING: Viewing = "viewing" of Viewing {
         views: ViewingViews {
             legend: splitbrain_draw::cluster::legend::legend,
@@ -76,6 +77,7 @@ chunk! {
             violation: story::violation_band::violation,
             explanation: features::panels::explanation::explanation,
         },
+        styles: styles!("glide"),
         tasks: tasks::ALL,
         inspection: Inspection::ALL,
         analysis: Analysis::ALL,
@@ -377,7 +379,7 @@ pub fn loaded_drawings() -> Drawings {
 }
 
 /// The style sheets of the chunks that have loaded, in the order of the cascade.
-pub fn loaded_styles() -> [Option<Css>; 8] {
+pub fn loaded_styles() -> [Option<Css>; 9] {
     [
         RING.get().map(|chunk| chunk.styles),
         GRID.get().map(|chunk| chunk.styles),
@@ -387,5 +389,6 @@ pub fn loaded_styles() -> [Option<Css>; 8] {
         EDITOR.get().map(|(_, styles)| *styles),
         EDITING.get().map(|chunk| chunk.styles),
         LANES.get().map(|chunk| chunk.styles),
+        VIEWING.get().map(|chunk| chunk.styles),
     ]
 }

@@ -37,6 +37,7 @@ type RunLink = fn(&str) -> Result<imported_trace::Replay, String>;
 type CheckHistory = fn(String, &dyn Fn() -> u64, &dyn Fn(&str)) -> Option<()>;
 
 pub struct Viewing {
+    pub styles: &'static str,
     pub views: ViewingViews,
     pub tasks: TaskFunctions,
     pub inspection: Inspection<DynProtocol>,

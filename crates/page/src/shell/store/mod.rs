@@ -3,6 +3,7 @@
 //! of it; the browser and its script interface talk to it.
 
 mod draw_queue;
+mod rest;
 pub(crate) mod tasks;
 
 use std::cell::{Cell, Ref, RefCell};
@@ -243,7 +244,8 @@ impl Store {
 
     fn ask_frames(&self) {
         if let Some(platform) = self.platform() {
-            platform.set_frames(self.model.borrow().wants_frames() || !self.is_drawn());
+            let is_awake = self.model().wants_frames() && !self.tasks.rest.is_resting();
+            platform.set_frames(is_awake || !self.is_drawn());
         }
     }
 

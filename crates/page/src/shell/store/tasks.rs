@@ -12,6 +12,7 @@ use yew::Html;
 use crate::features::story::narrator;
 use crate::shell::store::Store;
 use crate::shell::store::draw_queue::{self, DrawQueue};
+use crate::shell::store::rest::{self, Rest};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::playback::PlaybackMsg;
 
@@ -42,6 +43,7 @@ pub struct Tasks {
     is_story_synced: Cell<bool>,
     unfinished_narrator: RefCell<Option<Narrator>>,
     pub draw_queue: DrawQueue,
+    pub rest: Rest,
 }
 
 impl Tasks {
@@ -63,6 +65,18 @@ fn has_time(store: &Store, has_script: bool) -> bool {
 
 fn dispatch(store: &Store, msg: Msg) {
     store.tasks.began_ms.set(store.now_ms());
+    let is_frame = matches!(msg, Msg::Playback(PlaybackMsg::FrameArrived { .. }));
+    let catch_up = rest::end(store);
+    // An animation frame's time may lie before the event that the store woke up for.
+    let msg = (!is_frame || catch_up.is_none()).then_some(msg);
+    for msg in [catch_up, msg].into_iter().flatten() {
+        apply(store, msg);
+    }
+    store.tasks.is_story_synced.set(false);
+    follow_model(store);
+}
+
+fn apply(store: &Store, msg: Msg) {
     while run_waiting(store) {}
     let generation = store.model().generation;
     let had_script = store.model().has_script();
@@ -82,8 +96,6 @@ fn dispatch(store: &Store, msg: Msg) {
     if let Some(platform) = store.platform().filter(|_| is_new && had_script) {
         platform.later(FREED_AFTER_MS, Box::new(move || drop(players)));
     }
-    store.tasks.is_story_synced.set(false);
-    follow_model(store);
 }
 
 /// Shows what a chunk that has just loaded makes possible, for instance the story.
@@ -133,6 +145,7 @@ fn take_step(store: &Store) -> bool {
         return true;
     }
     if store.tasks.is_story_synced.get() {
+        rest::begin(store);
         store.show();
         return false;
     }

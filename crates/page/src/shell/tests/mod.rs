@@ -6,6 +6,7 @@ mod foreign;
 mod front_page;
 mod import_export;
 mod long_runs;
+mod lookahead;
 mod sandboxes;
 mod script;
 mod sides;
@@ -252,9 +253,9 @@ fn playing_moves_the_playhead_and_stops_at_the_end() {
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_000.0 }));
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 1_050.0 }));
     assert_eq!(run(&model).playhead.time, Time(500));
-    // A frame that was long in coming does not jump.
+    // A frame that was long in coming goes no further than the compositor has moved the marks.
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 61_050.0 }));
-    assert_eq!(run(&model).playhead.time, Time(1_500));
+    assert_eq!(run(&model).playhead.time, Time(2_900));
     seek(&mut model, 1_000_000);
     update(&mut model, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: 61_100.0 }));
     assert!(!model.playback.playing && !model.wants_frames());

@@ -1,0 +1,170 @@
+//! Marks that the browser's compositor moves while the page's script sleeps.
+//!
+//! Between two events everything moves on a known path. A drawing that is given a [`Glide`] leaves
+//! its moving marks out of its SVG layers, and draws each in a box of its own, with keyframes for
+//! the Web Animations API. A shape inside an SVG would not do: on a high-density screen Chromium
+//! animates it on the main thread.
+
+use std::any::Any;
+
+use splitbrain_layout::Point;
+use splitbrain_presentation::player::Picture;
+use splitbrain_sim::time::Time;
+use yew::functional::Hook;
+use yew::prelude::*;
+
+use crate::memo::memo_with_hooks;
+use crate::svg::px;
+use crate::{cluster, scrubber, spacetime};
+
+/// The real time between two keyframes.
+pub const KEYFRAME_MS: f64 = 80.0;
+/// The width and height of a tail before it is scaled, as in `glide.css`.
+const TAIL_PX: f64 = 32.0;
+
+/// Moves an element through transforms that are [`KEYFRAME_MS`] apart, from a time on the clock of
+/// animation frames, until the returned value is dropped.
+pub type Animate = fn(&NodeRef, f64, &[String]) -> Box<dyn Any>;
+
+/// A later position of the playhead, before which no event is applied.
+#[derive(Debug)]
+pub struct Keyframe {
+    pub time: Time,
+    /// The id of each message in flight, and the fraction of its way that it has travelled.
+    pub fractions: Vec<(u32, f32)>,
+}
+
+impl Keyframe {
+    /// The picture with its messages moved on to this keyframe.
+    pub(crate) fn advance(&self, picture: &Picture) -> Picture {
+        let mut picture = picture.clone();
+        for flying in picture.flying.iter_mut().filter(|flying| !flying.delivered) {
+            let later = self.fractions.iter().find(|(id, _)| *id == flying.message);
+            flying.fraction = later.map_or(flying.fraction, |(_, fraction)| *fraction);
+        }
+        picture
+    }
+}
+
+/// The near future of a run that plays. Compared by address.
+#[derive(Debug)]
+pub struct Glide {
+    /// The real time at which the playhead is where the drawings have it.
+    start_ms: f64,
+    /// The keyframes after that one.
+    pub ahead: Vec<Keyframe>,
+    animate: Animate,
+    // Drawings reach their marks through these, so that a first picture does not download them.
+    pub(crate) messages: cluster::gliding::DrawMessages,
+    pub(crate) unseen: spacetime::gliding::DrawMarks,
+    pub(crate) playhead: spacetime::gliding::DrawMarks,
+    pub(crate) handle: scrubber::DrawHandle,
+}
+
+impl PartialEq for Glide {
+    fn eq(&self, other: &Glide) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Glide {
+    pub fn new(start_ms: f64, ahead: Vec<Keyframe>, animate: Animate) -> Glide {
+        Glide {
+            start_ms,
+            ahead,
+            animate,
+            messages: cluster::gliding::messages,
+            unseen: spacetime::gliding::unseen,
+            playhead: spacetime::gliding::playhead,
+            handle: scrubber::gliding_handle,
+        }
+    }
+
+    /// The playhead's time at every keyframe, beginning with `now`.
+    pub fn times(&self, now: Time) -> Vec<Time> {
+        std::iter::once(now).chain(self.ahead.iter().map(|keyframe| keyframe.time)).collect()
+    }
+
+    /// The picture at every keyframe, beginning with `now`.
+    pub fn pictures(&self, now: &Picture) -> Vec<Picture> {
+        std::iter::once(now.clone()).chain(self.ahead.iter().map(|it| it.advance(now))).collect()
+    }
+
+    /// SVG shapes around the origin, which passes through `places`, one for each keyframe.
+    pub fn mark(&self, key: String, places: &[Point], shapes: Html) -> Html {
+        let transforms = places.iter().copied().map(translate).collect();
+        self.moved(key, Classes::new(), transforms, html! { <svg>{ shapes }</svg> })
+    }
+
+    /// A line that grows from the first of `places` to the mark that passes through them. It joins
+    /// the mark to the trail that a still layer has drawn up to there.
+    pub fn tail(&self, key: String, places: &[Point], class: Classes, width: f64) -> Html {
+        let [from, .., to] = *places else { return Html::default() };
+        let heading = angle(from, to);
+        let stretch = |at: &Point| {
+            // A turn by more than half a circle would be animated the long way round.
+            let turn = if *at == from { 0.0 } else { angle(from, *at) - heading };
+            let degrees = heading + (turn + 180.0).rem_euclid(360.0) - 180.0;
+            let [length, width] = [from.distance(*at), width].map(|it| px(100.0 * it / TAIL_PX));
+            format!("{} rotate({}deg) scale({length}%,{width}%)", translate(from), px(degrees))
+        };
+        let transforms = places.iter().map(stretch).collect();
+        self.moved(key, classes!("tail", class), transforms, Html::default())
+    }
+
+    /// A box that passes through `transforms`, one for each keyframe.
+    pub fn moved(
+        &self,
+        key: String,
+        class: Classes,
+        transforms: Vec<String>,
+        content: Html,
+    ) -> Html {
+        let Glide { start_ms, animate, .. } = *self;
+        let props = Moved { class, transforms, content, start_ms, animate };
+        memo_with_hooks(key.into(), |props, ctx| use_moved(props).run(ctx), props)
+    }
+}
+
+/// The layer that holds a drawing's marks.
+pub fn layer(marks: Vec<Html>) -> Html {
+    html! { <div class="gliding">{ for marks }</div> }
+}
+
+pub fn translate(to: Point) -> String {
+    format!("translate({}px,{}px)", px(to.x), px(to.y))
+}
+
+/// The direction from one point to another, in degrees.
+fn angle(from: Point, to: Point) -> f64 {
+    (to.y - from.y).atan2(to.x - from.x).to_degrees()
+}
+
+struct Moved {
+    class: Classes,
+    transforms: Vec<String>,
+    content: Html,
+    start_ms: f64,
+    animate: Animate,
+}
+
+impl PartialEq for Moved {
+    fn eq(&self, other: &Moved) -> bool {
+        (self.start_ms, &self.transforms) == (other.start_ms, &other.transforms)
+            && (&self.class, &self.content) == (&other.class, &other.content)
+    }
+}
+
+#[hook]
+fn use_moved(props: &Moved) -> Html {
+    let element = use_node_ref();
+    let first = props.transforms.first();
+    let is_still = props.transforms.iter().all(|transform| Some(transform) == first);
+    let (moved, animate) = (element.clone(), props.animate);
+    use_effect_with((props.start_ms, props.transforms.clone()), move |(start_ms, transforms)| {
+        let animation = (!is_still).then(|| animate(&moved, *start_ms, transforms));
+        move || drop(animation)
+    });
+    let style = first.filter(|_| is_still).map(|transform| format!("transform:{transform}"));
+    html! { <div ref={element} class={props.class.clone()} {style}>{ props.content.clone() }</div> }
+}
