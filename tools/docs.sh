@@ -116,9 +116,13 @@ test_plugins() {
         tests/docs/glossary.test.mjs
 }
 
+# The program as the native tests build it. `cargo build` would give the dependencies other features,
+# and compile every crate again.
+need_program() { cargo test --quiet --locked --workspace --no-run --test compat; }
+
 # The plugins for Node and the npm package's program, with the renderer that tools/site.sh has built.
 test_renderer() {
-    cargo build --quiet --locked --workspace --bin splitbrain
+    need_program
     need_node_packages_in tools
     say "the renderer"
     GENERATORS=$GENERATORS node --test --test-reporter spec tests/docs/renderer.test.mjs
@@ -148,7 +152,7 @@ if [ $# = 0 ]; then sites=(docusaurus hugo mdbook mkdocs sphinx vitepress reveal
 need_wheel
 for site in "${sites[@]}"; do build_of "$site"; done
 if [ $# = 0 ]; then
-    cargo build --quiet --locked --workspace --bin splitbrain
+    need_program
     say "the installed packages"
     GENERATORS=$GENERATORS VERSION=$VERSION node --test --test-reporter spec tests/docs/installed.test.mjs
 fi
