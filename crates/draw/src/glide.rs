@@ -6,6 +6,7 @@
 //! animates it on the main thread.
 
 use std::any::Any;
+use std::rc::Rc;
 
 use splitbrain_layout::Point;
 use splitbrain_presentation::player::Picture;
@@ -15,7 +16,6 @@ use yew::prelude::*;
 
 use crate::memo::memo_with_hooks;
 use crate::svg::px;
-use crate::{cluster, scrubber, spacetime};
 
 /// The real time between two keyframes.
 pub const KEYFRAME_MS: f64 = 80.0;
@@ -54,11 +54,6 @@ pub struct Glide {
     /// The keyframes after that one.
     pub ahead: Vec<Keyframe>,
     animate: Animate,
-    // Drawings reach their marks through these, so that a first picture does not download them.
-    pub(crate) messages: cluster::gliding::DrawMessages,
-    pub(crate) unseen: spacetime::gliding::DrawMarks,
-    pub(crate) playhead: spacetime::gliding::DrawMarks,
-    pub(crate) handle: scrubber::DrawHandle,
 }
 
 impl PartialEq for Glide {
@@ -69,15 +64,7 @@ impl PartialEq for Glide {
 
 impl Glide {
     pub fn new(start_ms: f64, ahead: Vec<Keyframe>, animate: Animate) -> Glide {
-        Glide {
-            start_ms,
-            ahead,
-            animate,
-            messages: cluster::gliding::messages,
-            unseen: spacetime::gliding::unseen,
-            playhead: spacetime::gliding::playhead,
-            handle: scrubber::gliding_handle,
-        }
+        Glide { start_ms, ahead, animate }
     }
 
     /// The playhead's time at every keyframe, beginning with `now`.
@@ -126,6 +113,20 @@ impl Glide {
     }
 }
 
+/// A glide with the function that draws a drawing's marks, which its first picture need not
+/// download.
+#[derive(Clone)]
+pub struct Gliding<Draw> {
+    pub glide: Rc<Glide>,
+    pub draw: Draw,
+}
+
+impl<Draw> PartialEq for Gliding<Draw> {
+    fn eq(&self, other: &Gliding<Draw>) -> bool {
+        self.glide == other.glide
+    }
+}
+
 /// The layer that holds a drawing's marks.
 pub fn layer(marks: Vec<Html>) -> Html {
     html! { <div class="gliding">{ for marks }</div> }
@@ -165,6 +166,7 @@ fn use_moved(props: &Moved) -> Html {
         let animation = (!is_still).then(|| animate(&moved, *start_ms, transforms));
         move || drop(animation)
     });
-    let style = first.filter(|_| is_still).map(|transform| format!("transform:{transform}"));
+    // After a long render Yew lets the browser paint before it runs the effect.
+    let style = first.map(|transform| format!("transform:{transform}"));
     html! { <div ref={element} class={props.class.clone()} {style}>{ props.content.clone() }</div> }
 }

@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::glide::{self, Glide};
+use crate::glide::{self, Glide, Gliding};
 use crate::labels;
 use crate::memo::{memo, memo_with_hooks};
 use crate::surface::SurfaceHandle;
@@ -26,7 +26,7 @@ pub struct ScrubberProps {
     pub time: Time,
     /// Set while the compositor moves the handle.
     #[prop_or_default]
-    pub glide: Option<Rc<Glide>>,
+    pub glide: Option<Gliding<DrawHandle>>,
     #[prop_or_default]
     pub unit: Unit,
     /// Stretches without events are drawn short.
@@ -90,7 +90,7 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
     };
     let place = |time: Time| percent(props.scale.shown(time), props.scale.shown(until));
     let (now, known) = (place(props.time), place(props.simulated));
-    let glide = props.glide.as_deref();
+    let gliding = props.glide.as_ref().map(|it| (it.draw)(&it.glide, props, until));
     html! {
         <div
             ref={element} class={classes!("scrubber", (*held).then_some("held"))} role="slider"
@@ -108,30 +108,21 @@ fn use_scrubber(props: &ScrubberProps) -> Html {
                     <rect class="known" x="0" y="11" width={known} height="4" rx="2" />
                 }
                 <rect class="done" x="0" y="11" width={now.clone()} height="4" rx="2" />
-                {
-                    memo(ticks, TicksProps {
-                        until,
-                        scale: props.scale.clone(),
-                        passed: props.notes.iter().filter(|note| **note <= props.time).count(),
-                        faults: props.faults.clone(),
-                        notes: props.notes.clone(),
-                        violations: props.violations.clone(),
-                    })
-                }
+                { memo(ticks, TicksProps::new(props, until)) }
                 { props.strip.clone() }
-                if glide.is_none() {
+                if gliding.is_none() {
                     <circle class="handle" cx={now} cy="13" r="7.5" />
                 }
             </svg>
-            { glide.map(|glide| (glide.handle)(glide, props, until)).unwrap_or_default() }
+            { gliding.unwrap_or_default() }
         </div>
     }
 }
 
-pub(crate) type DrawHandle = fn(&Glide, &ScrubberProps, Time) -> Html;
+pub type DrawHandle = fn(&Glide, &ScrubberProps, Time) -> Html;
 
 /// The handle on a track that ends at `until`, and the part of the track that it is about to pass.
-pub(crate) fn gliding_handle(glide: &Glide, props: &ScrubberProps, until: Time) -> Html {
+pub fn gliding_handle(glide: &Glide, props: &ScrubberProps, until: Time) -> Html {
     let [start, end] = [props.time, until].map(|time| props.scale.shown(time));
     let (mut done, mut handle) = (Vec::new(), Vec::new());
     for time in glide.times(props.time) {
@@ -156,6 +147,19 @@ struct TicksProps {
     faults: Rc<Vec<Time>>,
     notes: Rc<Vec<Time>>,
     violations: Rc<Vec<Time>>,
+}
+
+impl TicksProps {
+    fn new(props: &ScrubberProps, until: Time) -> TicksProps {
+        TicksProps {
+            until,
+            scale: props.scale.clone(),
+            passed: props.notes.iter().filter(|note| **note <= props.time).count(),
+            faults: props.faults.clone(),
+            notes: props.notes.clone(),
+            violations: props.violations.clone(),
+        }
+    }
 }
 
 /// The marks on the track; they change only when the playhead passes a note.

@@ -16,15 +16,20 @@ async function glide(tab, link, query, message = ".stage .message") {
   await tab.until("a gliding message", (message) => Boolean(document.querySelector(message)?.closest(".gliding")), message);
 }
 
-/** Runs in the page: stops the clock at the second keyframe, and pauses. Returns the marks' places at three moments. */
+/** Runs in the page: stops the clock, moves it on to the second keyframe, and pauses. Returns the marks' places at three moments. */
 async function pauseAtKeyframe({ marks, keyframeMs }) {
   const places = () =>
     marks.map((selector) => {
       const box = document.querySelector(selector).getBoundingClientRect();
       return [box.x + box.width / 2, box.y + box.height / 2];
     });
-  const animations = document.getAnimations().filter(({ effect }) => effect.target.closest(".gliding, .unseen"));
-  const { startTime } = animations[0];
+  const startTime = Math.ceil(performance.now());
+  performance.now = () => startTime;
+  let animations = [];
+  while (!animations.length || animations.some((animation) => Math.abs(animation.startTime - startTime) > 0.1)) {
+    await window.__frames(1);
+    animations = document.getAnimations().filter(({ effect }) => effect.target.closest(".gliding, .unseen"));
+  }
   animations.forEach((animation) => (animation.currentTime = 0));
   const drawn = places();
   animations.forEach((animation) => (animation.currentTime = keyframeMs));
@@ -33,7 +38,7 @@ async function pauseAtKeyframe({ marks, keyframeMs }) {
   performance.now = () => startTime + keyframeMs;
   window.splitbrain.pause();
   delete performance.now;
-  await window.__frames(2);
+  while (document.querySelector(".gliding")) await window.__frames(1);
   return { drawn, glided, paused: places(), areBoxes };
 }
 
@@ -54,7 +59,6 @@ const pausing = [
     assert.ok(distance(drawn[0], glided[0]) > 0.2, JSON.stringify(seen));
     assert.ok(glided.every((place, nth) => distance(place, paused[nth]) < 0.2), JSON.stringify(seen));
     assert.ok(areBoxes, "a high-density screen animates shapes on the main thread");
-    assert.equal(await tab.count(".gliding"), 0);
   },
 }));
 

@@ -17,10 +17,12 @@ async function openAtNote(tab, payload, number) {
   }
 }
 
-const passed = (tab) => tab.evaluate(() => parseInt(document.querySelector(".reading-time i").style.width, 10));
+const passed = (tab) => tab.evaluate(() => parseFloat(document.querySelector(".reading-time i").style.scale));
 
 /** Fails if the time to read goes on. */
 async function waits(tab, what) {
+  // The page learns of the reason in a later task, and then counts the time up to there.
+  await tab.frames(3);
   const before = await passed(tab);
   await tab.frames(40);
   assert.equal(await passed(tab), before, what);
@@ -29,7 +31,7 @@ async function waits(tab, what) {
 function goesOn(tab, from) {
   return tab.until("the time goes on", (from) => {
     const bar = document.querySelector(".reading-time i");
-    return Boolean(bar) && parseInt(bar.style.width, 10) > from;
+    return Boolean(bar) && parseFloat(bar.style.scale) > from;
   }, from);
 }
 

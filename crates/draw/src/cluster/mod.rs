@@ -3,7 +3,7 @@
 pub mod byzantine;
 mod flying;
 pub mod gesture;
-pub(crate) mod gliding;
+pub mod gliding;
 mod ground;
 pub mod legend;
 mod nodes;
@@ -31,10 +31,11 @@ use yew::prelude::*;
 
 use crate::cluster::byzantine::DrawByzantine;
 use crate::cluster::gesture::{CutGesture, Cutting, DrawCutting};
+use crate::cluster::gliding::DrawMessages;
 use crate::cluster::ground::{GroundProps, ground};
 use crate::cluster::legend::DrawLegend;
 use crate::cluster::nodes::{NodesProps, nodes};
-use crate::glide::Glide;
+use crate::glide::Gliding;
 use crate::memo::{memo, memo_with_hooks};
 use crate::surface::{SurfaceHandle, use_size};
 use crate::svg::{moving_class, px};
@@ -81,7 +82,7 @@ pub struct ClusterProps {
     pub playing: bool,
     /// Set while the compositor moves the messages.
     #[prop_or_default]
-    pub glide: Option<Rc<Glide>>,
+    pub glide: Option<Gliding<DrawMessages>>,
     /// Reduced motion: whole arrows instead of moving dots.
     #[prop_or_default]
     pub still: bool,
@@ -178,8 +179,10 @@ fn use_cluster(props: &ClusterProps) -> Html {
     let Cutting { listeners, links, preview } =
         props.cutting.map(|draw| draw(&gesture)).unwrap_or_default();
     let [onpointerdown, onpointermove, onpointerup, onpointercancel] = listeners;
-    let gliding =
-        |glide: &Glide| (glide.messages)(glide, props, &stage, &scene, &frame, motion.revision);
+    let gliding = props
+        .glide
+        .as_ref()
+        .map(|Gliding { glide, draw }| draw(glide, props, &stage, &scene, &frame, motion.revision));
     html! {
         <div
             ref={element.clone()} class={class(props, &motion)}
@@ -191,17 +194,17 @@ fn use_cluster(props: &ClusterProps) -> Html {
             { props.legend.map(|draw| draw(props, &stage)).unwrap_or_default() }
             { moving(props, &stage, &frame, &motion, &element, Html::default()) }
             { memo(nodes, nodes_props(props, &stage, &scene.0)) }
-            { props.glide.as_deref().map(gliding).unwrap_or_default() }
+            { gliding.unwrap_or_default() }
             { preview }
         </div>
     }
 }
 
 /// Ways depend on a scene's labels, and are kept as long as it is.
-pub(crate) type RoutedScene = (Scene, RefCell<Routes>);
+pub type RoutedScene = (Scene, RefCell<Routes>);
 
 /// What is placed again whenever the playhead moves.
-pub(crate) struct Frame {
+pub struct Frame {
     flights: Vec<(Flight, Trail)>,
     /// The labels of the scene and of the messages, at which all lines are interrupted.
     labels: Vec<Rect>,

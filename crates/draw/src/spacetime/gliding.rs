@@ -9,34 +9,36 @@ use crate::glide::{self, Glide, translate};
 use crate::spacetime::SpacetimeProps;
 use crate::spacetime::laid_out::LaidOut;
 use crate::spacetime::playhead::{self as still, arrows_in_flight, halves, pill, traveller};
+use crate::svg::translation;
 
-pub type DrawMarks = fn(&Glide, &SpacetimeProps, &LaidOut) -> Html;
+pub type DrawMarks = fn(&Glide, &SpacetimeProps, &LaidOut) -> (Html, Html);
 
-/// The playhead's time at every keyframe.
-fn times(glide: &Glide, props: &SpacetimeProps) -> Vec<Time> {
-    glide.times(props.time).into_iter().map(|time| time.min(props.until)).collect()
+/// The sheet that hides the future, and the playhead with the messages in flight.
+pub fn marks(glide: &Glide, props: &SpacetimeProps, diagram: &LaidOut) -> (Html, Html) {
+    let times: Vec<Time> =
+        glide.times(props.time).into_iter().map(|time| time.min(props.until)).collect();
+    (unseen(glide, diagram, &times), playhead(glide, props, diagram, &times))
 }
 
-/// The sheet that hides the future.
-pub fn unseen(glide: &Glide, props: &SpacetimeProps, diagram: &LaidOut) -> Html {
-    let corner = |time: Time| {
-        let (_, future) = halves(&diagram.axes, time);
+fn unseen(glide: &Glide, diagram: &LaidOut, times: &[Time]) -> Html {
+    let corner = |time: &Time| {
+        let (_, future) = halves(&diagram.axes, *time);
         translate(Point::new(future.left, future.top))
     };
-    let transforms = times(glide, props).into_iter().map(corner).collect();
+    let transforms = times.iter().map(corner).collect();
     glide.moved("unseen".into(), classes!("cover", "opaque", "unseen"), transforms, Html::default())
 }
 
-/// The playhead and the messages in flight.
-pub fn playhead(glide: &Glide, props: &SpacetimeProps, diagram: &LaidOut) -> Html {
-    let (axes, times) = (&diagram.axes, times(glide, props));
+fn playhead(glide: &Glide, props: &SpacetimeProps, diagram: &LaidOut, times: &[Time]) -> Html {
+    let axes = &diagram.axes;
     let mut marks = Vec::new();
     if let Some(pill) = pill(axes, props.time, props.clock.unwrap_or(props.time)) {
-        let now = axes.along(props.time);
-        let offset = |time: &Time| axes.place(axes.along(*time).min(axes.end) - now, 0.0);
-        let offsets: Vec<Point> = times.iter().map(offset).collect();
+        let place = |time: &Time| axes.place(axes.along(*time).min(axes.end), 0.0);
+        let places: Vec<Point> = times.iter().map(place).collect();
+        let to_origin = translation(Point::default().along(places[0], -1.0));
         let shapes = still::playhead(axes, props.time, &pill);
-        marks.push(glide.mark("playhead".into(), &offsets, shapes));
+        let shapes = html! { <g transform={to_origin}>{ shapes }</g> };
+        marks.push(glide.mark("playhead".into(), &places, shapes));
     }
     for (arrow, _) in arrows_in_flight(diagram, props.time) {
         let place = |time: &Time| arrow_at(arrow, *time).unwrap_or(arrow.to);

@@ -24,7 +24,7 @@ use crate::spacetime::{FaultMark, SpacetimeProps};
 use crate::svg::{cover, has_many_nodes, layer, line, moving_class, px};
 
 pub fn draw(props: &SpacetimeProps, diagram: &LaidOut, batches: &[Batch]) -> Html {
-    let (axes, time, glide) = (&diagram.axes, props.time, props.glide.as_deref());
+    let (axes, time) = (&diagram.axes, props.time);
     let (_, future) = halves(axes, time);
     // Many nodes have too many arrows in flight to dash them in every frame.
     let is_covered = has_many_nodes(&props.cluster);
@@ -50,6 +50,8 @@ pub fn draw(props: &SpacetimeProps, diagram: &LaidOut, batches: &[Batch]) -> Htm
     };
     let (class, width, height) =
         (moving_class(&props.cluster), px(axes.size.width), px(axes.size.height));
+    let (unseen, gliding) =
+        props.glide.as_ref().map(|it| (it.draw)(&it.glide, props, diagram)).unzip();
     html! {
         <>
             { memo(ground, diagram.clone()) }
@@ -71,20 +73,18 @@ pub fn draw(props: &SpacetimeProps, diagram: &LaidOut, batches: &[Batch]) -> Htm
             { memo(hits, targets) }
             if is_covered {
                 { cover(Point::new(future.left, future.top), props.hides_future) }
-            } else if let Some(glide) = glide.filter(|_| props.hides_future) {
-                { (glide.unseen)(glide, props, diagram) }
             } else if props.hides_future {
-                { timed::sheet(axes, time, "unseen") }
+                { unseen.unwrap_or_else(|| timed::sheet(axes, time, "unseen")) }
             }
             <svg {class} {width} {height}>
                 { memo(axis, marks) }
-                if glide.is_none() {
+                if gliding.is_none() {
                     { for pill.map(|pill| playhead(axes, time, &pill)) }
                     { messages_in_flight(diagram, time) }
                 }
             </svg>
             { layer(axes.size, memo(bars::labels, so_far)) }
-            { glide.map(|glide| (glide.playhead)(glide, props, diagram)).unwrap_or_default() }
+            { gliding.unwrap_or_default() }
             // An element of its own, because fingers seek on the time axis and scroll the page
             // elsewhere.
             <div class="axis" />

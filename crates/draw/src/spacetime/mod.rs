@@ -3,7 +3,7 @@
 mod bars;
 mod breaks;
 mod fit;
-pub(crate) mod gliding;
+pub mod gliding;
 mod hits;
 pub mod laid_out;
 pub mod lane_layer;
@@ -35,9 +35,10 @@ use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::glide::Glide;
+use crate::glide::Gliding;
 use crate::labels;
 use crate::memo::{DrawQueueHandle, memo_with_hooks};
+use crate::spacetime::gliding::DrawMarks;
 use crate::spacetime::laid_out::{LaidOut, Source};
 use crate::spacetime::lane_layer::LaneLayer;
 pub use crate::spacetime::layers::figure;
@@ -129,7 +130,7 @@ pub struct SpacetimeProps {
     pub clock: Option<Time>,
     /// Set while the compositor moves the playhead.
     #[prop_or_default]
-    pub glide: Option<Rc<Glide>>,
+    pub glide: Option<Gliding<DrawMarks>>,
     /// Returns the events and messages between two times. Called again when the times or `revision`
     /// change.
     pub window: Callback<WindowRequest, Rc<Content>>,

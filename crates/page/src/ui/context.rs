@@ -7,10 +7,13 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::cluster::Pressed;
 use splitbrain_draw::cluster::byzantine::DrawByzantine;
 use splitbrain_draw::cluster::gesture::DrawCutting;
+use splitbrain_draw::cluster::gliding::DrawMessages;
 use splitbrain_draw::cluster::legend::DrawLegend;
-use splitbrain_draw::glide::Glide;
+use splitbrain_draw::glide::{Glide, Gliding};
 use splitbrain_draw::memo::DrawQueueHandle;
+use splitbrain_draw::scrubber::DrawHandle;
 use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_draw::spacetime::gliding::DrawMarks;
 use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
 use splitbrain_draw::surface::SurfaceHandle;
 use splitbrain_layout::drag_preview::Plan;
@@ -144,6 +147,10 @@ pub struct ExperimentViews {
 /// Views of the chunk `viewing`: the parts of the note's band that need the narration.
 pub struct ViewingViews {
     pub legend: DrawLegend,
+    /// The marks that the compositor moves, in the cluster, the diagram and the scrubber.
+    pub gliding_messages: DrawMessages,
+    pub gliding_playhead: DrawMarks,
+    pub gliding_handle: DrawHandle,
     /// Translates the messages of a script in a picture and its view.
     pub worded_picture: fn(&dyn Player, &Picture, &mut ClusterView, Lang) -> Option<Picture>,
     pub violation: DrawSide,
@@ -332,6 +339,11 @@ impl RenderContext<'_> {
     /// This side's keyframes, while the compositor moves its marks.
     pub fn glide(&self) -> Option<Rc<Glide>> {
         self.model.playback.glides.get(self.side).cloned()
+    }
+
+    /// The same with a view of the chunk `viewing` that draws the marks.
+    pub fn gliding<Draw>(&self, view: fn(&ViewingViews) -> Draw) -> Option<Gliding<Draw>> {
+        Some(Gliding { draw: view(self.loaded.viewing?), glide: self.glide()? })
     }
 
     /// The payload of the run's link; empty while there is none.

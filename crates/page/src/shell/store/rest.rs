@@ -6,9 +6,7 @@ use std::cell::Cell;
 use crate::features::playback::lookahead::lookahead;
 #[cfg(target_arch = "wasm32")]
 use crate::shell::browser::animation::animate;
-use crate::shell::store::Store;
-use crate::state::msg::Msg;
-use crate::state::playback::PlaybackMsg;
+use crate::state::model::Model;
 
 #[derive(Default)]
 pub struct Rest {
@@ -22,34 +20,27 @@ impl Rest {
     pub fn is_resting(&self) -> bool {
         self.wake_ms.get().is_some()
     }
-}
 
-/// Gives the drawings their keyframes, and begins a rest if the model allows one.
-pub fn begin(store: &Store) {
-    let rest = &store.tasks.rest;
-    let ahead = lookahead(&store.model(), animate);
-    let wake_ms = ahead.as_ref().map(|ahead| ahead.wake_ms).filter(|_| store.model().finished());
-    rest.is_model_behind.set(ahead.is_some());
-    rest.wake_ms.set(wake_ms);
-    store.model.borrow_mut().playback.glides = ahead.map(|it| it.glides).unwrap_or_default();
-    let (Some(platform), Some(due_ms)) = (store.platform(), wake_ms) else { return };
-    let me = store.me.clone();
-    let wake = move || {
-        if let Some(store) = me.upgrade().filter(|it| it.tasks.rest.wake_ms.get() == wake_ms) {
-            store.tasks.rest.wake_ms.set(None);
-            store.ask_frames();
-        }
-    };
-    platform.later((due_ms - store.now_ms()).ceil() as i32, Box::new(wake));
-}
+    /// Gives the drawings their keyframes. If the model allows a rest, begins one and returns the
+    /// real time at which it ends.
+    pub fn begin(&self, model: &mut Model) -> Option<f64> {
+        let ahead = lookahead(model, animate);
+        self.is_model_behind.set(ahead.is_some());
+        self.wake_ms.set(ahead.as_ref().map(|ahead| ahead.wake_ms).filter(|_| model.finished()));
+        model.playback.glides = ahead.map(|ahead| ahead.glides).unwrap_or_default();
+        self.wake_ms.get()
+    }
 
-/// Ends the rest. Returns the frame that moves the model's playhead to the one on the screen, so
-/// that a pause or a fault happens where the user saw it.
-pub fn end(store: &Store) -> Option<Msg> {
-    let rest = &store.tasks.rest;
-    rest.wake_ms.set(None);
-    let frame = || Msg::Playback(PlaybackMsg::FrameArrived { now_ms: store.now_ms() });
-    rest.is_model_behind.take().then(frame)
+    /// Ends the rest if it is the one that lasts until `wake_ms`, and not a later one.
+    pub fn wake(&self, wake_ms: f64) {
+        self.wake_ms.set(self.wake_ms.get().filter(|own| *own != wake_ms));
+    }
+
+    /// Ends the rest for a message. Returns whether the model has to catch up with the screen.
+    pub fn interrupt(&self) -> bool {
+        self.wake_ms.set(None);
+        self.is_model_behind.take()
+    }
 }
 
 /// Nothing is animated outside of a browser.

@@ -12,7 +12,7 @@ use yew::Html;
 use crate::features::story::narrator;
 use crate::shell::store::Store;
 use crate::shell::store::draw_queue::{self, DrawQueue};
-use crate::shell::store::rest::{self, Rest};
+use crate::shell::store::rest::Rest;
 use crate::state::msg::{Cmd, Msg};
 use crate::state::playback::PlaybackMsg;
 
@@ -65,11 +65,13 @@ fn has_time(store: &Store, has_script: bool) -> bool {
 
 fn dispatch(store: &Store, msg: Msg) {
     store.tasks.began_ms.set(store.now_ms());
-    let is_frame = matches!(msg, Msg::Playback(PlaybackMsg::FrameArrived { .. }));
-    let catch_up = rest::end(store);
-    // An animation frame's time may lie before the event that the store woke up for.
-    let msg = (!is_frame || catch_up.is_none()).then_some(msg);
-    for msg in [catch_up, msg].into_iter().flatten() {
+    // A pause or a fault is to happen where the user sees the playhead.
+    let is_behind = store.tasks.rest.interrupt();
+    if is_behind {
+        apply(store, Msg::Playback(PlaybackMsg::FrameArrived { now_ms: store.now_ms() }));
+    }
+    // A frame's own time is earlier than that, perhaps before the event that the store woke up for.
+    if !(is_behind && matches!(msg, Msg::Playback(PlaybackMsg::FrameArrived { .. }))) {
         apply(store, msg);
     }
     store.tasks.is_story_synced.set(false);
@@ -145,7 +147,7 @@ fn take_step(store: &Store) -> bool {
         return true;
     }
     if store.tasks.is_story_synced.get() {
-        rest::begin(store);
+        begin_rest(store);
         store.show();
         return false;
     }
@@ -157,6 +159,19 @@ fn take_step(store: &Store) -> bool {
     store.tasks.unfinished_narrator.replace(unfinished_narrator);
     cmds.into_iter().for_each(|cmd| store.run(cmd));
     true
+}
+
+fn begin_rest(store: &Store) {
+    let wake_ms = store.tasks.rest.begin(&mut store.model.borrow_mut());
+    let (Some(wake_ms), Some(platform), Some(me)) = (wake_ms, store.platform(), store.me.upgrade())
+    else {
+        return;
+    };
+    let wake = move || {
+        me.tasks.rest.wake(wake_ms);
+        me.ask_frames();
+    };
+    platform.later((wake_ms - store.now_ms()).ceil() as i32, Box::new(wake));
 }
 
 /// Runs the first command that waits, and returns whether there was one.
