@@ -88,9 +88,14 @@ impl Acknowledged {
 
     /// Returns the writes that are missing from a log, each only once in a run.
     pub fn newly_lost(&mut self, log: &[Entry]) -> Vec<Entry> {
-        let missing = self.writes.iter_mut().filter(|(write, _)| !log.contains(write));
+        // This runs after every event, and a long run has thousands of writes.
+        let mut is_logged = vec![false; self.writes.len()];
+        for index in log.iter().filter_map(|entry| self.writes.find_index(entry).ok()) {
+            is_logged[index] = true;
+        }
+        let missing = self.writes.iter_mut().zip(is_logged).filter(|(_, is_logged)| !is_logged);
         let new =
-            missing.filter_map(|(write, is_lost)| (!replace(is_lost, true)).then_some(*write));
+            missing.filter_map(|((write, is_lost), _)| (!replace(is_lost, true)).then_some(*write));
         new.collect()
     }
 }
