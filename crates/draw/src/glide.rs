@@ -26,7 +26,8 @@ const TAIL_PX: f64 = 32.0;
 /// animation frames, until the returned value is dropped.
 pub type Animate = fn(&NodeRef, f64, &[String]) -> Box<dyn Any>;
 
-/// A later position of the playhead, before which no event is applied.
+/// Where the playhead and the messages now in flight will be a moment later. It ignores events in
+/// between, because the page draws again at those.
 #[derive(Debug)]
 pub struct Keyframe {
     pub time: Time,

@@ -18,7 +18,8 @@ const INTERVAL_OFFSET: f64 = BAR_HALF + 6.0;
 const INTERVAL_END: f64 = 4.0;
 /// The room after an interval that is kept free for its label.
 const INTERVAL_LABEL: f64 = 60.0;
-/// The distance along the time axis between a script's arrows from bar to bar, in px.
+/// A script can draw arrows from one bar of the diagram to another. This is how far apart two of
+/// them are along the time axis, in px.
 const ARROWS_APART: f64 = 44.0;
 /// The distance between such an arrow and the end of its bar, in px.
 const ARROW_INSET: f64 = 8.0;

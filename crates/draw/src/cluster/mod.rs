@@ -45,8 +45,9 @@ const STEP_MAX_US: u64 = 40_000;
 const TRAILS_MAX: usize = 12;
 /// More links than this are drawn thinner.
 const WIRES_MAX: usize = 30;
-/// The usual [`ClusterProps::insets`] and [`ClusterProps::size`].
+/// The default space that is kept free above and below the cluster, in px.
 pub const INSETS: (f64, f64) = (12.0, 12.0);
+/// The width and height in px at which the cluster is drawn until its element is measured.
 pub const SIZE: (f64, f64) = (860.0, 470.0);
 
 /// Where on the screen something was clicked; `None` if it was pressed by a key.

@@ -54,13 +54,14 @@ pub struct Successors {
     messages_after: Vec<u32>,
 }
 
-/// A step whose observer is not known yet, and is missing from its sum.
+/// A successor that waits for the lookup of the observer's next state. Until then its sum of hashes
+/// lacks the observer's, and it has no fingerprint.
 struct Unobserved {
     step: Successor,
     nodes_sum: u64,
     /// The [`observation_key`].
     key: u64,
-    /// Its part of [`Successors::left_out`].
+    /// The messages that this step makes irrelevant, as a range of [`Successors::left_out`].
     left_out: Range<usize>,
 }
 

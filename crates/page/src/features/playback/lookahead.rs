@@ -18,7 +18,7 @@ const REST_MS_MIN: u32 = 48;
 const REST_MS_MAX: u32 = 128;
 /// The precision to which the next event is awaited.
 const REST_STEP_MS: usize = 8;
-/// Each mark is a layer of the compositor. More of them cost more than drawing every frame.
+/// The most messages in flight that glide. Each takes several layers of the compositor.
 const MESSAGES_MAX: usize = 32;
 
 pub struct Lookahead {
