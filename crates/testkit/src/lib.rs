@@ -1,28 +1,17 @@
-//! What the tests of several crates share: seeded generators, toy protocols and test data.
+//! What the tests of several crates share: seeded generators, toy protocols and test data. It depends
+//! on no real protocol, so that editing one does not rebuild the tests of the lower crates.
 
 pub mod beacon;
 pub mod chance;
 pub mod corpus;
-#[cfg(feature = "catalog")]
-pub mod docs;
-#[cfg(feature = "catalog")]
-pub mod generate;
 pub mod histories;
 pub mod pinger;
 #[cfg(feature = "proptest")]
 pub mod property;
 pub mod protocol_files;
-#[cfg(feature = "catalog")]
-pub mod runs;
-#[cfg(feature = "catalog")]
-pub mod scenarios;
-#[cfg(feature = "catalog")]
-pub mod schedules;
 pub mod shiviz;
 pub mod slow;
 pub mod snapshot;
-#[cfg(all(feature = "catalog", feature = "proptest"))]
-pub mod strategies;
 pub mod svg;
 pub mod walk;
 

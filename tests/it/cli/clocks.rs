@@ -86,8 +86,8 @@ fn each_note_of_the_models_gives_up_one_more() {
         scenario.until = note.at;
         scenario.requests.retain(|request| request.at <= note.at);
         scenario.faults.retain(|fault| fault.at <= note.at);
-        let player = splitbrain_testkit::runs::finished(&scenario);
-        let violated = splitbrain_testkit::runs::violated_in(&*player);
+        let player = splitbrain_scenario_testkit::runs::finished(&scenario);
+        let violated = splitbrain_scenario_testkit::runs::violated_in(&*player);
         assert_eq!(violated, models[..=index], "{}", note.text.en);
     }
 }

@@ -3,7 +3,7 @@
 use std::fs;
 
 use splitbrain::presentation::export::Format;
-use splitbrain_testkit::runs::{finished, open};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_testkit::shiviz::read_by_shiviz;
 
 use crate::cli::commands::{printed, refused, splitbrain};

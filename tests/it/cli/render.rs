@@ -8,7 +8,7 @@ use splitbrain::scenario::{image_metadata, link};
 use splitbrain_render::options::{LANGS, Options, View};
 use splitbrain_render::picture::Subject;
 use splitbrain_render::run::Run;
-use splitbrain_testkit::runs::{finished_sides, open};
+use splitbrain_scenario_testkit::runs::{finished_sides, open};
 use splitbrain_testkit::svg::elements;
 
 use crate::cli::commands::{printed, refused};

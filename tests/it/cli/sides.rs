@@ -1,7 +1,7 @@
 //! The commands, on scenarios that compare several runs.
 
 use splitbrain::presentation::comparison::{timeline, trace_hash};
-use splitbrain_testkit::runs::{finished_sides, open};
+use splitbrain_scenario_testkit::runs::{finished_sides, open};
 
 use crate::cli::commands::{printed, refused};
 

@@ -10,7 +10,7 @@ use splitbrain_code::link::decode;
 use splitbrain_presentation::comparison;
 use splitbrain_scenario::file;
 use splitbrain_scenario::link::{self, Comparison};
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::runs;
 
 use crate::cli::commands::splitbrain;
 use crate::cli::released::{data_of, has_fields};

@@ -14,8 +14,8 @@ use splitbrain::lang::Lang;
 use splitbrain::scenario::imported_trace;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
-use splitbrain_testkit::docs::{headings, page, path, prose, sealed};
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::docs::{headings, page, path, prose, sealed};
+use splitbrain_scenario_testkit::runs;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::docs::reference;

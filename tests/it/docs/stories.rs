@@ -3,7 +3,7 @@
 
 use splitbrain::catalog;
 use splitbrain::lang::{Lang, StaticText};
-use splitbrain_testkit::docs::{CodeFences, headings};
+use splitbrain_scenario_testkit::docs::{CodeFences, headings};
 
 const LABEL: StaticText = StaticText::new("**Stories:** ", "**讲解：**");
 

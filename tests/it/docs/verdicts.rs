@@ -6,7 +6,7 @@ use splitbrain::experiment::link::is_experiment;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::player::ViolationView;
 use splitbrain::scenario::comparison;
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::runs;
 
 const BEGINS: &str = "<p class=\"broken\">";
 const FIGURE_ENDS: &str = "</split-brain>";

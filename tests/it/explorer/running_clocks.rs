@@ -7,8 +7,8 @@ use splitbrain::explorer::settings::Settings;
 use splitbrain::presentation::violation_search::{SearchScope, TimedFind};
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, valid, violated};
 use splitbrain_testkit::protocol_files;
-use splitbrain_testkit::runs::{finished, link_of, open, valid, violated};
 
 use crate::cli::commands::printed;
 

@@ -12,8 +12,8 @@ use splitbrain::lang::Lang;
 use splitbrain::presentation::violation_search::{SearchScope, ViolationSearch};
 use splitbrain::sim::params::ParamKind;
 use splitbrain::sim::time::Time;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, valid, violated_in};
 use splitbrain_testkit::protocol_files::{self, shown};
-use splitbrain_testkit::runs::{finished, link_of, open, valid, violated_in};
 use splitbrain_testkit::slow;
 
 use crate::cli::commands::printed;

@@ -3,7 +3,7 @@
 use std::fs;
 
 use splitbrain::lang::Lang;
-use splitbrain_testkit::docs::page;
+use splitbrain_scenario_testkit::docs::page;
 
 use crate::real_code::nodes::{Ended, repository, shell};
 

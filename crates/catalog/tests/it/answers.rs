@@ -13,7 +13,8 @@
 use std::fs;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_testkit::{docs, repo_path, runs};
+use splitbrain_scenario_testkit::{docs, runs};
+use splitbrain_testkit::repo_path;
 
 use crate::claims::{self, Statement};
 

@@ -12,8 +12,8 @@ use splitbrain_scenario::comparison;
 use splitbrain_scenario::link::faults::print_fault;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::{file, link};
+use splitbrain_scenario_testkit::runs::{finished, open, valid, violated};
 use splitbrain_sim::{Fault, NodeId, Time, TimedFault};
-use splitbrain_testkit::runs::{finished, open, valid, violated};
 
 const TWINS: &str = include_str!("../../../../tests/oracles/twins.json");
 

@@ -10,10 +10,10 @@ use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, open, set, violated};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open, set, violated};
 
 /// Two writes and two reads after S1 is elected.
 const WORKLOAD: &str = "until=280&q=5-2-timeout.110-0-wx1.110-1-wx2.200-0-rx.200-1-rx";

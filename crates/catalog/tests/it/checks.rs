@@ -3,9 +3,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, link_of, open};
+use splitbrain_scenario_testkit::scenarios::from_gallery;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, link_of, open};
-use splitbrain_testkit::scenarios::from_gallery;
 
 fn checks(player: &dyn Player, applied: u32, time: Time) -> Vec<(&'static str, Check)> {
     let at = Moment { applied, time };

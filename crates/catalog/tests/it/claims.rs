@@ -29,8 +29,8 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::player::{Moment, Player, Status, Verdict};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::protocol::NodeId;
-use splitbrain_testkit::runs;
 
 pub struct Block {
     pub key: String,

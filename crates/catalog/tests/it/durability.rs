@@ -7,11 +7,12 @@ use splitbrain_presentation::durability::{ANNUAL_FAILURE_RATE, REPAIR_DAYS, Redu
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::{docs, runs};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::random::{Stream, draw, exponential, uniform};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::{docs, runs, slow};
+use splitbrain_testkit::slow;
 
 use crate::measure_oracles::{assert_mean, cases, number};
 use crate::measures::row_of;

@@ -6,12 +6,12 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::generate::{Plan, anything, scenario};
 use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{Plan, anything, scenario};
 use splitbrain_testkit::slow;
 
 use crate::simulation::generated;

@@ -12,10 +12,10 @@ use splitbrain_presentation::player::{Moment, Outline, Picture, Player, Status, 
 use splitbrain_presentation::request_form::offer;
 use splitbrain_presentation::settling::{EndState, settling};
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_scenario_testkit::runs::{self, link_of};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{self, link_of};
 
 /// The moments of a fault, in percent of the story's length.
 const MOMENTS: [u64; 3] = [10, 45, 100];

@@ -16,13 +16,13 @@ use splitbrain_scenario::comparison;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::generate::{Plan, anything, scenario};
+use splitbrain_scenario_testkit::runs::{finished, link_of};
 use splitbrain_sim::protocol::{Configured, Protocol};
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 use splitbrain_sim::world::action::{Action, FaultBudget};
-use splitbrain_testkit::generate::{Plan, anything, scenario};
-use splitbrain_testkit::runs::{finished, link_of};
 use splitbrain_testkit::slow;
 
 use crate::edits::shown;

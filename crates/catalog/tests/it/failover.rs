@@ -7,8 +7,8 @@ use splitbrain_experiment::table::Batch;
 use splitbrain_presentation::measures::Measure::{self, *};
 use splitbrain_presentation::measures::Row;
 use splitbrain_scenario::link::faults::print_fault;
+use splitbrain_scenario_testkit::runs::{self, open};
 use splitbrain_sim::fault::Fault;
-use splitbrain_testkit::runs::{self, open};
 
 use crate::experiment_links::{read, refusal};
 use crate::measures::row_of;

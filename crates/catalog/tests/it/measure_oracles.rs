@@ -7,11 +7,11 @@ use splitbrain_presentation::measures::Measure;
 use splitbrain_protocols::hash_ring::HashRing;
 use splitbrain_protocols::hash_ring::history::MembershipHistory;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{self, open};
 use splitbrain_sim::protocol::{Configured, NodeId};
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{self, open};
 
 use crate::measures::{row_of, whole_row};
 

@@ -7,8 +7,8 @@ use splitbrain_presentation::measures::Measure::{self, *};
 use splitbrain_presentation::measures::{Cutoff, Measurement, Row, Subject, measure};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_testkit::generate;
-use splitbrain_testkit::runs::{self, link_of, open};
+use splitbrain_scenario_testkit::generate;
+use splitbrain_scenario_testkit::runs::{self, link_of, open};
 
 pub fn subject(scenario: &Scenario) -> Subject {
     Subject::of(&catalog::setup_of(scenario).expect("a valid scenario"))

@@ -5,11 +5,11 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::generate::{anything, scenario};
+use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{anything, scenario};
-use splitbrain_testkit::runs::valid;
 use splitbrain_testkit::slow;
 
 /// Events after which a run that may never end is left alone.

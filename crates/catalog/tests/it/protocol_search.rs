@@ -11,10 +11,10 @@ use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::open;
 use splitbrain_sim::params::{ParamError, Params};
 use splitbrain_sim::protocol::Configured;
 use splitbrain_testkit::protocol_files;
-use splitbrain_testkit::runs::open;
 use splitbrain_testkit::slow;
 
 /// Scenarios and budgets that use everything a schedule can consist of.

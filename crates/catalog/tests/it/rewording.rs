@@ -23,10 +23,10 @@ use splitbrain_presentation::narration::repetition::time_of_repetition;
 use splitbrain_presentation::player::*;
 use splitbrain_presentation::roles::NodeRole;
 use splitbrain_presentation::settling::Activity;
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 /// A run whose texts about events, findings and blocked nodes are all replaced by one word.
 struct Reworded(Box<dyn Player>, &'static str);

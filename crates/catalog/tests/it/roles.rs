@@ -3,10 +3,10 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::roles::{MessageClass, RoleStyle};
+use splitbrain_scenario_testkit::runs::{finished, link_of, open};
+use splitbrain_scenario_testkit::scenarios::from_gallery;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, link_of, open};
-use splitbrain_testkit::scenarios::from_gallery;
 
 fn at_ms(player: &dyn Player, ms: u64) -> Moment {
     let time = Time(ms * 1_000);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use splitbrain_testkit::scenarios::from_gallery;
+use splitbrain_scenario_testkit::scenarios::from_gallery;
 
 #[test]
 fn values_say_on_and_off_exactly_when_they_are() {

@@ -18,8 +18,8 @@ use splitbrain_scenario::challenge::{Challenge, ChallengeStatus, judge};
 use splitbrain_scenario::gallery::Entry;
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, open, valid, violated_in};
 use splitbrain_sim::protocol::Configured;
-use splitbrain_testkit::runs::{finished, open, valid, violated_in};
 
 const LIMITS: Limits = Limits { states: 400_000, megabytes: 256, seconds: 600 };
 

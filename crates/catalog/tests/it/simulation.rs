@@ -4,6 +4,7 @@ use splitbrain_presentation::run_text;
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::registry;
+use splitbrain_scenario_testkit::runs::open;
 use splitbrain_sim::event::{Event, EventCategory, EventKind, LossReason};
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::{NodeId, Protocol};
@@ -15,7 +16,6 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
 use splitbrain_testkit::beacon::Beacon;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs::open;
 
 use crate::every_protocol::{assert_faults_change_nothing_before_them, assert_included};
 

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::Moment;
-use splitbrain_testkit::runs::finished;
-use splitbrain_testkit::scenarios::from_gallery;
+use splitbrain_scenario_testkit::runs::finished;
+use splitbrain_scenario_testkit::scenarios::from_gallery;
 
 /// Units, null, and the values that the stories' clients choose.
 const KEPT: [&str; 8] = ["ms", "null", "no", "op", "blue", "green", "book", "pen"];

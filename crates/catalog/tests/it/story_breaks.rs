@@ -10,7 +10,7 @@ use splitbrain_presentation::narration::{Compared, ViolationStory, tell_run};
 use splitbrain_presentation::player::{ParamText, Player};
 use splitbrain_scenario::gallery::Entry;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::runs;
 
 /// The first side of the scenario with these rules kept.
 fn keeping(scenario: &Scenario, keys: &[&str]) -> Box<dyn Player> {

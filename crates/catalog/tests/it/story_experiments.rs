@@ -6,7 +6,7 @@ use splitbrain_experiment::tuner::Tuner;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_scenario::gallery::ExperimentStory;
-use splitbrain_testkit::{docs, runs};
+use splitbrain_scenario_testkit::{docs, runs};
 
 use crate::measure_oracles::{assert_mean, cases, number};
 use crate::measures::row_of;

@@ -8,10 +8,10 @@ use splitbrain_presentation::player::{Moment, Verdict};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::gallery::{Entry, Outcome};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::docs;
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::docs;
-use splitbrain_testkit::runs;
 
 /// What the finished run of one side shows.
 fn shows(side: &Played, until: Time, outcome: Outcome) -> bool {

@@ -7,7 +7,7 @@ use splitbrain_presentation::narration::reading::{Named, spans};
 use splitbrain_presentation::narration::told::{Cast, keep_delivered, told_messages};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::StoryNote;
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::runs;
 
 fn moment(player: &dyn Player, note: &StoryNote) -> Moment {
     let applied = player.events_until(note.at);

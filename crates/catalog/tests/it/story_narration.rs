@@ -11,10 +11,10 @@ use splitbrain_presentation::player::{ClusterInfo, Player};
 use splitbrain_presentation::roles::RoleSpan;
 use splitbrain_scenario::gallery::Entry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs;
 
 use crate::story_breaks::explained;
 
@@ -215,7 +215,7 @@ fn an_event_that_violates_two_invariants_has_a_highlight_for_each() {
     let script = "node A {\n let x = 0\n on request { x = 2 }\n}\n\
         always \"zero\": A.x == 0\nalways \"small\": A.x < 2\nask A\n";
     let scenario = splitbrain_catalog::own_scripts::scenario(script).unwrap();
-    let highlights = Highlights::of(&*splitbrain_testkit::runs::finished(&scenario));
+    let highlights = Highlights::of(&*splitbrain_scenario_testkit::runs::finished(&scenario));
     let violations = highlights.all().iter().filter(|highlight| highlight.rank == Rank::Violation);
     let titles: Vec<&str> = violations.map(|highlight| highlight.title.en.as_str()).collect();
     assert_eq!(titles, ["Invariant violated: zero", "Invariant violated: small"]);

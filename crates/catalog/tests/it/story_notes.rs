@@ -8,8 +8,8 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_scenario::gallery::build::story;
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs;
 
 const LANGS: [Lang; 2] = [Lang::En, Lang::Zh];
 /// The longest time for which play waits at a note, in seconds.

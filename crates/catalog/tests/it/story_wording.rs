@@ -6,7 +6,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_testkit::runs;
+use splitbrain_scenario_testkit::runs;
 
 const NOUNS: [&str; 3] = ["key", "arc", "byte"];
 /// Singular and plural.

@@ -6,7 +6,7 @@ use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::measures::Measure::{self, Accused, All, First, Recovery};
 use splitbrain_presentation::model_check::report::{CheckReport, Verdict, WarningKind};
 use splitbrain_presentation::violation_search::SearchScope;
-use splitbrain_testkit::runs::{open, valid, violated};
+use splitbrain_scenario_testkit::runs::{open, valid, violated};
 
 use crate::measures::{row_of, subject};
 

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_scenario::{file, link};
+use splitbrain_scenario_testkit::generate::{self, by_the_paper};
+use splitbrain_scenario_testkit::runs::{self, finished, open};
 use splitbrain_sim::protocol::PropertyKind;
-use splitbrain_testkit::generate::{self, by_the_paper};
-use splitbrain_testkit::runs::{self, finished, open};
 
 const SIBLINGS: [&str; 3] = ["raft", "multipaxos", "vr"];
 

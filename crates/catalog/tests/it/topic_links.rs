@@ -5,7 +5,7 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_scenario::internal::{constants, frozen};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::{file, link};
-use splitbrain_testkit::runs::open;
+use splitbrain_scenario_testkit::runs::open;
 
 const SCRIPT: &str = r#"rule "Acks — who answers": acks = "all" of ["all", 1, "no-one"]
 const seed = 3, word = "a", nodes = 1, list = [1]

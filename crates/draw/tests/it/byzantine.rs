@@ -12,10 +12,10 @@ use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::svg::elements;
 
 use crate::figure::figure;

@@ -18,8 +18,8 @@ use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::player::{LossReason, MessageEnd, Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 /// How a story is looked at.
 #[derive(Clone, Debug)]

@@ -4,8 +4,8 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::{Figure, FigureKind, THEMES, WIDTH};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::svg::elements;
 
 use crate::drawings::golden;

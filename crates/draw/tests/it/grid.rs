@@ -13,9 +13,9 @@ use splitbrain_presentation::grid::rumor::{Direction, Focus, Hearing, Spread, de
 use splitbrain_presentation::grid::{Face, GridChoice, GridView};
 use splitbrain_presentation::membership::Health;
 use splitbrain_presentation::player::{MessageEnd, MessageView, Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::svg::elements;
 
 const NODES: u16 = 30;

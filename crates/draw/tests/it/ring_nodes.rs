@@ -9,8 +9,8 @@ use splitbrain_layout::ring_nodes::{NodePlacer, NodeScene, RingNodes};
 use splitbrain_layout::{Rect, Size};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::ring_data::RingKeys;
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 const SIZES: [Size; 3] =
     [Size::new(1_200.0, 600.0), Size::new(860.0, 300.0), Size::new(360.0, 340.0)];

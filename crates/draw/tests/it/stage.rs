@@ -20,11 +20,11 @@ use splitbrain_presentation::grid::has_grid;
 use splitbrain_presentation::groups::groups;
 use splitbrain_presentation::player::{ClusterInfo, InFlightMessage, Moment, Picture, Player};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, unnamed_role};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::random::{Stream, draw};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 use crate::crossings;
 use crate::drawings::{cluster_info, flying, paper, picture, up};

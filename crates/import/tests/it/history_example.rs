@@ -4,12 +4,12 @@ use splitbrain_import::history::read::read;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
 use splitbrain_presentation::history::client_history;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, open};
 use splitbrain_testkit::snapshot::assert_snapshot;
 use splitbrain_testkit::walk::word;
 

@@ -13,9 +13,9 @@ use splitbrain_import::trace::read::{
 use splitbrain_import::trace::view::ImportedTracePlayer;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::{EventCategory, Moment, Player, Status};
+use splitbrain_scenario_testkit::runs::{finished, open};
+use splitbrain_scenario_testkit::scenarios::generated;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, open};
-use splitbrain_testkit::scenarios::generated;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
 /// The usual two lines, as ShiViz has them by default.

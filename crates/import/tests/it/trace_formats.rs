@@ -5,9 +5,9 @@ use std::fs;
 
 use splitbrain_import::trace::read::{Origin, Rule, Source, Trace, View};
 use splitbrain_presentation::export::Format;
+use splitbrain_scenario_testkit::runs::{finished, open};
+use splitbrain_scenario_testkit::scenarios::generated;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, open};
-use splitbrain_testkit::scenarios::generated;
 
 fn sample(name: &str) -> Source {
     let path = repo_path("tests/traces").join(name);

@@ -5,7 +5,7 @@ use splitbrain_page::features::edits::rule_runs;
 use splitbrain_page::features::failures;
 use splitbrain_page::state::editor::OWN;
 use splitbrain_presentation::comparison::timeline;
-use splitbrain_testkit::runs::{finished_sides, open, set, violated};
+use splitbrain_scenario_testkit::runs::{finished_sides, open, set, violated};
 
 #[test]
 fn turning_a_rule_on_changes_the_outcome_of_its_run() {

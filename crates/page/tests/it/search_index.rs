@@ -13,8 +13,9 @@ use splitbrain_page::features::edits::rule_runs;
 use splitbrain_page::state::editor::OWN;
 use splitbrain_presentation::player::ParamText;
 use splitbrain_scenario::gallery::{Entry, Topic};
+use splitbrain_scenario_testkit::runs;
+use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;
-use splitbrain_testkit::{repo_path, runs};
 
 use crate::gallery_index::{Section, sections};
 

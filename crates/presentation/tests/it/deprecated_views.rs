@@ -23,6 +23,7 @@ use splitbrain_protocols::hash_ring::HashRing;
 use splitbrain_protocols::raft::{self, Raft};
 use splitbrain_scenario::gallery::build::plain;
 use splitbrain_scenario::registry;
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{
     Configured, Effects, Goal, Never, NodeId, Observation, Property, Protocol, StateRows,
@@ -31,7 +32,6 @@ use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world_view::WorldView;
-use splitbrain_testkit::runs::{finished, open};
 
 const CLIENT: NodeId = NodeId(0);
 const SERVER: NodeId = NodeId(1);

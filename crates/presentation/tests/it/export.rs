@@ -6,9 +6,9 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::export::arrows::{Line, in_order};
 use splitbrain_presentation::export::{self, ExportedEvent, Format};
 use splitbrain_presentation::player::{EventCategory, MessageView, Moment, Player, Status};
+use splitbrain_scenario_testkit::runs::{finished, open};
+use splitbrain_scenario_testkit::scenarios::generated;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, open};
-use splitbrain_testkit::scenarios::generated;
 use splitbrain_testkit::shiviz::read_by_shiviz;
 use splitbrain_testkit::snapshot::assert_snapshot;
 

@@ -11,14 +11,14 @@ use splitbrain_presentation::export::Format;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, SHOWN, Status};
 use splitbrain_presentation::player::{EventCategory, Player};
 use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_scenario_testkit::generate::{anything, scenario};
+use splitbrain_scenario_testkit::runs::{finished, info, open, set};
+use splitbrain_scenario_testkit::scenarios::{from_gallery, generated};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{anything, scenario};
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, info, open, set};
-use splitbrain_testkit::scenarios::{from_gallery, generated};
 
 /// A line, by key; values as written.
 type Line = BTreeMap<String, String>;

@@ -5,9 +5,9 @@ use splitbrain_presentation::logs::explanation::explain;
 use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::logs::{LogEntry, Share};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 fn table_at(player: &dyn Player, time: Time) -> LogTable {
     let at = Moment { applied: player.events_until(time), time };

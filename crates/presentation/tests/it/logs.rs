@@ -7,10 +7,10 @@ use splitbrain_presentation::logs::{ServerLog, Share, folded};
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::generate;
+use splitbrain_scenario_testkit::runs::{finished, info, open, set};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::generate;
-use splitbrain_testkit::runs::{finished, info, open, set};
 use splitbrain_testkit::slow;
 
 /// How far the second entry is after each event, without repetitions.

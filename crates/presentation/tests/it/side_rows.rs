@@ -7,9 +7,9 @@ use splitbrain_presentation::side_row::SideRow;
 use splitbrain_presentation::side_row::price::{Price, Prices, in_peace, measure};
 use splitbrain_presentation::side_row::summary::{Summary, rungs, summary};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, finished_sides, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, finished_sides, open};
 
 fn prices(side: &Scenario) -> Option<Prices> {
     measure(&*finished(&in_peace(side, NodeId(0))))

@@ -5,10 +5,10 @@ use splitbrain_judge::operation::Action;
 use splitbrain_presentation::lanes::{ClientOperation, OperationEnd};
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, open, set, violated_in};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
-use splitbrain_testkit::runs::{finished, open, set, violated_in};
 
 /// Van Renesse and Schneider, section 5.1: a message takes 1 ms, a query 5 ms, and an update 50 ms,
 /// of which the part that other servers repeat takes 20 ms.

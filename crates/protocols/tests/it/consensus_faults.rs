@@ -4,7 +4,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_protocols::raft::{Content, Entries, Entry};
 use splitbrain_protocols::replicated_log::{Committed, ServerId};
-use splitbrain_testkit::runs::{finished, open, violated};
+use splitbrain_scenario_testkit::runs::{finished, open, violated};
 
 /// Asserts that nothing is violated, and that lines with these texts follow each other.
 #[track_caller]

@@ -4,8 +4,8 @@ use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::stripe::{ReadOutcome, Stripe};
 use splitbrain_scenario::link;
+use splitbrain_scenario_testkit::runs::{finished, open, violated, violated_in};
 use splitbrain_sim::protocol::NodeId;
-use splitbrain_testkit::runs::{finished, open, violated, violated_in};
 
 fn end(player: &dyn Player) -> Moment {
     Moment { applied: player.event_count(), time: player.progress().simulated }

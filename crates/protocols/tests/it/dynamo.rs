@@ -5,11 +5,11 @@ use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_protocols::dynamo::ITEMS;
 use splitbrain_scenario::gallery::build::{faults, requests};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, violated_in};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs::{finished, link_of, open, violated_in};
 use splitbrain_testkit::slow;
 
 fn disk(player: &dyn Player, node: u16, ms: u64) -> Vec<String> {

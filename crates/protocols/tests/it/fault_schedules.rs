@@ -28,10 +28,10 @@ use splitbrain_protocols::swim::Swim;
 use splitbrain_protocols::viewstamped::Viewstamped;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_testkit::runs::{finished, link_of, number, open, set, violated};
-use splitbrain_testkit::schedules::models::{FaultModel, LostDisks, MODELS, model_for};
-use splitbrain_testkit::schedules::verdict::STALL;
-use splitbrain_testkit::schedules::{count, play, shrink_failure};
+use splitbrain_scenario_testkit::runs::{finished, link_of, number, open, set, violated};
+use splitbrain_scenario_testkit::schedules::models::{FaultModel, LostDisks, MODELS, model_for};
+use splitbrain_scenario_testkit::schedules::verdict::STALL;
+use splitbrain_scenario_testkit::schedules::{count, play, shrink_failure};
 
 const USUAL: u64 = 1_500;
 /// A test stops after this many failures.

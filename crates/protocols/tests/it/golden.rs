@@ -8,8 +8,8 @@ use std::path::PathBuf;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::comparison::{self, Played};
 use splitbrain_scenario::link;
+use splitbrain_scenario_testkit::runs;
 use splitbrain_testkit::protocol_files::{self, link_in, shown, split_comment};
-use splitbrain_testkit::runs;
 use splitbrain_testkit::snapshot::check_snapshot;
 
 /// The golden runs of every protocol.

@@ -6,14 +6,16 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_presentation::ring_data::{ComparisonRow, RingKeys};
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_scenario_testkit::docs;
+use splitbrain_scenario_testkit::generate::{Plan, by_the_paper, scenario};
+use splitbrain_scenario_testkit::runs::{
+    finished, info, link_of, open, set, violated, violated_in,
+};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::docs;
-use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
-use splitbrain_testkit::runs::{finished, info, link_of, open, set, violated, violated_in};
 use splitbrain_testkit::slow;
 
 const MONOTONE: &str = "Monotone";

@@ -6,14 +6,14 @@ use splitbrain_protocols::lock::{DistributedLock, Note};
 use splitbrain_scenario::gallery::build::{faults, requests};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::generate::{Plan, by_the_paper, scenario};
+use splitbrain_scenario_testkit::runs::{
+    assert_violates_nothing, finished, info, link_of, open, set, violated,
+};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
-use splitbrain_testkit::runs::{
-    assert_violates_nothing, finished, info, link_of, open, set, violated,
-};
 
 const ONE_BELIEVER: &str = "One believer";
 const NO_STALE_WRITE: &str = "No stale write";

@@ -16,15 +16,15 @@ use splitbrain_presentation::lanes::{ClientOperation, value_text};
 use splitbrain_presentation::player::Player;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::generate::{Plan, by_the_paper, scenario};
+use splitbrain_scenario_testkit::runs::{finished, info, link_of, number, open, set};
+use splitbrain_scenario_testkit::schedules::workload::transaction;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
 use splitbrain_testkit::corpus::Corpus;
-use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
 use splitbrain_testkit::histories;
-use splitbrain_testkit::runs::{finished, info, link_of, number, open, set};
-use splitbrain_testkit::schedules::workload::transaction;
 
 /// As in the golden run of this name.
 const SUM_DURING_A_TRANSFER: &str =

@@ -3,15 +3,15 @@
 
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_scenario_testkit::generate::{Plan, by_the_paper, scenario};
+use splitbrain_scenario_testkit::runs::{
+    assert_violates_nothing, finished, info, link_of, number, open, set, violated,
+};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
-use splitbrain_testkit::runs::{
-    assert_violates_nothing, finished, info, link_of, number, open, set, violated,
-};
 
 const AGREEMENT: &str = "Agreement";
 const STABILITY: &str = "Stability";

@@ -9,15 +9,15 @@ use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_protocols::pbft::{Digest, Message, Pbft, Proposal, Timer, ViewChange};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, violated};
+use splitbrain_scenario_testkit::schedules::models::model_for;
+use splitbrain_scenario_testkit::schedules::play;
 use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{Configured, Effect, NodeId};
 use splitbrain_sim::scheduler::Simulation;
 use splitbrain_sim::signed::Signed;
 use splitbrain_sim::time::{Span, Time};
-use splitbrain_testkit::runs::{finished, link_of, open, violated};
-use splitbrain_testkit::schedules::models::model_for;
-use splitbrain_testkit::schedules::play;
 use splitbrain_testkit::slow;
 
 fn configured(settings: &[(&str, u32)]) -> Option<Pbft> {

@@ -15,12 +15,12 @@ use splitbrain_judge::verdict::{Level, Verdict};
 use splitbrain_protocols::backup::{self, PrimaryBackup};
 use splitbrain_protocols::register::{self, QuorumRegister};
 use splitbrain_protocols::register_clients::LINEARIZABLE;
+use splitbrain_scenario_testkit::runs::open;
 use splitbrain_sim::protocol::{
     Configured, Effect, Effects, Goal, NodeId, Observation, Property, Protocol, StateRows,
 };
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
-use splitbrain_testkit::runs::open;
 
 /// The weaker promises of the table, each with a property by which the explorer knows it. That of
 /// the strongest one belongs to the protocols themselves.

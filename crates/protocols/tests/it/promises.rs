@@ -12,13 +12,13 @@ use splitbrain_protocols::register::QuorumRegister;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::docs::sealed;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open};
+use splitbrain_scenario_testkit::schedules::models::{FaultModel, Liveness, model_for};
+use splitbrain_scenario_testkit::schedules::workload::Workload;
+use splitbrain_scenario_testkit::schedules::{count, play, shrink};
 use splitbrain_sim::recording::run::Run;
-use splitbrain_testkit::docs::sealed;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, link_of, open};
-use splitbrain_testkit::schedules::models::{FaultModel, Liveness, model_for};
-use splitbrain_testkit::schedules::workload::Workload;
-use splitbrain_testkit::schedules::{count, play, shrink};
 use splitbrain_testkit::snapshot::assert_snapshot;
 
 const RUNS: u64 = 1_000;

@@ -3,10 +3,10 @@
 
 use serde_json::Value as Json;
 use splitbrain_scenario::gallery::build::faults;
+use splitbrain_scenario_testkit::runs::{finished, open, violated};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world::network::LinkConfig;
-use splitbrain_testkit::runs::{finished, open, violated};
 
 use crate::chain_replication::latency_ms;
 use crate::raft_steps::{list, number};

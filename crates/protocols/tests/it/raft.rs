@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use splitbrain_testkit::runs::{finished, open};
+use splitbrain_scenario_testkit::runs::{finished, open};
 
 /// Figure 7 of the paper: how often each follower refuses until its log and the leader's meet, if the
 /// leader goes back by one entry each time.

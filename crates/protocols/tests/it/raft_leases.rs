@@ -2,12 +2,12 @@
 
 use splitbrain_protocols::register_clients::LINEARIZABLE;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, set, violated_in};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
-use splitbrain_testkit::runs::{finished, link_of, open, set, violated_in};
 
 use crate::raft_steps::read;
 

@@ -8,11 +8,11 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_scenario::gallery::build::{add_fault, crash, requests, restart};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, link_of, open, violated, violated_in};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs::{finished, link_of, open, violated, violated_in};
 use splitbrain_testkit::{repo_path, slow};
 
 /// With one client, a server's node has the server's number.

@@ -4,7 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_testkit::runs::{finished, open, violated_in};
+use splitbrain_scenario_testkit::runs::{finished, open, violated_in};
 
 /// The papers count four messages in sequence, and the forced writes of a leader and a follower where
 /// there are disks. A message takes 10 ms here, and a forced write 1 ms.

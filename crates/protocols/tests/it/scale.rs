@@ -7,6 +7,8 @@ use std::ops::Range;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::generate::{Plan, anything, scenario};
+use splitbrain_scenario_testkit::runs::{info, open};
 use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::request_text::RequestText;
@@ -16,9 +18,7 @@ use splitbrain_sim::world::World;
 use splitbrain_sim::world::network::Link;
 use splitbrain_sim::world_view::{ObservedNode, WorldView};
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{Plan, anything, scenario};
 use splitbrain_testkit::pinger::Pinger;
-use splitbrain_testkit::runs::{info, open};
 use splitbrain_testkit::slow;
 
 use crate::memory::bytes_allocated;

@@ -13,12 +13,12 @@ use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid, violated};
 use splitbrain_sim::assumptions::Assumptions;
 use splitbrain_sim::protocol::{Configured, Property, Protocol};
 use splitbrain_sim::time::Span;
 use splitbrain_sim::world::network::{Latency, Network};
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, valid, violated};
 
 fn scenario(text: &str) -> Scenario {
     own_scripts::scenario(text).unwrap_or_else(|error| panic!("{}", error.with_line(text)))

@@ -10,8 +10,8 @@ use splitbrain_presentation::lanes::OperationEnd;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid, violated, violated_in};
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, valid, violated, violated_in};
 
 const REGISTER: &str = "examples/scripts/register.sb";
 

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::settling::EndState;
+use splitbrain_scenario_testkit::runs::{finished, grown, scripted, told, violated, violated_in};
 use splitbrain_sim::{Fault, NodeId};
-use splitbrain_testkit::runs::{finished, grown, scripted, told, violated, violated_in};
 
 const TRUETIME: &str = include_str!("../scripts/truetime.sb");
 const S1: NodeId = NodeId(1);

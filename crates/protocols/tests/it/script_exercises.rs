@@ -9,8 +9,8 @@ use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::player::{Moment, Verdict};
 use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid};
 use splitbrain_script::program::SEARCH_KEYS;
-use splitbrain_testkit::runs::{finished, valid};
 
 /// The states of each search; the page looks at more of them.
 const STATES_MAX: u64 = 10_000;

@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 
 use splitbrain_presentation::internal::script_view::unknown_properties;
 use splitbrain_presentation::settling::EndState;
+use splitbrain_scenario_testkit::runs::{finished, grown, link_of, open, violated_in};
+use splitbrain_scenario_testkit::schedules::count;
+use splitbrain_scenario_testkit::schedules::scripts::Script;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, grown, link_of, open, violated_in};
-use splitbrain_testkit::schedules::count;
-use splitbrain_testkit::schedules::scripts::Script;
 
 const USUAL: u64 = 300;
 /// A script's test stops after this many failures.

@@ -12,8 +12,8 @@ use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::violation_search::SearchScope;
 use splitbrain_scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid, violated_in};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, valid, violated_in};
 
 const CONFLICTS: &str = include_str!("../scripts/conflicts.sb");
 const MODELS: &str = include_str!("../scripts/models.sb");

@@ -16,8 +16,8 @@ use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, valid};
 
 use crate::memory::with_megabytes;
 

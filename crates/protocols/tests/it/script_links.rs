@@ -12,10 +12,12 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::internal::script_run::marks;
 use splitbrain_presentation::settling::EndState;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{
+    finished, grown, link_of, scripted, told, violated, violated_in,
+};
 use splitbrain_sim::event::EventCategory;
 use splitbrain_sim::{Fault, MessageName, NodeId, Time, TimedFault};
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs::{finished, grown, link_of, scripted, told, violated, violated_in};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

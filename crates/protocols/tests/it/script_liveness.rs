@@ -17,8 +17,8 @@ use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{open, violated, violated_in};
 use splitbrain_sim::{Configured, Fault, NodeId, Params, Time, TimedFault};
-use splitbrain_testkit::runs::{open, violated, violated_in};
 
 macro_rules! design {
     ($name:literal) => {

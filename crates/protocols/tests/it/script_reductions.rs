@@ -8,9 +8,9 @@ use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_protocols::own::OwnProtocol;
+use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::protocol::Configured;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs::valid;
 use splitbrain_testkit::slow;
 
 #[derive(Debug)]

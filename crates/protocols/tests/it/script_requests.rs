@@ -6,8 +6,8 @@ use splitbrain_presentation::history::{ClientEventKind, client_history};
 use splitbrain_presentation::internal::caveats::beyond_tolerance;
 use splitbrain_presentation::roles::MessageClass;
 use splitbrain_presentation::settling::EndState;
+use splitbrain_scenario_testkit::runs::{finished, grown, scripted, told, violated};
 use splitbrain_sim::{Fault, MessageName, NodeId, RequestText};
-use splitbrain_testkit::runs::{finished, grown, scripted, told, violated};
 
 const BANK: &str = include_str!("../scripts/bank.sb");
 const C1: NodeId = NodeId(0);

@@ -5,9 +5,9 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_scenario::gallery::build::{add_fault, crash, restart};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::{finished, valid, violated_in};
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::{finished, valid, violated_in};
 
 fn scenario(text: &str) -> Scenario {
     own_scripts::scenario(text).unwrap_or_else(|error| panic!("{}", error.with_line(text)))

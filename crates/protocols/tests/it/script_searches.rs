@@ -6,7 +6,7 @@ use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::Finding;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::violation_search::SearchScope;
-use splitbrain_testkit::runs::{finished, valid, violated_in};
+use splitbrain_scenario_testkit::runs::{finished, valid, violated_in};
 use splitbrain_testkit::slow;
 
 struct Row {

@@ -9,8 +9,8 @@ use splitbrain_presentation::internal::table::Tone;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::finished;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::finished;
 
 const CUT: &str = include_str!("../scripts/cut.sb");
 const INTERVALS: &str = include_str!("../scripts/intervals.sb");

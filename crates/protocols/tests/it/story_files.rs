@@ -8,10 +8,10 @@ use splitbrain_scenario::fault_table::FAULTS;
 use splitbrain_scenario::internal::constants;
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs::valid;
 
 use crate::story_compiler::value::{Result, Value};
 use crate::story_compiler::{Folder, INDEX, paths_below};

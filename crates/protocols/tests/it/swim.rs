@@ -6,12 +6,12 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::Moment;
 use splitbrain_protocols::swim::{Body, Finding, Note, Spread, Status, Swim};
 use splitbrain_scenario::registry;
+use splitbrain_scenario_testkit::generate::{Plan, anything, scenario};
+use splitbrain_scenario_testkit::runs::{finished, info, link_of, open, violated};
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
-use splitbrain_testkit::generate::{Plan, anything, scenario};
-use splitbrain_testkit::runs::{finished, info, link_of, open, violated};
 
 /// A run of SWIM with these keys and no requests, before its first event.
 pub fn started(keys: &str) -> Run<Swim> {

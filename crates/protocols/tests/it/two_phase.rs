@@ -6,13 +6,15 @@ use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::generate::{Plan, by_the_paper, scenario};
+use splitbrain_scenario_testkit::runs::{
+    finished, info, link_of, number, open, set, violated, violated_in,
+};
+use splitbrain_scenario_testkit::schedules::workload::transaction;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{Plan, by_the_paper, scenario};
-use splitbrain_testkit::runs::{finished, info, link_of, number, open, set, violated, violated_in};
-use splitbrain_testkit::schedules::workload::transaction;
 use splitbrain_testkit::slow;
 
 const ATOMICITY: &str = "Atomicity";

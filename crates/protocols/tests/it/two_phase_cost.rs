@@ -4,8 +4,8 @@
 
 use splitbrain_presentation::costs::{Costs, Path, Writes};
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs::{finished, open};
 
 fn costs_at(player: &dyn Player, time: Time) -> Costs {
     player.costs(Moment { applied: player.events_until(time), time })

@@ -10,14 +10,16 @@ use splitbrain_scenario::file;
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::generate::{anything, scenario};
+use splitbrain_scenario_testkit::runs::{
+    finished, finished_sides, link_of, open, set, valid, violated_in,
+};
+use splitbrain_scenario_testkit::strategies::scenario_of;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::generate::{anything, scenario};
 use splitbrain_testkit::property::check;
-use splitbrain_testkit::runs::{finished, finished_sides, link_of, open, set, valid, violated_in};
 use splitbrain_testkit::slow;
-use splitbrain_testkit::strategies::scenario_of;
 
 /// Generated scenarios, each with one or two others beside it, whole scripts of which may mean
 /// nothing there.

@@ -6,9 +6,9 @@ use splitbrain_catalog as catalog;
 use splitbrain_scenario::file::{self, FILE_BYTES_MAX};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::scenarios::{from_gallery, generated, protocols, valid};
+use splitbrain_scenario_testkit::strategies::{scenario_or_entry, with_own_story};
 use splitbrain_testkit::property::check;
-use splitbrain_testkit::scenarios::{from_gallery, generated, protocols, valid};
-use splitbrain_testkit::strategies::{scenario_or_entry, with_own_story};
 
 #[test]
 fn what_is_written_is_read_back() {

@@ -11,8 +11,8 @@ use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::comparison;
 use splitbrain_scenario::link::{self, Comparison};
 use splitbrain_scenario::scenario::ENGINE_EPOCH;
+use splitbrain_scenario_testkit::runs;
 use splitbrain_testkit::repo_path;
-use splitbrain_testkit::runs;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_scenario_testkit::scenarios::{from_gallery, protocols, valid};
 use splitbrain_testkit::property::check;
-use splitbrain_testkit::scenarios::{from_gallery, protocols, valid};
 
 const SITE: &str = "https://example.org/splitbrain/?t=126#";
 

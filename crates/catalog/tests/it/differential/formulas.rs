@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::model_check::report::Verdict::{self, Holds, Violated};
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_testkit::chance::Chance;
-use splitbrain_testkit::runs;
 
 use super::design::Design;
 use super::{check, seeds};

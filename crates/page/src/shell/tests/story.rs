@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::runs;
 
 use super::{fresh, opened, run, update as update_page};
 use crate::features::open::open_fresh;

@@ -5,8 +5,7 @@ use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
-
-use crate::chance::Chance;
+use splitbrain_testkit::chance::Chance;
 
 /// The requests that a protocol understands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

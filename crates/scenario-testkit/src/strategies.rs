@@ -17,9 +17,9 @@ use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
+use splitbrain_testkit::property::{one_in, text};
 
 use crate::generate::{NUMBER_MAX, TUNING_PARAMS, addressed, offers};
-use crate::property::{one_in, text};
 use crate::scenarios::protocols;
 
 /// A scenario of any protocol, the beacon included, with the protocol's plain story.

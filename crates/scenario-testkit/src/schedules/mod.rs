@@ -23,15 +23,15 @@ use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, Network};
+use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::slow;
 
-use crate::chance::Chance;
 use crate::runs::{info, number, set};
 use crate::schedules::byzantine::Adversary;
 use crate::schedules::models::{FaultModel, LostDisks, Timing};
 use crate::schedules::nemesis::{NEWS_US, Nemesis};
 use crate::schedules::verdict::{Failure, Verdict};
 use crate::schedules::workload::Requests;
-use crate::slow;
 
 /// Round trips stay shorter than any lease, or nothing could make progress.
 const LATENCIES: [Latency; 4] = [

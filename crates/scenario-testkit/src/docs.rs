@@ -7,8 +7,8 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::comparison;
 use splitbrain_scenario::link::{self, Comparison};
+use splitbrain_testkit::repo_path;
 
-use crate::repo_path;
 use crate::runs;
 
 pub fn path(page: &str, lang: Lang) -> PathBuf {

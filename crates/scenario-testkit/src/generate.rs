@@ -12,8 +12,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::DiskConfig;
-
-use crate::chance::Chance;
+use splitbrain_testkit::chance::Chance;
 
 /// Said besides the words that the page offers, where a protocol understands any.
 const WORDS: &[&str] = &["blue", "green", "red", "a", "0", "abcdefghij12"];

@@ -7,8 +7,8 @@
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
+use splitbrain_testkit::chance::Chance;
 
-use crate::chance::Chance;
 use crate::schedules::models::{FaultModel, Liveness, LostDisks, Timing};
 use crate::schedules::workload::Workload;
 

@@ -4,8 +4,7 @@
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-
-use crate::chance::Chance;
+use splitbrain_testkit::chance::Chance;
 
 /// Keeps the links of schedules short.
 const LIES_MAX: u32 = 60;

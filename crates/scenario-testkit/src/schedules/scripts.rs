@@ -15,8 +15,8 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{Latency, Network};
+use splitbrain_testkit::chance::Chance;
 
-use crate::chance::Chance;
 use crate::schedules::models::{Liveness, LostDisks, Row, row};
 use crate::schedules::nemesis::Nemesis;
 use crate::schedules::verdict::{self, Failure, Verdict};
