@@ -2,7 +2,7 @@
 //! of 82d3aa43 are in `open_types.txt`; don't add to that list.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use regex_lite::Regex;
 use splitbrain_testkit::repo_path;
@@ -17,7 +17,8 @@ fn new_public_types_are_closed() {
     crates.dedup();
     let mut new = Vec::new();
     for name in crates {
-        for open in open_types(&sources(&repo_path(format!("crates/{name}/src")))) {
+        let src = repo_path(format!("crates/{name}/src"));
+        for open in open_types(&sources(&src, &internal_modules(&src))) {
             let line = format!("{name} {open}");
             match released.iter().position(|known| *known == line) {
                 Some(at) => _ = released.swap_remove(at),
@@ -25,7 +26,7 @@ fn new_public_types_are_closed() {
             }
         }
     }
-    let advice = "need #[non_exhaustive], a private field, pub(crate) or the module `internal`";
+    let advice = "need #[non_exhaustive], a private field, pub(crate) or a private module";
     assert!(new.is_empty(), "these types {advice}:\n{}", new.join("\n"));
     assert!(released.is_empty(), "open_types.txt lists types that are gone: {released:?}");
 }
@@ -53,12 +54,19 @@ pub(crate) struct H;
     assert_eq!(open_types(source), ["A", "C", "E", "G"]);
 }
 
-/// The Rust files below a path, joined, without the modules called `internal`.
-fn sources(path: &Path) -> String {
-    if path.with_extension("").ends_with("internal") {
+/// The private modules that a crate's `internal` re-exports whole, as paths without an extension.
+fn internal_modules(src: &Path) -> Vec<PathBuf> {
+    let internal = fs::read_to_string(src.join("internal.rs")).unwrap_or_default();
+    let whole = Regex::new(r"pub use crate::([\w:]+)::\*;").expect("a pattern");
+    whole.captures_iter(&internal).map(|found| src.join(found[1].replace("::", "/"))).collect()
+}
+
+/// The Rust files below a path, joined, without those of the `skipped` modules.
+fn sources(path: &Path, skipped: &[PathBuf]) -> String {
+    if skipped.contains(&path.with_extension("")) {
         String::new()
     } else if let Ok(entries) = fs::read_dir(path) {
-        entries.map(|entry| sources(&entry.expect("an entry").path())).collect()
+        entries.map(|entry| sources(&entry.expect("an entry").path(), skipped)).collect()
     } else if path.extension().is_some_and(|extension| extension == "rs") {
         fs::read_to_string(path).expect("a source file")
     } else {

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use regex_lite::Regex;
+
 /// The orphan rule keeps a protocol's view and stories in its crate. These are their files; all
 /// others are the protocol itself.
-const VIEW_FILES: &[&str] = &["view", "stories", "story_file", "internal", "deprecated"];
+const VIEW_FILES: &[&str] = &["view", "stories", "story_file", "facts", "listing", "deprecated"];
 /// These word a script's violations, because its released `Finding` can hold only a text.
 const WORD_VIOLATIONS: [&str; 2] = ["own::history", "own::wording"];
 /// What a protocol itself must not know: how it is shown, and how time passes.
@@ -110,6 +112,32 @@ fn only_a_re_export_may_name_a_deprecated_item() {
     assert_eq!(deprecated_uses("#[deprecated]\npub fn old() {}"), [1]);
     assert_eq!(deprecated_uses("#[allow(deprecated)]\nfn new() { old() }"), [1]);
     assert_eq!(deprecated_uses("fn new() {\n    crate::deprecated::helper()\n}"), [2]);
+}
+
+/// A folder says what its code does, and not that it is newer than a release.
+#[test]
+fn internal_only_re_exports() {
+    let mut wrong = Vec::new();
+    for source in sources() {
+        let module = module_of(&source);
+        let path: Vec<&str> = module.split("::").skip(1).collect();
+        let is_wrong = match path[..] {
+            ["internal"] => !only_re_exports(&source.code),
+            _ => path.contains(&"internal") || source.code.contains(" crate::internal"),
+        };
+        if is_wrong {
+            wrong.push(source.path.display().to_string());
+        }
+    }
+    report("code in `internal`, or imports from the crate's own `internal`", &wrong);
+}
+
+#[test]
+fn code_among_re_exports_is_found() {
+    assert!(only_re_exports("pub use a::{b, c};\npub mod d {\n    pub use crate::d::*;\n}\n"));
+    assert!(!only_re_exports("pub mod d;"));
+    assert!(!only_re_exports("pub use a::b;\npub fn c() {}"));
+    assert!(!only_re_exports("pub mod d {\n    pub const E: u8 = 1;\n}"));
 }
 
 /// A text has both languages in one value or one call: `words!`, `localized!` or `text!`.
@@ -285,6 +313,12 @@ fn every_parameter_that_breaks_a_rule_is_named_beside_the_rule() {
 
 fn is_deprecated(module: &str) -> bool {
     module.split("::").nth(1) == Some("deprecated")
+}
+
+/// Whether the code has only `pub use`, and modules in braces that group them.
+fn only_re_exports(code: &str) -> bool {
+    let item = Regex::new(r"pub use [^;]+;|pub mod \w+ \{|\}").expect("a pattern");
+    item.replace_all(code, "").trim().is_empty()
 }
 
 /// The numbers of the lines that say `deprecated` other than to declare or re-export that module.

@@ -9,5 +9,7 @@
 pub mod chunk;
 #[doc(hidden)]
 pub mod internal;
+mod label;
 pub mod lang;
 mod macros;
+mod text;

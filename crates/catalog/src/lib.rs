@@ -5,9 +5,13 @@
 //! [`PROTOCOLS`] lists the protocols and [`entries`] their stories. [`model_check`] searches for a
 //! violation.
 
+mod chunks;
 mod experiments;
+mod hints;
 #[doc(hidden)]
 pub mod internal;
+mod sandboxes;
+mod scripts;
 
 use std::any::Any;
 
@@ -31,12 +35,12 @@ use splitbrain_protocols::chain::ChainReplication;
 use splitbrain_protocols::disks::Disks;
 use splitbrain_protocols::dynamo::Dynamo;
 use splitbrain_protocols::hash_ring::HashRing;
+use splitbrain_protocols::internal::sandboxes::CURRENT_ENTRIES;
 use splitbrain_protocols::lock::DistributedLock;
 use splitbrain_protocols::multi_paxos::MultiPaxos;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_protocols::own::program::{MISTAKES, MISTAKES_PART};
 pub use splitbrain_protocols::own::stories as own_scripts;
-use splitbrain_protocols::own::stories::internal::CURRENT_ENTRIES;
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_protocols::pbft::Pbft;
 use splitbrain_protocols::raft::Raft;
@@ -205,13 +209,13 @@ pub fn absent(scenario: &str) -> Option<&'static File> {
     if frozen::is_rewritten(scenario.strip_suffix(frozen::SUFFIX).unwrap_or_default()) {
         return of_scripts(&[SCRIPT_STORIES.file, WITH_FROZEN.file]);
     }
-    if internal::is_sandbox_name(id) {
+    if sandboxes::is_sandbox_name(id) {
         return of_scripts(&[SCRIPT_STORIES.file]);
     }
     let exact = PARTS.iter().find(|(known, _)| *known == id);
     let begun = || PARTS.iter().find(|(known, _)| !id.is_empty() && known.starts_with(id));
     let (known, _) = exact.or_else(begun)?;
-    internal::chunk_of(if *known == OwnProtocol::ID && exact.is_some() { &name } else { known })
+    chunks::chunk_of(if *known == OwnProtocol::ID && exact.is_some() { &name } else { known })
 }
 
 /// The result of decoding a link or a file.
@@ -308,7 +312,7 @@ pub fn sandbox_protocol(name: &str) -> Option<&'static str> {
 
 /// The scenario with which the sandbox of a protocol begins, or that of a topic such as `kafka`.
 pub fn sandbox(protocol: &str) -> Option<ValidScenario> {
-    if internal::is_sandbox_name(protocol) {
+    if sandboxes::is_sandbox_name(protocol) {
         return built_in(protocol);
     }
     validate(names::sandbox(built_in(protocol)?.info()).ok()?).ok()
@@ -413,7 +417,7 @@ pub fn model_check(
 fn answerable(scenario: &Scenario) -> Scenario {
     let entry = scenario.base.and_then(entry);
     let entry = entry.filter(|entry| entry.challenge.is_some() || entry.is_exercise);
-    let base = entry.map(|entry| entry.id).or_else(|| internal::bare_base(scenario));
+    let base = entry.map(|entry| entry.id).or_else(|| sandboxes::bare_base(scenario));
     Scenario { base, ..scenario.clone() }
 }
 

@@ -18,7 +18,7 @@ use splitbrain_sim::time::Time;
 
 use crate::chaos::Schedule;
 use crate::error::ExperimentError;
-use crate::internal::roles::{self, LEADER, TARGET};
+use crate::roles::{self, LEADER, TARGET};
 
 type Setup = SimulationConfig<DynProtocol>;
 

@@ -15,10 +15,10 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Link;
 
 use crate::aim::Track;
-use crate::internal::Extras;
-use crate::internal::roles::{LEADER, TARGET};
+use crate::extras::Extras;
 use crate::limits::{Size, digits};
 use crate::nodes::ranks;
+use crate::roles::{LEADER, TARGET};
 
 /// The chance, at most, that a run has more faults than [`Targets::size`] says.
 const NEGLIGIBLE: f64 = 1e-16;

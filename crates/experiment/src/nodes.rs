@@ -17,7 +17,7 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::world::network::Network;
 
 use crate::error::{ExperimentError, quoted};
-use crate::internal::roles;
+use crate::roles;
 
 /// Returns the nodes that random faults hit: all but clients. Services such as a monitor stand for
 /// something that is itself replicated, and are spared if there are other servers.

@@ -21,9 +21,10 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 
 use crate::chaos::{Chaos, Outage, heal_time};
 use crate::experiment::Experiment;
-use crate::internal::{Extras, scripted};
+use crate::extras::Extras;
 use crate::load::Load;
 use crate::protocols::Protocols;
+use crate::scripted;
 use crate::setting::Grid;
 use crate::template::Template;
 use crate::vary::{self, Variable};

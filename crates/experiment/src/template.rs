@@ -16,12 +16,13 @@ use crate::aim;
 use crate::chaos::{Chaos, Targets, heal_time};
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
-use crate::internal::{Extras, roles};
+use crate::extras::Extras;
 use crate::limits::Limit;
 use crate::load::{Clients, Load};
 use crate::nodes::{redundancy, servers};
 use crate::notes;
 use crate::protocols::{Make, Protocols};
+use crate::roles;
 
 /// The parameter that makes a hash ring depend on the seed.
 const SALT: &str = "salt";

@@ -15,7 +15,7 @@ use splitbrain_sim::params::ParamKind;
 use crate::chaos::Chaos;
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
-use crate::internal::Extras;
+use crate::extras::Extras;
 use crate::limits::Limit;
 use crate::load::Clients;
 use crate::nodes::Renumbering;

@@ -18,6 +18,7 @@ mod causal;
 pub mod clients;
 mod deprecated;
 mod derived;
+mod evidence;
 mod graph;
 mod hashing;
 #[doc(hidden)]

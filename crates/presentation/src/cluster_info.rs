@@ -5,7 +5,7 @@ use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
 use splitbrain_sim::protocol::{NodeId, Property};
 
 use crate::built_in::ALTERNATIVES;
-use crate::internal::markers;
+use crate::narration::markers;
 use crate::request_form::RequestForm;
 
 /// The part of a run that never changes, with its texts.

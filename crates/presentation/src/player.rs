@@ -24,14 +24,12 @@ use crate::ending::Ending;
 pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
 use crate::groups::{Group, groups_with_twins};
 use crate::history::ClientAct;
-use crate::internal::identity::{EventIdentity, fingerprint};
-use crate::internal::notation::Labels;
-use crate::internal::requests::FormsByNode;
-use crate::internal::table::Table;
+use crate::identity::{EventIdentity, fingerprint};
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::membership::BeliefChange;
+use crate::notation::Labels;
 use crate::picture::SentMessage;
 pub use crate::picture::{
     Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
@@ -41,8 +39,10 @@ use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::script::requests::FormsByNode;
 use crate::settling::Activity;
 use crate::stripe::Stripe;
+use crate::table::Table;
 pub use crate::window::{Band, BandKind, Cone, Mark, Window};
 
 /// A run that is simulated and shown. Reading from it never changes the run.

@@ -11,13 +11,11 @@ use splitbrain_sim::world_view::WorldView;
 use crate::checks::SoFar;
 use crate::costs::{Attribution, Block, Lock, Written};
 use crate::history::{Completion, Operation};
-use crate::internal::notation::{ShortHolding, StatePart};
-use crate::internal::script_view::ScriptView;
-use crate::internal::table::TableView;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::lanes::{Clients, Holding};
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::model_check::report::Warning;
+use crate::notation::{ShortHolding, StatePart};
 use crate::player::{
     Caption, ClusterInfo, LocalizedText, NodeBadge, Outline, ParamControl, ParamText, RanPart,
 };
@@ -25,6 +23,8 @@ use crate::remark::{Remark, RemarkKind, Remarked, plain_answer};
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::roles::{MessageClass, NodeRole, Quorum};
+use crate::script::view::ScriptView;
+use crate::table::TableView;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, StripeView,
 };

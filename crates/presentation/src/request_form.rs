@@ -6,7 +6,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::cluster_info::ClusterInfo;
-use crate::internal::names;
+use crate::names;
 
 /// A kind of request, with templates for its sentence and for its text in a scenario.
 #[derive(Clone, Debug, PartialEq)]

@@ -13,10 +13,12 @@ pub mod chain;
 mod deprecated;
 pub mod disks;
 pub mod dynamo;
+mod facts;
 pub mod hash_ring;
 mod incremental;
 #[doc(hidden)]
 pub mod internal;
+mod listing;
 pub mod lock;
 pub mod multi_paxos;
 pub mod own;

@@ -9,9 +9,11 @@
 pub mod address;
 pub mod challenge;
 pub mod comparison;
+mod constants;
 mod deprecated;
 pub mod fault_table;
 pub mod file;
+mod frozen;
 pub mod gallery;
 pub mod image_metadata;
 #[doc(hidden)]
@@ -23,4 +25,5 @@ pub mod numbering;
 pub mod problem;
 pub mod registry;
 pub mod scenario;
+mod script;
 pub mod validate;

@@ -5,8 +5,8 @@ use splitbrain_base::localized;
 
 use crate::appearance::Rule;
 use crate::error::{ScriptError, TextRange, Unreadable, position};
-use crate::internal::{constant_value, literal, replace_value};
 use crate::lexer::{self, TokenKind};
+use crate::literals::{constant_value, literal, replace_value};
 use crate::program::Program;
 use crate::tree::Declaration;
 use crate::value::Value;

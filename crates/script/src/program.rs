@@ -5,9 +5,9 @@ use std::sync::Arc;
 
 use crate::appearance::Appearance;
 use crate::error::TextRange;
-use crate::internal::faults::Tolerance;
-use crate::internal::requests::RequestHandler;
+use crate::faults::Tolerance;
 use crate::parts::Part;
+use crate::requests::RequestHandler;
 pub use crate::tree::{PropertyKind, Storage};
 use crate::value::{Node, Value};
 

@@ -1,7 +1,7 @@
 //! The syntax tree of a script, as it is written. Names are not looked up yet.
 
 use crate::error::TextRange;
-use crate::internal::faults::FaultKind;
+use crate::faults::FaultKind;
 
 /// A name with its place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

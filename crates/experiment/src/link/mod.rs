@@ -19,8 +19,10 @@ use splitbrain_scenario::scenario::Scenario;
 pub use self::reader::{UNTIL_DEFAULT, read, with_defaults};
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
+use crate::extras::Extras;
 use crate::goal::Goal;
-use crate::internal::{Extras, regions, roles};
+use crate::regions;
+use crate::roles;
 use crate::template;
 use crate::valid::ValidExperiment;
 

@@ -19,10 +19,11 @@ use super::{
 use crate::chaos::Chaos;
 use crate::error::ExperimentError;
 use crate::experiment::{Experiment, RUNS_DEFAULT, Vary};
-use crate::internal::regions::{self, Regions};
-use crate::internal::{Extras, roles};
+use crate::extras::Extras;
 use crate::notes::forces_timeout;
 use crate::protocols::Protocols;
+use crate::regions::{self, Regions};
+use crate::roles;
 use crate::valid::{ValidExperiment, measures_of};
 
 /// The least duration of runs that wait for something, unless the link has `until`. A scenario's

@@ -1,6 +1,7 @@
 //! The drawing of a window of a run: lanes, bands, arrows, dots and labels with their positions. It
 //! doesn't depend on the playhead, so that it stays the same while the run plays.
 
+pub(crate) mod annotated;
 mod arrows;
 pub mod bars;
 pub mod byzantine;

@@ -10,10 +10,10 @@ use splitbrain_presentation::roles::MessageClass;
 use splitbrain_sim::sort::sort_by_number;
 
 use crate::diagram::obstacles::grown;
-use crate::internal::Trail;
 use crate::label_placer::Label;
 use crate::stage::route::{Route, Routes};
 use crate::stage::space::{Space, bold_width, shorten_bold};
+use crate::stage::trails::Trail;
 use crate::stage::{FONT_PX, Stage};
 use crate::{Point, Rect};
 

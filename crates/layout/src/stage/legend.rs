@@ -1,8 +1,8 @@
 //! The legend of the cluster picture.
 
-use crate::internal::{hue_of, is_hollow, outline};
 use crate::label_placer::{Anchor, Label};
 use crate::stage::node_text::open_vote;
+use crate::stage::outline::{hue_of, is_hollow, outline};
 use crate::stage::{FONT_PX, Stage};
 use crate::{Point, Rect, text_width};
 use splitbrain_base::lang::{Lang, StaticText};

@@ -9,10 +9,12 @@ pub mod gesture;
 pub(crate) mod legend;
 pub mod node_text;
 pub mod nodes;
+pub(crate) mod outline;
 mod places;
 pub(crate) mod route;
 pub mod scene;
 pub mod space;
+pub(crate) mod trails;
 pub mod twins;
 
 use splitbrain_presentation::byzantine::{Byzantine, Twin};

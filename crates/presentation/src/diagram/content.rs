@@ -9,7 +9,7 @@ use splitbrain_sim::time::Time;
 
 use crate::diagram::hideable::{Hideable, HideableSet};
 use crate::diagram::overview::Overview;
-use crate::internal::names::CANDIDATE;
+use crate::names::CANDIDATE;
 use crate::narration::schedule::Skip;
 use crate::player::{BandKind, Cone, EventCategory, Mark, Player, Window};
 use crate::roles::{MessageClass, RoleSpan, RoleStyle};

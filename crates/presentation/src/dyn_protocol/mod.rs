@@ -36,16 +36,16 @@ use splitbrain_sim::world_view::WorldView;
 use crate::checks::SoFar;
 use crate::dyn_protocol::value::{DebugText, DynDisplay, DynValue, OrDefault, Value};
 use crate::dyn_protocol::view::{DynProtocolView, Erased};
-use crate::internal::notation::{ShortHolding, StatePart};
-use crate::internal::script_view::ScriptView;
-use crate::internal::table::TableView;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
+use crate::notation::{ShortHolding, StatePart};
 use crate::player::ParamControl;
 use crate::player::{ClusterInfo, LocalizedText, RanPart};
 use crate::protocol_view::{NodeAppearance, ProtocolView};
 use crate::remark::{Remark, Remarked};
 use crate::roles::{MessageClass, NodeRole, Quorum};
+use crate::script::view::ScriptView;
+use crate::table::TableView;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, StripeView,
 };

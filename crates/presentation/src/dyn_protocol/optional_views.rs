@@ -14,12 +14,6 @@ use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{OrDefault, Value};
 use crate::dyn_protocol::view::{Any, Displayable, Erased, with};
 use crate::history::{Completion, Operation};
-use crate::internal::marks::NoteMark;
-use crate::internal::requests::FormsByNode;
-use crate::internal::script_view::{
-    Doubt, GoalState, MessageWords, RecordedTransaction, ScriptView, StatedFaultModel,
-};
-use crate::internal::table::{Checks, Table, TableView};
 use crate::lanes::Clients;
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::logs::signatures::Signatures;
@@ -29,7 +23,13 @@ use crate::membership::Belief;
 use crate::protocol_view::ProtocolView;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::script::marks::NoteMark;
+use crate::script::requests::FormsByNode;
+use crate::script::view::{
+    Doubt, GoalState, MessageWords, RecordedTransaction, ScriptView, StatedFaultModel,
+};
 use crate::stripe::Stripe;
+use crate::table::{Checks, Table, TableView};
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, RunEnd, StripeView,
 };

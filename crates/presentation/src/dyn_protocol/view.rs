@@ -16,15 +16,15 @@ use crate::checks::SoFar;
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
-use crate::internal::notation::{ShortHolding, StatePart};
-use crate::internal::script_view::ScriptView;
-use crate::internal::table::TableView;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
+use crate::notation::{ShortHolding, StatePart};
 use crate::player::{ClusterInfo, LocalizedText, ParamControl, RanPart};
 use crate::protocol_view::{NodeAppearance, ProtocolView};
 use crate::remark::{Remark, Remarked};
 use crate::roles::{MessageClass, NodeRole, Quorum};
+use crate::script::view::ScriptView;
+use crate::table::TableView;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, StripeView,
 };

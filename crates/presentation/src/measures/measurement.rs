@@ -7,8 +7,8 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 
 use crate::allowance::STEPS_AT_ONCE;
+use crate::caveats::faulty_replicas;
 use crate::checks::{SoFar, TOO_MANY_ORDERS};
-use crate::internal::caveats::faulty_replicas;
 use crate::measures::availability::Availability;
 use crate::measures::elections::Elections;
 use crate::measures::failover::Failover;

@@ -8,10 +8,10 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::world::World;
 
 use crate::checks::unless;
-use crate::internal::names;
 use crate::lanes::Clients;
 use crate::measures::Measure;
 use crate::measures::requests::{accesses, last_fault, measured_requests};
+use crate::names;
 use crate::protocol_view::ProtocolView;
 use crate::roles::RoleStyle;
 

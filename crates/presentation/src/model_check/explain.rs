@@ -2,12 +2,12 @@
 
 use splitbrain_sim::protocol::Property;
 
-use crate::internal::counterexample::{Counterexample, Loop};
-use crate::internal::details::Explanation;
-use crate::internal::script_view::{Cause, Doubt};
+use crate::model_check::counterexample::{Counterexample, Loop};
+use crate::model_check::details::Explanation;
 use crate::model_check::invariants::Decided;
 use crate::model_check::report::{Unchecked, Verdict};
 use crate::protocol_view::ProtocolView;
+use crate::script::view::{Cause, Doubt};
 
 /// The verdict on a property that is neither true nor false. [`Unchecked`] is closed, so it has no
 /// variant of its own.

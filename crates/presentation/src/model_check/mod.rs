@@ -4,6 +4,8 @@
 //! `sometimes`, and random runs if the protocol reads clocks. With arbitrary faults, random runs
 //! also help out the search of the invariants (`sampling`).
 
+pub(crate) mod counterexample;
+pub(crate) mod details;
 mod explain;
 mod invariants;
 mod properties;
@@ -18,7 +20,7 @@ use splitbrain_explorer::settings::{Counts, Reductions, SearchStatus, Settings};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ScenarioError;
 
-use crate::internal::details::Details;
+use crate::model_check::details::Details;
 use crate::model_check::report::{
     ArbitraryBudget, CheckReport, Extent, Method, SearchBounds, Unchecked,
 };

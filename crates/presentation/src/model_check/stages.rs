@@ -12,7 +12,7 @@ use splitbrain_sim::assumptions::{CUTS, CUTS_LAST};
 use splitbrain_sim::protocol::Property;
 use splitbrain_sim::scheduler::SimulationConfig;
 
-use crate::internal::details::{Details, Explanation};
+use crate::model_check::details::{Details, Explanation};
 use crate::model_check::explain::{UNKNOWN, explain};
 use crate::model_check::invariants::{
     ACCEPTED, Decided, FullScope, Invariants, Reach, depends_on_clocks, full_model,

@@ -8,8 +8,8 @@ use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 
-use crate::internal::markers::{LOOP_BEGINS, begins_loop};
 use crate::localized;
+use crate::narration::markers::{LOOP_BEGINS, begins_loop};
 use crate::player::{Moment, NodeLook, Player, Status, ViolationView};
 
 /// The part of a run in which it no longer gets closer to its goal.

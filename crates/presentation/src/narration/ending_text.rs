@@ -7,10 +7,10 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::final_state::FinalState;
-use crate::internal::names::VIEW;
-use crate::internal::script_run;
 use crate::lanes::{ClientOperation, Clients, rounded, value_word};
+use crate::names::VIEW;
 use crate::narration::words::sentence_case;
+use crate::playback::script;
 use crate::player::{Player, Status};
 use crate::roles::RoleStyle;
 use crate::settling::{EndState, MEMORY_EVENTS_MAX, Settling};

@@ -3,10 +3,12 @@
 //! run's own events.
 
 pub mod causes;
+pub(crate) mod cued;
 pub mod dead_end;
 pub mod ending;
 mod ending_text;
 pub mod highlights;
+pub(crate) mod markers;
 pub mod node_action;
 pub mod reading;
 pub mod repetition;
@@ -21,8 +23,8 @@ use splitbrain_scenario::scenario::Story;
 use splitbrain_sim::protocol::Property;
 
 use crate::allowance::Allowance;
-use crate::internal::markers;
 use crate::narration::highlights::{Highlights, Rank};
+use crate::narration::markers;
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
 use crate::player::{Moment, Player};

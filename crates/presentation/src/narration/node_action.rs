@@ -9,7 +9,7 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::allowance::Allowance;
-use crate::internal::identity::EventIdentity;
+use crate::identity::EventIdentity;
 use crate::localized;
 use crate::narration::highlights::{fault_sentence, request_sentence};
 use crate::narration::words::{self, at_time, joined, name, names};

@@ -13,8 +13,8 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Link;
 
 use crate::costs::*;
-use crate::internal::notation::StatePart;
 use crate::lanes::At;
+use crate::notation::StatePart;
 use crate::playback::activity::LongestWaits;
 use crate::playback::belief_log::BeliefLog;
 use crate::playback::lane_log::LaneLog;

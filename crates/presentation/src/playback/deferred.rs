@@ -10,8 +10,7 @@ use splitbrain_sim::time::Time;
 use crate::checks::Check;
 use crate::costs::Costs;
 use crate::history::ClientAct;
-use crate::internal::identity::EventIdentity;
-use crate::internal::table::Table;
+use crate::identity::EventIdentity;
 use crate::playback::Playback;
 use crate::player::{
     Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView, Window,
@@ -20,6 +19,7 @@ use crate::protocol_view::ProtocolView;
 use crate::remark::Remark;
 use crate::run_text;
 use crate::settling::Activity;
+use crate::table::Table;
 
 /// Where a player finds its tables. While one is missing, its methods return nothing, so the code
 /// that calls them has to load together with the table.

@@ -11,7 +11,7 @@ use splitbrain_sim::event::{Event, EventKind, MessageId};
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::{Effect, NodeId};
 
-use crate::internal::identity::{EventIdentity, fingerprint};
+use crate::identity::{EventIdentity, fingerprint};
 use crate::playback::{FINDINGS_MAX, Playback};
 use crate::protocol_view::ProtocolView;
 

@@ -41,14 +41,12 @@ use crate::byzantine::Byzantine;
 use crate::checks::Check;
 use crate::costs::Costs;
 use crate::history::ClientAct;
-use crate::internal::identity::EventIdentity;
-use crate::internal::notation::Labels;
-use crate::internal::requests::FormsByNode;
-use crate::internal::table::Table;
+use crate::identity::EventIdentity;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::membership::BeliefChange;
+use crate::notation::Labels;
 use crate::picture::SentMessage;
 use crate::playback::cost_tracker::CostTracker;
 use crate::playback::deferred::{Analysis, Deferred, Inspection};
@@ -59,8 +57,10 @@ use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::script::requests::FormsByNode;
 use crate::settling::Activity;
 use crate::stripe::Stripe;
+use crate::table::Table;
 
 /// The most findings that `findings` returns.
 const FINDINGS_MAX: usize = 4_000;

@@ -4,7 +4,7 @@
 use std::any::Any;
 
 use crate::dyn_protocol::DynProtocol;
-use crate::internal::notation::ShortHolding;
+use crate::notation::ShortHolding;
 use crate::playback::Playback;
 use crate::player::{Player, Window};
 use crate::protocol_view::ProtocolView;

@@ -16,7 +16,7 @@ use splitbrain_sim::world::partition::isolated_nodes;
 use splitbrain_sim::world::{Node, World};
 
 use crate::costs::{Block, BlockView, Lock, LockView};
-use crate::internal::notation::{Labels, StatePart};
+use crate::notation::{Labels, StatePart};
 use crate::picture::{CROWD, SentMessage};
 use crate::playback::Playback;
 use crate::playback::diagram::reach_permille;

@@ -11,13 +11,13 @@ use splitbrain_sim::world::World;
 use crate::allowance::Allowance;
 use crate::cluster_view::ClusterView;
 use crate::dyn_protocol::DynProtocol;
-use crate::internal::marks::{MarkedNote, Marks};
-use crate::internal::script_view::{MessageWords, RecordedTransaction};
 use crate::lanes::At;
 use crate::picture::CROWD;
 use crate::playback::Playback;
 use crate::player::{Moment, Picture, Player};
 use crate::protocol_view::ProtocolView;
+use crate::script::marks::{MarkedNote, Marks};
+use crate::script::view::{MessageWords, RecordedTransaction};
 
 /// The most marks, and the most messages with words, that the diagram of a run has.
 const MARKS_MAX: usize = 2_000;

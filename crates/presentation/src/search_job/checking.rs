@@ -4,7 +4,7 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_explorer::settings::Settings;
 
-use crate::internal::details::Details;
+use crate::model_check::details::Details;
 use crate::model_check::report::{ArbitraryBudget, Expectation, Method, Unchecked, Verdict};
 use crate::model_check::report::{SearchBounds, Warning, WarningKind};
 use crate::model_check::words;

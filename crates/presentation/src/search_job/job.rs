@@ -4,9 +4,9 @@ use splitbrain_explorer::protocol_search::escape::Escape;
 use splitbrain_explorer::settings::Settings;
 use splitbrain_scenario::scenario::Scenario;
 
-use crate::internal::search::{SearchReport, SearchRequest};
 use crate::model_check::report::SearchBounds;
 use crate::search_job::checking::Checking;
+use crate::search_job::detailed::{SearchReport, SearchRequest};
 use crate::search_job::report::{Outcome, Report, Share};
 use crate::search_job::request::{FullJobRequest, JobRequest, SearchTask};
 use crate::violation_search::{SearchScope, ViolationSearch};

@@ -5,9 +5,9 @@ use splitbrain_base::text;
 use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_sim::protocol::{Property, PropertyKind};
 
-use crate::internal::markers;
 use crate::localized;
 use crate::narration::causes::with_causes;
+use crate::narration::markers;
 use crate::narration::own_notes;
 use crate::narration::words::sentence;
 use crate::player::{ClusterInfo, ParamText, Player, ViolationView};

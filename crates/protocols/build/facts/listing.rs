@@ -1,4 +1,4 @@
-//! Compiles the tables that list all protocols. `src/internal/listing.rs` has their types.
+//! Compiles the tables that list all protocols. `src/listing.rs` has their types.
 
 use super::cards::cards;
 use super::texts::constant_name;

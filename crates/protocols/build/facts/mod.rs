@@ -1,6 +1,6 @@
 //! Reads `protocol.toml`, which describes a protocol, and `shared.toml`, which has the texts that
-//! several protocols share. Each compiles to a module of `internal::facts`, and all together to the
-//! tables of `internal::listing`.
+//! several protocols share. Each compiles to a module of `facts`, and all together to the
+//! tables of `listing`.
 
 mod cards;
 mod listing;

@@ -75,7 +75,7 @@ impl Section {
         if source.file.get(self.key).and_then(|table| table.get(&entry.key)).is_none() {
             return Err(from.error(format!("{id} has no `{}.{}`", self.key, entry.key)));
         }
-        Ok(format!("crate::internal::facts::r#{id}::{}", self.path(entry)))
+        Ok(format!("crate::facts::r#{id}::{}", self.path(entry)))
     }
 
     fn path(&self, entry: &Value) -> String {

@@ -117,7 +117,7 @@ fn notes(file: &Value) -> Result<Vec<(u32, &Value)>> {
     Ok(notes)
 }
 
-/// Returns the story's lines of `internal::NOTE_CUES`.
+/// Returns the story's lines of `listing::NOTE_CUES`.
 pub fn cues(id: &str, file: &Value) -> Result<String> {
     let mut lines = String::new();
     for (index, (_, note)) in notes(file)?.into_iter().enumerate() {

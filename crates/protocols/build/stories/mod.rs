@@ -92,7 +92,7 @@ impl Folder {
         self.stories.iter().find(|story| story.name == name)
     }
 
-    /// Returns the lines of `internal::NOTE_CUES` for these stories.
+    /// Returns the lines of `listing::NOTE_CUES` for these stories.
     pub fn cues(&self) -> Result<String> {
         let id = |story: &Story| format!("{}.{}", self.protocol, story.name);
         self.stories.iter().map(|story| entry::cues(&id(story), &story.file)).collect()

@@ -79,7 +79,7 @@ impl Topics {
             let nodes = sandbox.require("nodes")?.strings()?;
             code += &functions(&name, sandbox, &nodes, folder)?;
             sandboxes += &format!(
-                "{MODULE}::internal::Sandbox {{ name: {name:?}, topic: {topic:?}, \
+                "{MODULE}::sandboxes::Sandbox {{ name: {name:?}, topic: {topic:?}, \
                  stories: &{stories:?}, nodes: &{nodes:?}, start: sandbox_{name}, \
                  suggestions: suggestions_{name} }},\n"
             );
@@ -99,7 +99,7 @@ impl Topics {
         }
         code += &format!("pub const TOPICS: &[{MODULE}::ScriptTopic] = &[\n{topics}];\n");
         code +=
-            &format!("pub const SANDBOXES: &[{MODULE}::internal::Sandbox] = &[\n{sandboxes}];\n");
+            &format!("pub const SANDBOXES: &[{MODULE}::sandboxes::Sandbox] = &[\n{sandboxes}];\n");
         code += &format!("pub const SANDBOX_NAMES: &str = {:?};\n", names.join(" "));
         code += &format!("pub const TOPIC_NAMES: &[(&str, &str)] = &{topic_names:?};\n");
         Ok(code + &constant("STARTS", "Entry", &starts) + &self.compile_frozen(folder)?)
@@ -153,7 +153,7 @@ fn functions(name: &str, sandbox: &Value, nodes: &[&str], folder: &Folder) -> Re
         "fn sandbox_{name}() -> Scenario {{\n\
          let mut scenario = {script};\nlet s = &mut scenario;\n\
          {changes}s.base = Some({name:?});\nscenario\n}}\n\
-         fn suggestions_{name}() -> Vec<{MODULE}::internal::Suggestion> {{\n\
+         fn suggestions_{name}() -> Vec<{MODULE}::sandboxes::Suggestion> {{\n\
          vec![{suggestions}]\n}}\n"
     ))
 }
@@ -171,7 +171,7 @@ fn suggestion(item: &Value, nodes: &[&str]) -> Result<String> {
     };
     let label = (item.require("en")?.string()?, item.require("zh")?.string()?);
     Ok(format!(
-        "{MODULE}::internal::Suggestion {{ label: StaticText::new{label:?}, \
-         step: {MODULE}::internal::Step::{step} }},\n"
+        "{MODULE}::sandboxes::Suggestion {{ label: StaticText::new{label:?}, \
+         step: {MODULE}::sandboxes::Step::{step} }},\n"
     ))
 }

@@ -7,9 +7,9 @@ use splitbrain_sim::time::Span;
 
 use crate::backup::primary::writes_text;
 use crate::backup::{Message, Note, PrimaryBackup, Reads, Record, ServerId, Timer};
-use crate::internal::phrases::Phrases;
 use crate::register_clients::Answer;
 use crate::register_clients::workload::Workload;
+use crate::view::phrases::Phrases;
 
 /// Above four message delays and two forced writes of the usual network.
 const RETRY_US: u64 = 70_000;

@@ -7,11 +7,11 @@ use splitbrain_base::label;
 use splitbrain_judge::operation::Value;
 use splitbrain_judge::session::Access;
 
-use crate::internal::phrases::Phrases;
 pub use crate::register_clients::log::{Entry, ServerId, log_text, value_in};
 use crate::register_clients::log::{answer_text, question_text};
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
+use crate::view::phrases::Phrases;
 
 /// The servers that must have a write before it is acknowledged. Only `ack=all` needs to know them;
 /// otherwise the list is empty.

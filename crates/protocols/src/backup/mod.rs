@@ -49,10 +49,10 @@ pub use crate::backup::messages::*;
 pub use crate::backup::monitor::Monitor;
 pub use crate::backup::observer::{DURABLE, Finding, ONE_PRIMARY, PREFIX, Seen};
 pub use crate::backup::server::Server;
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::register_clients::log::log_text_in;
 use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{Answer, Request};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -6,8 +6,8 @@ use splitbrain_sim::time::Span;
 use crate::backup::{
     Acknowledge, InSync, Message, Note, PrimaryBackup, Progress, Promote, Record, ServerId, Timer,
 };
-use crate::internal::phrases::Phrases;
 use crate::quorum::majority;
+use crate::view::phrases::Phrases;
 
 /// How long the monitor hears nothing before it replaces the primary. A primary's lease is shorter
 /// and counts from an earlier moment.

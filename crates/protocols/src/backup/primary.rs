@@ -4,8 +4,8 @@ use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::time::{Span, write_ms};
 
 use crate::backup::{Acknowledge, InSync, Message, Note, PrimaryBackup, ServerId, Timer};
-use crate::internal::phrases::Phrases;
 use crate::quorum::majority;
+use crate::view::phrases::Phrases;
 
 /// Above two message delays and a forced write of the usual network.
 const HEARTBEAT_US: u64 = 80_000;

@@ -8,9 +8,9 @@ use crate::backup::primary::Primary;
 use crate::backup::{
     Entry, InSync, Message, Note, PrimaryBackup, Progress, Reads, Record, ServerId, Timer, value_in,
 };
-use crate::internal::phrases::Phrases;
 use crate::register_clients::log::log_text_in;
 use crate::register_clients::workload::OperationId;
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Server {

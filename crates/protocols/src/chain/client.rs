@@ -7,9 +7,9 @@ use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::time::Span;
 
 use crate::chain::{Chain, ChainReplication, Message, Note, Record, ServerId, Timer};
-use crate::internal::phrases::Phrases;
 use crate::register_clients::Answer;
 use crate::register_clients::workload::Workload;
+use crate::view::phrases::Phrases;
 
 /// A message and a forced write of the usual network take less time.
 const HOP_US: u64 = 25_000;

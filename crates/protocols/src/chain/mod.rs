@@ -45,10 +45,10 @@ pub use crate::chain::master::Master;
 pub use crate::chain::messages::*;
 pub use crate::chain::observer::{DURABLE, Finding, PROPAGATION, Seen};
 pub use crate::chain::server::Server;
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::register_clients::log::log_text_in;
 use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{Answer, Request};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -9,8 +9,8 @@ use crate::chain::{
     Chain, ChainReplication, Entry, Message, Note, Question, Reads, Record, ServerId, Timer,
     value_in,
 };
-use crate::internal::phrases::Phrases;
 use crate::register_clients::log::log_text_in;
+use crate::view::phrases::Phrases;
 
 pub const HEARTBEAT_US: u64 = 80_000;
 /// It lasts until the answer to the next heartbeat, and counts from when the server asked for it,

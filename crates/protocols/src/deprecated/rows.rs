@@ -3,8 +3,8 @@
 use splitbrain_sim::protocol::{NodeId, StateRows};
 
 use crate::atomic_commit::shared::bank::BankPolicy;
-use crate::internal::phrases::Phrases;
 use crate::replicated_log::{Log, LogEntry, log_text_in};
+use crate::view::phrases::Phrases;
 use crate::{atomic_commit, backup, chain, disks, dynamo, lock, paxos, register};
 
 /// The last entries of a log, each with its index.

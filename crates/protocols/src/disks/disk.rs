@@ -6,7 +6,7 @@ use splitbrain_sim::time::Span;
 use crate::disks::check::{Check, Reading};
 use crate::disks::messages::{Io, JobId, Message, Note, Timer};
 use crate::disks::{CONTROLLER, Disks, Durable, POLL_US};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// A stored word, kept as what was written and what has flipped since, so that pictures can show
 /// both. Nodes only ever see [`StoredWord::read`].

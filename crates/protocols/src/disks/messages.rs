@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::disks::check::Reading;
 use crate::disks::disk_set::{DiskId, DiskSet};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// One byte that clients can read and write: `a`, `b`, ….
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -47,7 +47,7 @@ pub use self::messages::{
     Block, Coefficient, Failure, Io, Job, JobId, Message, Note, Request, Response, Timer,
 };
 pub use self::observer::{Finding, Observer};
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// No read returns a wrong value, and no repair or write is based on one. An error is allowed.
 pub const INTACT: Property = Property::safety("Intact");

@@ -7,8 +7,8 @@ use splitbrain_sim::time::Span;
 use crate::dynamo::{
     Call, Change, Data, Dynamo, Fx, Message, Note, Record, Request, ServerId, Siblings, Timer,
 };
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Client {

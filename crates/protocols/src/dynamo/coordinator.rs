@@ -7,7 +7,7 @@ use crate::dynamo::{
     Call, Change, Data, Dynamo, Fx, Message, Note, PATIENCE_US, Server, ServerId, Siblings, Timer,
     VectorClock, Version,
 };
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// A call that a server coordinates.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -40,9 +40,9 @@ pub use crate::dynamo::observer::{Forgotten, NOTHING_FORGOTTEN, Observer};
 pub use crate::dynamo::requests::{Data, ITEMS, Key, Request};
 pub use crate::dynamo::server::{Copies, Server};
 pub use crate::dynamo::versions::{Change, Siblings, VectorClock, Version};
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::quorum::Quorum;
 pub use crate::register_clients::log::ServerId;
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// A coordinator waits so long for a server before it asks a spare one.
 const PATIENCE_US: u64 = 50_000;

@@ -7,8 +7,8 @@ use splitbrain_judge::operation::{Action, Value};
 use splitbrain_judge::session::Access;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::{self, key_name, value_text};
+use crate::view::phrases::Phrases;
 
 /// What can be in the cart.
 pub const ITEMS: [&str; 4] = ["book", "pen", "cup", "hat"];

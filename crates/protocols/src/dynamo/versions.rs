@@ -5,8 +5,8 @@ use std::fmt;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::dynamo::{Data, Dynamo, HOMES_MAX, ServerId};
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
+use crate::view::phrases::Phrases;
 
 /// For each home, how many of the puts that it has coordinated are known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -11,7 +11,7 @@ use crate::hash_ring::messages::{Message, Note, Timer};
 use crate::hash_ring::pooled::{Learned, member};
 use crate::hash_ring::table::{Members, RingMember};
 use crate::hash_ring::{HashRing, Record, State};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// The status of a member. At the same incarnation a later variant overrides an earlier one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -71,8 +71,8 @@ pub use crate::hash_ring::params::{Algorithm, ReplicaSeparation, WhenFull};
 use crate::hash_ring::pooled::Learned;
 use crate::hash_ring::table::{Placement, PlacementCache};
 use crate::incremental::Uncompared;
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::quorum::Quorum;
+use crate::view::phrases::{PhrasedState, Phrases};
 
 const WEIGHT_MAX: u32 = 16;
 

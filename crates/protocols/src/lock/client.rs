@@ -4,10 +4,10 @@ use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::{Span, write_ms};
 
-use crate::internal::phrases::Phrases;
 use crate::lock::{
     Answer, AskId, DistributedLock, Kind, Message, Note, Record, Timer, Token, lock_value,
 };
+use crate::view::phrases::Phrases;
 
 /// Above two message delays and a forced write of the usual network.
 const RETRY_US: u64 = 50_000;

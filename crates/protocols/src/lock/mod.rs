@@ -44,7 +44,7 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 pub use crate::lock::client::{Client, Lease, Phase};
 pub use crate::lock::lock_node::{LockNode, Place};

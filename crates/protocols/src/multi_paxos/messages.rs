@@ -5,9 +5,9 @@ use std::fmt;
 use splitbrain_base::internal::Label;
 use splitbrain_base::label;
 
-use crate::internal::phrases::Phrases;
 use crate::multi_paxos::{ClientMessage, ClientNote, Command, Log, LogEntry, ServerId};
 use crate::paxos_acceptor;
+use crate::view::phrases::Phrases;
 
 /// Votes and values that a message's text shows.
 const SHOWN_MAX: usize = 3;

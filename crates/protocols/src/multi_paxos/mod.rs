@@ -37,7 +37,6 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Span;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 pub use crate::multi_paxos::leader::{Leader, Proposal};
 pub use crate::multi_paxos::messages::*;
 pub use crate::multi_paxos::observer::*;
@@ -50,6 +49,7 @@ pub use crate::replicated_log::{
     Client, ClientMessage, ClientNote, Command, Log, LogEntry, Machine, Node, ReplicatedLog,
     Request, ServerId,
 };
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

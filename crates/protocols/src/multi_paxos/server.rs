@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 
 use splitbrain_sim::protocol::{Effect, Effects, NodeId, StateRows};
 
-use crate::internal::phrases::Phrases;
 use crate::multi_paxos::Ballot;
 use crate::multi_paxos::{
     ClientMessage, ClientNote, Leader, Log, Machine, Message, MultiPaxos, NO_BALLOT, Note, Record,
     ReplicatedLog, ServerId, Slot, Timer, Value, Vote,
 };
 use crate::replicated_log::{LogServer, Stimulus};
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Server {

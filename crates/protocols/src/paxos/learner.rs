@@ -5,8 +5,8 @@ use litemap::LiteMap;
 use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::request_text::RequestText;
 
-use crate::internal::phrases::Phrases;
 use crate::paxos::{Ballot, Message, Note, Paxos, Proposal};
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Learner {

@@ -41,7 +41,6 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 pub use crate::paxos::acceptor::Acceptor;
 pub use crate::paxos::learner::Learner;
 pub use crate::paxos::messages::*;
@@ -49,6 +48,7 @@ pub use crate::paxos::observer::{Finding, Observer, Who, best_reach};
 pub use crate::paxos::proposer::{PendingRequest, Phase, Proposer};
 pub use crate::paxos_acceptor::Adopt;
 use crate::quorum::{Quorum, majority};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -5,9 +5,9 @@ use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Span;
 
-use crate::internal::phrases::Phrases;
 use crate::paxos::learner::{Learner, tally};
 use crate::paxos::{Ballot, Message, Note, Paxos, Proposal, Record, Timer};
+use crate::view::phrases::Phrases;
 
 /// The time-out for a phase: above two message delays and a forced write of the usual network.
 const ANSWER_US: u64 = 50_000;

@@ -8,11 +8,11 @@ use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::signed::Signed;
 use splitbrain_sim::time::Span;
 
-use crate::internal::phrases::Phrases;
 use crate::pbft::{Message, Note, Pbft, Record, Timer};
 use crate::register_clients::workload::Workload;
 use crate::register_clients::{Answer, value_text};
 use crate::replicated_log::{ClientNote, Command, ServerId};
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Client {

@@ -11,10 +11,10 @@ use splitbrain_judge::session::Access;
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::signed::Signed;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
 use crate::replicated_log::{Command, LogEntry};
+use crate::view::phrases::Phrases;
 
 /// Of a longer list of proposals, a text shows the last ones.
 const SHOWN_MAX: usize = 4;

@@ -52,7 +52,6 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 pub use crate::pbft::client::Client;
 pub use crate::pbft::messages::{
     Certificate, Digest, Message, NewView, Proposal, Shared, Timer, ViewChange,
@@ -63,6 +62,7 @@ pub use crate::pbft::params::Rules;
 pub use crate::pbft::replica::{Record, Replica};
 use crate::register_clients::{Answer, FRESH, LINEARIZABLE, PROGRESS};
 use crate::replicated_log::{EXACTLY_ONCE, Request, STATE_MACHINES, ServerId, commands};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, timeouts, and the rules that may be turned off.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

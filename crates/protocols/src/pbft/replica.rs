@@ -6,12 +6,12 @@ use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::{Effect, Effects, NodeId, Protocol, StateRows};
 use splitbrain_sim::signed::Signed;
 
-use crate::internal::phrases::Phrases;
 use crate::pbft::messages::proposals_text;
 use crate::pbft::normal_case::count;
 use crate::pbft::{Certificate, Digest, Message, NewView, Pbft, Proposal, Shared, ViewChange};
 use crate::register_clients::workload::OperationId;
 use crate::replicated_log::{Command, Log, Machine};
+use crate::view::phrases::Phrases;
 
 /// The disk of a node.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -7,9 +7,9 @@ use std::sync::Arc;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
 
-use crate::internal::phrases::Phrases;
 use crate::raft::{Members, Snapshot};
 use crate::replicated_log::{self, Command, LogEntry};
+use crate::view::phrases::Phrases;
 
 /// Entries that a log's text shows; of a longer log it shows the last ones.
 const SHOWN_MAX: u32 = 8;

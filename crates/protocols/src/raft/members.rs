@@ -3,9 +3,9 @@
 use std::fmt;
 use std::hash::{Hash, Hasher};
 
-use crate::internal::phrases::Phrases;
 use crate::quorum::majority;
 use crate::raft::ServerId;
+use crate::view::phrases::Phrases;
 
 /// A set of servers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -78,7 +78,6 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Span;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 pub use crate::raft::first_logs::FirstLogs;
 pub use crate::raft::leader::{Follower, Leader};
 pub use crate::raft::log::{Content, Entries, Entry, Log, Position, entries_text};
@@ -96,6 +95,7 @@ use crate::replicated_log::{self, Stimulus, Timeouts};
 pub use crate::replicated_log::{
     Client, ClientMessage, ClientNote, Command, Machine, Node, ReplicatedLog, ServerId,
 };
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

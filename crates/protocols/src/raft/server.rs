@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use splitbrain_sim::protocol::{Effect, Effects, NodeId, StateRows};
 
-use crate::internal::phrases::Phrases;
 use crate::raft::reads::Read;
 use crate::raft::{
     Campaign, ClientMessage, FirstLogs, Leader, Log, Machine, Message, Note, Raft, Reads, Record,
     ReplicatedLog, Request, ServerId, Servers, Store, Timer, Vote,
 };
 use crate::replicated_log::{LogServer, Stimulus};
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Server {

@@ -5,10 +5,10 @@ use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::{Effects, NodeId, Protocol, StateRows};
 use splitbrain_sim::time::Span;
 
-use crate::internal::phrases::Phrases;
 use crate::register::{Content, Copy, Message, Note, QuorumRegister, Record, Retry, Tag, Tags};
 use crate::register_clients::Answer;
 use crate::register_clients::workload::Workload;
+use crate::view::phrases::Phrases;
 
 /// Above two message delays and a forced write of the usual network.
 const RETRY_US: u64 = 100_000;

@@ -5,9 +5,9 @@ use std::fmt;
 use splitbrain_judge::operation::Value;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
+use crate::view::phrases::Phrases;
 
 /// The tag of a value: the higher one is the later write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -35,13 +35,13 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::quorum::Quorum;
 pub use crate::register::client::{Client, Phase};
 pub use crate::register::messages::*;
 pub use crate::register::observer::Finding;
 pub use crate::register::replica::Replica;
 use crate::register_clients::{Answer, Request, key_name, requests};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -8,9 +8,9 @@ use splitbrain_judge::operation::{Action, Value};
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::{OperationId, Workload};
 use crate::register_clients::{key_name, value_text};
+use crate::view::phrases::Phrases;
 
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]

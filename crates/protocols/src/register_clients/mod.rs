@@ -15,7 +15,7 @@ use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
 use splitbrain_sim::protocol::{NodeId, Observation, Property};
 
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// One order of all operations explains every answer, and keeps operations that did not overlap in
 /// place.

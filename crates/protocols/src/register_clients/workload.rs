@@ -3,8 +3,8 @@
 use splitbrain_judge::session::{Access, Session};
 use splitbrain_sim::protocol::StateRows;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::{Answer, Request};
+use crate::view::phrases::Phrases;
 
 /// The operation that a message belongs to: which start of the client, and its number since then.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

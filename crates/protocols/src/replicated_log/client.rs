@@ -7,10 +7,10 @@ use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 use splitbrain_sim::time::Span;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::Answer;
 use crate::register_clients::workload::Workload;
 use crate::replicated_log::{ClientMessage, ClientNote, ReplicatedLog, ServerId};
+use crate::view::phrases::Phrases;
 
 /// After so many hints for one operation a client finds the leader by asking each server in turn.
 const HINTS_MAX: u8 = 10;

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::StateValue;
 
-use crate::internal::phrases::Phrases;
 use crate::replicated_log::Command;
+use crate::view::phrases::Phrases;
 
 /// Entries that a log's text shows; of a longer log it shows the last ones.
 const SHOWN_MAX: u32 = 8;

@@ -7,11 +7,11 @@ use splitbrain_judge::operation::{Action, Value};
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
 use crate::replicated_log::LogEntry;
 use crate::replicated_log::messages::update_text;
+use crate::view::phrases::Phrases;
 
 /// What a client wants the state machine to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

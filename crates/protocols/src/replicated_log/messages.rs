@@ -7,9 +7,9 @@ use splitbrain_base::label;
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::Access;
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
 use crate::register_clients::{key_name, value_text};
+use crate::view::phrases::Phrases;
 
 /// A server by its number among the servers, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -4,8 +4,8 @@ use std::fmt::{self, Display};
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::internal::phrases::Phrases;
 use crate::swim::{Entry, Status};
+use crate::view::phrases::Phrases;
 
 /// A longer list is cut off, with the number of the remaining items.
 const LISTED_MAX: usize = 8;

@@ -54,7 +54,7 @@ use self::order::Round;
 pub use self::order::Salt;
 use self::probe::Probe;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// No node is declared dead unless it has crashed. Enough delay violates this under any rules.
 pub const ACCURATE: Property = Property::safety("Accurate");

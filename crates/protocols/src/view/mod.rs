@@ -2,6 +2,7 @@
 
 pub mod circle;
 pub(crate) mod measures;
+pub(crate) mod phrases;
 pub mod roles;
 pub(crate) mod state;
 pub mod unchecked;

@@ -9,9 +9,9 @@ use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::value_text;
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::key_name;
 use crate::replicated_log::update_text;
+use crate::view::phrases::Phrases;
 
 pub const CLIENT: NodeRole = NodeRole::new(RoleStyle::Client, "Client", "客户端");
 pub const LEADER: NodeRole = NodeRole::new(RoleStyle::Leader, "Leader", "领导者");

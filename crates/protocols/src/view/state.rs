@@ -4,7 +4,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// Implements `ProtocolView::state_in_chinese` for a protocol that names no records.
 pub fn in_chinese<P: PhrasedState>(

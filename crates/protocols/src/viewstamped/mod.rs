@@ -50,7 +50,6 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::quorum::majority;
 use crate::register_clients::Answer;
 use crate::replicated_log::{self, Stimulus, Timeouts};
@@ -58,6 +57,7 @@ pub use crate::replicated_log::{
     Client, ClientMessage, ClientNote, Command, Log, Machine, Node, ReplicatedLog, Request,
     ServerId,
 };
+use crate::view::phrases::{PhrasedState, Phrases};
 pub use crate::viewstamped::crash_vector::CrashVector;
 pub use crate::viewstamped::messages::*;
 pub use crate::viewstamped::observer::*;

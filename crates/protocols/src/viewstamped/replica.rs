@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::{Effects, NodeId, StateRows};
 
-use crate::internal::phrases::Phrases;
 use crate::register_clients::workload::OperationId;
 use crate::replicated_log::{LogServer, Stimulus, log_text_in};
+use crate::view::phrases::Phrases;
 use crate::viewstamped::{
     ClientMessage, ClientNote, Command, CrashVector, Log, Machine, Message, Note, PrimaryState,
     Record, ReplicatedLog, ServerId, Timer, Viewstamped,

@@ -14,13 +14,13 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
 
 use crate::comparison::{self, Variant};
+use crate::constants;
 use crate::file::error::FileError;
 use crate::file::faults::{Names, fault_json, read_faults};
 use crate::file::reader::{At, Fields};
 use crate::file::upgrade::{UPGRADES, upgraded};
+use crate::frozen;
 use crate::gallery;
-use crate::internal::script::TEXT;
-use crate::internal::{constants, frozen};
 use crate::json::{self, Json, JsonError};
 use crate::link::Decoded;
 use crate::link::provenance::Provenance;
@@ -29,6 +29,7 @@ use crate::numbering::Numbering;
 use crate::problem::Place;
 use crate::registry::{self, ProtocolInfo};
 use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
+use crate::script::TEXT;
 use crate::validate::ValidScenario;
 
 pub const FILE_BYTES_MAX: usize = 256 * 1024;

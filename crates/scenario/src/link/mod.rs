@@ -33,9 +33,10 @@ use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
 
 use crate::address;
 use crate::comparison::Variant;
+use crate::constants;
 use crate::file;
 use crate::file::error::FileError;
-use crate::internal::{constants, frozen};
+use crate::frozen;
 use crate::link::error::{LinkError, LinkErrorKind};
 pub use crate::link::keys::KERNEL_KEYS;
 pub use crate::link::provenance::{Comparison, Provenance};

@@ -3,7 +3,7 @@
 
 use splitbrain_sim::fault::Fault;
 
-use crate::internal::frozen;
+use crate::frozen;
 use crate::link::syntax::{Expected, SourceSpan, SyntaxError};
 use crate::scenario::{ENGINE_EPOCH, Scenario};
 

@@ -5,8 +5,8 @@ use std::borrow::Cow;
 use splitbrain_sim::params::{ParamError, ParamKind, ParamSpec, Params};
 
 use crate::comparison::{self, Variant};
+use crate::constants;
 use crate::gallery;
-use crate::internal::constants;
 use crate::link::checksum::{self, Damage};
 use crate::link::error::{LinkError, LinkErrorKind};
 use crate::link::repair::is_of_links;

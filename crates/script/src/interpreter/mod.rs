@@ -9,6 +9,7 @@ mod costs;
 mod disk;
 mod evidence;
 mod expressions;
+pub(crate) mod formulas;
 mod limits;
 mod operators;
 mod parts;
@@ -20,9 +21,9 @@ use splitbrain_base::lang::StaticText;
 use crate::coverage::Coverage;
 use crate::display::shortened;
 use crate::error::{ScriptError, TextRange};
-use crate::internal::requests;
 use crate::interpreter::disk::Unwritten;
 use crate::program::{Body, Formula, On, Program, Storage};
+use crate::requests;
 use crate::value::{Node, TEXT_BYTES_MAX, Value};
 
 /// The largest number of steps of a reaction.

@@ -2,7 +2,7 @@
 //! `skew S1 40`, `writes ordered` and `tolerate crash`.
 
 use crate::error::{Complaint, TextRange};
-use crate::internal::faults::FaultKind;
+use crate::faults::FaultKind;
 use crate::lexer::TokenKind;
 use crate::parser::{Parser, habits};
 use crate::tree::{Assumption, AssumptionKind, Declaration, Expr, ExprKind, Tolerance};

@@ -4,7 +4,7 @@ use splitbrain_base::lang::StaticText;
 
 use crate::appearance::{NODE_SHAPES, RULE_VALUES_MAX, Rule, SHAPES, TRANSLATIONS_MAX};
 use crate::error::{Complaint, TextRange};
-use crate::internal::{is_word, literal};
+use crate::literals::{is_word, literal};
 use crate::resolver::Resolver;
 use crate::tree::{Binding, Expr, Name};
 use crate::value::Value;

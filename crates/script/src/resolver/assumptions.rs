@@ -1,7 +1,7 @@
 //! What a script tells the model checker: its assumptions, and the budget of its search.
 
 use crate::error::{Complaint, TextRange};
-use crate::internal::faults::Tolerance;
+use crate::faults::Tolerance;
 use crate::program::{SEARCH_COUNT_MAX, SEARCH_KEYS, TIMER_MS_MAX};
 use crate::resolver::{Resolver, taken};
 use crate::spelling::unknown;

@@ -1,8 +1,8 @@
 //! The handlers of named requests, whose words must fit into a scenario and be read in one way.
 
 use crate::error::{Complaint, TextRange};
-use crate::internal::requests::{Parameter, ParameterKind, REFUSED, RequestHandler};
 use crate::program::{Body, Expr, ExprKind, On, REQUEST_WORD, Statement, StatementKind};
+use crate::requests::{Parameter, ParameterKind, REFUSED, RequestHandler};
 use crate::resolver::requests::{WORD_LENGTH_MAX, is_word, spelling};
 use crate::resolver::{Place, Resolver};
 use crate::shown::Template;

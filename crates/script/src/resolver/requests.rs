@@ -1,8 +1,8 @@
 //! What clients ask for: `ask P1 "blue", P2 "green" at 5` or `ask C1 write 3, C2 read at 40`.
 
 use crate::error::Complaint;
-use crate::internal::requests::{find, usage};
 use crate::program::{REQUEST_WORD, Request, Role, WRITTEN_MAX};
+use crate::requests::{find, usage};
 use crate::resolver::Resolver;
 use crate::tree::{Ask, Name};
 use crate::value::{Node, Value};

@@ -7,7 +7,6 @@ use splitbrain_judge::operation::{Action, Update};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::history::ClientAct;
-use crate::internal::requests;
 use crate::lanes::{At, ClientOperation, Clients, value_word};
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
@@ -15,6 +14,7 @@ use crate::narration::words::{ms, name};
 use crate::player::Player;
 use crate::remark::{Remark, RemarkKind};
 use crate::request_form::{self, Requester};
+use crate::script::requests;
 
 /// The request that a node takes in an event, as a sentence without its full stop.
 pub fn request_sentence(player: &dyn Player, node: NodeId, event: u32) -> Option<LocalizedText> {

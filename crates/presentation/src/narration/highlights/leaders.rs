@@ -3,9 +3,9 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
-use crate::internal::names::TERM;
 use crate::lanes::At;
 use crate::localized;
+use crate::names::TERM;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
 use crate::narration::words::{joined, ms, name, names, sentence};
 use crate::player::{ClusterInfo, EventCategory, MessageEnd, MessageView, Moment, Player};

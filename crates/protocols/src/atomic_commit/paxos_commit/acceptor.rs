@@ -14,8 +14,8 @@ use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{
     AcceptorIndex, Answer, Ballot, Note, Outcome, Values, Vote, backed_off,
 };
-use crate::internal::phrases::Phrases;
 use crate::paxos_acceptor::{Register, Reply};
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Acceptor {

@@ -54,8 +54,8 @@ use crate::atomic_commit::shared::{
     self, AcceptorIndex, Answer, CommitProtocol, Finding, Note, Observer, Outcome, Roles, Values,
     Who,
 };
-use crate::internal::phrases::{PhrasedState, Phrases};
 use crate::paxos_acceptor::Adopt;
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The time-out for votes: above two message delays, a forced write and the longest wait for a
 /// lock.

@@ -8,7 +8,7 @@ use splitbrain_sim::time::Span;
 use crate::atomic_commit::shared::log::{Kind, Log, Record};
 use crate::atomic_commit::shared::transaction::{Account, Id, Members, Operation, Transaction};
 use crate::atomic_commit::shared::{CommitProtocol, Note, Outcome, Vote};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// The opening balance of every account.
 pub const OPENING_BALANCE: i64 = 100;

@@ -7,8 +7,8 @@ use splitbrain_sim::protocol::{Effects, StateRows};
 
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{AcceptorIndex, Ballot, CommitProtocol, Outcome, Values};
-use crate::internal::phrases::Phrases;
 use crate::paxos_acceptor::Proposal;
+use crate::view::phrases::Phrases;
 
 /// The kinds of log records, with the papers' names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -25,7 +25,7 @@ pub use crate::atomic_commit::shared::observer::{
 };
 use crate::atomic_commit::shared::transaction::{Account, Id};
 pub use crate::atomic_commit::shared::votes::{AcceptorIndex, Ballot, Values, Votes};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// A commit protocol, as far as the shared bank and observer have to know it.
 pub trait CommitProtocol: Protocol<Note = Note, Durable = Log> {

@@ -4,8 +4,8 @@ use std::fmt;
 
 use crate::atomic_commit::shared::transaction::{Id, Members};
 use crate::atomic_commit::shared::{Outcome, Vote};
-use crate::internal::phrases::Phrases;
 use crate::paxos_acceptor;
+use crate::view::phrases::Phrases;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Votes {

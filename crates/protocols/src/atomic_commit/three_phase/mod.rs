@@ -57,7 +57,7 @@ use crate::atomic_commit::three_phase::coordinator::Coordinator;
 pub use crate::atomic_commit::three_phase::messages::*;
 use crate::atomic_commit::three_phase::participant::Participant;
 pub use crate::atomic_commit::three_phase::progress::blocked;
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The time-out for a round: above two message delays and the forced writes between them.
 const ROUND_US: u64 = 60_000;

@@ -11,7 +11,7 @@ use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{Note, Outcome, Vote, backed_off};
 use crate::atomic_commit::three_phase::coordinator::send;
 use crate::atomic_commit::three_phase::{ASK_US, Message, ROUND_US, ThreePhase, Timer};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// The time-out in state w: above the longest wait for votes, and above what a backup with a lower
 /// number takes to poll, move all and decide.

@@ -10,7 +10,7 @@ use crate::atomic_commit::shared::log::{Kind, Log, Record};
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{Answer, Note, Outcome, Vote, Votes, backed_off};
 use crate::atomic_commit::two_phase::{Message, Presume, Timer, TwoPhase};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// The time-out for votes: above two message delays, a forced write and the longest wait for a
 /// lock.

@@ -64,7 +64,7 @@ use crate::atomic_commit::two_phase::coordinator::{Coordinator, Stage};
 pub use crate::atomic_commit::two_phase::messages::*;
 use crate::atomic_commit::two_phase::participant::Participant;
 pub use crate::atomic_commit::two_phase::progress::blocked;
-use crate::internal::phrases::{PhrasedState, Phrases};
+use crate::view::phrases::{PhrasedState, Phrases};
 
 /// The configuration: sizes, variants, and the rules that may be broken.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -10,7 +10,7 @@ pub use crate::deprecated::texts::backup_finding_zh as finding_zh;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::backup_note_zh as note_zh;
-pub use crate::internal::facts::backup::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::backup::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
 

@@ -16,7 +16,7 @@ use crate::disks::messages::{
     Coefficient, Failure, Io, Job, JobId, Message, Note, Request, Response, Timer,
 };
 use crate::disks::{Disks, Durable, POLL_US};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 /// What the controller keeps across a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]

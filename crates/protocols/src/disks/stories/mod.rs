@@ -4,7 +4,7 @@ use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topi
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::disks::Disks;
-use crate::internal::facts;
+use crate::facts;
 use crate::story_file::include_stories;
 
 include_stories!(Disks, "disks");

@@ -30,8 +30,8 @@ use crate::disks::{
     Block, CONTROLLER, DURABLE, DiskId, Disks, Durable, Finding, INTACT, Io, Job, JobId, Message,
     Note, Observer, Request, Response, State, Timer,
 };
-use crate::internal::phrases::Phrases;
 use crate::view::circle::place;
+use crate::view::phrases::Phrases;
 use crate::view::state;
 
 message_kinds! {

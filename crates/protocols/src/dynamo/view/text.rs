@@ -6,7 +6,7 @@ use splitbrain_base::localized;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 
 use crate::dynamo::{Client, Copies, Data, ITEMS, Note, Request, ServerId, Siblings};
-pub use crate::internal::facts::dynamo::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::dynamo::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::register_clients::key_name;
 use crate::register_clients::view as clients;
 

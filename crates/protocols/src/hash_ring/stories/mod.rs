@@ -5,8 +5,8 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::Configured;
 
+use crate::facts;
 use crate::hash_ring::HashRing;
-use crate::internal::facts;
 use crate::story_file::include_stories;
 
 include_stories!(HashRing, "ring");

@@ -9,7 +9,7 @@ pub use crate::deprecated::texts::lock_note_en as note_en;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::lock_note_zh as note_zh;
-pub use crate::internal::facts::lock::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::lock::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::lock::Note;
 
 pub const CLIENT: StaticText = splitbrain_presentation::internal::names::CLIENT;

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 
-use crate::internal::facts::multipaxos::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+use crate::facts::multipaxos::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::multi_paxos::{Finding, Note};
 use crate::register_clients::view as clients;
 use crate::replicated_log::view::{self as shared, Words};

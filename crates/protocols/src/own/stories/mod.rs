@@ -1,9 +1,8 @@
 //! Scripts as scenarios, and the scripts of the gallery.
 
 mod editing;
-#[doc(hidden)]
-pub mod internal;
 mod rules;
+pub(crate) mod sandboxes;
 mod topics;
 
 use splitbrain_base::lang::LocalizedText;
@@ -15,7 +14,7 @@ use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
 pub use splitbrain_script::{LANGUAGE_VERSION, is_script};
 use splitbrain_sim::protocol::Configured;
 
-use crate::internal::facts;
+use crate::facts;
 pub use crate::own::program::MISTAKES;
 use crate::own::program::{ANSWERED, read};
 pub use crate::own::stories::editing::{Constant, constants, errors, with_constants};

@@ -79,7 +79,7 @@ const PAYLOAD_BYTES_MAX: usize = 12;
 const REORDERED_WRITES: &str =
     "writes reordered  // added by the model checker: a forced write need not flush lazy ones";
 
-const UNTITLED: StaticText = crate::internal::facts::own::PROTOCOL;
+const UNTITLED: StaticText = crate::facts::own::PROTOCOL;
 const CLOCKS_STAND_STILL: StaticText = StaticText::new(
     "The model checker keeps the durations of timers, but the readings of clocks stand still.",
     "模型检查考虑定时器的时长，但时钟的读数是静止的。",

@@ -6,7 +6,7 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::Configured;
 
-use crate::internal::facts;
+use crate::facts;
 use crate::paxos::Paxos;
 use crate::story_file::include_stories;
 

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-use crate::internal::facts::pbft::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+use crate::facts::pbft::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::pbft::{Digest, Finding, Note};
 use crate::register_clients::view as clients;
 use crate::replicated_log::view::{self as shared, Words};

@@ -3,7 +3,7 @@
 use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topic, build};
 use splitbrain_scenario::scenario::Scenario;
 
-use crate::internal::facts;
+use crate::facts;
 use crate::raft::Raft;
 use crate::story_file::include_stories;
 

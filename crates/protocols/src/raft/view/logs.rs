@@ -4,9 +4,9 @@ use splitbrain_presentation::logs::{LogEntry, Logs, ServerLog, folded};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::internal::phrases::Phrases;
 use crate::raft::{Entries, Entry, Log, Members, Raft, Record, ReplicatedLog, Role, State};
 use crate::replicated_log::view as shared;
+use crate::view::phrases::Phrases;
 
 /// The logs of all servers at one moment, in the order of the servers. While a server is down, its
 /// log is what is on its disk.

@@ -3,4 +3,4 @@
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::ON;
-pub use crate::internal::facts::raft::param;
+pub use crate::facts::raft::param;

@@ -11,12 +11,12 @@ pub use crate::deprecated::texts::raft_finding_zh as finding_zh;
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::raft_note_zh as note_zh;
-pub use crate::internal::facts::raft::{CAVEATS, PROPERTIES, STATE_LABELS};
-use crate::internal::facts::raft::{PROTOCOL, param};
-use crate::internal::phrases::Phrases;
+pub use crate::facts::raft::{CAVEATS, PROPERTIES, STATE_LABELS};
+use crate::facts::raft::{PROTOCOL, param};
 use crate::raft::{Entries, Finding, Members, Note, Position, Refusal, Servers};
 use crate::register_clients::view as clients;
 use crate::replicated_log::view::{self as shared, Words};
+use crate::view::phrases::Phrases;
 
 pub const WORDS: Words = Words {
     protocol: PROTOCOL,

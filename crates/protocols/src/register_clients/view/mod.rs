@@ -18,9 +18,9 @@ use splitbrain_sim::protocol::{Goal, NodeId};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::value_zh;
-pub use crate::internal::facts::register_clients::PROPERTIES;
-pub use crate::internal::facts::register_clients::caveats::{DISKS_AND_LEASES, LIMITS_OF_JUDGING};
-pub use crate::internal::facts::register_clients::properties::PROGRESS as PROGRESS_TEXT;
+pub use crate::facts::register_clients::PROPERTIES;
+pub use crate::facts::register_clients::caveats::{DISKS_AND_LEASES, LIMITS_OF_JUDGING};
+pub use crate::facts::register_clients::properties::PROGRESS as PROGRESS_TEXT;
 use crate::register_clients::log::{self, latest};
 use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{broken_answer_of, key_name, value_text};

@@ -23,7 +23,7 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::client_note_zh as note_zh;
-pub use crate::internal::facts::replicated_log::properties::{
+pub use crate::facts::replicated_log::properties::{
     EXACTLY_ONCE as EXACTLY_ONCE_TEXT, STATE_MACHINES as STATE_MACHINES_TEXT,
 };
 use crate::register_clients::key_name;

@@ -4,7 +4,7 @@ use splitbrain_scenario::gallery::build::{self, crash, faults};
 use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topic};
 use splitbrain_scenario::scenario::Scenario;
 
-use crate::internal::facts;
+use crate::facts;
 use crate::story_file::include_stories;
 use crate::swim::Swim;
 

@@ -5,7 +5,7 @@ use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topi
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::world::network::{LinkConfig, Network};
 
-use crate::internal::facts;
+use crate::facts;
 use crate::story_file::include_stories;
 use crate::viewstamped::Viewstamped;
 

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-use crate::internal::facts::vr::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+use crate::facts::vr::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::register_clients::view as clients;
 use crate::replicated_log::view::{self as shared, Words};
 use crate::viewstamped::{ClientNote, Finding, Note};

@@ -5,7 +5,7 @@ use splitbrain_scenario::scenario::{Scenario, Story};
 
 use crate::atomic_commit::paxos_commit::PaxosCommit;
 use crate::atomic_commit::two_phase::stories as two_phase;
-use crate::internal::facts;
+use crate::facts;
 use crate::story_file::include_stories;
 
 include_stories!(PaxosCommit, "paxoscommit");

@@ -2,6 +2,6 @@
 
 use splitbrain_base::lang::StaticText;
 
-pub use crate::internal::facts::paxoscommit::{CAVEATS, PROTOCOL, param};
+pub use crate::facts::paxoscommit::{CAVEATS, PROTOCOL, param};
 
 pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");

@@ -4,7 +4,7 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 
 use crate::atomic_commit::shared::transaction::{Account, Id};
-use crate::internal::facts::atomic_commit::STATE_LABELS;
+use crate::facts::atomic_commit::STATE_LABELS;
 
 pub const CHECKING: StaticText = STATE_LABELS[0];
 pub const SAVINGS: StaticText = STATE_LABELS[1];

@@ -28,7 +28,7 @@ use crate::atomic_commit::shared::log::{Log, Record};
 use crate::atomic_commit::shared::transaction::{Account, Id, Operation, Transaction};
 use crate::atomic_commit::shared::view::text as words;
 use crate::atomic_commit::shared::{Answer, Blocked, CommitProtocol, Note, Roles};
-use crate::internal::phrases::Phrases;
+use crate::view::phrases::Phrases;
 
 pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
     let (role, hue) = if roles.is_coordinator(id) {

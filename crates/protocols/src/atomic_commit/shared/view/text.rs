@@ -9,8 +9,8 @@ use crate::atomic_commit::shared::{Finding, Note, Outcome, Values};
 #[doc(hidden)]
 #[expect(deprecated, reason = "the released path")]
 pub use crate::deprecated::texts::commit_finding_zh as finding_zh;
-pub use crate::internal::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
-pub use crate::internal::facts::atomic_commit::{PROPERTIES, STATE_LABELS, param};
+pub use crate::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
+pub use crate::facts::atomic_commit::{PROPERTIES, STATE_LABELS, param};
 
 pub const COORDINATOR: StaticText = StaticText::new("coordinator", "协调者");
 pub const PARTICIPANT: StaticText = StaticText::new("participant", "参与者");

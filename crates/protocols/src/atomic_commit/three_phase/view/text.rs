@@ -1,3 +1,3 @@
 //! Texts of three-phase commit.
 
-pub use crate::internal::facts::threephase::{CAVEATS, PROTOCOL, param};
+pub use crate::facts::threephase::{CAVEATS, PROTOCOL, param};

@@ -7,7 +7,7 @@ use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::Configured;
 
 use crate::atomic_commit::two_phase::TwoPhase;
-use crate::internal::facts;
+use crate::facts;
 use crate::story_file::include_stories;
 
 include_stories!(TwoPhase, "commit");

@@ -1,3 +1,3 @@
 //! Texts of two-phase commit.
 
-pub use crate::internal::facts::commit::{CAVEATS, PROTOCOL, param};
+pub use crate::facts::commit::{CAVEATS, PROTOCOL, param};

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 pub use splitbrain_explorer::SearchBudget;
 pub use splitbrain_explorer::search_budget::BOUND_KEYS;
 
-use crate::internal::details::Details;
+use crate::model_check::details::Details;
 use crate::search_job::{Report, SearchTask};
 use crate::worker_message;
 

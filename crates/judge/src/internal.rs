@@ -1,7 +1,5 @@
 //! What only Splitbrain's own programs need. It may change in any release.
 
-mod evidence;
-
+pub use crate::evidence::*;
 pub use crate::sums::Sums;
 pub use crate::transactions::read_uncommitted::{decide_read_uncommitted, judge_read_uncommitted};
-pub use evidence::{Missing, Tally};

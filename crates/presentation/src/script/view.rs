@@ -11,9 +11,9 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::checks::Check;
 use crate::history::{Edn, Outcome};
-use crate::internal::marks::NoteMark;
-use crate::internal::requests::FormsByNode;
 use crate::player::{Moment, Player, PropertyText};
+use crate::script::marks::NoteMark;
+use crate::script::requests::FormsByNode;
 
 /// The reasons why a single run can leave a script's property unchecked.
 pub const NEITHER_TRUE_NOR_FALSE: StaticText =

@@ -19,11 +19,11 @@ use splitbrain_sim::protocol::NodeId;
 use crate::aim::{self, Track};
 use crate::chaos::Schedule;
 use crate::error::ExperimentError;
-use crate::internal::roles::{self, TARGET};
 pub use crate::link::reader::scenario_and_aims as read;
 use crate::link::{self, UNTIL_DEFAULT};
 use crate::nodes::servers;
 use crate::protocols::Protocols;
+use crate::roles::{self, TARGET};
 
 /// Whether a fault in the link of a text has a role.
 pub fn names_roles(text: &str) -> bool {

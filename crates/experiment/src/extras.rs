@@ -1,22 +1,16 @@
-//! What the page and the command line need beside the released API.
-
-pub mod findings;
-pub mod one_run;
-pub mod regions;
-pub mod roles;
-pub mod scripted;
+//! What was added to experiments after their type was released.
 
 use splitbrain_presentation::measures::DEADLINE_MS_DEFAULT;
 use splitbrain_sim::fault::TimedFault;
 
 use crate::chaos::Outage;
-use crate::internal::regions::Regions;
+use crate::regions::Regions;
 
 /// The parts of an experiment that the released [`Experiment`](crate::experiment::Experiment) has
 /// no field for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Extras {
-    /// The faults that name a node by its [role](roles).
+    /// The faults that name a node by its [role](crate::roles).
     pub aimed: Vec<TimedFault>,
     /// The kinds of outages in `chaos` that hit only the leader.
     pub at_leader: Vec<Outage>,

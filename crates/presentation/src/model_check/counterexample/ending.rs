@@ -7,9 +7,9 @@ use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::time::Time;
 
 use super::Sentence;
-use crate::internal::script_view::GoalState;
 use crate::narration::words::sentence;
 use crate::protocol_view::ProtocolView;
+use crate::script::view::GoalState;
 
 /// The most cut links that are named.
 const CUTS_MAX: usize = 12;

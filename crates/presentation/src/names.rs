@@ -14,5 +14,5 @@ words! {
 
 /// Whether a role is that of the built-in clients, or a script's role with the identifier `Client`.
 pub fn is_client(role: StaticText) -> bool {
-    role == CLIENT || super::markers::names_client(role)
+    role == CLIENT || crate::narration::markers::names_client(role)
 }

@@ -11,11 +11,11 @@ use splitbrain_script::value::Value;
 use splitbrain_sim::params::{ParamError, ParamSpec};
 
 use crate::comparison::Variant;
-use crate::internal::script::{OWN, TEXT, follow};
 use crate::link::keys::KERNEL_KEYS;
 use crate::link::repair::is_appended;
 use crate::registry::ProtocolInfo;
 use crate::scenario::Scenario;
+use crate::script::{OWN, TEXT, follow};
 
 /// Stands before the name of a constant that is also another key: `set.seed=3`.
 const PREFIX: &str = "set.";

@@ -6,12 +6,12 @@ use splitbrain_base::lang::{Lang, LocalizedText, grouped_by};
 use splitbrain_base::{localized, text};
 use splitbrain_explorer::SearchBudget;
 
-use crate::internal::counterexample::Counterexample;
-use crate::internal::script_view::{Cause, Doubt};
+use crate::model_check::counterexample::Counterexample;
 use crate::model_check::report::{
     CheckReport, Expectation, PropertyResult, Unchecked, Verdict, WarningKind,
 };
 use crate::model_check::words;
+use crate::script::view::{Cause, Doubt};
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Details {

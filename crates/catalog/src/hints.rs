@@ -1,0 +1,29 @@
+//! Suggests the name that was meant by an unknown one.
+
+use std::fmt::Display;
+
+use splitbrain_protocols::own::OwnProtocol;
+use splitbrain_scenario::gallery::Gallery;
+use splitbrain_script::internal::similar;
+
+use crate::sandboxes::is_sandbox_name;
+
+/// The name of the scenario that was probably meant by an unknown one.
+fn meant(name: &str) -> Option<&'static str> {
+    let protocols = crate::protocols();
+    let entries = protocols.iter().flat_map(|info| info.gallery).copied().flatten();
+    let ids = protocols.iter().map(|info| info.id).chain(entries.map(|entry| entry.id));
+    // `kafka.acks` and `acks` are understandable guesses at `own.acks`.
+    let (topic, story) = name.split_once('.').unwrap_or(("", name));
+    let of_script = crate::entry(&format!("{}.{story}", OwnProtocol::ID));
+    let of_script = of_script.filter(|_| topic.is_empty() || is_sandbox_name(topic));
+    of_script.map(|entry| entry.id).or_else(|| similar(name, &Vec::from_iter(ids)))
+}
+
+/// The message of an error, and for an unknown name the one that was probably meant.
+pub fn with_hint(error: &dyn Display, unknown: Option<&str>) -> String {
+    match unknown.and_then(meant).filter(|meant| Some(*meant) != unknown) {
+        Some(meant) => format!("{error}; did you mean \"{meant}\"?"),
+        None => error.to_string(),
+    }
+}

@@ -1,0 +1,19 @@
+//! What only Splitbrain's own programs need. It may change in any release.
+
+pub use crate::extras::*;
+
+pub mod findings {
+    pub use crate::findings::*;
+}
+pub mod one_run {
+    pub use crate::one_run::*;
+}
+pub mod regions {
+    pub use crate::regions::*;
+}
+pub mod roles {
+    pub use crate::roles::*;
+}
+pub mod scripted {
+    pub use crate::scripted::*;
+}

@@ -1,0 +1,56 @@
+//! What only Splitbrain's own programs need. It may change in any release.
+
+pub mod caveats {
+    pub use crate::caveats::*;
+}
+pub mod counterexample {
+    pub use crate::model_check::counterexample::*;
+}
+pub mod details {
+    pub use crate::model_check::details::*;
+}
+pub mod fault_words {
+    pub use crate::fault_words::*;
+}
+pub mod identity {
+    pub use crate::identity::*;
+}
+pub mod leader {
+    pub use crate::leader::*;
+}
+pub mod markers {
+    pub use crate::narration::markers::*;
+}
+pub mod marks {
+    pub use crate::script::marks::*;
+}
+pub mod names {
+    pub use crate::names::*;
+}
+pub mod narration {
+    pub use crate::narration::cued::*;
+}
+pub mod notation {
+    pub use crate::notation::*;
+}
+pub mod notation_run {
+    pub use crate::playback::notation::{short_holding, translate_records};
+}
+pub mod pace {
+    pub use crate::pace::*;
+}
+pub mod requests {
+    pub use crate::script::requests::*;
+}
+pub mod script_run {
+    pub use crate::playback::script::{ending, marks, worded_picture};
+}
+pub mod script_view {
+    pub use crate::script::view::*;
+}
+pub mod search {
+    pub use crate::search_job::detailed::*;
+}
+pub mod table {
+    pub use crate::table::*;
+}

@@ -1,0 +1,11 @@
+//! What only Splitbrain's own programs need. It may change in any release.
+
+pub mod facts {
+    pub use crate::facts::*;
+}
+pub mod listing {
+    pub use crate::listing::*;
+}
+pub mod sandboxes {
+    pub use crate::own::stories::sandboxes::*;
+}

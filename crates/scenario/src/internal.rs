@@ -1,0 +1,11 @@
+//! What only Splitbrain's own programs need. It may change in any release.
+
+pub mod constants {
+    pub use crate::constants::*;
+}
+pub mod frozen {
+    pub use crate::frozen::*;
+}
+pub mod script {
+    pub use crate::script::*;
+}
