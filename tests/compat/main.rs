@@ -10,6 +10,8 @@ mod paths;
 mod ping;
 mod property_ids;
 #[rustfmt::skip]
+mod shapes_3cf06460;
+#[rustfmt::skip]
 mod shapes_5d208e98;
 #[rustfmt::skip]
 mod shapes_82d3aa43;

@@ -49,6 +49,10 @@ class Item(NamedTuple):
     def is_exhaustive(self) -> bool:
         return "non_exhaustive" not in self.data["attrs"]
 
+    @property
+    def is_hidden(self) -> bool:
+        return {"other": "#[doc(hidden)]"} in self.data["attrs"]
+
     def children(self, ids: list[int]) -> list[Item]:
         return [Item(self.crate, child) for child in ids]
 

@@ -147,16 +147,22 @@ def member_of_trait(syntax: Syntax, member: Item) -> str:
     return f"fn {member.name}{angled(params)}({inputs}){output}{where(predicates)} {{ {body} }}"
 
 
+def is_provided(member: Item) -> bool:
+    return bool(member.inner.get("has_body") or member.inner.get("value"))
+
+
 def trait(syntax: Syntax, item: Item) -> Iterator[str]:
     """Two implementations, with the required members and with all, and what the trait implies."""
     name, members = applied(syntax, item), item.children(item.inner["items"])
+    # A hidden member is not released, and may name a type that is not either.
+    members = [it for it in members if not (it.is_hidden and is_provided(it))]
     params, predicates = syntax.generics(item.inner["generics"])
     supertraits = syntax.bounds(item.inner["bounds"]).replace("Self::", "Any")
     types = {it.name: it.inner["bounds"] for it in members if it.kind == "assoc_type"}
     # The implementing type and its associated types have the released bounds and no others.
     free = ["AnySelf", *(f"Any{it}" for it in types)]
     conditions = [f"Self: {supertraits}", *(f"Any{it}: {syntax.bounds(bounds)}" for it, bounds in types.items())]
-    required = [it for it in members if not it.inner.get("has_body") and not it.inner.get("value")]
+    required = [it for it in members if not is_provided(it)]
     probes = [required] if len(required) == len(members) else [required, members]
     blocks = item.children(item.inner["implementations"])
     has_blanket = any("generic" in it.inner["for"] for it in blocks)
@@ -191,4 +197,6 @@ def pins(syntax: Syntax, item: Item, path: str) -> list[str]:
             return [pin((params, []), f"(v: &{applied(syntax, item)})", body)]
         return [value(syntax, item, path)] if item.kind in ("function", "constant", "static") else []
     except Unnameable as error:
+        if item.kind == "trait":
+            raise SystemExit(f"error: can't pin the trait {path}, because {error} has no public path") from error
         return [f"// Not pinned: {path}, because {error} has no public path."]
