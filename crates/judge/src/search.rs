@@ -2,6 +2,16 @@
 //! and Verifying Concurrent Objects", 1993, with Lowe's memoisation ("Testing for Linearizability",
 //! 2017), key by key (Horn and Kroening, 2015). The problem is NP-complete, so the search has a
 //! limit, at which the verdict is [`Verdict::NotDecided`].
+//!
+//! # Invariants
+//!
+//! 1. Each lane is done from its front, so a count for each lane and the states of the keys are all
+//!    that the rest of the search depends on. That is why a point that was met before is skipped.
+//! 2. The order so far has exactly the operations that its point counts as done, and the stack has
+//!    one list of choices for each of them.
+//! 3. In a timed search, no operation comes before one that responded before its invocation.
+//! 4. An order is complete when it has every operation with a response. One whose outcome is
+//!    unknown may be missing, because it may never have happened.
 
 mod by_responses;
 
@@ -269,6 +279,8 @@ impl<'a, O: Object> Search<'a, O> {
         // What could come first, and then after each operation of the order.
         let (mut choices, mut bytes) = (Vec::new(), 0);
         while let Some(response) = self.next_response(&point) {
+            debug_assert_eq!(order.len(), point.done.iter().sum::<usize>());
+            debug_assert_eq!(order.len(), choices.len());
             furthest = if self.is_timed { response.max(furthest) } else { furthest };
             let next = self.next(&point);
             if !self.can_afford(&point, next.len(), &mut bytes) {
@@ -293,7 +305,23 @@ impl<'a, O: Object> Search<'a, O> {
                 return Found::GaveUp;
             }
         }
+        debug_assert!(self.has_every_response(&order));
+        debug_assert!(!self.is_timed || self.keeps_real_time(&order));
         Found::Order(order)
+    }
+
+    fn has_every_response(&self, order: &[usize]) -> bool {
+        let ordered = order.iter().filter_map(|at| responded(&self.operations[*at]));
+        ordered.count() == self.operations.iter().filter_map(responded).count()
+    }
+
+    fn keeps_real_time(&self, order: &[usize]) -> bool {
+        let mut latest_invocation = 0;
+        order.iter().map(|at| &self.operations[*at]).all(|operation| {
+            let is_in_time = responded(operation).is_none_or(|index| index >= latest_invocation);
+            latest_invocation = latest_invocation.max(operation.asked);
+            is_in_time
+        })
     }
 
     /// The first response that is still to come, and its operation.

@@ -143,6 +143,8 @@ impl Levels {
         let states = self.visited.bytes() + self.level.bytes() + self.next.bytes();
         self.bytes_max = self.bytes_max.max(states + self.tables.bytes() + value_bytes);
         let counts = self.counts();
+        debug_assert!(!self.level.is_empty() || self.next.is_empty(), "a level was left behind");
+        debug_assert!(counts.waiting <= counts.distinct, "a state is queued twice");
         let is_violated = self.found.iter().any(Option::is_some);
         self.status = if self.settings.stop_at_violation && is_violated {
             SearchStatus::StoppedAtViolation
@@ -192,7 +194,9 @@ impl Builder {
         successor: &Successor,
         frontier: &mut Frontier,
     ) {
-        frontier.push(self.build(tables, state, successor));
+        let next = self.build(tables, state, successor);
+        debug_assert_eq!(next.sum, sum_of_parts(tables, &next), "a step has put the sum off");
+        frontier.push(next);
     }
 
     /// The state after a step.
@@ -212,10 +216,22 @@ impl Builder {
             tables.messages_after(state, successor, messages);
         } else {
             unordered_messages_after(tables, state, successor, nodes, messages);
+            debug_assert!(messages.is_sorted_by_key(|it| tables.message_ranks[*it as usize]));
         }
         let Successor { sum, surroundings, observer, .. } = *successor;
         PackedState { sum, surroundings, observer, nodes, messages }
     }
+}
+
+/// Computes from nothing what the steps keep up to date.
+fn sum_of_parts(tables: &Tables, state: &PackedState<'_>) -> u64 {
+    let others = [
+        tables.sum_of_messages(state.messages),
+        tables.surroundings[state.surroundings as usize].hash,
+        tables.observers[state.observer as usize].hash,
+    ];
+    let nodes = state.nodes.iter().map(|node| tables.nodes[*node as usize].hash);
+    nodes.chain(others).fold(0, u64::wrapping_add)
 }
 
 /// The common case of [`Tables::messages_after`], in which no link keeps its order. Only here are

@@ -13,6 +13,15 @@
 //! interchangeable (`exchange`), and dropping messages that no longer matter (`relevance`). Both
 //! are validated during the search, which restarts if the nodes turn out to differ or a dropped
 //! message to matter.
+//!
+//! # Invariants
+//!
+//! 1. A state's sum is the wrapping sum of the hashes of its parts, by whichever steps it was
+//!    reached. Otherwise one state would have several fingerprints, and the counts would be wrong.
+//! 2. Where no link keeps its order, a state's messages are sorted by rank. So its steps come in
+//!    the order of the model's actions, whenever each message got its number.
+//! 3. A level is explored whole before the next, and a state is queued only when it is first
+//!    visited. So following its parents gives a shortest run, which is replayed on the real model.
 
 pub mod escape;
 mod exchange;
@@ -200,7 +209,14 @@ impl<P: Protocol> Strategy<ProtocolModel<P>> for ProtocolSearch<P> {
     }
 
     fn run(&self, property: usize) -> Option<Vec<Action<P>>> {
-        self.run_to(self.levels.found[property]?.fingerprint, property)
+        let found = self.levels.found[property]?;
+        let run = self.run_to(found.fingerprint, property)?;
+        debug_assert_eq!(
+            run.len(),
+            found.steps as usize,
+            "the run is as long as its level is deep"
+        );
+        Some(run)
     }
 
     fn unused_budget(&self) -> Vec<&'static str> {

@@ -31,6 +31,8 @@ impl Storage {
         fx: &mut Effects<DistributedLock>,
     ) {
         let Message::Write { token, value } = message else { return };
+        // A client may pause between looking at its lease and writing, so only the storage can stop
+        // it: Kleppmann's counterexample in "How to do distributed locking" (`lock.fencing`).
         // The values of Redlock are random: there is nothing to compare.
         if lock.fences && lock.kind != Kind::Redlock && token < self.highest {
             let highest = self.highest;

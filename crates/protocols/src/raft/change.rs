@@ -68,6 +68,8 @@ impl Server {
         }
         let Some(change) = leader.changes.first() else { return };
         let after = change.of(members);
+        // Without a commit in this term, leaders of two terms can each change one server and get
+        // disjoint majorities: Ongaro's counterexample on raft-dev, July 2015 (`raft.removals`).
         let has_committed = self.log.term_at(self.commit) == Some(self.term);
         if !is_committed && raft.changes != Changes::Overlap
             || !has_committed && raft.changes != Changes::BeforeFirstCommit

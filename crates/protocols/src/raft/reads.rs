@@ -32,6 +32,8 @@ impl Server {
     ) {
         let is_read = matches!(access.action, Action::Read(_));
         let leads = matches!(self.role, Role::Leader(_));
+        // A deposed leader does not know it, so a local read may be stale, as in etcd issue 741
+        // (`raft.stale`). Rule 8 has it ask a majority first.
         if is_read && (raft.reads == Reads::Follower || leads && raft.reads == Reads::Local) {
             return self.answer_read(client, operation, access.key, fx);
         }

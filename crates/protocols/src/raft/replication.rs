@@ -200,6 +200,8 @@ impl Server {
         let found = leader.followers.iter_mut().find(|follower| follower.id == from);
         let Some(follower) = found.filter(|_| term == self.term) else { return };
         follower.is_heard = raft.checks_quorum;
+        // An answer to an earlier round does not show that this server still leads. Counting it gave
+        // the stale reads of etcd issue 20418 (`raft.etcd`).
         let round = if raft.reads == Reads::OldAnswers { leader.round } else { round };
         follower.confirmed = follower.confirmed.max(Some(round));
         let is_behind = match result {
@@ -248,7 +250,9 @@ impl Server {
         self.go_on_changing(raft, fx);
     }
 
-    /// Rule 6: an entry of the leader's own term, and all before it.
+    /// Rule 6: an entry of the leader's own term, and all before it. A majority is not enough for
+    /// an entry of an earlier term: in Figure 8 of the paper, a server with a newer last term still
+    /// wins an election and overwrites it (`raft.figure8`).
     fn commit_what_enough_have(&mut self, raft: &Raft, fx: &mut Effects<Raft>) {
         let Role::Leader(leader) = &self.role else { return };
         let members = self.members(raft);

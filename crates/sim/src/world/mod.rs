@@ -1,6 +1,17 @@
 //! The state of a cluster and its one transition relation. [`World::enabled`] lists the possible
 //! next actions, [`World::apply`] takes one of them. Neither knows about time: the scheduler takes
 //! the earliest action, the explorer takes all of them.
+//!
+//! # Invariants
+//!
+//! 1. A node that is down has only its disk and its clock. Whatever else survived a crash would let
+//!    a protocol recover from something that a real process has lost.
+//! 2. Effects are deferred only behind a forced write, and until that write ends the node does not
+//!    react. So no message can reveal a record that a crash would undo.
+//! 3. A timer runs at most once, because [`Action::Fire`] names it by its value.
+//! 4. Messages in flight are sorted by link and have no count of zero, and requests to come are
+//!    sorted by node. The explorer compares and hashes whole worlds, so two spellings of one state
+//!    would count as two states.
 
 pub mod action;
 pub mod byzantine;
@@ -109,6 +120,15 @@ impl<P: Protocol> Node<P> {
     /// Returns the options of a pending nondeterministic choice.
     pub fn choices(&self) -> &[P::Choice] {
         &self.choices
+    }
+
+    /// Checks invariants 1 and 2.
+    fn debug_assert_invariants(&self) {
+        let has_volatile_part =
+            self.paused || self.is_reacting() || self.unsynced.is_some() || !self.timers.is_empty();
+        debug_assert!(self.is_up() || !has_volatile_part, "a crash left more than the disk");
+        debug_assert!(!self.writing || self.unsynced.is_some(), "a forced write has no record");
+        debug_assert!(self.writing || self.deferred.is_empty(), "effects wait for no write");
     }
 
     /// Whether the timer at `index` may fire next. The rule is that of DSLabs: an earlier timer
@@ -274,6 +294,9 @@ impl<P: Protocol> World<P> {
             self.fork_in_flight(twin.original, twin.id);
         }
         self.update_in_flight(action, &effects);
+        debug_assert!(self.in_flight.is_sorted_by_key(|(envelope, _)| envelope.link()));
+        debug_assert!(self.in_flight.iter().all(|(_, copies)| *copies > 0));
+        debug_assert!(self.upcoming.is_sorted_by_key(|(node, _)| *node));
         effects
     }
 
@@ -303,7 +326,9 @@ impl<P: Protocol> World<P> {
                 Vec::new()
             }
             Action::Fire { node, timer } => {
-                self.node_mut(*node).timers.retain(|armed| armed.timer != *timer);
+                let timers = &mut self.node_mut(*node).timers;
+                debug_assert_eq!(timers.iter().filter(|armed| armed.timer == *timer).count(), 1);
+                timers.retain(|armed| armed.timer != *timer);
                 self.react(*node, |me, state, fx| protocol.on_timer(me, state, timer, fx))
             }
             Action::Sync { node } => self.sync(protocol, *node),
@@ -345,6 +370,7 @@ impl<P: Protocol> World<P> {
             }
             Action::Pause { node } => {
                 self.node_mut(*node).paused = true;
+                self.node(*node).debug_assert_invariants();
                 consume(&mut self.budget.pauses);
             }
             Action::Resume { node } => self.node_mut(*node).paused = false,
@@ -402,6 +428,7 @@ impl<P: Protocol> World<P> {
         node.timers.clear();
         node.deferred.clear();
         node.choices.clear();
+        node.debug_assert_invariants();
     }
 
     fn start(&mut self, protocol: &P, id: NodeId) -> Vec<Effect<P>> {
@@ -442,6 +469,7 @@ impl<P: Protocol> World<P> {
     ) -> Vec<Effect<P>> {
         let me = self.original(id);
         let node = self.node_mut(id);
+        debug_assert!(!node.writing, "a node reacts before its forced write is on disk");
         let mut fx = Effects::new(node.clock_us);
         if let Some(state) = node.state.as_mut() {
             reaction(me, state, &mut fx);
@@ -471,6 +499,7 @@ impl<P: Protocol> Node<P> {
             kept += 1;
         }
         effects.truncate(kept);
+        self.debug_assert_invariants();
         effects
     }
 
