@@ -25,15 +25,14 @@ install: ## the program `splitbrain`, with the page inside it
 docs: ## the documentation alone, in dist/docs/ beside the page
 	@tools/site.sh
 
-check: ## for daily work: format, Clippy and the native tests
-	@tools/test.sh format clippy native
+check: ## for daily work: format, Clippy and the native tests but the thorough ones
+	@tools/test.sh format clippy quick
 
 test: ## everything that a change can break, natively and in the browsers
 	@tools/test.sh
 
 test-all: ## that with more generated cases, then other engines, benchmarks, fuzz targets and cargo install
-	@SLOW_TESTS=1 tools/test.sh
-	@tools/test.sh benches wasm wasmtime install
+	@SLOW_TESTS=1 tools/test.sh; status=$$?; tools/test.sh benches wasm wasmtime install && exit $$status
 
 test-docs: ## figures in sites of real documentation generators
 	@tools/docs.sh
@@ -45,7 +44,7 @@ fuzz: ## coverage-guided fuzzing of every parser, ten minutes in all
 	@tools/fuzz.sh
 
 schedules: ## 100,000 generated schedules of faults for each protocol
-	@FAULT_SCHEDULES=$${FAULT_SCHEDULES:-100000} cargo test --release --locked -p splitbrain-protocols --test it -- fault_schedules:: --nocapture
+	@FAULT_SCHEDULES=$${FAULT_SCHEDULES:-100000} cargo test --release --locked -p splitbrain-protocols --test protocols -- fault_schedules:: --nocapture
 
 bench: ## events per second, seek time, frame times, sizes
 	@tools/bench.sh

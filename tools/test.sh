@@ -6,6 +6,9 @@
 # `make test-all` adds these:
 #
 #     tools/test.sh benches wasm wasmtime install
+#
+# `make check` runs `quick` in place of `native`. A step that fails stops only those that need it, and
+# the summary has the commands that repeat each failure.
 . "$(dirname "$0")/env.sh"
 
 . "$ROOT/tools/browsers.sh"
@@ -46,10 +49,16 @@ step_lint() {
     tools/lint.sh
 }
 
-step_native() {
+native_tests() {
     # The tests would do it too, but without showing what is being installed.
     tools/nodes.sh build
-    cargo test --locked --workspace -- ${SPLITBRAIN_CORPUS:+--include-ignored --skip etcd_adapter}
+    cargo test --locked --workspace --no-fail-fast -- "$@" ${SPLITBRAIN_CORPUS:+--include-ignored --skip etcd_adapter}
+}
+
+step_quick() { native_tests --skip thorough::; }
+
+step_native() {
+    native_tests
     if [ -n "${SPLITBRAIN_ETCD_RAFT:-}" ]; then
         cargo test --locked --workspace --test it -- --ignored etcd_adapter
     fi
@@ -90,32 +99,34 @@ step_browser() {
     need_browsers
     # This leaves the native program and the random links with which the page is compared.
     if ! is_asked_for native; then
-        cargo test --locked --workspace --quiet --test it links_for_browsers
+        cargo test --locked --workspace --quiet --test it --test catalog links_for_browsers
         tools/nodes.sh build
     fi
-    finish_page
     tools/offline.mjs
     node tests/browser/run.mjs
 }
 
-PAGE_LOG=$ROOT/target/page.log
+LOGS=$ROOT/target/logs
 
 # Linking and splitting the page take minutes on one core, so they run beside the other steps.
 begin_page() {
-    mkdir -p "$ROOT/target"
     # Two rustups at a time would undo each other's work.
     tools/install.sh checkers web_target wasi_target std_source
     say "building the page beside the next steps"
-    { need_node_packages && tools/build.sh; } >"$PAGE_LOG" 2>&1 &
+    { need_node_packages && tools/build.sh; } >"$LOGS/page.log" 2>&1 &
     PAGE_BUILD=$!
     trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
 }
 
-finish_page() {
-    local status=0
-    wait "$PAGE_BUILD" || status=$?
-    cat "$PAGE_LOG"
-    return "$status"
+# Waits for the page if it is being built, and returns whether that has worked.
+has_page() {
+    if [ -n "${PAGE_BUILD:-}" ]; then
+        wait "$PAGE_BUILD" || PAGE_FAILURE="page: failed; repeat it with"$'\n'"    make build"
+        PAGE_BUILD=
+        cat "$LOGS/page.log"
+        if [ -n "${PAGE_FAILURE:-}" ]; then failures+=("$PAGE_FAILURE"); fi
+    fi
+    [ -z "${PAGE_FAILURE:-}" ]
 }
 
 # The project's own documentation, and of the generators the one that takes no time; all of them
@@ -133,18 +144,64 @@ step_size() {
     fi
 }
 
+# Prints a command for each failed test in a step's log, or else the command of the whole step.
+repeats() {
+    local variables="${SLOW_TESTS:+SLOW_TESTS=$SLOW_TESTS }${SPLITBRAIN_CORPUS:+SPLITBRAIN_CORPUS=$SPLITBRAIN_CORPUS }" tests=
+    case $1 in
+    native | quick) tests=$(sed -nE 's/^test ([^ ]+) (- should panic )?\.\.\. FAILED$/cargo test --workspace -- --include-ignored --exact \1/p' "$LOGS/$1.log") ;;
+    browser) tests=$(sed -nE 's/^repeat: //p' "$LOGS/$1.log") ;;
+    esac
+    while read -r command; do echo "    $variables$command"; done <<<"${tests:-tools/test.sh $1}"
+}
+
+run_step() {
+    local started=$SECONDS status
+    # Not as a condition, where bash would go on after a command of the step has failed.
+    set +e
+    (
+        set -e
+        "step_$1"
+    ) 2>&1 | tee "$LOGS/$1.log"
+    status=${PIPESTATUS[0]}
+    set -e
+    if [ "$status" = 0 ]; then
+        say "$1: passed in $((SECONDS - started)) s"
+    else
+        say "$1: failed after $((SECONDS - started)) s"
+        failures+=("$1: failed, see target/logs/$1.log; repeat it with"$'\n'"$(repeats "$1")")
+    fi
+}
+
 steps=("$@")
 if [ $# = 0 ]; then
     steps=(format clippy lint native tools browser docs size)
     # Incremental builds take longer the first time, so only one that is there already is continued.
-    if [ -z "$(ls target/debug/incremental 2>/dev/null)" ]; then export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0}; fi
+    # Without them, few codegen units are fastest.
+    if [ -z "$(ls target/debug/incremental 2>/dev/null)" ]; then
+        export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0} CARGO_PROFILE_DEV_CODEGEN_UNITS=4
+    fi
 fi
 is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
 
+for step in "${steps[@]}"; do
+    declare -F "step_$step" >/dev/null || fail "there is no step \"$step\": tools/test.sh lists them"
+done
+# Cargo can't tell that the pipe to a log ends in a terminal.
+if [ -t 1 ] && [ -z "${NO_COLOR:-}" ]; then export CARGO_TERM_COLOR=${CARGO_TERM_COLOR:-always}; fi
+
+mkdir -p "$LOGS"
+failures=()
 if is_asked_for browser; then begin_page; fi
 for step in "${steps[@]}"; do
     say "$step"
-    started=$SECONDS
-    "step_$step"
-    say "$step: passed in $((SECONDS - started)) s"
+    if [[ $step =~ ^(browser|docs|size)$ ]] && ! has_page; then
+        failures+=("$step: not run, because it needs the page")
+    else
+        run_step "$step"
+    fi
 done
+if [ ${#failures[@]} != 0 ]; then
+    say "summary"
+    printf '%s\n' "${failures[@]}"
+    exit 1
+fi

@@ -47,7 +47,7 @@ await Promise.all([runAll(browsers), runAll(browsers), runAll(browsers.toReverse
 
 // The end of a long log may be all that is kept of it, so it has the causes again.
 for (const title of renewed) console.log(`browser restarted: ${title}`);
-for (const { title, error } of failures) console.log(`failed: ${title}\n${indented(error)}`);
+for (const { title, error, command } of failures) console.log(`failed: ${title}\n${indented(error)}\nrepeat: ${command}`);
 console.log(`\nbrowser tests: ${passed} passed, ${failures.length} failed`);
 process.exit(failures.length || !passed ? 1 : 0);
 
@@ -77,7 +77,7 @@ async function runLeft(name) {
     }
     const took = `${((Date.now() - started) / 1000).toFixed(1)} s`;
     if (error) {
-      failures.push({ title, error });
+      failures.push({ title, error, command: commandFor(name, test) });
       console.log(`✗ ${title} (${took})\n${indented(error)}`);
     } else {
       passed += 1;
@@ -86,6 +86,12 @@ async function runLeft(name) {
   }
   await end(browser, "close");
   await server.close();
+}
+
+/** The command that runs one test alone. */
+function commandFor(browser, test) {
+  const docs = process.argv.includes("--docs") ? " --docs" : "";
+  return `node tests/browser/run.mjs --${browser}${docs} '${test.name.replaceAll("'", "'\\''")}'`;
 }
 
 function open(browser, server, looks) {
