@@ -11,7 +11,7 @@ TRACES=$ROOT/target/itf
 once quint "$QUINT_VERSION" npm_install quint "@informalsystems/quint@$QUINT_VERSION"
 once itf-py "$ITF_PY_VERSION" pip_install "itf-py==$ITF_PY_VERSION"
 # The program as the native tests have it: a plain build would differ in features, and start anew.
-cargo test --locked --test it --no-run
+cargo test --locked --workspace --test it --no-run
 rm -rf "$TRACES"
 mkdir -p "$TRACES"
 exported() { target/debug/splitbrain export itf "${@:2}" >"$TRACES/$1.itf.json"; }

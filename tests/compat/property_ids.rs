@@ -12,6 +12,8 @@ fn released_ids_are_exported_and_released_names_are_accepted() {
         let index = cluster.find_property(name).expect(line);
         assert_eq!(cluster.property_id(index), id);
         assert_eq!(cluster.find_property(id), Some(index), "{line}");
+        assert_eq!(player.property_id(index), id);
+        assert_eq!([name, id].map(|text| player.find_property(text)), [Some(index); 2], "{line}");
         assert!(cluster.properties[index].is_called(&name.to_lowercase()), "{line}");
     }
 }

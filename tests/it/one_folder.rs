@@ -14,7 +14,8 @@ const REGISTRATION: &str = "crates/catalog/src/lib.rs";
 /// Scripts are a feature of the page and of the command line, not a protocol among others.
 const SCRIPTS: &str = "own";
 const TOP_FOLDERS: [&str; 5] = ["crates", "package", "src", "tools", "www"];
-const SKIPPED: [&str; 6] = ["node_modules", "target", "tests", "tests.rs", "testkit", "protocols"];
+const SKIPPED: [&str; 7] =
+    ["node_modules", "target", "tests", "tests.rs", "testkit", "scenario-testkit", "protocols"];
 
 /// Ids that are also everyday words. Only their stories, links, modules and chunks name them.
 /// `ping` is the example of the guide.

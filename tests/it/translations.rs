@@ -1,7 +1,7 @@
 //! Texts that await a translation. English is enough to begin with: these are shown in English in
 //! both languages, and listed here with every run of the tests.
 //!
-//! `TRANSLATED=1 cargo test --test it translations` fails while there are any.
+//! `TRANSLATED=1 cargo test --workspace --test it translations` fails while there are any.
 
 use std::fs;
 use std::io::Write;

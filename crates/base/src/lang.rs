@@ -20,7 +20,7 @@ impl StaticText {
     }
 
     /// A text that awaits its translation and is shown in English until then.
-    /// `cargo test -p splitbrain --test it translations` lists these.
+    /// `cargo test --workspace --test it translations` lists these.
     pub const fn en(text: &'static str) -> StaticText {
         StaticText { en: text, zh: text }
     }
@@ -61,7 +61,7 @@ impl LocalizedText {
     }
 
     /// A text that awaits its translation and is shown in English until then.
-    /// `cargo test -p splitbrain --test it translations` lists these.
+    /// `cargo test --workspace --test it translations` lists these.
     pub fn en(text: impl ToString) -> LocalizedText {
         LocalizedText::same(text)
     }

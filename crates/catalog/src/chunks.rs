@@ -2,6 +2,7 @@
 
 use splitbrain_base::chunk::File;
 use splitbrain_protocols::own::OwnProtocol;
+use splitbrain_scenario::gallery::Gallery;
 
 /// The file of each protocol's chunk, in the order of [`crate::PROTOCOLS`].
 pub fn protocol_files() -> impl Iterator<Item = &'static File> {

@@ -98,7 +98,7 @@ macro_rules! protocols {
         static INFOS: [ProtocolInfo; PARTS.len()] = [$(ProtocolInfo::of::<$protocol>()),*];
 
         /// How people find each protocol, by the protocol's id. The page has it from
-        /// `crates/page/src/state/index.txt`, which needs no chunk.
+        /// `listing::STORY_INDEX`, which needs no chunk.
         pub const TOPICS: &[(&str, Topic)] =
             &[$((<$protocol as Gallery>::ID, <$protocol as Gallery>::TOPIC)),*];
 

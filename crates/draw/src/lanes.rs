@@ -8,8 +8,6 @@ use splitbrain_layout::axes::Axes;
 use splitbrain_layout::internal::{Annotations, Crossing, Stroke, StrokeKind, overlay_with};
 use splitbrain_layout::lane_bars::{self, BarEnd, OperationBar, ProofLine, Shown};
 use splitbrain_layout::lane_overlay::Overlay;
-use splitbrain_presentation::internal::notation_run::short_holding;
-use splitbrain_presentation::internal::script_run::marks;
 use splitbrain_presentation::lanes::order::order;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::player::{Moment, Player, Window};
@@ -19,14 +17,11 @@ use crate::spacetime::laid_out::LaidOut;
 use crate::spacetime::lane_layer::{LaneDrawing, LaneLayer};
 use crate::svg::{area, circle, cross, head, line, polyline, px, text};
 
-/// The most bars that a browser lays out and paints within a frame.
-const SCRIPT_BARS_MAX: usize = 30;
-
 pub const DRAWING: LaneDrawing = LaneDrawing { overlay, draw };
 
 /// Returns what the lanes show at a moment, for a saved figure; `None` if they show nothing.
 pub fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
-    let mut marks = marks(player);
+    let mut marks = player.script().and_then(|script| script.marks()).unwrap_or_default();
     marks.notes.retain(|note| note.at.event < at.applied);
     if player.lanes().is_empty() && marks.is_empty() {
         return None;
@@ -39,17 +34,16 @@ pub fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
         explained: judged.promises().into_iter().find(is_broken),
         judged: Rc::new(judged),
         marks: Rc::new(marks),
-        short_holding: short_holding(player),
+        short_holding: player.short_holding(),
         shows_order: false,
-        is_script: false,
+        bars_max: None,
     })
 }
 
 fn overlay(layer: &LaneLayer, axes: &Axes, window: &Window, lang: Lang) -> (Overlay, Annotations) {
     let judged: &JudgedLanes = &layer.judged;
     let broken = layer.explained.and_then(|promise| judged.broken_by(promise));
-    let bars_max = layer.is_script.then_some(SCRIPT_BARS_MAX);
-    let shown = Shown { lanes: &judged.lanes, lang, until: None, broken, bars_max };
+    let shown = Shown { lanes: &judged.lanes, lang, until: None, broken, bars_max: layer.bars_max };
     let order = if layer.shows_order { order(judged) } else { Vec::new() };
     let mut overlay = overlay_with(axes, &shown, &window.marks, &order, layer.short_holding);
     let held = &judged.lanes.held;

@@ -108,7 +108,7 @@ impl Clients {
         let info = validate::well_formed(scenario, protocols.infos())?;
         let protocol = protocols.make(scenario)?;
         let cluster = &protocol.cluster();
-        let forms = protocol.script_view().forms_by_node();
+        let forms = protocol.script().map(|script| script.forms_by_node()).unwrap_or_default();
         let accepts = (info.accepts)(&scenario.params);
         let script = &protocols.script(scenario).map(|script| script.text).unwrap_or_default();
         let asked = &scenario.requests;

@@ -35,7 +35,7 @@ pub(crate) fn faulty_replicas<P: ProtocolView>(
 /// Returns a warning if a run is outside a script's fault model, or ends up with more than f faulty
 /// replicas.
 pub fn beyond_tolerance<P: ProtocolView>(setup: &SimulationConfig<P>) -> Option<LocalizedText> {
-    if let Some(model) = setup.protocol.script_view().fault_model() {
+    if let Some(model) = setup.protocol.script().and_then(|script| script.fault_model()) {
         return model.breach(&setup.network, &setup.faults, setup.until);
     }
     let f = setup.protocol.measure_view().byzantine_max()?;

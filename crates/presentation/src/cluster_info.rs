@@ -1,10 +1,9 @@
 //! The fixed part of a run: nodes, kinds of messages, rules and properties with their texts.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_sim::params::{ParamKind, ParamSpec, Params};
+use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::protocol::{NodeId, Property};
 
-use crate::built_in::ALTERNATIVES;
 use crate::narration::markers;
 use crate::request_form::RequestForm;
 
@@ -230,13 +229,6 @@ impl ParamText {
         let is_marked =
             self.values.iter().any(|(known, text)| *known == value && markers::keeps_rule(*text));
         value != self.spec.default && !is_marked
-    }
-
-    /// Whether the rule is on or off, and not set to one of several alternatives.
-    pub fn is_switch(&self) -> bool {
-        let ParamSpec { key, kind, default, .. } = self.spec;
-        let is_quorum = matches!(kind, ParamKind::Quorum { .. });
-        self.values.len() == 2 || !(is_quorum || ALTERNATIVES.contains(&(key, default)))
     }
 }
 

@@ -9,6 +9,9 @@ pub mod counterexample {
 pub mod details {
     pub use crate::model_check::details::*;
 }
+pub mod facts {
+    pub use crate::facts::*;
+}
 pub mod fault_words {
     pub use crate::fault_words::*;
 }
@@ -33,19 +36,15 @@ pub mod narration {
 pub mod notation {
     pub use crate::notation::*;
 }
-pub mod notation_run {
-    pub use crate::playback::notation::{short_holding, translate_records};
-}
 pub mod pace {
     pub use crate::pace::*;
 }
 pub mod requests {
     pub use crate::script::requests::*;
 }
-pub mod script_run {
-    pub use crate::playback::script::{ending, marks, worded_picture};
-}
 pub mod script_view {
+    pub use crate::script::run::*;
+    pub use crate::script::unknown::*;
     pub use crate::script::view::*;
 }
 pub mod search {

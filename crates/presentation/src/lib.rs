@@ -6,7 +6,6 @@
 //! [`protocol_view::ProtocolView`] and the optional traits in [`views`].
 
 pub mod allowance;
-mod built_in;
 pub mod byzantine;
 mod caveats;
 pub mod checks;
@@ -22,6 +21,7 @@ pub mod ending;
 pub mod event_text;
 pub mod event_view;
 pub mod export;
+mod facts;
 mod fault_words;
 mod final_state;
 pub mod grid;
@@ -59,6 +59,7 @@ mod session_history;
 pub mod settling;
 pub mod side_row;
 pub mod stripe;
+mod switches;
 mod table;
 pub mod views;
 pub mod violation_search;

@@ -22,6 +22,7 @@ pub use crate::cluster_info::{
 use crate::costs::Costs;
 use crate::ending::Ending;
 pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
+use crate::facts::Facts;
 use crate::groups::{Group, groups_with_twins};
 use crate::history::ClientAct;
 use crate::identity::{EventIdentity, fingerprint};
@@ -29,7 +30,7 @@ use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::membership::BeliefChange;
-use crate::notation::Labels;
+use crate::notation::{Labels, ShortHolding};
 use crate::picture::SentMessage;
 pub use crate::picture::{
     Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
@@ -39,7 +40,7 @@ use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
-use crate::script::requests::FormsByNode;
+use crate::script::run::ScriptRun;
 use crate::settling::Activity;
 use crate::stripe::Stripe;
 use crate::table::Table;
@@ -282,15 +283,23 @@ pub trait Player: Any {
         &NOTHING
     }
 
+    /// `None` unless this is the run of a script.
     #[doc(hidden)]
-    fn forms_by_node(&self) -> FormsByNode {
-        FormsByNode::default()
-    }
-    /// What the fault of an event means for a script, without a full stop.
-    #[doc(hidden)]
-    fn fault_remark(&self, _event: u32) -> Option<LocalizedText> {
+    fn script(&self) -> Option<&dyn ScriptRun> {
         None
     }
+    /// `None` unless the protocol has a `protocol.toml`.
+    #[doc(hidden)]
+    fn facts(&self) -> Option<&'static Facts> {
+        None
+    }
+    #[doc(hidden)]
+    fn short_holding(&self) -> ShortHolding {
+        ShortHolding::default()
+    }
+    /// Gives the records in one of this player's windows their Chinese names.
+    #[doc(hidden)]
+    fn translate_records(&self, _window: &mut Window) {}
     /// The responses that a node gives in an event, and whether it forces a write.
     #[doc(hidden)]
     fn responses_and_write(&self, _event: u32) -> (Vec<String>, bool) {

@@ -51,10 +51,9 @@ pub struct ViolationView {
 }
 
 impl ViolationView {
-    /// The violation for scripts and exports, with its time in µs.
-    pub fn to_json(&self, cluster: &ClusterInfo) -> Json {
+    pub(crate) fn json(&self, cluster: &ClusterInfo, property_id: &str) -> Json {
         Json::object(vec![
-            ("property", Json::text(cluster.property_id(self.property))),
+            ("property", Json::text(property_id)),
             ("title", Json::text(cluster.properties[self.property].title(Lang::En))),
             ("at", Json::Whole(self.at.us())),
             ("event", Json::Whole(self.event.into())),

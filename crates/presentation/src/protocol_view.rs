@@ -10,6 +10,7 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::checks::SoFar;
 use crate::costs::{Attribution, Block, Lock, Written};
+use crate::facts::Facts;
 use crate::history::{Completion, Operation};
 use crate::lanes::requests::{Reaction, RequestStep};
 use crate::lanes::{Clients, Holding};
@@ -249,9 +250,16 @@ pub trait ProtocolView: Protocol {
         &()
     }
 
+    /// `None` unless the protocol is written in the script language.
     #[doc(hidden)]
-    fn script_view(&self) -> &dyn ScriptView<Self> {
-        &()
+    fn script(&self) -> Option<&dyn ScriptView<Self>> {
+        None
+    }
+
+    /// `None` unless the protocol has a `protocol.toml`.
+    #[doc(hidden)]
+    fn facts(&self) -> Option<&'static Facts> {
+        None
     }
 
     // The methods of the first four traits used to be here. Each forwards to its trait, for

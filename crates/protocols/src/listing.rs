@@ -12,12 +12,13 @@
 //! | [`EXPERIMENT_PATH`] | the stories that lead from single runs to experiments |
 //! | [`RULE_RUNS`] | a line for each rule: protocol, key, link and the optional effect |
 //! | [`EXPLORATIONS`] | what `explore` checks for a bare protocol |
-//!
-//! The crates `presentation` and `search` don't depend on this one. Tests copy [`PROPERTY_IDS`] and
-//! [`ALTERNATIVES`], and [`KEYWORDS`] and [`SYNONYMS`], to generated files in those crates.
+//! | [`STORY_INDEX`] | a line for each section of the gallery and for each of its stories |
+//! | [`FRONT_DOOR`] | the number of stories, and the part of that index that the front page needs |
+//! | [`SUMMARIES`] | a line for each section and story, with its summary |
+//! | [`CHALLENGE_BUDGETS`] | the faults that each challenge allows |
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::player::PropertyText;
+use splitbrain_sim::world::action::FaultBudget;
 
 include!(concat!(env!("OUT_DIR"), "/all-listing.rs"));
 
@@ -89,14 +90,6 @@ pub struct StandIn {
     pub model: &'static str,
     pub settings: &'static [&'static str],
     pub why: &'static str,
-}
-
-/// The string by which programs know a property.
-pub struct PropertyId {
-    /// `None` for a property of a `shared.toml`.
-    pub protocol: Option<&'static str>,
-    pub text: PropertyText,
-    pub id: &'static str,
 }
 
 pub fn exploration(protocol: &str) -> Option<&'static Exploration> {

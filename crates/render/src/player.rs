@@ -74,7 +74,10 @@ impl Playing<'_> {
             shown: options.show.iter().copied().collect(),
             size: Size::new(width, height),
             is_picture_alone: display.is_picture_alone,
-            rules_off: first.setting().map(|own| rules_off(own, *lang)).unwrap_or_default(),
+            rules_off: first
+                .scenario
+                .map(|own| rules_off(own, first.player, *lang))
+                .unwrap_or_default(),
             note_times: self.narration.notes.iter().map(|note| note.moment.time).collect(),
             end: self.end,
             lang: *lang,

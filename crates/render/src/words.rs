@@ -3,7 +3,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
 use splitbrain_catalog::internal::SCRIPTS;
-use splitbrain_presentation::player::{ClusterInfo, ParamText};
+use splitbrain_presentation::player::{ClusterInfo, ParamText, Player};
 use splitbrain_scenario::scenario::Scenario;
 
 /// The id of the protocol of scripts.
@@ -29,12 +29,12 @@ pub fn value_words(lang: Lang, param: &ParamText, value: &str) -> String {
 }
 
 /// Each rule that is off, with its value if it has several.
-pub(crate) fn rules_off((scenario, cluster): Setting, lang: Lang) -> Vec<String> {
+pub(crate) fn rules_off(scenario: &Scenario, player: &dyn Player, lang: Lang) -> Vec<String> {
     let off = |title: &str| text!(lang, "{title} off", "{title} 已关闭");
-    let of_protocol = cluster.rules_off(&scenario.params).map(|rule| {
+    let of_protocol = player.cluster().rules_off(&scenario.params).map(|rule| {
         let title = rule.title.get(lang);
         let value = value_words(lang, rule, scenario.params.get(&rule.spec));
-        if rule.is_switch() {
+        if player.is_switch(rule) {
             off(title)
         } else {
             text!(lang, "{title}: {value}", "{title}：{value}")

@@ -1,5 +1,6 @@
 //! What tests of the real protocols share: generated scenarios, fault schedules and finished runs.
 
+pub mod beacon;
 pub mod docs;
 pub mod generate;
 pub mod runs;

@@ -5,9 +5,9 @@ use splitbrain_scenario::gallery::{Entry, Gallery, build};
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_testkit::beacon::Beacon;
 use splitbrain_testkit::chance::Chance;
 
+use crate::beacon::Beacon;
 use crate::generate::{anything, by_the_paper, scenario};
 
 /// The catalog and one protocol more: links know of none by name.

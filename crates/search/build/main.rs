@@ -1,15 +1,19 @@
 //! Writes an entry for each section of `docs/`, in the format of `src/entry.rs`, so that the search
 //! always has the documentation that the page is built with, and the table of the glossary's terms.
+//! The entries, keywords and synonyms of protocols come from their TOML files.
 
 mod glossary;
 mod markdown;
 
-use std::path::Path;
+use std::error::Error;
+use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
 use markdown::{Section, sections};
+use splitbrain_protocol_files::{Files, search};
 
 const DOCS: &str = "../../docs";
+const PROTOCOLS: &str = "../protocols/src";
 /// The generated reference repeats the same words for every protocol. Only the headings of its
 /// protocols are indexed.
 const REFERENCE: &str = "models";
@@ -20,7 +24,22 @@ const GLOSSARY: &str = "glossary";
 /// ASCII's unit separator, at which `src/entry.rs` splits a column into sentences.
 const SENTENCE_SEPARATOR: &str = "\x1f";
 
-fn main() -> io::Result<()> {
+fn main() {
+    if let Err(error) = build() {
+        println!("cargo::error={error}");
+    }
+}
+
+fn build() -> Result<(), Box<dyn Error>> {
+    let out = PathBuf::from(env::var_os("OUT_DIR").ok_or("OUT_DIR is not set")?);
+    let files = Files::read_and_watch(Path::new(PROTOCOLS))?;
+    fs::write(out.join("stories.txt"), search::entries(&files)?)?;
+    fs::write(out.join("keywords.txt"), search::keywords(&files)?)?;
+    fs::write(out.join("synonyms.txt"), search::synonyms(&files)?)?;
+    Ok(write_docs(&out)?)
+}
+
+fn write_docs(out: &Path) -> io::Result<()> {
     println!("cargo::rerun-if-changed={DOCS}");
     let mut paths =
         fs::read_dir(DOCS)?.map(|file| Ok(file?.path())).collect::<io::Result<Vec<_>>>()?;
@@ -40,9 +59,8 @@ fn main() -> io::Result<()> {
             terms = glossary::table(&en, &zh);
         }
     }
-    let out = env::var_os("OUT_DIR").ok_or(io::Error::other("OUT_DIR is not set"))?;
-    fs::write(Path::new(&out).join("glossary.txt"), terms)?;
-    fs::write(Path::new(&out).join("docs.txt"), rows)
+    fs::write(out.join("glossary.txt"), terms)?;
+    fs::write(out.join("docs.txt"), rows)
 }
 
 /// Returns a row for each section of a page, and for each run that the section links.

@@ -7,8 +7,10 @@ use splitbrain_base::lang::StaticText;
 use crate::entry::{Entry, Kind};
 
 /// The first file is generated from `keywords` in the stories and in `protocol.toml`.
-const KEYWORDS: [&str; 2] =
-    [include_str!("../data/story_keywords.txt"), include_str!("../data/other_keywords.txt")];
+const KEYWORDS: [&str; 2] = [
+    include_str!(concat!(env!("OUT_DIR"), "/keywords.txt")),
+    include_str!("../data/other_keywords.txt"),
+];
 const NOT_COVERED: &str = include_str!("../data/not_covered.txt");
 /// The ids under which all entries of a kind have keywords.
 const KINDS: [(Kind, &str); 2] = [(Kind::Sandbox, "sandbox"), (Kind::Challenge, "challenge")];

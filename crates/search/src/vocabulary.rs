@@ -7,8 +7,10 @@ use crate::keywords::content_lines;
 use crate::words::{is_chinese, stem, words};
 
 /// The first file is generated from `search.synonyms` in each `protocol.toml`.
-const VOCABULARY: [&str; 2] =
-    [include_str!("../data/protocol_names.txt"), include_str!("../data/vocabulary.txt")];
+const VOCABULARY: [&str; 2] = [
+    include_str!(concat!(env!("OUT_DIR"), "/synonyms.txt")),
+    include_str!("../data/vocabulary.txt"),
+];
 
 /// The synonyms, weak terms and stop words of `data/vocabulary.txt`.
 #[derive(Default)]

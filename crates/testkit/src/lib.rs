@@ -1,7 +1,6 @@
 //! What the tests of several crates share: seeded generators, toy protocols and test data. It depends
 //! on no real protocol, so that editing one does not rebuild the tests of the lower crates.
 
-pub mod beacon;
 pub mod chance;
 pub mod corpus;
 pub mod histories;

@@ -179,7 +179,7 @@ pub fn find_property(scenario: &ValidScenario, name: &str) -> Result<usize, CliE
     let goal = results.iter().find(|result| result.expectation == Expectation::Eventually);
     let mut examples = results.iter().filter(|result| result.index.is_none());
     let example = examples.position(|result| result.name.to_lowercase().starts_with(&lower));
-    let declared = cluster.find_property(name);
+    let declared = player.find_property(name);
     declared
         .filter(|index| results.iter().any(|result| result.index == Some(*index)))
         .or(example.map(|example| cluster.properties.len() + example))

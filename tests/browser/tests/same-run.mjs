@@ -10,7 +10,7 @@ const AT_ONCE = 4;
 /** Promises of what the native program prints, by payload: asked once for both browsers. */
 const printed = new Map();
 
-/** Scenarios of every protocol, as `cargo test -p splitbrain-catalog links_for_browsers` has drawn them. */
+/** Scenarios of every protocol, as `cargo test --workspace --test catalog links_for_browsers` has drawn them. */
 async function randomLinks() {
   const links = await readFile(`${ROOT}target/tmp/random-links.txt`, "utf8");
   return links.trim().split("\n");

@@ -4,7 +4,7 @@
 //! one, write a line with its `args` and record the file again from a build of that commit:
 //!
 //! ```text
-//! RECORD_FROM=/path/to/old/splitbrain cargo test --test it cli::released
+//! RECORD_FROM=/path/to/old/splitbrain cargo test --workspace --test it cli::released
 //! ```
 
 use std::collections::BTreeMap;

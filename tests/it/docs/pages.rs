@@ -199,7 +199,7 @@ fn the_addresses_of_merged_pages_lead_to_their_sections() {
 }
 
 #[test]
-fn the_reference_of_the_protocols_is_that_of_the_catalog() {
+fn the_golden_reference_of_the_protocols_is_that_of_the_catalog() {
     for lang in [Lang::En, Lang::Zh] {
         assert_snapshot(path("models", lang), &reference::page(lang, sealed));
     }

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::lang::LocalizedText;
 use splitbrain::lang::{Lang, StaticText};
-use splitbrain::presentation::player::{ClusterInfo, ParamText};
+use splitbrain::presentation::player::{ClusterInfo, ParamText, Player};
 use splitbrain::presentation::request_form::{Entry, RequestForm, sentence};
 use splitbrain::scenario::internal::constants;
 use splitbrain::scenario::registry::ProtocolInfo;
@@ -95,7 +95,7 @@ fn protocol(out: &mut String, info: &ProtocolInfo, lang: Lang, seal: fn(&str) ->
         let _ = writeln!(out, "\n### {} {{#{id}-{name}}}\n", title.get(lang));
     };
     section(out, PROPERTIES, "properties");
-    properties(out, cluster, lang);
+    properties(out, &*player, lang);
     for (title, name, are_rules) in [(RULES, "rules", true), (SETUP, "setup", false)] {
         if cluster.params.iter().any(|param| param.spec.is_rule == are_rules) {
             section(out, title, name);
@@ -132,13 +132,13 @@ fn protocol(out: &mut String, info: &ProtocolInfo, lang: Lang, seal: fn(&str) ->
     }
 }
 
-fn properties(out: &mut String, cluster: &ClusterInfo, lang: Lang) {
+fn properties(out: &mut String, player: &dyn Player, lang: Lang) {
     let [title, id, long_id, meaning] = PROPERTIES_HEAD.map(|text| text.get(lang));
     let _ = writeln!(out, "| {title} | {id} | {long_id} | {meaning} |\n| --- | --- | --- | --- |");
-    for (index, property) in cluster.properties.iter().enumerate() {
+    for (index, property) in player.cluster().properties.iter().enumerate() {
         let meaning = property.text.get(lang).split_once(" — ").map_or("", |(_, meaning)| meaning);
         let (title, id) = (property.title(lang), property.property.name);
-        let long_id = cluster.property_id(index);
+        let long_id = player.property_id(index);
         let _ = writeln!(out, "| {title} | `{id}` | `{long_id}` | {meaning} |");
     }
 }

@@ -3,7 +3,6 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::script_run;
 use splitbrain_presentation::lanes::{Clients, OperationEnd};
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::ending::Ending;
@@ -117,7 +116,7 @@ fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
 
 /// Whether `text` begins by saying that the run has settled, in a script's words if it has some.
 fn says_settled(player: &dyn Player, text: &str) -> bool {
-    let ending = script_run::ending(player, end_of(player));
+    let ending = player.script().and_then(|script| script.conclusion(end_of(player)));
     let words = ending.map_or("The cluster has settled".to_string(), |ending| ending.en);
     text.to_lowercase().starts_with(&format!("{}.", words.to_lowercase()))
 }

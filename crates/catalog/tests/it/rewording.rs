@@ -15,7 +15,6 @@ use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::internal::identity::EventIdentity;
 use splitbrain_presentation::internal::notation::{Labels, ShortHolding, split_label};
-use splitbrain_presentation::internal::notation_run::{short_holding, translate_records};
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::narration::first_difference;
 use splitbrain_presentation::narration::node_action::first_visible_difference;
@@ -194,7 +193,7 @@ fn records_have_their_chinese_names_however_the_english_is_worded() {
     let mut window = run.window(Time::ZERO, run.progress().simulated, 1_000);
     let records = window.marks.iter_mut().flat_map(|mark| &mut mark.records);
     records.for_each(|record| record.name = "reworded".into());
-    translate_records(&*run, &mut window);
+    run.translate_records(&mut window);
     let mut records = window.marks.iter().flat_map(|mark| &mark.records);
     assert_eq!(records.next().unwrap().name, "准备 T1");
 }
@@ -218,7 +217,7 @@ fn built_in_labels_have_the_fields_that_they_show() {
                 checked += usize::from(fields.1 > 1);
             }
         }
-        let is_split = short_holding(&*run) == ShortHolding::LastField;
+        let is_split = run.short_holding() == ShortHolding::LastField;
         assert!(!is_split || run.lanes().held.is_empty(), "{}", entry.id);
     }
     assert!(checked > 1_000);
@@ -264,7 +263,7 @@ fn a_holding_is_shortened_alike_however_it_is_worded() {
         let mut holding = span.holding.clone();
         let expected = ShortHolding::LastField.of(&holding, Lang::En);
         holding.text = LocalizedText::same("token · reworded");
-        assert_eq!(short_holding(&*run).of(&holding, Lang::En), expected);
+        assert_eq!(run.short_holding().of(&holding, Lang::En), expected);
     }
 }
 

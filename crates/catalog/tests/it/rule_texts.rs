@@ -13,7 +13,7 @@ fn values_say_on_and_off_exactly_when_they_are() {
         for rule in sides[0].player.cluster().params.iter().filter(|param| param.spec.is_rule) {
             let name = format!("{} {}", scenario.protocol, rule.spec.key);
             let has_off = rule.values.iter().any(|(_, words)| words.en.starts_with("off"));
-            if rule.is_switch() != (has_off || rule.values.len() == 2) {
+            if sides[0].player.is_switch(rule) != (has_off || rule.values.len() == 2) {
                 wrong.insert(name.clone());
             }
             for (value, words) in rule.values.iter().filter(|it| it.0 != rule.spec.default) {

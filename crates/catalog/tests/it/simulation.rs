@@ -4,6 +4,7 @@ use splitbrain_presentation::run_text;
 use splitbrain_protocols::paxos::Paxos;
 use splitbrain_scenario::gallery::build::requests;
 use splitbrain_scenario::registry;
+use splitbrain_scenario_testkit::beacon::Beacon;
 use splitbrain_scenario_testkit::runs::open;
 use splitbrain_sim::event::{Event, EventCategory, EventKind, LossReason};
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
@@ -14,7 +15,6 @@ use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
-use splitbrain_testkit::beacon::Beacon;
 use splitbrain_testkit::chance::Chance;
 
 use crate::every_protocol::{assert_faults_change_nothing_before_them, assert_included};

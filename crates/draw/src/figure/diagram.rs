@@ -9,7 +9,6 @@ use splitbrain_layout::diagram::lanes::LanePlan;
 use splitbrain_layout::{Point, Size, text_width};
 use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::internal::notation_run::translate_records;
 use splitbrain_presentation::logs::term_hue;
 use splitbrain_presentation::player::{ClusterInfo, Hue, MessageKind, Window};
 use splitbrain_sim::sort::sort_by_number;
@@ -41,7 +40,7 @@ pub fn draw(figure: &Figure, lanes: Option<LaneLayer>) -> (Html, Size) {
     let times = (view.from_time(), view.to_time());
     let mut content = Content::new(player, &overview, &revealed, times, MARKS_MAX);
     if lang == Lang::Zh {
-        translate_records(player, &mut content.window);
+        player.translate_records(&mut content.window);
     }
     let plan = LanePlan::of(&cluster, &overview, &content);
     let size = Size::new(figure.width, plan.height(LANE));

@@ -32,14 +32,14 @@ pub struct LaneLayer {
     pub explained: Option<Promise>,
     /// Whether an order is shown that explains the answers.
     pub shows_order: bool,
-    /// Whether the run is that of a script, which has fewer bars before they become bands.
-    pub is_script: bool,
+    /// A lower limit than usual on the bars, beyond which they become bands.
+    pub bars_max: Option<usize>,
 }
 
 impl LaneLayer {
-    /// The events whose note a bar stands for. A script's notes say more than its bars.
+    /// The events whose note a bar stands for.
     pub fn on_bars(&self) -> Vec<u32> {
-        if self.marks.is_script { Vec::new() } else { self.judged.lanes.named() }
+        if self.marks.keeps_notes { Vec::new() } else { self.judged.lanes.named() }
     }
 }
 

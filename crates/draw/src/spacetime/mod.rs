@@ -25,7 +25,6 @@ use splitbrain_layout::diagram::{Detail, Highlight};
 use splitbrain_layout::{Point, Size};
 use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::internal::notation_run::translate_records;
 use splitbrain_presentation::internal::pace::folded_content;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::narration::schedule::{Skip, TimeScale};
@@ -92,7 +91,7 @@ impl WindowRequest {
         let mut content =
             folded_content(player, overview, revealed, (*from, *to), *marks_max, folds);
         if self.lang == Lang::Zh {
-            translate_records(player, &mut content.window);
+            player.translate_records(&mut content.window);
         }
         content
     }

@@ -1,7 +1,7 @@
 //! The drawings as SVG text, without a browser: hand-made scenes against golden files, real runs
 //! against what must be so of any drawing.
 //!
-//! `UPDATE=1 cargo test -p splitbrain-draw drawings` rewrites the golden files; read the diff.
+//! `UPDATE=1 cargo test --workspace --test draw drawings` rewrites the golden files; read the diff.
 
 use std::any::Any;
 use std::future::Future;

@@ -1,6 +1,6 @@
 //! The hash ring as SVG text: hand-made pictures against golden files, and what must be so of any.
 //!
-//! `UPDATE=1 cargo test -p splitbrain-draw ring_drawings` rewrites the golden files; read the diff.
+//! `UPDATE=1 cargo test --workspace --test draw ring_drawings` rewrites the golden files; read the diff.
 
 use std::rc::Rc;
 

@@ -19,7 +19,6 @@ use splitbrain_sim::time::Time;
 use crate::features::gallery::demo;
 use crate::features::notices::problems;
 use crate::features::{playback, search};
-use crate::state::editor::OWN;
 use crate::state::edits::EditHistory;
 use crate::state::gallery;
 use crate::state::model::{Dialog, Model, Place, Run, RunSource};
@@ -29,6 +28,7 @@ use crate::state::options::Layer;
 use crate::state::options::View;
 use crate::state::panels::{LowerPane, PanelState, Tab};
 use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
+use crate::state::script::Script;
 use crate::state::selection::{Selection, Tool};
 use crate::state::story::Mode;
 
@@ -88,7 +88,7 @@ pub fn mode_of(model: &Model, scenario: &Scenario, is_named: bool) -> Mode {
 /// Shows the gallery, scrolled to `section` or, if that is empty, to the story that was open.
 pub fn show_gallery(model: &mut Model, section: &str) -> Vec<Cmd> {
     let mut cmds = vec![Cmd::ApplyTheme];
-    let story = model.run().and_then(|run| run.script().base);
+    let story = model.run().and_then(|run| run.edited().base);
     model.gallery.came_from = story.filter(|_| model.place == Place::Run);
     model.gallery.section = section.to_string();
     if section.is_empty() && model.gallery.came_from.is_none() {
@@ -217,13 +217,13 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
     model.explorer.forget_results();
     model.playback.seek_target = Some(time);
     model.runs = runs;
-    if model.has_script() {
+    if model.is_time_sliced() {
         // A script's run is narrated later, and may lack the nodes and properties that the old
         // notes refer to.
         (model.story.narration, model.story.picture) = Default::default();
         model.story.lit_for = None;
     }
-    model.story.is_original = model.run().is_some_and(|run| is_original(run.script()));
+    model.story.is_original = model.run().is_some_and(|run| is_original(run.edited()));
     model.side = model.side.min(model.runs.len().saturating_sub(1));
     playback::update::take_in_progress(model);
 }
@@ -247,7 +247,7 @@ fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time)
     let cluster = Rc::new(player.cluster().clone());
     let is_continued = player.event_count() > 0;
     // A script's events may be slow, so the store simulates them in time slices.
-    if part.scenario.protocol != OWN {
+    if Script::of(&part.scenario).is_none() {
         player.advance(events_at_once(cluster.nodes.len()));
         if is_continued {
             advance_to(&mut *player, time, EVENTS_TO_PLAYHEAD);

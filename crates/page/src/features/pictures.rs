@@ -33,6 +33,9 @@ use crate::ui::strings;
 use crate::ui::strings::faults::node_name;
 use crate::ui::strings::rounds::in_words;
 
+/// The most bars that a browser lays out and paints within a frame.
+const TIME_SLICED_BARS_MAX: usize = 30;
+
 /// The margin after a diagram's last event is the run's length divided by this.
 const ROOM_AFTER: u64 = 8;
 /// The shortest time span that a diagram shows.
@@ -80,8 +83,8 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
     let at = if is_narrated { model.story.revealed(run.playhead) } else { run.playhead };
     let player = run.player.borrow();
     let mut view = ClusterView::new(&**player, picture, at);
-    let translate = context.loaded.viewing.map(|viewing| viewing.worded_picture);
-    let worded = translate.and_then(|worded| worded(&**player, picture, &mut view, ui.lang));
+    let worded =
+        player.script().and_then(|script| script.worded_picture(picture, &mut view, ui.lang));
     let worded = worded.map(Rc::new);
     let picture = worded.as_ref().unwrap_or(picture);
     let label_lang = if in_chinese.is_some() { Lang::Zh } else { Lang::En };
@@ -254,7 +257,7 @@ fn lane_layer(context: &RenderContext) -> Option<LaneLayer> {
         short_holding: state.short_holding,
         explained: state.explained,
         shows_order: context.model.lanes.shows_order,
-        is_script: context.model.has_script(),
+        bars_max: context.model.is_time_sliced().then_some(TIME_SLICED_BARS_MAX),
     })
 }
 

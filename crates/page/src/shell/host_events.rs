@@ -95,7 +95,7 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
         let title = run.scenario.story.title.get(model.settings.lang);
         let what = || Json::object(vec![("title", Json::text(title))]);
         let faults = |scenario: &Scenario| scenario.faults.len();
-        let more = last.scenario.as_ref().is_some_and(|old| faults(old) < faults(run.script()));
+        let more = last.scenario.as_ref().is_some_and(|old| faults(old) < faults(run.edited()));
         if model.edits.undo.is_empty() && model.edits.redo.is_empty() {
             events.push(("load", what()));
         } else {
@@ -127,7 +127,7 @@ fn add_run_events(last: &mut HostSnapshot, model: &Model, run: &Run, events: &mu
         events.push(("end", position(run)));
     }
     last.generation = model.generation;
-    last.scenario = Some(run.script().clone());
+    last.scenario = Some(run.edited().clone());
     last.playing = model.playback.playing;
     last.note = note;
     (last.time, last.applied) = (moment.time, moment.applied);
@@ -147,7 +147,7 @@ fn add_violations(
         let player = run.player.borrow();
         let violations = player.violations(Lang::En).into_iter();
         let details =
-            violations.map(|violation| (violation.event, violation.to_json(&run.cluster)));
+            violations.map(|violation| (violation.event, player.violation_json(&violation)));
         last.violations = details.collect();
     }
     let before = if is_new { 0 } else { last.applied };
@@ -218,7 +218,7 @@ pub fn fault(model: &Model, text: &str) -> Result<Msg, String> {
     if !model.editable() {
         return Err("this figure can only be watched".to_string());
     }
-    let fault = faults::fault(text, run.script(), run.playhead.time, &catalog::protocols());
+    let fault = faults::fault(text, run.edited(), run.playhead.time, &catalog::protocols());
     let fault = fault.map_err(|error| error.to_string())?;
     Ok(Msg::Fault(FaultMsg::FaultSentByHost { fault }))
 }

@@ -19,6 +19,7 @@ pub mod panels;
 pub mod playback;
 pub mod ring;
 mod run;
+pub mod script;
 pub mod search;
 pub mod selection;
 pub mod settings;

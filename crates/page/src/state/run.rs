@@ -4,7 +4,9 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use splitbrain_presentation::grid::{GridChoice, has_grid};
+use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
+use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
@@ -14,9 +16,9 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Network};
 
-use crate::state::editor::OWN;
 use crate::state::model::{Model, Place, Run, RunSource};
 use crate::state::playback::Endless;
+use crate::state::script::Script;
 
 impl Run {
     /// A finished run that was not simulated here. Its scenario has only a title and an end.
@@ -56,7 +58,7 @@ impl Run {
     }
 
     /// The scenario as it is edited, with the requests and faults that all sides share.
-    pub fn script(&self) -> &Rc<Scenario> {
+    pub fn edited(&self) -> &Rc<Scenario> {
         self.whole.as_ref().map_or(&self.scenario, ValidScenario::shared)
     }
 
@@ -65,9 +67,18 @@ impl Run {
         Moment { applied: self.player.borrow().events_until(time), time }
     }
 
-    /// Whether the run's protocol is written in the script language.
-    pub fn is_script(&self) -> bool {
-        self.scenario.protocol == OWN
+    /// `None` unless the run's protocol is written in the script language.
+    pub fn script(&self) -> Option<Script<'_>> {
+        Script::of(&self.scenario)
+    }
+
+    pub fn forms_by_node(&self) -> FormsByNode {
+        FormsByNode::of_run(&**self.player.borrow())
+    }
+
+    /// Whether a stall is shown as a dead end. The stories of built-in protocols explain their own.
+    pub fn shows_dead_end(&self) -> bool {
+        self.script().is_some() || is_found_run(&self.scenario.story)
     }
 
     pub fn until(&self) -> Time {
@@ -132,14 +143,16 @@ impl Model {
         !self.edits.undo.is_empty() || self.is_sandbox()
     }
 
-    pub fn has_script(&self) -> bool {
-        self.runs.iter().any(Run::is_script)
+    /// Whether the work on the runs is spread over the browser's tasks. Any event of a script may be
+    /// slow, and looking at one runs it again.
+    pub fn is_time_sliced(&self) -> bool {
+        self.runs.iter().any(|run| run.script().is_some())
     }
 
     /// Whether the run has a hash ring, shown or not.
     pub fn has_ring(&self) -> bool {
         // A script has no ring, and asking would replay it.
-        let run = self.run().filter(|run| !run.is_script());
+        let run = self.run().filter(|run| run.script().is_none());
         run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
     }
 

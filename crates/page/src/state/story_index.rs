@@ -1,16 +1,10 @@
-//! All stories in the order of the gallery, from files that a test generates
-//! (`crates/page/tests/it/gallery_index.rs`).
+//! All stories in the order of the gallery, from tables that the protocols' build script writes.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::{EXPERIMENT_PATH, SEQUELS};
+use splitbrain_catalog::internal::listing::{EXPERIMENT_PATH, FRONT_DOOR, SEQUELS, STORY_INDEX};
 
 use crate::state::editor::OWN;
 use crate::state::gallery::has_seen;
-
-const INDEX: &str = include_str!("index.txt");
-/// The paths and challenges of the index without any text, for the progress that the front page
-/// shows. It is part of the first download, which the whole index is not.
-const FRONT_DOOR: &str = include_str!("front_door.txt");
 
 /// The first exercise. The topic of scripts ends with the exercises, followed from `FIRST_DESIGN`
 /// by the models of real bugs.
@@ -33,8 +27,6 @@ pub struct Story {
     pub kind: Kind,
     pub seconds: u32,
     pub title: StaticText,
-    /// The faults that a challenge allows.
-    pub allowed: StaticText,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,17 +38,18 @@ pub enum Kind {
 }
 
 pub fn topics() -> Vec<Topic> {
-    read(INDEX)
+    read(STORY_INDEX)
 }
 
-/// The topics with what the front page shows of them.
+/// The paths and challenges without any text, for the progress that the front page shows. They are
+/// part of the first download, which the whole index is not.
 pub fn topics_of_front_door() -> Vec<Topic> {
     read(FRONT_DOOR)
 }
 
-/// The number of all stories, which is the second line of the front page's file.
+/// The number of all stories, which is the first line of the front page's table.
 pub fn story_count() -> usize {
-    FRONT_DOOR.lines().nth(1).and_then(|line| line.parse().ok()).unwrap_or_default()
+    FRONT_DOOR.lines().next().and_then(|line| line.parse().ok()).unwrap_or_default()
 }
 
 fn read(index: &'static str) -> Vec<Topic> {
@@ -71,7 +64,7 @@ fn read(index: &'static str) -> Vec<Topic> {
                     stories: Vec::new(),
                 });
             }
-            [id, kind, seconds, title, title_zh, ref rest @ ..] => {
+            [id, kind, seconds, title, title_zh] => {
                 let story = Story {
                     id,
                     kind: match kind {
@@ -81,10 +74,6 @@ fn read(index: &'static str) -> Vec<Topic> {
                     },
                     seconds: seconds.parse().unwrap_or_default(),
                     title: StaticText::new(title, title_zh),
-                    allowed: match *rest {
-                        [en, zh] => StaticText::new(en, zh),
-                        _ => StaticText::default(),
-                    },
                 };
                 topics.iter_mut().rev().take(1).for_each(|topic| topic.stories.push(story));
             }

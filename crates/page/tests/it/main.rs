@@ -4,5 +4,4 @@ mod changed_runs;
 mod gallery_index;
 mod protocol_index;
 mod rule_runs;
-mod search_index;
 mod small_pictures;

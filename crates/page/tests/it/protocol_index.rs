@@ -1,14 +1,11 @@
-//! What the crate `presentation` and the tools that split the page know of the protocols, on which
-//! they can't depend.
+//! What the tools that split the page know of the protocols, on which they can't depend.
 //!
-//! `UPDATE=1 cargo test -p splitbrain-page --test it _index` rewrites the files; read the diff.
+//! `UPDATE=1 cargo test --workspace golden` rewrites the file; read the diff.
 
-use splitbrain_catalog::internal::listing::{ALTERNATIVES, PROPERTY_IDS};
 use splitbrain_catalog::internal::protocol_files;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_page::state::editor::OWN;
-use splitbrain_presentation::player::{ClusterInfo, PropertyText};
-use splitbrain_sim::params::ParamKind;
+use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
@@ -21,80 +18,8 @@ fn clusters() -> Vec<(&'static str, ClusterInfo)> {
     players.map(|(id, player)| (id, player.cluster().clone())).collect()
 }
 
-fn declared_id(protocol: &str, text: &PropertyText) -> &'static str {
-    let mut ids = PROPERTY_IDS.iter().filter(|row| row.protocol.is_none_or(|id| id == protocol));
-    let row = ids.find(|row| row.text == *text);
-    row.unwrap_or_else(|| panic!("{} is not in {protocol}'s protocol.toml", text.property.name)).id
-}
-
-/// The id that a property has in a protocol which is not built in.
-fn default_id(text: PropertyText) -> &'static str {
-    ClusterInfo { properties: vec![text], ..ClusterInfo::default() }.property_id(0)
-}
-
-/// Returns the protocol's row of `PROPERTY_IDS`; empty if it needs none.
-fn row_of_ids(protocol: &str, cluster: &ClusterInfo) -> String {
-    let ids = cluster.properties.iter().map(|text| (declared_id(protocol, text), *text));
-    let lines = ids.filter(|(id, text)| *id != default_id(*text));
-    let lines: Vec<String> = lines.map(|(id, _)| format!("            {id:?},\n")).collect();
-    if lines.is_empty() {
-        return String::new();
-    }
-    let kinds: Vec<&str> = cluster.message_kinds.iter().map(|kind| kind.name).collect();
-    let kinds = kinds.join(",");
-    let ids = lines.concat();
-    format!("    // {protocol}\n    (\n        {kinds:?},\n        &[\n{ids}        ],\n    ),\n")
-}
-
 #[test]
-fn presentation_has_the_ids_and_alternatives_of_every_protocol() {
-    let mut ids = String::new();
-    let mut alternatives = String::new();
-    for (id, cluster) in clusters() {
-        ids += &row_of_ids(id, &cluster);
-        for spec in cluster.params.iter().map(|param| param.spec) {
-            if ALTERNATIVES.contains(&(id, spec.key)) {
-                alternatives += &format!("    {:?},\n", (spec.key, spec.default));
-            }
-        }
-    }
-    let code = format!(
-        "//! {GENERATED} from each `protocol.toml`.
-
-/// The first kinds of messages of each built-in protocol, and the ids of its properties that differ
-/// from their English texts.
-#[rustfmt::skip]
-pub const PROPERTY_IDS: &[(&str, &[&str])] = &[
-{ids}];
-
-/// The keys and defaults of the rules that choose among alternatives instead of being on or off.
-#[rustfmt::skip]
-pub const ALTERNATIVES: &[(&str, &str)] = &[
-{alternatives}];
-"
-    );
-    assert_snapshot(repo_path("crates/presentation/src/built_in.rs"), &code);
-}
-
-/// Those tables are not keyed by a protocol's id, so one protocol could get another's row.
-#[test]
-fn no_protocol_is_mistaken_for_another() {
-    for (id, mut cluster) in clusters() {
-        cluster.protocol.en = "Reworded";
-        for (index, text) in cluster.properties.iter().enumerate() {
-            let advice = "run the tests again if UPDATE=1 has just rewritten built_in.rs";
-            assert_eq!(cluster.property_id(index), declared_id(id, text), "{id}: {advice}");
-        }
-        for rule in cluster.params.iter().filter(|param| param.values.len() != 2) {
-            let is_quorum = matches!(rule.spec.kind, ParamKind::Quorum { .. });
-            let is_choice = is_quorum || ALTERNATIVES.contains(&(id, rule.spec.key));
-            assert_eq!(rule.is_switch(), !is_choice, "{id} {}", rule.spec.key);
-        }
-    }
-}
-
-#[test]
-fn the_tools_know_the_chunks_of_every_protocol() {
+fn the_golden_list_has_the_chunks_of_every_protocol() {
     let mut files: Vec<&str> = protocol_files().map(|file| file.name).collect();
     files.sort_unstable();
     files.dedup();

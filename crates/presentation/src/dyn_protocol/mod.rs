@@ -36,6 +36,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::checks::SoFar;
 use crate::dyn_protocol::value::{DebugText, DynDisplay, DynValue, OrDefault, Value};
 use crate::dyn_protocol::view::{DynProtocolView, Erased};
+use crate::facts::Facts;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
 use crate::notation::{ShortHolding, StatePart};
@@ -133,7 +134,7 @@ impl Protocol for DynProtocol {
     }
 
     fn is_background_timer(&self, me: NodeId, timer: &Self::Timer) -> bool {
-        self.view().is_background(me, timer)
+        self.view().script().is_some_and(|script| script.is_background(me, timer))
     }
 
     const SUPPLIES_LINK_LAYER: bool = true;
@@ -518,8 +519,12 @@ impl ProtocolView for DynProtocol {
         self.view()
     }
 
-    fn script_view(&self) -> &dyn ScriptView<DynProtocol> {
-        self.view()
+    fn script(&self) -> Option<&dyn ScriptView<DynProtocol>> {
+        self.view().script()
+    }
+
+    fn facts(&self) -> Option<&'static Facts> {
+        self.view().facts()
     }
 
     fn stripe_view(&self) -> &dyn StripeView<DynProtocol> {

@@ -212,29 +212,35 @@ impl<P: ProtocolView> TableView<DynProtocol> for Erased<P> {
     }
 }
 
+impl<P: ProtocolView> Erased<P> {
+    fn typed_script(&self) -> &dyn ScriptView<P> {
+        self.0.script().expect("only a script hands out its view")
+    }
+}
+
 impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
     fn doubts(&self) -> Vec<Doubt> {
-        self.0.script_view().doubts()
+        self.typed_script().doubts()
     }
 
     fn goal_states(&self, seen: &OrDefault, world: World) -> Vec<GoalState> {
-        with(seen, |seen| self.0.script_view().goal_states(seen, &TypedWorld::new(world)))
+        with(seen, |seen| self.typed_script().goal_states(seen, &TypedWorld::new(world)))
     }
 
     fn record_transactions(&self, seen: &mut OrDefault, world: World) -> Vec<RecordedTransaction> {
-        self.0.script_view().record_transactions(seen.edit(), &TypedWorld::new(world))
+        self.typed_script().record_transactions(seen.edit(), &TypedWorld::new(world))
     }
 
     fn is_background(&self, node: NodeId, timer: &Displayable) -> bool {
-        self.0.script_view().is_background(node, timer.get())
+        self.typed_script().is_background(node, timer.get())
     }
 
     fn forms_by_node(&self) -> FormsByNode {
-        self.0.script_view().forms_by_node()
+        self.typed_script().forms_by_node()
     }
 
     fn fault_model(&self) -> Option<&dyn StatedFaultModel> {
-        self.0.script_view().fault_model()
+        self.typed_script().fault_model()
     }
 
     fn fault_remark(
@@ -243,18 +249,18 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
         index: usize,
         before: World,
     ) -> Option<LocalizedText> {
-        self.0.script_view().fault_remark(faults, index, &TypedWorld::new(before))
+        self.typed_script().fault_remark(faults, index, &TypedWorld::new(before))
     }
 
     fn message_words(&self, message: &Displayable, lang: Lang) -> Option<MessageWords> {
-        self.0.script_view().message_words(message.get(), lang)
+        self.typed_script().message_words(message.get(), lang)
     }
 
     fn mark(&self, note: &Displayable) -> Option<NoteMark> {
-        self.0.script_view().mark(note.get())
+        self.typed_script().mark(note.get())
     }
 
     fn ending(&self, world: World, goal: Goal) -> Option<LocalizedText> {
-        self.0.script_view().ending(&TypedWorld::new(world), goal)
+        self.typed_script().ending(&TypedWorld::new(world), goal)
     }
 }

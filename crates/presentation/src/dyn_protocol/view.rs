@@ -16,6 +16,7 @@ use crate::checks::SoFar;
 use crate::dyn_protocol::DynProtocol;
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{DynDisplay, DynValue, OrDefault, Value};
+use crate::facts::Facts;
 use crate::lanes::Holding;
 use crate::model_check::report::Warning;
 use crate::notation::{ShortHolding, StatePart};
@@ -47,7 +48,6 @@ pub trait DynProtocolView:
     + MembershipView<DynProtocol>
     + StripeView<DynProtocol>
     + TableView<DynProtocol>
-    + ScriptView<DynProtocol>
 {
     fn reads_clock(&self) -> bool;
     fn assumptions(&self) -> Assumptions;
@@ -161,6 +161,10 @@ pub trait DynProtocolView:
     fn script_warnings(&self) -> Vec<Warning>;
     fn is_exercise(&self) -> bool;
     fn line_of(&self, property: &str) -> Option<u32>;
+    #[doc(hidden)]
+    fn script(&self) -> Option<&dyn ScriptView<DynProtocol>>;
+    #[doc(hidden)]
+    fn facts(&self) -> Option<&'static Facts>;
 }
 
 impl<P: ProtocolView> DynProtocolView for Erased<P> {
@@ -500,6 +504,14 @@ impl<P: ProtocolView> DynProtocolView for Erased<P> {
 
     fn line_of(&self, property: &str) -> Option<u32> {
         self.0.line_of(property)
+    }
+
+    fn script(&self) -> Option<&dyn ScriptView<DynProtocol>> {
+        self.0.script().map(|_| self as _)
+    }
+
+    fn facts(&self) -> Option<&'static Facts> {
+        self.0.facts()
     }
 }
 

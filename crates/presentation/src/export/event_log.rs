@@ -47,9 +47,8 @@ pub fn fields(
 /// The fields of the last line.
 pub fn end(player: &dyn Player, part: Range<u32>) -> Vec<(&'static str, Json)> {
     let ending = ending(player, part.end).unwrap_or_default();
-    let cluster = player.cluster();
     let mut all: Vec<Json> =
-        violations(player, part).iter().map(|violation| violation.to_json(cluster)).collect();
+        violations(player, part).iter().map(|violation| player.violation_json(violation)).collect();
     let last = player.event_count().saturating_sub(1);
     if !ending.verdict.is_empty() {
         let at_us = player.event(last, Lang::En).map_or(0, |event| player.time_us(&event));
@@ -64,8 +63,7 @@ pub fn end(player: &dyn Player, part: Range<u32>) -> Vec<(&'static str, Json)> {
 }
 
 fn list(player: &dyn Player, violations: &[ViolationView]) -> Json {
-    let cluster = player.cluster();
-    Json::List(violations.iter().map(|violation| violation.to_json(cluster)).collect())
+    Json::List(violations.iter().map(|violation| player.violation_json(violation)).collect())
 }
 
 fn kind(kind: EventCategory) -> &'static str {

@@ -7,7 +7,6 @@ use std::fmt::Write;
 
 use crate::export::{violation_line, violations};
 use crate::history::{self, ClientEvent, Completion, Edn, Operation, Outcome, Recorder, end_of};
-use crate::playback::script::recorded_transactions;
 use crate::player::Player;
 
 pub fn write(player: &dyn Player, events_max: u32) -> String {
@@ -43,14 +42,15 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
 /// The transactions that a script has recorded with `history`; `None` if there are none.
 fn recorded_history(player: &dyn Player, events_max: u32) -> Option<Vec<ClientEvent>> {
     let count = player.event_count().min(events_max);
-    let (_, all) = recorded_transactions(player, count).last()?;
+    let script = player.script()?;
+    let (_, all) = script.transactions(count)?.last()?;
     if all.is_empty() {
         return None;
     }
     let mut recorder = Recorder::default();
     let mut processes: Vec<Option<u32>> = vec![None; all.len()];
     let mut has_ended = vec![false; all.len()];
-    for (time, so_far) in recorded_transactions(player, count) {
+    for (time, so_far) in script.transactions(count)? {
         for of_client in so_far.chunk_by(|one, next| one.client == next.client) {
             let first = all.partition_point(|known| known.client < of_client[0].client);
             for (at, now) in (first..).zip(of_client) {

@@ -53,9 +53,8 @@ impl SoFar {
             self.in_flight.remove(&message);
         }
         self.in_flight.extend(&view.sent);
-        let cluster = player.cluster();
         let violated =
-            violations.iter().map(|violation| Json::text(cluster.property_id(violation.property)));
+            violations.iter().map(|violation| Json::text(player.property_id(violation.property)));
         self.violated.extend(violated);
     }
 }

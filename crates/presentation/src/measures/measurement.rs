@@ -191,7 +191,7 @@ impl<P: ProtocolView> Measurement<P> {
             self.goal_reached = is_after_faults.then_some(sim.now());
         }
         // A script runs to its end, because a later error would void its measures.
-        let may_stop = setup.protocol.steps_taken().is_none();
+        let may_stop = setup.protocol.script().is_none();
         if may_stop && before != news(watchers) {
             self.is_done = self.wanted.iter().rev().all(|measure| self.is_known(*measure));
         }

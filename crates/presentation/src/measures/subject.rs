@@ -39,7 +39,7 @@ impl Subject {
         let sim = Simulation::new(setup);
         let world = sim.world();
         let requests = measured_requests(setup, world);
-        let is_script = protocol.steps_taken().is_some();
+        let is_script = protocol.script().is_some();
         let has_sessions = protocol.clients() == Clients::Nodes;
         let last_fault = last_fault(setup);
         let mut faults = setup.faults.iter().filter(|fault| fault.at <= setup.until);
@@ -178,7 +178,7 @@ pub(super) fn servers_in<P: ProtocolView>(protocol: &P, world: &World<P>) -> Vec
 /// The size of the protocol's largest quorum. Scripts declare none, and get a majority of their
 /// servers.
 pub(super) fn quorum_in<P: ProtocolView>(protocol: &P, world: &World<P>) -> Option<usize> {
-    if protocol.steps_taken().is_none() {
+    if protocol.script().is_none() {
         return protocol.quorums(world).iter().map(|quorum| quorum.size).max();
     }
     let servers = servers_in(protocol, world).len();

@@ -35,7 +35,7 @@ pub fn explain<P: ProtocolView>(
 /// The doubt that best explains why `property` is unknown. Errors and halts come before a
 /// non-boolean condition, and a doubt about this property before one about all.
 fn doubt_about<P: ProtocolView>(protocol: &P, property: Property) -> Option<Doubt> {
-    let doubts = protocol.script_view().doubts().into_iter();
+    let doubts = protocol.script()?.doubts().into_iter();
     let meant = doubts.filter(|doubt| {
         doubt.cause != Cause::Transactions
             && doubt.property.as_ref().is_none_or(|name| name == property.name)

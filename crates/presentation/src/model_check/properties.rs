@@ -22,7 +22,7 @@ pub fn open_results(
     protocol: &impl ProtocolView,
     wanted: Option<usize>,
 ) -> Vec<(Property, PropertyResult)> {
-    let is_script = protocol.steps_taken().is_some();
+    let is_script = protocol.script().is_some();
     let known = protocol.cluster().properties;
     // The search for one of a script's invariants also finds its errors. “The script runs” is the
     // last invariant.

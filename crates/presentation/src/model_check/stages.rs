@@ -100,7 +100,7 @@ impl<P: ProtocolView> Stages<P> {
         let reductions = Reductions::default();
         let first = FirstSearch { status: SearchStatus::Running, counts, reductions };
         let mut stages = Stages {
-            is_liveness_brief: protocol.steps_taken().is_none() && scope.wanted.is_none(),
+            is_liveness_brief: protocol.script().is_none() && scope.wanted.is_none(),
             extent: Extent {
                 bounds: protocol.search_bounds().unwrap_or_default(),
                 ..Extent::default()
@@ -497,7 +497,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
 
     fn bound(&mut self, bounds: SearchBounds) -> Result<(), String> {
         full_model(&self.setup, Vec::new(), (self.scope, self.report.bounds.arbitrary, bounds))?;
-        if bounds.heals.is_some() && self.setup.protocol.steps_taken().is_some() {
+        if bounds.heals.is_some() && self.setup.protocol.script().is_some() {
             let params = &mut self.subject.scenario.params;
             params.set(&[CUTS], CUTS.key, CUTS_LAST).map_err(|error| error.to_string())?;
             self.setup = self.subject.setup().map_err(|error| error.to_string())?;
@@ -518,7 +518,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
             budget: SearchBudget::new(self.report.bounds.full_budget(), self.extent.bounds),
             pruned: self.extent.pruned,
             explanations: self.explanations.clone(),
-            doubts: self.setup.protocol.script_view().doubts(),
+            doubts: self.setup.protocol.script().map(|script| script.doubts()).unwrap_or_default(),
             has_reliable_links: self.setup.protocol.reliable_links().is_some(),
         }
     }

@@ -95,7 +95,7 @@ impl Ending {
                 == self.text
         };
         // Each look runs a script again.
-        let looks = if player.steps_taken() > 0 { 1 } else { u32::BITS };
+        let looks = if player.script().is_some() { 1 } else { u32::BITS };
         let times = (0..looks).map(|doublings| from + (GAP_US << doublings));
         let times = times.take_while(|time| *time < end && self.is_decided());
         times.map(at).find(is_true).unwrap_or(at(end))

@@ -10,15 +10,12 @@ use crate::final_state::FinalState;
 use crate::lanes::{ClientOperation, Clients, rounded, value_word};
 use crate::names::VIEW;
 use crate::narration::words::sentence_case;
-use crate::playback::script;
 use crate::player::{Player, Status};
 use crate::roles::RoleStyle;
 use crate::settling::{EndState, MEMORY_EVENTS_MAX, Settling};
 
 /// The most nodes or requests that a sentence names. More are only counted.
 const NAMED_MAX: usize = 4;
-/// The id of the property whose text says which value was chosen.
-const ONE_VALUE_CHOSEN: &str = "Agreement — one value chosen";
 
 /// The verdict and its reasons, in whole sentences.
 pub(super) fn describe(player: &dyn Player, state: &FinalState, end: &Settling) -> LocalizedText {
@@ -61,10 +58,12 @@ impl Writer<'_> {
         let time = rounded(self.player.progress().simulated);
         let is_full = self.end.activity.is_full || self.player.event_count() >= MEMORY_EVENTS_MAX;
         match self.end.state {
-            EndState::Settled => match script_run::ending(self.player, self.state.at) {
-                Some(ending) => sentence_case(ending.get(self.lang)),
-                None => text!(self.lang, "The cluster has settled", "集群已稳定"),
-            },
+            EndState::Settled => {
+                match self.player.script().and_then(|script| script.conclusion(self.state.at)) {
+                    Some(ending) => sentence_case(ending.get(self.lang)),
+                    None => text!(self.lang, "The cluster has settled", "集群已稳定"),
+                }
+            }
             EndState::Stuck => self.stuck(),
             EndState::Limit if is_full => text!(
                 self.lang,
@@ -114,15 +113,14 @@ impl Writer<'_> {
     fn achieved(&self) -> Option<String> {
         match self.player.clients() {
             Clients::Nodes => Some(text!(self.lang, "No request is waiting", "没有请求在等待")),
-            _ if self.is_script() => None,
+            _ if self.player.script().is_some() => None,
             _ if self.chooses_one_value() => self.chosen(),
             _ => self.goal(),
         }
     }
 
     fn chooses_one_value(&self) -> bool {
-        let cluster = self.player.cluster();
-        !cluster.properties.is_empty() && cluster.property_id(0) == ONE_VALUE_CHOSEN
+        self.player.facts().is_some_and(|facts| facts.chooses_one_value)
     }
 
     /// Names the pending requests, or else describes the state of the goal.
@@ -141,7 +139,7 @@ impl Writer<'_> {
             sentences.push(text!(self.lang, "{all} {is} still waiting", "{all}仍在等待"));
         } else if *is_goal_open {
             sentences.extend(match self.player.clients() {
-                _ if self.is_script() => Some(text!(
+                _ if self.player.script().is_some() => Some(text!(
                     self.lang,
                     "The script’s goal has not been reached",
                     "脚本的目标尚未达到"
@@ -359,10 +357,6 @@ impl Writer<'_> {
 
     fn is_livelock(&self) -> bool {
         self.end.state == EndState::Stuck && self.end.activity.is_livelocked
-    }
-
-    fn is_script(&self) -> bool {
-        self.player.steps_taken() > 0
     }
 
     fn name(&self, node: NodeId) -> &str {

@@ -24,7 +24,6 @@ use splitbrain_sim::protocol::Property;
 
 use crate::allowance::Allowance;
 use crate::narration::highlights::{Highlights, Rank};
-use crate::narration::markers;
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
 use crate::player::{Moment, Player};

@@ -33,7 +33,7 @@ pub fn time_of_repetition(player: &dyn Player) -> Option<Time> {
     let end = player.progress().simulated;
     let first = player.outline(player.event_count().saturating_sub(EVENTS_MAX))?;
     let window = player.window(first.time, end, 2 * EVENTS_MAX as usize);
-    let is_script = player.steps_taken() > 0;
+    let is_script = player.script().is_some();
     let mut before = first.time;
     let mut passed_us = |time: Time| time.since(std::mem::replace(&mut before, time));
     let steps = window.marks.iter().map(|mark| Step {

@@ -96,8 +96,7 @@ impl Schedule {
         let last_stop = stops.iter().copied().max().unwrap_or_default();
         let until = repeated.map(|time| time.max(last_stop));
         let until = until.unwrap_or(player.progress().simulated);
-        // Only scripts take steps.
-        let marks_max = if player.steps_taken() > 0 { SCRIPT_MARKS_MAX } else { MARKS_MAX };
+        let marks_max = if player.script().is_some() { SCRIPT_MARKS_MAX } else { MARKS_MAX };
         let Traffic { mut busy, flight_us, is_crowded, .. } =
             Traffic::of(player, (Time::ZERO, until), marks_max);
         busy.extend(stops.iter().map(|stop| (*stop, *stop)));

@@ -12,6 +12,7 @@ use crate::playback::Playback;
 use crate::player::Player;
 use crate::protocol_view::ProtocolView;
 use crate::roles::MessageClass;
+use crate::script::view::ScriptView;
 use crate::settling::Activity;
 
 /// A run that loses its liveness goal more often than this without an answer is in a livelock.
@@ -49,7 +50,8 @@ impl<P: ProtocolView> Playback<P> {
         let trace = self.run.trace();
         let last_input = self.last_input();
         let changed = trace.goals.last().map_or(Time::ZERO, |(_, time, _)| *time).max(last_input);
-        let is_busy_script = self.protocol().steps_taken().is_some() && !self.runs_in_background();
+        let is_busy_script =
+            self.protocol().script().is_some_and(|script| !self.runs_in_background(script));
         let timeout_us = self.timeout_us();
         // A script without a goal does not say what progress is, so any new state may be some.
         let is_unjudged =
@@ -79,9 +81,8 @@ impl<P: ProtocolView> Playback<P> {
     }
 
     /// Whether timers are running, and all of them are a script's background timers.
-    fn runs_in_background(&self) -> bool {
+    fn runs_in_background(&self, script: &dyn ScriptView<P>) -> bool {
         let world = self.run.latest().world();
-        let script = self.protocol().script_view();
         let mut has_timer = false;
         for (id, node) in world.nodes() {
             for armed in node.timers() {

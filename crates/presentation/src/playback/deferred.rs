@@ -12,6 +12,7 @@ use crate::costs::Costs;
 use crate::history::ClientAct;
 use crate::identity::EventIdentity;
 use crate::playback::Playback;
+use crate::playback::script::ScriptMethods;
 use crate::player::{
     Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView, Window,
 };
@@ -46,6 +47,7 @@ pub struct Inspection<P: ProtocolView> {
     pub(super) find_message: fn(&Playback<P>, MessageName, Moment) -> Option<u32>,
     pub(super) request_word: fn(&Playback<P>, u32) -> Option<RequestText>,
     pub(super) window: WindowBetween<P>,
+    pub(super) translate_records: fn(&Playback<P>, &mut Window),
     pub(super) client_acts: fn(&Playback<P>, u32) -> Vec<ClientAct>,
     pub(super) responses_and_write: ResponsesAndWrite<P>,
 }
@@ -55,7 +57,7 @@ pub struct Analysis<P: ProtocolView> {
     pub(super) lengthen: fn(&mut Playback<P>, Time),
     pub(super) activity: fn(&Playback<P>) -> Activity,
     pub(super) remarks: fn(&Playback<P>, u32) -> Vec<Remark>,
-    pub(super) fault_remark: fn(&Playback<P>, u32) -> Option<LocalizedText>,
+    pub(super) script: ScriptMethods<P>,
     pub(super) costs: fn(&Playback<P>, Moment) -> Costs,
     pub(super) cone: fn(&Playback<P>, u32) -> Cone,
     pub(super) lies: fn(&Playback<P>, u32, Moment) -> Vec<String>,
@@ -86,6 +88,7 @@ impl<P: ProtocolView> Inspection<P> {
         find_message: Playback::message_named,
         request_word: Playback::request_word_at,
         window: Playback::window_between,
+        translate_records: Playback::name_records_in_chinese,
         client_acts: Playback::client_acts_at,
         responses_and_write: Playback::responses_and_write_at,
     };
@@ -96,7 +99,7 @@ impl<P: ProtocolView> Analysis<P> {
         lengthen: Playback::lengthen_to,
         activity: Playback::recent_activity,
         remarks: Playback::remarks_on,
-        fault_remark: Playback::remark_on_fault,
+        script: ScriptMethods::ALL,
         costs: Playback::costs_at,
         cone: Playback::cone_of,
         lies: Playback::lies_at,

@@ -19,6 +19,18 @@ const DENSITY_SLOTS: u64 = 240;
 const LOOKED_AT_PER_MARK: usize = 100;
 
 impl<P: ProtocolView> Playback<P> {
+    pub(super) fn name_records_in_chinese(&self, window: &mut Window) {
+        for mark in &mut window.marks {
+            let names = self.cost_tracker.chinese_names_synced(mark.event);
+            for (record, name) in mark.records.iter_mut().zip(names) {
+                let name = name.map_or_else(|| self.looked_up(&record.name), String::from);
+                if !name.is_empty() {
+                    record.name = name;
+                }
+            }
+        }
+    }
+
     pub(super) fn window_between(
         &self,
         (from, to): (Time, Time),

@@ -13,12 +13,11 @@ mod history;
 mod identity;
 pub(crate) mod lane_log;
 mod lock_history;
-pub(crate) mod notation;
 mod picture;
 pub(crate) mod properties;
 mod remarks;
 mod role_log;
-pub(crate) mod script;
+mod script;
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
@@ -40,13 +39,14 @@ use crate::allowance::STEPS_AT_ONCE;
 use crate::byzantine::Byzantine;
 use crate::checks::Check;
 use crate::costs::Costs;
+use crate::facts::Facts;
 use crate::history::ClientAct;
 use crate::identity::EventIdentity;
 use crate::lanes::{At, Clients, Lanes};
 use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::membership::BeliefChange;
-use crate::notation::Labels;
+use crate::notation::{Labels, ShortHolding};
 use crate::picture::SentMessage;
 use crate::playback::cost_tracker::CostTracker;
 use crate::playback::deferred::{Analysis, Deferred, Inspection};
@@ -57,7 +57,7 @@ use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
-use crate::script::requests::FormsByNode;
+use crate::script::run::ScriptRun;
 use crate::settling::Activity;
 use crate::stripe::Stripe;
 use crate::table::Table;
@@ -288,12 +288,22 @@ impl<P: ProtocolView> Player for Playback<P> {
         self.analysis().map_or_else(Vec::new, |table| (table.remarks)(self, event))
     }
 
-    fn fault_remark(&self, event: u32) -> Option<LocalizedText> {
-        (self.analysis()?.fault_remark)(self, event)
+    fn script(&self) -> Option<&dyn ScriptRun> {
+        self.protocol().script().map(|_| self as _)
     }
 
-    fn forms_by_node(&self) -> FormsByNode {
-        self.protocol().script_view().forms_by_node()
+    fn facts(&self) -> Option<&'static Facts> {
+        self.protocol().facts()
+    }
+
+    fn short_holding(&self) -> ShortHolding {
+        self.protocol().short_holding()
+    }
+
+    fn translate_records(&self, window: &mut Window) {
+        if let Some(table) = self.inspection() {
+            (table.translate_records)(self, window);
+        }
     }
 
     fn request_word(&self, event: u32) -> Option<RequestText> {

@@ -1,6 +1,5 @@
 //! Collects the protocol's remarks on an event.
 
-use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::Effect;
 
 use crate::playback::Playback;
@@ -11,14 +10,6 @@ use crate::remark::{Remark, Remarked};
 const REMARKS_MAX: usize = 8;
 
 impl<P: ProtocolView> Playback<P> {
-    pub(super) fn remark_on_fault(&self, event: u32) -> Option<LocalizedText> {
-        self.protocol().steps_taken()?;
-        let index = self.run.trace().events.get(event as usize)?.fault.get()? as usize;
-        let script = self.protocol().script_view();
-        let faults = &self.run.setup().faults;
-        self.run.with_state_at(event, |sim, _| script.fault_remark(faults, index, sim.world()))
-    }
-
     pub(super) fn remarks_on(&self, index: u32) -> Vec<Remark> {
         let protocol = self.protocol();
         let trace = self.run.trace();

@@ -1,37 +1,78 @@
-//! The words and marks of a script's run. These are not methods of [`Player`], all of which are in
-//! the page's first download.
-
-use std::any::Any;
+//! [`ScriptRun`] for a playback, and the words of a script's messages.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
 use crate::allowance::Allowance;
 use crate::cluster_view::ClusterView;
-use crate::dyn_protocol::DynProtocol;
 use crate::lanes::At;
 use crate::picture::CROWD;
 use crate::playback::Playback;
-use crate::player::{Moment, Picture, Player};
+use crate::player::{Moment, Picture};
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::{MarkedNote, Marks};
-use crate::script::view::{MessageWords, RecordedTransaction};
+use crate::script::requests::FormsByNode;
+use crate::script::run::{ScriptRun, Transactions};
+use crate::script::view::MessageWords;
 
 /// The most marks, and the most messages with words, that the diagram of a run has.
 const MARKS_MAX: usize = 2_000;
 
-/// The playback behind a player, if it runs a script.
-fn of_script(player: &dyn Player) -> Option<&Playback<DynProtocol>> {
-    let any: &dyn Any = player;
-    any.downcast_ref().filter(|_| player.steps_taken() > 0)
+/// The methods of [`ScriptRun`] that the first picture does not need.
+pub(super) struct ScriptMethods<P: ProtocolView> {
+    marks: fn(&Playback<P>) -> Option<Marks>,
+    in_chinese: fn(&Playback<P>, &Picture, &mut ClusterView) -> Option<Picture>,
+    fault_remark: fn(&Playback<P>, u32) -> Option<LocalizedText>,
+    conclusion: fn(&Playback<P>, Moment) -> Option<LocalizedText>,
+    transactions: fn(&Playback<P>, u32) -> Option<Transactions<'_>>,
+}
+
+impl<P: ProtocolView> ScriptMethods<P> {
+    pub(super) const ALL: ScriptMethods<P> = ScriptMethods {
+        marks: Playback::script_marks,
+        in_chinese: Playback::script_picture_in_chinese,
+        fault_remark: Playback::remark_on_fault,
+        conclusion: Playback::script_ending_at,
+        transactions: Playback::recorded_transactions,
+    };
+}
+
+impl<P: ProtocolView> ScriptRun for Playback<P> {
+    fn forms_by_node(&self) -> FormsByNode {
+        self.protocol().script().map(|script| script.forms_by_node()).unwrap_or_default()
+    }
+
+    fn marks(&self) -> Option<Marks> {
+        (self.analysis()?.script.marks)(self)
+    }
+
+    fn worded_picture(
+        &self,
+        picture: &Picture,
+        view: &mut ClusterView,
+        lang: Lang,
+    ) -> Option<Picture> {
+        (self.analysis().filter(|_| lang == Lang::Zh)?.script.in_chinese)(self, picture, view)
+    }
+
+    fn fault_remark(&self, event: u32) -> Option<LocalizedText> {
+        (self.analysis()?.script.fault_remark)(self, event)
+    }
+
+    fn conclusion(&self, at: Moment) -> Option<LocalizedText> {
+        (self.analysis()?.script.conclusion)(self, at)
+    }
+
+    fn transactions(&self, count: u32) -> Option<Transactions<'_>> {
+        (self.analysis()?.script.transactions)(self, count)
+    }
 }
 
 impl<P: ProtocolView> Playback<P> {
     /// The text of a message: in its script's words, if it has any.
     pub(super) fn message_text(&self, message: &P::Message, lang: Lang) -> String {
-        match self.protocol().script_view().message_words(message, lang) {
+        match self.protocol().script().and_then(|script| script.message_words(message, lang)) {
             Some(words) => words.label,
             None => message.to_string(),
         }
@@ -39,7 +80,7 @@ impl<P: ProtocolView> Playback<P> {
 
     fn message_words(&self, id: u32, lang: Lang) -> Option<MessageWords> {
         let record = self.run.trace().messages.get(id as usize)?;
-        self.protocol().script_view().message_words(&record.message, lang)
+        self.protocol().script()?.message_words(&record.message, lang)
     }
 
     /// The words on a message's arrow, if they are not just its label.
@@ -58,71 +99,68 @@ impl<P: ProtocolView> Playback<P> {
 
     /// The script's `ending`. It is withheld after a violation, which it would gloss over.
     pub(super) fn script_ending(&self, world: &World<P>, at: Moment) -> Option<LocalizedText> {
-        let ending = self.protocol().script_view().ending(world, self.goal(at.applied).1)?;
+        let ending = self.protocol().script()?.ending(world, self.goal(at.applied).1)?;
         let mut findings = self.run.trace().observations.iter();
         let is_violated =
             findings.any(|(event, found)| *event < at.applied && found.violates.is_some());
         (!is_violated).then_some(ending)
     }
-}
 
-/// The marks of the run so far; none unless it is that of a script.
-pub fn marks(player: &dyn Player) -> Marks {
-    let Some(playback) = of_script(player) else { return Marks::default() };
-    let trace = playback.run.trace();
-    let notes = trace.notes.iter().filter_map(|(event, note)| {
-        let mark = playback.protocol().script_view().mark(note)?;
-        let at = At { event: *event, time: trace.time(*event) };
-        Some(MarkedNote { at, node: trace.events[*event as usize].node?, mark })
-    });
-    let allowance = Allowance::of(player);
-    let ids = (0..trace.messages.len() as u32).take_while(|_| allowance.is_left());
-    let words = ids.filter_map(|id| Some((id, playback.arrow_words(id)?)));
-    Marks {
-        is_script: true,
-        notes: notes.take(MARKS_MAX).collect(),
-        words: words.take(MARKS_MAX).collect(),
+    fn script_ending_at(&self, at: Moment) -> Option<LocalizedText> {
+        self.run.with_state_at(at.applied, |sim, _| self.script_ending(sim.world(), at))
     }
-}
 
-/// Returns a copy of the picture with a script's messages in Chinese, and translates them in its
-/// `view`. `None` if there is nothing to translate.
-pub fn worded_picture(
-    player: &dyn Player,
-    picture: &Picture,
-    view: &mut ClusterView,
-    lang: Lang,
-) -> Option<Picture> {
-    let playback =
-        of_script(player).filter(|_| lang == Lang::Zh && picture.flying.len() <= CROWD)?;
-    let mut picture = picture.clone();
-    for (flying, look) in picture.flying.iter_mut().zip(&mut view.messages) {
-        if let Some(words) = playback.message_words(flying.message, lang) {
-            flying.label = words.label;
-            look.payload = Some(words.payload);
+    fn script_marks(&self) -> Option<Marks> {
+        let script = self.protocol().script()?;
+        let trace = self.run.trace();
+        let notes = trace.notes.iter().filter_map(|(event, note)| {
+            let mark = script.mark(note)?;
+            let at = At { event: *event, time: trace.time(*event) };
+            Some(MarkedNote { at, node: trace.events[*event as usize].node?, mark })
+        });
+        let allowance = Allowance::of(self);
+        let ids = (0..trace.messages.len() as u32).take_while(|_| allowance.is_left());
+        let words = ids.filter_map(|id| Some((id, self.arrow_words(id)?)));
+        Some(Marks {
+            keeps_notes: true,
+            notes: notes.take(MARKS_MAX).collect(),
+            words: words.take(MARKS_MAX).collect(),
+        })
+    }
+
+    fn script_picture_in_chinese(
+        &self,
+        picture: &Picture,
+        view: &mut ClusterView,
+    ) -> Option<Picture> {
+        if picture.flying.len() > CROWD {
+            return None;
         }
+        let mut picture = picture.clone();
+        for (flying, look) in picture.flying.iter_mut().zip(&mut view.messages) {
+            if let Some(words) = self.message_words(flying.message, Lang::Zh) {
+                flying.label = words.label;
+                look.payload = Some(words.payload);
+            }
+        }
+        Some(picture)
     }
-    Some(picture)
-}
 
-/// The time of each of a script's first events, with the transactions that it has recorded by then.
-pub fn recorded_transactions(
-    player: &dyn Player,
-    count: u32,
-) -> impl Iterator<Item = (Time, Vec<RecordedTransaction>)> {
-    let playback = of_script(player);
-    let mut seen = Default::default();
-    (0..count).map_while(move |index| {
-        let run = &playback?.run;
-        let view = playback?.protocol().script_view();
-        let so_far =
-            run.with_state_at(index + 1, |sim, _| view.record_transactions(&mut seen, sim.world()));
-        Some((run.trace().time(index), so_far))
-    })
-}
+    fn remark_on_fault(&self, event: u32) -> Option<LocalizedText> {
+        let script = self.protocol().script()?;
+        let index = self.run.trace().events.get(event as usize)?.fault.get()? as usize;
+        let faults = &self.run.setup().faults;
+        self.run.with_state_at(event, |sim, _| script.fault_remark(faults, index, sim.world()))
+    }
 
-/// What a script says of its run, which has settled by this moment.
-pub fn ending(player: &dyn Player, at: Moment) -> Option<LocalizedText> {
-    let playback = of_script(player)?;
-    playback.run.with_state_at(at.applied, |sim, _| playback.script_ending(sim.world(), at))
+    fn recorded_transactions(&self, count: u32) -> Option<Transactions<'_>> {
+        let script = self.protocol().script()?;
+        let mut seen = Default::default();
+        Some(Box::new((0..count).map(move |index| {
+            let so_far = self.run.with_state_at(index + 1, |sim, _| {
+                script.record_transactions(&mut seen, sim.world())
+            });
+            (self.run.trace().time(index), so_far)
+        })))
+    }
 }

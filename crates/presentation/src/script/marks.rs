@@ -12,8 +12,9 @@ const BARS_SEARCHED: usize = 200;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Marks {
-    /// Whether the run is that of a script, even one without marks.
-    pub is_script: bool,
+    /// Whether a note is drawn even where a bar stands for it. A script's notes say more than its
+    /// bars.
+    pub keeps_notes: bool,
     /// In order of events.
     pub notes: Vec<MarkedNote>,
     /// The words of messages, sorted by id.

@@ -1,5 +1,8 @@
-//! What a script tells about itself beyond [`ProtocolView`](crate::protocol_view::ProtocolView).
+//! What only a script can tell. The ways to it are `ProtocolView::script` for the protocol and
+//! `Player::script` for its run, which return `None` for everything else.
 
 pub(crate) mod marks;
 pub(crate) mod requests;
+pub(crate) mod run;
+pub(crate) mod unknown;
 pub(crate) mod view;

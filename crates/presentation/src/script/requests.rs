@@ -15,6 +15,10 @@ use crate::request_form::{self, RequestForm};
 pub struct FormsByNode(pub Option<Arc<Vec<Vec<RequestForm>>>>);
 
 impl FormsByNode {
+    pub fn of_run(player: &dyn Player) -> FormsByNode {
+        player.script().map(|script| script.forms_by_node()).unwrap_or_default()
+    }
+
     /// The node's forms, if they are not those of the cluster.
     pub fn own(&self, node: NodeId) -> Option<&[RequestForm]> {
         Some(self.0.as_ref()?.get(node.index())?.as_slice()).filter(|forms| !forms.is_empty())
@@ -38,5 +42,5 @@ impl FormsByNode {
 
 /// [`FormsByNode::told`] for the forms of a player.
 pub fn told(player: &dyn Player, node: NodeId, request: RequestText, lang: Lang) -> String {
-    player.forms_by_node().told(player.cluster(), node, request, lang)
+    FormsByNode::of_run(player).told(player.cluster(), node, request, lang)
 }

@@ -9,9 +9,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::checks::Check;
 use crate::history::{Edn, Outcome};
-use crate::player::{Moment, Player, PropertyText};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 
@@ -80,65 +78,43 @@ pub struct MessageWords {
 pub trait ScriptView<P: Protocol = Self> {
     /// The doubts that follow from the script's source, and those that this protocol value and its
     /// clones have met while running.
-    fn doubts(&self) -> Vec<Doubt> {
-        Vec::new()
-    }
+    fn doubts(&self) -> Vec<Doubt>;
 
-    fn goal_states(&self, _seen: &P::Observer, _world: &dyn WorldView<P>) -> Vec<GoalState> {
-        Vec::new()
-    }
+    fn goal_states(&self, seen: &P::Observer, world: &dyn WorldView<P>) -> Vec<GoalState>;
 
     /// Whether a timer is routine, so that a run can settle while it keeps firing.
-    fn is_background(&self, _node: NodeId, _timer: &P::Timer) -> bool {
-        false
-    }
+    fn is_background(&self, node: NodeId, timer: &P::Timer) -> bool;
 
-    fn forms_by_node(&self) -> FormsByNode {
-        FormsByNode::default()
-    }
+    fn forms_by_node(&self) -> FormsByNode;
 
     /// `None` if the script states no fault model.
-    fn fault_model(&self) -> Option<&dyn StatedFaultModel> {
-        None
-    }
+    fn fault_model(&self) -> Option<&dyn StatedFaultModel>;
 
     /// What the fault at `index` means for the script's requests, links and fault model, without a
     /// full stop. `before` is the world that it finds.
     fn fault_remark(
         &self,
-        _faults: &[TimedFault],
-        _index: usize,
-        _before: &dyn WorldView<P>,
-    ) -> Option<LocalizedText> {
-        None
-    }
+        faults: &[TimedFault],
+        index: usize,
+        before: &dyn WorldView<P>,
+    ) -> Option<LocalizedText>;
 
     /// Adds the last step's `history` records to `seen` without judging them, and returns all its
     /// transactions: sorted by client, and those of a client by their beginning.
     fn record_transactions(
         &self,
-        _seen: &mut P::Observer,
-        _world: &dyn WorldView<P>,
-    ) -> Vec<RecordedTransaction> {
-        Vec::new()
-    }
+        seen: &mut P::Observer,
+        world: &dyn WorldView<P>,
+    ) -> Vec<RecordedTransaction>;
 
     /// `None` if the script has no words for this kind of message.
-    fn message_words(&self, _message: &P::Message, _lang: Lang) -> Option<MessageWords> {
-        None
-    }
+    fn message_words(&self, message: &P::Message, lang: Lang) -> Option<MessageWords>;
 
-    fn mark(&self, _note: &P::Note) -> Option<NoteMark> {
-        None
-    }
+    fn mark(&self, note: &P::Note) -> Option<NoteMark>;
 
     /// What the script says of a run that has settled in this world, without a full stop.
-    fn ending(&self, _world: &dyn WorldView<P>, _goal: Goal) -> Option<LocalizedText> {
-        None
-    }
+    fn ending(&self, world: &dyn WorldView<P>, goal: Goal) -> Option<LocalizedText>;
 }
-
-impl<P: Protocol> ScriptView<P> for () {}
 
 /// The faults that a script claims to tolerate.
 pub trait StatedFaultModel {
@@ -151,25 +127,4 @@ pub trait StatedFaultModel {
     ) -> Option<LocalizedText>;
     /// Whether the script claims progress although these nodes never restart.
     fn may_stay_down(&self, nodes: &[NodeId]) -> bool;
-}
-
-/// The properties of a finished run that are neither violated nor known to hold, with the reason.
-pub fn unknown_properties(player: &dyn Player) -> Vec<(PropertyText, &'static str)> {
-    if player.steps_taken() == 0 {
-        return Vec::new();
-    }
-    let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    let checks = player.checks(&player.properties(end, Lang::En), end);
-    let all = player.cluster().properties.iter().zip(checks);
-    // A script without a goal has a nameless one.
-    let unknown = all.filter(|(property, _)| !property.text.en.is_empty());
-    let unknown = unknown.filter_map(|(property, check)| match check {
-        Check::NotChecked(why)
-            if [NEITHER_TRUE_NOR_FALSE, NODE_HALTED, HISTORY_UNDECIDED].contains(&why) =>
-        {
-            Some((*property, why.en))
-        }
-        _ => None,
-    });
-    unknown.collect()
 }

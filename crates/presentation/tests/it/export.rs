@@ -196,7 +196,7 @@ fn every_format_says_what_is_violated() {
         let trace: serde_json::Value = serde_json::from_str(&write(Format::Itf)).expect("JSON");
         let states = trace["states"].as_array().expect("a list").iter();
         let mut violated = states.map(|state| state["violated"]["#set"].as_array().expect("a set"));
-        let id = player.cluster().property_id(violation.property);
+        let id = player.property_id(violation.property);
         let first = violated.clone().position(|set| set.iter().any(|name| name == id));
         assert_eq!(first, Some(violation.event as usize));
         assert_eq!(violated.next_back().map(Vec::len), Some(violations.len()));

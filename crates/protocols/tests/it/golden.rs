@@ -63,7 +63,7 @@ fn every_gallery_entry_has_a_golden_file() {
     assert!(
         missing.is_empty(),
         "no golden run of {missing:?}: write each id into a file of its own in the protocol's \
-         folder runs/, and run UPDATE=1 cargo test -p splitbrain-protocols --test it golden"
+         folder runs/, and run UPDATE=1 cargo test --workspace --test protocols golden"
     );
 }
 

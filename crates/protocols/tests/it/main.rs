@@ -5,8 +5,6 @@ mod consensus_faults;
 mod disks;
 mod disks_codes;
 mod dynamo;
-#[path = "../../build/facts/mod.rs"]
-mod facts_compiler;
 mod fault_schedules;
 mod golden;
 mod hash_ring;
@@ -52,8 +50,6 @@ mod script_requests;
 mod script_runs;
 mod script_searches;
 mod script_words;
-#[path = "../../build/stories/mod.rs"]
-mod story_compiler;
 mod story_files;
 mod swim;
 mod swim_statistics;
@@ -62,6 +58,3 @@ mod toydb_cluster;
 mod two_phase;
 mod two_phase_cost;
 mod two_phase_untimed;
-
-// The name by which `facts_compiler` knows it in the build script.
-use crate::story_compiler as stories;

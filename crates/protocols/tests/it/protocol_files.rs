@@ -4,12 +4,11 @@ use std::fs;
 use std::path::Path;
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_protocol_files::facts::{Facts, is_file, listing, modules};
+use splitbrain_protocol_files::stories::value::Result;
+use splitbrain_protocol_files::stories::{Folder, INDEX, paths_below};
 use splitbrain_sim::params::ParamSpec;
 use splitbrain_testkit::repo_path;
-
-use crate::facts_compiler::{Facts, is_file, listing, modules};
-use crate::story_compiler::value::Result;
-use crate::story_compiler::{Folder, INDEX, paths_below};
 
 /// Checks that the file describes exactly these parameters, each in its section.
 fn check_params(facts: &Facts, specs: &[ParamSpec]) -> Result<()> {
@@ -53,6 +52,26 @@ fn every_protocol_has_a_file_that_describes_its_parameters() -> Result<()> {
         }
     }
     Ok(())
+}
+
+/// A property without an id would be known to programs by its text, which may be reworded.
+#[test]
+fn every_built_in_protocol_declares_the_ids_of_its_properties() {
+    for info in PROTOCOLS {
+        let player = catalog::open(&(info.plain)()).expect(info.id);
+        if player.script().is_none() {
+            let ids = player.facts().expect("the view returns `facts::FACTS`").property_ids;
+            assert_eq!(ids.len(), player.cluster().properties.len(), "{}", info.id);
+            for (index, text) in player.cluster().properties.iter().enumerate() {
+                let id = player.property_id(index);
+                assert!(
+                    ids.contains(&id) && id.starts_with(text.property.name),
+                    "{}: {id}",
+                    info.id
+                );
+            }
+        }
+    }
 }
 
 /// Compiles a copy of the guide's example in which `old` is replaced in one file.

@@ -44,7 +44,7 @@ fn an_unanswered_request_is_pending_until_its_node_crashes() {
 fn each_node_offers_and_takes_only_its_own_requests() {
     let mut scenario = scripted(BANK, &[]);
     let player = finished(&scenario);
-    let forms = player.forms_by_node();
+    let forms = player.script().unwrap().forms_by_node();
     let offers = |node| {
         let forms = forms.of(player.cluster(), NodeId(node)).iter();
         forms.map(|form| (form.verb.en, form.offers[0])).collect::<Vec<_>>()

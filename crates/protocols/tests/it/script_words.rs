@@ -4,7 +4,6 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::internal::marks::NoteMark;
-use splitbrain_presentation::internal::script_run::{ending, marks, worded_picture};
 use splitbrain_presentation::internal::table::Tone;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
@@ -71,8 +70,11 @@ fn a_goal_says_what_is_missing_and_an_ending_what_was_reached() {
     assert_eq!(goal(&*player, 20, Lang::En), "the goal is not reached yet: B1 has 0 of 2 markers");
     assert_eq!(goal(&*player, 20, Lang::Zh), "目标尚未达成：B1 收到了 2 个标记中的 0 个");
     assert_eq!(goal(&*player, 300, Lang::En), "The snapshot holds all 300");
-    assert_eq!(ending(&*player, at(&*player, 300)).unwrap().zh, "快照包含全部 300");
-    assert_eq!(ending(&*player, at(&*player, 20)), None);
+    assert_eq!(
+        player.script().unwrap().conclusion(at(&*player, 300)).unwrap().zh,
+        "快照包含全部 300"
+    );
+    assert_eq!(player.script().unwrap().conclusion(at(&*player, 20)), None);
 }
 
 #[test]
@@ -81,7 +83,7 @@ fn an_ending_is_withheld_after_a_violation() {
     for (limit, goal) in [(3, "All is well"), (2, "the goal is reached")] {
         let player = played(&format!("{NODES}{lines}\nalways 'small': N2.n < {limit}"));
         let end = at(&*player, 50);
-        assert_eq!(ending(&*player, end).is_some(), limit == 3);
+        assert_eq!(player.script().unwrap().conclusion(end).is_some(), limit == 3);
         assert_eq!(player.properties(end, Lang::En).pop().unwrap().text, goal);
     }
 }
@@ -110,22 +112,23 @@ fn messages_are_worded_in_the_picture_the_diagram_and_the_details() {
     let mut view = ClusterView::new(&*player, &picture, now);
     assert_eq!(picture.flying[0].label, "pay 10");
     assert_eq!(view.messages[0].payload.as_deref(), Some("pay 10"));
-    let translated = worded_picture(&*player, &picture, &mut view, Lang::Zh).unwrap();
+    let translated =
+        player.script().unwrap().worded_picture(&picture, &mut view, Lang::Zh).unwrap();
     assert_eq!(translated.flying[0].label, "支付 10");
     assert_eq!(view.messages[0].payload.as_deref(), Some("支付 10"));
-    assert_eq!(marks(&*player).words[0].1.zh, "支付 10");
+    assert_eq!(player.script().unwrap().marks().unwrap().words[0].1.zh, "支付 10");
     let sent = player.event(player.message(0).unwrap().sent_by, Lang::Zh).unwrap();
     assert!(sent.details.contains(&"→ B2 #1 支付 10".to_string()), "{:?}", sent.details);
 }
 
 #[test]
 fn marks_belong_to_the_events_of_their_notes() {
-    let cut = marks(&*played(CUT));
+    let cut = played(CUT).script().unwrap().marks().unwrap();
     let times: Vec<Time> = cut.notes.iter().map(|note| note.at.time).collect();
     assert_eq!(times, [15, 26, 26].map(Time::from_ms));
     assert!(matches!(&cut.notes[0].mark, NoteMark::Cut(name) if name.zh == "快照"));
     let player = played(INTERVALS);
-    let first = marks(&*player).notes.remove(0);
+    let first = player.script().unwrap().marks().unwrap().notes.remove(0);
     let NoteMark::Interval { from, to, .. } = first.mark else { panic!("{first:?}") };
     assert!(from <= first.at.time && to.since(from) == 60_000);
     assert_eq!(player.note(first.at.event, false).unwrap().zh, "调用 TT.now()");
@@ -142,7 +145,10 @@ fn the_register_has_a_quorum_bars_and_a_worded_violation() {
     let held = player.lanes().held.iter().filter(|span| span.node == quorum.voters[0]);
     let held: Vec<_> = held.map(|span| (&*span.holding.text.en, span.holding.value)).collect();
     assert_eq!(held, [("x=1", Some(1)), ("x=2", Some(2))]);
-    assert_eq!(ending(&*player, at(&*player, 400)).unwrap().en, "The replicas hold [2, 2, 2]");
+    assert_eq!(
+        player.script().unwrap().conclusion(at(&*player, 400)).unwrap().en,
+        "The replicas hold [2, 2, 2]"
+    );
 
     let mut forgetful = scenario(&REGISTER.replace("disk copy", "let copy"));
     add_fault(&mut forgetful, 55, crash(2));

@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
+use splitbrain_protocol_files::stories::value::{Result, Value};
+use splitbrain_protocol_files::stories::{Folder, INDEX, paths_below};
 use splitbrain_scenario::fault_table::FAULTS;
 use splitbrain_scenario::internal::constants;
 use splitbrain_scenario::registry;
@@ -12,9 +14,6 @@ use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_testkit::repo_path;
-
-use crate::story_compiler::value::{Result, Value};
-use crate::story_compiler::{Folder, INDEX, paths_below};
 
 /// Checks the names of nodes, which become numbers, and the values that a scenario would drop.
 fn check_against_protocol(folder: &Folder) -> Result<()> {

@@ -41,15 +41,15 @@ impl Script {
         let scenario =
             own_scripts::scenario(text).unwrap_or_else(|error| panic!("{}", error.with_line(text)));
         let protocol = setup_of(&scenario).expect("a valid scenario").protocol;
-        protocol.script_view().fault_model()?;
+        protocol.script()?.fault_model()?;
         let cluster = protocol.cluster();
-        let by_node = protocol.script_view().forms_by_node();
+        let by_node = protocol.script()?.forms_by_node();
         let forms = cluster.askable.iter().map(|node| (*node, by_node.of(&cluster, *node).into()));
         Some(Script { scenario, forms: forms.collect(), protocol })
     }
 
     fn model(&self) -> &dyn StatedFaultModel {
-        self.protocol.script_view().fault_model().expect("a fault model")
+        self.protocol.script().and_then(|script| script.fault_model()).expect("a fault model")
     }
 
     fn tolerates(&self, network: &Network, faults: &[TimedFault]) -> bool {

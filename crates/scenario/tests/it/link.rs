@@ -6,9 +6,9 @@ use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::{self, Comparison, Decoded, Provenance};
 use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario, Story};
 use splitbrain_scenario::validate::{self};
+use splitbrain_scenario_testkit::beacon::Beacon;
 use splitbrain_scenario_testkit::scenarios::{from_gallery, generated, protocols, valid};
 use splitbrain_scenario_testkit::strategies::scenario_or_entry;
-use splitbrain_testkit::beacon::Beacon;
 use splitbrain_testkit::property::{check, text_of};
 use splitbrain_testkit::slow;
 

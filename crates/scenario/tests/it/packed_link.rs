@@ -10,10 +10,10 @@ use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use splitbrain_scenario::link::{self, Decoded, Provenance};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_scenario::validate;
+use splitbrain_scenario_testkit::beacon::Beacon;
 use splitbrain_scenario_testkit::scenarios::{from_gallery, generated, protocols, valid};
 use splitbrain_scenario_testkit::strategies::{scenario_or_entry, with_own_story};
 use splitbrain_sim::time::Time;
-use splitbrain_testkit::beacon::Beacon;
 use splitbrain_testkit::property::check;
 
 const HASH: u64 = 0xfeed_beef_0000_0001;

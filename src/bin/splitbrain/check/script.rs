@@ -71,7 +71,8 @@ fn check_properties(text: &str, args: &CheckArgs, suite: &mut Suite) -> Result<(
     };
     // The script's own run can come across trouble that lies beyond the budget.
     let setup = catalog::setup_of(&scenario).map_err(invalid)?;
-    for doubt in Run::with_few_snapshots(setup).finish().setup().protocol.script_view().doubts() {
+    let run = Run::with_few_snapshots(setup).finish();
+    for doubt in run.setup().protocol.script().into_iter().flat_map(|script| script.doubts()) {
         if !findings.details.doubts.contains(&doubt) {
             findings.details.doubts.push(doubt);
         }

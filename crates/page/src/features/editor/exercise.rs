@@ -34,9 +34,9 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let is_searched = !is_changed && is_searched(&model.explorer);
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&hold)));
     let is_proved = verdict == Some(words::SOLVED);
-    let was_solved = run.script().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
+    let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
     let next = model.story.facts.next.filter(|_| was_solved);
-    let begun = run.script().base.and_then(|id| begun(&model.editor.exercises_begun, id));
+    let begun = run.edited().base.and_then(|id| begun(&model.editor.exercises_begun, id));
     let begun = begun.filter(|begun| begun.text != script && draft.is_none());
     html! {
         <section class="exercise" aria-labelledby="exercise-title">

@@ -18,6 +18,7 @@ use crate::features::{edits, explorer, open};
 use crate::state::editor::{BEGUN, Draft, EditorMsg, KEPT, OWN, Typing, WIDTH, WRAP};
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg, Outcome, PageCmd};
+use crate::state::script::Script;
 use crate::state::story::Mode;
 
 /// The debounce delay: a draft runs once the user has not typed for this long.
@@ -44,9 +45,8 @@ pub fn open(model: &mut Model, text: &str) -> Outcome {
 /// Makes the whole script editable, including an exercise's hidden part. A user who has the
 /// exercise's file can read that part anyway.
 pub fn show_whole(model: &mut Model) {
-    let (Some(scripts), Some(run)) = (SCRIPTS.get(), model.run()) else { return };
-    if run.script().protocol == OWN {
-        let text = (scripts.text)(run.script()).to_string();
+    if let Some((_, text)) = model.run().and_then(|run| Script::of(run.edited())?.source()) {
+        let text = text.to_string();
         let running = text.clone();
         let link = String::new();
         let draft = Draft { text, running, link, errors: Vec::new(), changes: 0, hidden: 0 };
@@ -209,7 +209,7 @@ fn keep(model: &mut Model, mut draft: Draft) -> Vec<Cmd> {
 
 /// The id of the exercise that the run was opened as.
 fn exercise_of(model: &Model) -> Option<&'static str> {
-    let entry = model.run()?.script().base.and_then(catalog::entry);
+    let entry = model.run()?.edited().base.and_then(catalog::entry);
     entry.filter(|entry| entry.is_exercise).map(|entry| entry.id)
 }
 
@@ -231,13 +231,8 @@ fn resume(model: &mut Model) -> Vec<Cmd> {
 
 /// Returns the script's text for saving, if that text alone reproduces the scenario, story aside.
 pub fn file(model: &Model) -> Option<String> {
-    let scripts = SCRIPTS.get()?;
-    let run = model.run()?;
-    let script = run.script();
-    if script.protocol != OWN {
-        return None;
-    }
-    let text = (scripts.text)(script);
+    let script = model.run()?.edited();
+    let (scripts, text) = Script::of(script)?.source()?;
     let alone = (scripts.scenario)(text).ok()?;
     let is_alone = Scenario { story: Story::default(), ..Scenario::clone(script) }
         == Scenario { base: script.base, story: Story::default(), ..alone };
@@ -246,7 +241,7 @@ pub fn file(model: &Model) -> Option<String> {
 
 /// Returns the whole comparison's scenario, with `text` as the script of `side`.
 fn changed(run: &Run, side: usize, scripts: &Scripts, text: &str) -> Result<Scenario, ScriptError> {
-    let mut whole = Scenario::clone(run.script());
+    let mut whole = Scenario::clone(run.edited());
     if text != (scripts.text)(&run.scenario) && is_found_run(&whole.story) {
         // The run may no longer be a counterexample.
         whole.story = Story::default();
@@ -293,9 +288,8 @@ fn search(model: &mut Model, scripts: &Scripts) -> Vec<Cmd> {
 /// The scenario in which a script is searched; `None` for other protocols. It has the script's own
 /// requests, as on the command line: the present run may be a counterexample, which has fewer.
 pub fn searched_scenario(model: &Model) -> Option<Scenario> {
-    let scripts = SCRIPTS.get()?;
-    let run = model.run().filter(|run| run.is_script())?;
-    let text = (scripts.text)(&run.scenario);
+    let run = model.run()?;
+    let (scripts, text) = run.script()?.source()?;
     let mut asked = (scripts.scenario)(text).ok()?;
     if (scripts.shown)(text).len() < text.len() {
         return Some(own_run(model, scripts, text).unwrap_or(asked));
@@ -310,15 +304,14 @@ pub fn searched_scenario(model: &Model) -> Option<Scenario> {
 
 /// The budget on the `search` line of the script that runs.
 pub fn budget(model: &Model) -> Option<SearchBudget> {
-    let scripts = SCRIPTS.get()?;
-    let run = model.run().filter(|run| run.is_script())?;
-    (scripts.budget)((scripts.text)(&run.scenario))?.parse().ok()
+    let (scripts, text) = model.run()?.script()?.source()?;
+    (scripts.budget)(text)?.parse().ok()
 }
 
 /// Returns the exercise's original scenario with `text` as its script, since the user may have
 /// edited the run. Returns `None` if a counterexample has replaced the original.
 fn own_run(model: &Model, scripts: &Scripts, text: &str) -> Option<Scenario> {
-    let present = model.run()?.script();
+    let present = model.run()?.edited();
     let entry = present.base.and_then(catalog::entry);
     if let Some(entry) = entry.filter(|entry| entry.is_exercise) {
         return (scripts.with_text)(&(entry.make)(), text).ok();

@@ -3,7 +3,6 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_catalog::internal::SCRIPTS;
 use splitbrain_presentation::cluster_info::ParamText;
 use yew::prelude::*;
 
@@ -13,6 +12,7 @@ use crate::state::editor::EditorMsg;
 use crate::state::edits::EditMsg;
 use crate::state::model::Run;
 use crate::state::msg::Msg;
+use crate::state::script::Script;
 use crate::state::story::Mode;
 use crate::ui::context::{RenderContext, UiContext};
 use splitbrain_draw::memo::memo;
@@ -59,7 +59,7 @@ fn draw(ChipsProps { ui, run, side, offered, .. }: &ChipsProps) -> Html {
         rule.spec.is_rule && rule.is_off(params.get(&rule.spec)) || offered.contains(&rule.spec.key)
     };
     let rules = run.cluster.params.iter().filter(is_shown);
-    let rules = rules.filter_map(|rule| of_param(rule, params.get(&rule.spec), ui.lang));
+    let rules = rules.filter_map(|rule| of_param(run, rule, ui.lang));
     let chips = rules.chain(of_script(run, ui.lang)).map(|chip| button(ui, *side, chip));
     html! { <div class="rule-chips">{ for chips }</div> }
 }
@@ -83,12 +83,13 @@ fn button(ui: &UiContext, side: usize, chip: Chip) -> Html {
 }
 
 /// Returns the chip that toggles a rule, or `None` if the rule is on and no value turns it off.
-fn of_param(rule: &ParamText, value: &str, lang: Lang) -> Option<Chip> {
+fn of_param(run: &Run, rule: &ParamText, lang: Lang) -> Option<Chip> {
+    let value = run.scenario.params.get(&rule.spec);
     let title = rule.title.get(lang);
     let is_on = !rule.is_off(value);
     let mut values = rule.values.iter().map(|(value, _)| *value);
     let wanted = if is_on { values.find(|value| rule.is_off(value))? } else { rule.spec.default };
-    let (state, action) = if rule.is_switch() {
+    let (state, action) = if run.player.borrow().is_switch(rule) {
         switch_words(title, is_on, lang)
     } else {
         let [now, wanted] = [value, wanted].map(|value| value_words(lang, rule, value));
@@ -99,8 +100,8 @@ fn of_param(rule: &ParamText, value: &str, lang: Lang) -> Option<Chip> {
 }
 
 fn of_script(run: &Run, lang: Lang) -> Vec<Chip> {
-    let Some(scripts) = SCRIPTS.get().filter(|_| run.is_script()) else { return Vec::new() };
-    let rules = (scripts.rules)((scripts.text)(&run.scenario));
+    let Some((scripts, text)) = run.script().and_then(Script::source) else { return Vec::new() };
+    let rules = (scripts.rules)(text);
     let chips = rules.into_iter().filter(|rule| !rule.is_on).map(|rule| {
         let title = rule.title.get(lang);
         let wanted = rule.values.first();

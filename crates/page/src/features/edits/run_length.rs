@@ -46,7 +46,7 @@ pub fn follow(model: &mut Model) -> Vec<Cmd> {
 /// left to the store.
 fn events_at_once_for(model: &Model) -> u32 {
     let nodes = model.run().map_or(0, |run| run.cluster.nodes.len());
-    if model.has_script() { 0 } else { events_at_once(nodes) }
+    if model.is_time_sliced() { 0 } else { events_at_once(nodes) }
 }
 
 /// Returns the end time to which a fully simulated run should be extended, or `None` if it is long
@@ -96,6 +96,6 @@ pub fn known_length(model: &Model, scenario: &Scenario) -> Option<Time> {
     let earlier = model.edits.undo.iter().rev().filter(|version| !version.length.grows);
     let earlier = earlier.map(|version| &**version.scenario.shared());
     let mut known =
-        model.run().map(|run| &**run.script()).into_iter().chain(earlier).chain(&original);
+        model.run().map(|run| &**run.edited()).into_iter().chain(earlier).chain(&original);
     known.find(is_same).map(|known| known.until)
 }

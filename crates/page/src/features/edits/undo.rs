@@ -45,14 +45,14 @@ pub fn named_buttons(ui: &UiContext, undo: Option<String>, redo: Option<String>)
 /// undo.
 pub fn undo(context: &RenderContext) -> Option<String> {
     let before = context.model.edits.undo.last()?.scenario.shared();
-    Some(name(context, strings::UNDO, (before, context.run.script())))
+    Some(name(context, strings::UNDO, (before, context.run.edited())))
 }
 
 /// Returns the redo button's label, such as `Redo: crash A2`, or `None` if there is nothing to
 /// redo.
 pub fn redo(context: &RenderContext) -> Option<String> {
     let after = context.model.edits.redo.last()?.scenario.shared();
-    Some(name(context, strings::REDO, (context.run.script(), after)))
+    Some(name(context, strings::REDO, (context.run.edited(), after)))
 }
 
 fn name(
@@ -63,10 +63,10 @@ fn name(
     let run = context.run;
     let lang = context.ui.lang;
     let label = |timed: &TimedFault| {
-        let index = run.script().faults.iter().position(|fault| fault == timed)?;
+        let index = run.edited().faults.iter().position(|fault| fault == timed)?;
         context.derived.fault_labels.get(index)?.as_deref()
     };
-    let forms = &run.player.borrow().forms_by_node();
+    let forms = &run.forms_by_node();
     let change = Change { cluster: &run.cluster, forms, before, after, label: &label, lang };
     act_on(act.get(lang), &change.words(), lang)
 }

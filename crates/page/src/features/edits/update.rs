@@ -123,7 +123,7 @@ fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
 
 /// Changes the scenario, and lets its run grow until it has settled or is stuck.
 pub fn edit_and_grow(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
-    let Some(mut changed) = model.run().map(|run| Scenario::clone(run.script())) else {
+    let Some(mut changed) = model.run().map(|run| Scenario::clone(run.edited())) else {
         return Vec::new();
     };
     change(&mut changed);
@@ -179,7 +179,7 @@ fn with_params<'a>(
 /// Applies the story's suggested experiment, and plays from the last note before the runs diverge.
 fn make_experiment(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
-    let Some(experiment) = narrator::lesson(run.script()).experiment else { return Vec::new() };
+    let Some(experiment) = narrator::lesson(run.edited()).experiment else { return Vec::new() };
     restarted(model, Restart::AtDifference, |model| edit_and_grow(model, experiment.change))
 }
 
@@ -228,7 +228,7 @@ fn restarted(
 }
 
 fn restore_original(model: &mut Model) -> Vec<Cmd> {
-    let original = model.run().and_then(|run| narrator::original(model, run.script()));
+    let original = model.run().and_then(|run| narrator::original(model, run.edited()));
     original.map_or_else(Vec::new, |original| commit(model, original))
 }
 

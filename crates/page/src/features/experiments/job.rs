@@ -17,7 +17,7 @@ use splitbrain_presentation::measures::{Measure, Measurement, Row};
 
 use crate::features::experiments::strings as words;
 use crate::features::notices::problems::sentence;
-use crate::state::editor::OWN;
+use crate::state::script::Script;
 
 /// The target duration of a batch: long enough to amortise messaging, and short enough for a live
 /// plot.
@@ -85,7 +85,7 @@ impl Job {
     pub fn new(experiment: ValidExperiment, earlier: &[SharedJob]) -> Job {
         // An election takes a small part of its run. A script runs to its end anyway.
         let may_be_quick =
-            experiment.measure == Measure::Leader && experiment.scenario.protocol != OWN;
+            experiment.measure == Measure::Leader && Script::of(&experiment.scenario).is_none();
         let mut earlier = earlier.iter().rev().map(|job| job.borrow());
         let known =
             earlier.find(|job| job.has_runs_of(&experiment) && (may_be_quick || !job.is_quick));
@@ -113,8 +113,8 @@ impl Job {
         own == **other && self.experiment.extras() == other.extras() && self.experiment.runs <= runs
     }
 
-    pub fn is_script(&self) -> bool {
-        self.experiment.scenario.protocol == OWN
+    pub fn script(&self) -> Option<Script<'_>> {
+        Script::of(&self.experiment.scenario)
     }
 
     pub fn stage(&self) -> Stage {

@@ -5,7 +5,7 @@ use splitbrain_base::{text, words};
 use splitbrain_experiment::experiment::Experiment;
 use splitbrain_experiment::numbers::{count, counted};
 
-use crate::state::editor::OWN;
+use crate::state::script::Script;
 
 words! {
     INTRO:
@@ -160,7 +160,7 @@ pub fn scenario(experiment: &Experiment, lang: Lang) -> String {
     ];
     let comma = StaticText::new(", ", "，").get(lang);
     // The only parameter of a script is its text.
-    let changed = scenario.params.changed().filter(|_| scenario.protocol != OWN);
+    let changed = scenario.params.changed().filter(|_| Script::of(scenario).is_none());
     let fixed = changed.filter(|(key, _)| vary.iter().all(|vary| vary.key != *key));
     parts.extend(fixed.map(|(key, value)| format!("{key}={value}")));
     parts.join(comma)

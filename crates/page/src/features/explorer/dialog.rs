@@ -21,6 +21,7 @@ use crate::features::explorer::verdicts::{class_of, verdicts};
 use crate::state::editor::EditorMsg;
 use crate::state::explorer::{Draft, ExplorerMsg, ROUNDS, Task};
 use crate::state::msg::Msg;
+use crate::state::script::Script;
 use crate::ui::context::UiContext;
 use crate::ui::strings::sentences;
 
@@ -34,7 +35,6 @@ pub struct ExploreProps {
     pub cluster: Rc<ClusterInfo>,
     pub scenario: Rc<Scenario>,
     pub draft: Draft,
-    pub is_script: bool,
     pub task: Option<Task>,
     pub strip: Option<Rc<Vec<ViolationShare>>>,
     /// The time of the playhead.
@@ -271,7 +271,7 @@ fn buttons(props: &ExploreProps) -> Html {
         let Some(draft) = Draft::default().round(0) else { return Html::default() };
         let is_first = props.task.is_none();
         let (word, class) = if is_first { (words::START, "primary") } else { (words::AGAIN, "") };
-        let start = if props.is_script {
+        let start = if Script::of(&props.scenario).is_some() {
             Msg::Editor(EditorMsg::SearchAsked)
         } else {
             Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) })

@@ -212,7 +212,7 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
     else {
         return Vec::new();
     };
-    let is_script = model.run().is_some_and(Run::is_script);
+    let is_script = model.run().and_then(Run::script).is_some();
     let last_note = found.story.notes.last().map_or(Time::ZERO, |note| note.at);
     let mut cmds = edits::update::commit(model, found);
     if model.explorer.draft.is_of_script() && !cmds.is_empty() {

@@ -23,7 +23,7 @@ fn of(scenario: &Scenario) -> Option<Numbering> {
 /// share.
 pub fn in_script(run: &Run, timed: TimedFault) -> TimedFault {
     let side = Numbering::new(run.cluster.originals().len(), &run.scenario.faults);
-    of(run.script()).and_then(|script| side.fault_in(&script, &timed)).unwrap_or(timed)
+    of(run.edited()).and_then(|script| side.fault_in(&script, &timed)).unwrap_or(timed)
 }
 
 /// Returns the cluster whose node numbering the shared scenario's faults use.

@@ -90,7 +90,7 @@ fn move_to(model: &mut Model, time: Time) {
 /// Handles an edit made outside a run's own page. A fault in the front page's run ends the loop and
 /// plays out in place; any other edit opens the run's page.
 pub fn follow_edit(model: &mut Model) -> Vec<Cmd> {
-    let is_same_story = matches!(&model.runs[..], [run] if run.script().base == Some(RUN));
+    let is_same_story = matches!(&model.runs[..], [run] if run.edited().base == Some(RUN));
     if model.place != Place::Start || !is_same_story {
         return open(model);
     }

@@ -5,34 +5,37 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_catalog::internal::listing;
 use yew::prelude::*;
 
+use crate::features::explorer;
 use crate::features::gallery::details::summary;
 use crate::features::gallery::progress::Progress;
 use crate::features::gallery::strings as words;
 use crate::state::gallery::{
     CHALLENGES, DESIGNS, EXERCISES, EXPERIMENTS, INCIDENTS, has_seen, section_id,
 };
-use crate::state::story_index::{self, Kind, Story, Topic};
+use crate::state::story_index::{self, Story, Topic};
 use crate::ui::context::UiContext;
 
 /// A story with the line above its title and the text below it.
 struct Item<'a> {
     story: &'a Story,
     protocol: Option<StaticText>,
-    text: StaticText,
+    text: String,
 }
 
 pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
     let all = || {
         topics.iter().flat_map(|topic| topic.stories.iter().map(|story| (story, Some(topic.name))))
     };
+    let text = |story: &Story| summary(story.id).get(ui.lang).to_string();
     let listed = |ids: &[&str]| -> Vec<Item> {
         let stories = ids.iter().filter_map(|id| all().find(|(story, _)| story.id == *id));
-        stories.map(|(story, protocol)| Item { story, protocol, text: summary(story.id) }).collect()
+        stories.map(|(story, protocol)| Item { story, protocol, text: text(story) }).collect()
     };
-    let challenges = all()
-        .filter(|(story, _)| story.kind == Kind::Challenge)
-        .map(|(story, protocol)| Item { story, protocol, text: story.allowed });
-    let script = |story| Item { story, protocol: None, text: summary(story.id) };
+    let challenges = all().filter_map(|(story, protocol)| {
+        let (_, budget) = listing::CHALLENGE_BUDGETS.iter().find(|(id, _)| *id == story.id)?;
+        Some(Item { story, protocol, text: explorer::strings::with(*budget, ui.lang) })
+    });
+    let script = |story| Item { story, protocol: None, text: text(story) };
     let designs = story_index::designs(topics).into_iter().map(script);
     let exercises = story_index::exercises(topics).into_iter().map(script);
     let sections: [(_, _, Vec<Item>); 5] = [
@@ -66,7 +69,7 @@ fn section(
                         <small>{ ui.t(*protocol) }</small>
                     }
                     <b>{ ui.t(story.title) }</b>
-                    <span>{ ui.t(*text) }</span>
+                    <span>{ text }</span>
                     if has_seen(seen, story.id) {
                         <span class="done">
                             { ui.t(if is_solvable { words::SOLVED } else { words::SEEN }) }

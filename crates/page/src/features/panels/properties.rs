@@ -17,10 +17,10 @@ use yew::prelude::*;
 
 use crate::features::panels::checks::{class_and_word, icon};
 use crate::features::panels::strings as words;
-use crate::state::editor::OWN;
 use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::panels::PanelMsg;
+use crate::state::script::Script;
 use crate::ui::context::{ExplanationProps, UiContext};
 use crate::ui::glossary::{self, Glossary};
 use crate::ui::strings::{self, sentences};
@@ -76,7 +76,7 @@ fn use_property_list(props: &PropertiesProps) -> Html {
     let safety: Vec<Row> = of_kind(PropertyKind::Safety);
     let liveness: Vec<Row> = of_kind(PropertyKind::Liveness);
     // Other invariants appear only in the tally, but a script's author wants to see each of theirs.
-    let is_own = props.scenario.protocol == OWN && safety.len() <= OWN_LISTED_MAX;
+    let is_own = Script::of(&props.scenario).is_some() && safety.len() <= OWN_LISTED_MAX;
     let matters =
         |(view, _): &&Row| is_own || view.violation.is_some() || Some(view.index) == props.of_story;
     let is_long = !safety.iter().all(|row| matters(&row));

@@ -1,6 +1,5 @@
 //! Opening panels, and showing a violation in them.
 
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_sim::protocol::PropertyKind;
 
 use crate::features::playback;
@@ -65,7 +64,7 @@ pub fn show_violation(model: &mut Model, property: usize) {
     let violations = run.player.borrow().violations(model.settings.lang);
     let Some(violation) = violations.iter().find(|v| v.property == property) else { return };
     let is_stall = run.cluster.properties[property].property.kind == PropertyKind::Liveness;
-    let has_dead_end = is_stall && (run.is_script() || is_found_run(&run.scenario.story));
+    let has_dead_end = is_stall && run.shows_dead_end();
     model.selection.current = Selection::Event(violation.event);
     model.panels.violation_shown = Some(property);
     model.panels.rule_shown = None;

@@ -14,14 +14,14 @@ use crate::ui::context::RenderContext;
 
 pub fn challenge(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let Some((entry, challenge)) = catalog::challenge_of(run.script()) else {
+    let Some((entry, challenge)) = catalog::challenge_of(run.edited()) else {
         return Html::default();
     };
     let property = run.cluster.index_of(challenge.property);
     let mut violations = context.derived.violations.iter();
     let broken = violations.find(|violation| Some(violation.property) == property);
-    let status = judge(challenge, &(entry.make)(), run.script(), broken.is_some());
-    let is_answer = catalog::is_answer(entry, run.script());
+    let status = judge(challenge, &(entry.make)(), run.edited(), broken.is_some());
+    let is_answer = catalog::is_answer(entry, run.edited());
     let (class, word) = match status {
         ChallengeStatus::OtherRules => ("other", explorer::strings::OTHER_RULES),
         ChallengeStatus::TooMuch => ("other", explorer::strings::TOO_MUCH),

@@ -35,7 +35,7 @@ pub fn menu(context: &RenderContext) -> Html {
         ui: ui.clone(),
         protocol: run.scenario.protocol,
         has_sandbox: !model.is_imported(),
-        story: run.script().base,
+        story: run.edited().base,
         chapter: model.story.facts.lesson.chapter,
         source: model.story.facts.source,
         has_original: model.story.is_changed() && !run.scenario.story.notes.is_empty(),

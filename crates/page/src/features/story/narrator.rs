@@ -48,8 +48,8 @@ pub fn sync(
             return cmds;
         };
         let facts = facts(run);
-        let is_open = is_experiment_open(run.script());
-        let is_made = is_experiment_made(run.script());
+        let is_open = is_experiment_open(run.edited());
+        let is_made = is_experiment_made(run.edited());
         let tag = tag(run, &narration, &switched);
         model.story.shows_tools |= facts.is_challenge && !model.story.facts.is_challenge;
         model.story.facts = facts;
@@ -147,7 +147,7 @@ fn cast_in_band(story: &StoryState, run: &Run, text: &LocalizedText, nodes: &[No
         && !story.is_at_ending();
     // The author's notes come first, in the order of the story.
     let index = story.note.filter(|_| is_written && story.writing.is_none());
-    if let Some(cue) = index.and_then(|index| cues(run.script()).into_iter().nth(index)?) {
+    if let Some(cue) = index.and_then(|index| cues(run.edited()).into_iter().nth(index)?) {
         return cue.cast(&run.cluster);
     }
     // Kinds of messages have English names, so the English text names them in both languages.
@@ -202,14 +202,14 @@ fn hide_answer(picture: &mut Picture, before: Picture) {
 }
 
 fn facts(run: &Run) -> GalleryFacts {
-    let lesson = lesson(run.script());
-    let is_challenge = catalog::challenge_of(run.script()).is_some();
-    let is_exercise = run.script().base.and_then(catalog::entry).is_some_and(|one| one.is_exercise);
+    let lesson = lesson(run.edited());
+    let is_challenge = catalog::challenge_of(run.edited()).is_some();
+    let is_exercise = run.edited().base.and_then(catalog::entry).is_some_and(|one| one.is_exercise);
     GalleryFacts {
         lesson,
-        source: run.script().base.and_then(catalog::source),
-        experiment: run.script().base.and_then(catalog::experiment_story),
-        next: run.script().base.and_then(next_of_path),
+        source: run.edited().base.and_then(catalog::source),
+        experiment: run.edited().base.and_then(catalog::experiment_story),
+        next: run.edited().base.and_then(next_of_path),
         is_challenge,
         is_exercise,
     }

@@ -141,8 +141,8 @@ fn informative_request(run: &Run, picture: &Picture) -> Option<TimedRequest> {
 /// The request that a client of this node is offered at the playhead.
 pub fn offered_request(run: &Run, node: NodeId) -> Option<TimedRequest> {
     let asked: Vec<RequestText> =
-        run.script().requests.iter().map(|request| request.word).collect();
-    let forms = run.player.borrow().forms_by_node();
+        run.edited().requests.iter().map(|request| request.word).collect();
+    let forms = run.forms_by_node();
     let word = request_form::offer(forms.of(&run.cluster, node), &asked)?;
     Some(TimedRequest { at: run.playhead.time, node, word })
 }

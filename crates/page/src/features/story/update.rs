@@ -51,7 +51,7 @@ pub fn is_paced(model: &Model) -> bool {
 pub fn remember(model: &mut Model) -> Vec<Cmd> {
     let story = &model.story;
     let Some(run) = model.run() else { return Vec::new() };
-    let script = run.script();
+    let script = run.edited();
     let is_done = match catalog::challenge_of(script) {
         Some((entry, challenge)) => {
             let broken = story.narration.violation.as_ref().map(|violation| violation.property);

@@ -55,7 +55,7 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     // A script's goal may need a node that is down, so a sandbox suggests what to do next.
     let is_stalled_sandbox = kind == Some(PropertyKind::Liveness)
         && context.model.is_endless()
-        && context.run.is_script();
+        && context.run.script().is_some();
     let why = StoryMsg::ReasonShown { step: Some(violation.first_step()) };
     let texts = authors.into_iter().chain(harm).map(|note| note.text.get(ui.lang));
     let fit = band::fit(context, &texts.chain([headline, reason.get(ui.lang)]).collect::<String>());

@@ -80,7 +80,7 @@ impl Component for App {
             send: self.send.clone(),
             platform,
             surface,
-            draw_queue: DrawQueueHandle(model.has_script().then(|| self.queued.clone())),
+            draw_queue: DrawQueueHandle(model.is_time_sliced().then(|| self.queued.clone())),
             editable: model.editable(),
         };
         let page = frame::page(&ui, &model, link.as_ref(), &self.sides, chunks::loaded_views());

@@ -91,9 +91,9 @@ pub fn dialog(
             let body = ask(AskProps {
                 ui: ui.clone(),
                 cluster: run.cluster.clone(),
-                forms: run.player.borrow().forms_by_node(),
+                forms: run.forms_by_node(),
                 start,
-                asked: run.script().requests.clone(),
+                asked: run.edited().requests.clone(),
             });
             framed(ui, model, strings::ASK_TITLE, false, body)
         }
@@ -114,7 +114,7 @@ fn shared(
 ) -> Html {
     // A link that is just a story's name opens as a story anyway.
     let payload = link.and_then(|link| link.as_deref().ok());
-    let is_name = payload.is_some_and(|payload| run.script().base == Some(payload));
+    let is_name = payload.is_some_and(|payload| run.edited().base == Some(payload));
     share(ShareProps {
         has_ring: model.has_ring(),
         imported: model.is_imported(),
@@ -137,7 +137,6 @@ fn explorer(ui: &UiContext, model: &Model, run: &Run, derived: &DerivedState) ->
         cluster: run.cluster.clone(),
         scenario: run.scenario.clone(),
         draft: offered_draft(model),
-        is_script: run.is_script(),
         task: model.explorer.task.clone(),
         strip: model.explorer.strip.clone(),
         time: run.playhead.time,
@@ -170,7 +169,7 @@ fn compare_dialog(
     derived: &DerivedState,
     loaded: LoadedViews,
 ) -> Html {
-    let most = comparison::sides_max(run.script(), &catalog::protocols());
+    let most = comparison::sides_max(run.edited(), &catalog::protocols());
     let room = model.runs.len() < most;
     let protocol = run.scenario.protocol;
     let body = memo(compare, CompareProps { ui: ui.clone(), protocol, room });

@@ -112,9 +112,9 @@ pub fn faults(context: &RenderContext) -> Html {
     faults::panel::faults(faults::panel::FaultsProps {
         ui: ui.clone(),
         cluster: run.cluster.clone(),
-        forms: run.player.borrow().forms_by_node(),
+        forms: run.forms_by_node(),
         script_cluster: faults::numbering::script_cluster(context.model, run).clone(),
-        scenario: run.script().clone(),
+        scenario: run.edited().clone(),
         fault_effects: derived.fault_effects.clone(),
         requests_left_out: run.script_mapping.requests_left_out.clone(),
         labels: derived.fault_labels.clone(),

@@ -76,7 +76,7 @@ fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
         RunSource::Trace => Some(imported_trace::strings::SEARCH),
         RunSource::Test => Some(words::TEST),
         RunSource::Scenario if model.story.mode == Mode::Write => Some(story::strings::WRITE),
-        RunSource::Scenario => run.is_script().then_some(editor::strings::SCRIPT),
+        RunSource::Scenario => run.script().map(|_| editor::strings::SCRIPT),
     };
     let picture =
         if ring::views::is_shown(context) { ring::strings::RING } else { strings::PICTURE };

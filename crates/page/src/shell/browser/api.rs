@@ -219,7 +219,7 @@ fn state(store: &Store) -> JsValue {
         let player = run.player.borrow();
         let hash = model.finished().then(|| format!("{:016x}", model.trace_hash()));
         let violations = player.violations(Lang::En).into_iter();
-        let violations = violations.map(|violation| violation.to_json(&run.cluster));
+        let violations = violations.map(|violation| player.violation_json(&violation));
         let sides = model.runs.iter().zip(0..).map(|(run, nth)| side(run, ending(&model, nth)));
         fields.extend([
             ("time", time(run.playhead.time)),
@@ -229,7 +229,7 @@ fn state(store: &Store) -> JsValue {
             ("simulated", time(model.simulated())),
             ("finished", Json::Bool(model.finished() && !model.playback.length.grows)),
             ("hash", text_or_null(hash)),
-            ("faults", number(run.script().faults.len())),
+            ("faults", number(run.edited().faults.len())),
             ("side", number(model.side)),
             ("sides", Json::List(sides.collect())),
             ("violations", Json::List(violations.collect())),

@@ -143,7 +143,7 @@ impl Pool {
         }
         // A script may take long to load and to check, so it gets no head start in the page.
         let has_worker = self.slots.iter().any(|slot| busy(slot) == Some(true));
-        if has_worker || !self.has_no_workers && job.borrow().is_script() {
+        if has_worker || !self.has_no_workers && job.borrow().script().is_some() {
             self.sliced = None;
         } else if !std::mem::replace(&mut self.is_slice_due, true) {
             later(0, || with_pool(Pool::run_slice));

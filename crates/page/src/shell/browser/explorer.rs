@@ -226,8 +226,7 @@ impl Explorer {
     /// take seconds.
     fn run_on_main_thread(self: &Rc<Explorer>, request: &SearchRequest) {
         let Some(store) = self.store.upgrade() else { return };
-        let is_script = store.model().run().is_some_and(Run::is_script);
-        if is_script {
+        if store.model().run().and_then(Run::script).is_some() {
             let why = SCRIPT_NEEDS_WORKER.get(store.model().settings.lang);
             // The page may still be busy with the click that began the search.
             let (me, number) = (self.clone(), self.present.get());

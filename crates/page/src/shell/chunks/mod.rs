@@ -70,7 +70,6 @@ chunk! {
             gliding_messages: splitbrain_draw::cluster::gliding::messages,
             gliding_playhead: splitbrain_draw::spacetime::gliding::marks,
             gliding_handle: splitbrain_draw::scrubber::gliding_handle,
-            worded_picture: splitbrain_presentation::internal::script_run::worded_picture,
             above_note: story::around_note::above,
             after_end: story::around_note::ended,
             title_menu: story::menu::menu,

@@ -11,6 +11,7 @@ use crate::shell::chunks::{
 };
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::options::Layer;
+use crate::state::script::Script;
 
 /// Chunks that this page needs and that are not loaded. Empty after a failed download, so that it
 /// is not retried at once.
@@ -28,7 +29,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
         (GALLERY.file, model.place == Place::Gallery),
         (SEARCH.file, model.search.is_open),
         (FULL_PAGE.file, model.run().is_some() && needs_full_page(model)),
-        (EDITOR.file, is_full && model.run().is_some_and(Run::is_script)),
+        (EDITOR.file, is_full && model.run().and_then(Run::script).is_some()),
         (GRID.file, model.runs.iter().any(|run| has_grid(&run.cluster))),
         (LANES.file, model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged)),
         (LOGS.file, model.runs.iter().any(|run| run.cluster.has_terms())),
@@ -49,9 +50,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
 
 /// Whether the diagram of a run has operations, bars or the annotations of a script.
 fn has_overlay(run: &Run) -> bool {
-    let scripts = catalog::internal::SCRIPTS.get().filter(|_| run.is_script());
-    !run.player.borrow().lanes().is_empty()
-        || scripts.is_some_and(|scripts| (scripts.annotates_diagram)(&run.scenario))
+    !run.player.borrow().lanes().is_empty() || run.script().is_some_and(Script::annotates_diagram)
 }
 
 /// The chunks to prefetch: for printing, and for editing a figure. `has_intent` says whether the

@@ -146,8 +146,8 @@ impl Store {
     }
 
     pub fn frame_arrived(&self, now_ms: f64) {
-        let has_script = self.model().has_script();
-        match VIEWING.get().filter(|_| has_script) {
+        let is_time_sliced = self.model().is_time_sliced();
+        match VIEWING.get().filter(|_| is_time_sliced) {
             Some(viewing) => (viewing.tasks.script_frame)(self, now_ms),
             None => self.dispatch(Msg::Playback(PlaybackMsg::FrameArrived { now_ms })),
         }
@@ -299,7 +299,7 @@ impl Store {
         let players = self.players();
         let start_ms = self.now_ms();
         // An event of a thousand nodes may take a millisecond, and one of a script several.
-        let events_max = if self.model().has_script() { 1 } else { EVENTS_AT_ONCE };
+        let events_max = if self.model().is_time_sliced() { 1 } else { EVENTS_AT_ONCE };
         let mut events = 1;
         let mut spent_ms = 0.0;
         loop {

@@ -57,10 +57,10 @@ pub fn spent_ms(store: &Store) -> f64 {
     store.now_ms() - store.tasks.began_ms.get()
 }
 
-/// Whether the current task may do more work. `has_script` is a parameter because the model is
+/// Whether the current task may do more work. `is_time_sliced` is a parameter because the model is
 /// mutably borrowed while its run is narrated.
-fn has_time(store: &Store, has_script: bool) -> bool {
-    !has_script || spent_ms(store) < TASK_MS
+fn has_time(store: &Store, is_time_sliced: bool) -> bool {
+    !is_time_sliced || spent_ms(store) < TASK_MS
 }
 
 fn dispatch(store: &Store, msg: Msg) {
@@ -81,11 +81,11 @@ fn dispatch(store: &Store, msg: Msg) {
 fn apply(store: &Store, msg: Msg) {
     while run_waiting(store) {}
     let generation = store.model().generation;
-    let had_script = store.model().has_script();
+    let was_time_sliced = store.model().is_time_sliced();
     let players = store.players();
     let cmds = store.update(msg);
     let is_new = store.model().generation != generation;
-    if is_new && store.model().has_script() && !store.model().finished() {
+    if is_new && store.model().is_time_sliced() && !store.model().finished() {
         // Most runs are complete after that, so that they are drawn only once.
         store.tasks.waiting.borrow_mut().push_back(Cmd::Simulate);
     }
@@ -95,7 +95,7 @@ fn apply(store: &Store, msg: Msg) {
             cmd => store.run(cmd),
         }
     }
-    if let Some(platform) = store.platform().filter(|_| is_new && had_script) {
+    if let Some(platform) = store.platform().filter(|_| is_new && was_time_sliced) {
         platform.later(FREED_AFTER_MS, Box::new(move || drop(players)));
     }
 }
@@ -127,8 +127,8 @@ fn script_frame(store: &Store, now_ms: f64) {
 /// Brings the address, the story and the page up to date with the model. Each further task takes at
 /// least one step, however slow the machine is.
 fn follow_model(store: &Store) {
-    let has_script = store.model().has_script();
-    while has_time(store, has_script) {
+    let is_time_sliced = store.model().is_time_sliced();
+    while has_time(store, is_time_sliced) {
         if !take_step(store) {
             return;
         }
@@ -152,8 +152,8 @@ fn take_step(store: &Store) -> bool {
         return false;
     }
     let mut unfinished_narrator = store.tasks.unfinished_narrator.take();
-    let has_script = store.model().has_script();
-    let has_time = || has_time(store, has_script);
+    let is_time_sliced = store.model().is_time_sliced();
+    let has_time = || has_time(store, is_time_sliced);
     let cmds = narrator::sync(&mut store.model.borrow_mut(), &mut unfinished_narrator, &has_time);
     store.tasks.is_story_synced.set(unfinished_narrator.is_none());
     store.tasks.unfinished_narrator.replace(unfinished_narrator);

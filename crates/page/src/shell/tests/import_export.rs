@@ -36,7 +36,7 @@ fn a_file_opens_by_its_content_whatever_its_name_and_encoding() {
     for text in ["https://x.org/#paxos.duel\r\n", "{\"scenario\": \"paxos.duel\"}"] {
         assert_eq!(run(&dropped(text)).scenario.base, Some("paxos.duel"));
     }
-    assert!(run(&dropped("// Empty.\r\nnode A { }\r\n")).is_script());
+    assert!(run(&dropped("// Empty.\r\nnode A { }\r\n")).script().is_some());
     assert_eq!(dropped("0 :invoke :read nil\r\n0 :ok :read 1\r\n").place, Place::History);
 }
 

@@ -51,7 +51,7 @@ fn opened(payload: &str) -> Model {
 fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     let generation = model.generation;
     let cmds = router::update(model, msg);
-    if model.has_script() && model.generation != generation {
+    if model.is_time_sliced() && model.generation != generation {
         // The store does so in a task of its own.
         model.runs.iter().for_each(|run| _ = run.player.borrow_mut().advance(u32::MAX));
         playback::update::follow_simulation(model);
@@ -405,7 +405,7 @@ fn fields_and_buttons_keep_their_keys() {
 fn every_gallery_scenario_opens_whole() {
     for entry in splitbrain_catalog::entries() {
         let mut model = opened(entry.id);
-        if model.has_script() {
+        if model.is_time_sliced() {
             // A slice of a script's steps takes a few milliseconds, so two fit in a frame.
             run(&model).player.borrow_mut().advance(u32::MAX);
             playback::update::follow_simulation(&mut model);

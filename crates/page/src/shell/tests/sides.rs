@@ -126,7 +126,7 @@ fn a_side_is_put_beside_and_taken_away() {
     assert_eq!(run(&model).scenario.protocol, "paxos");
     update(&mut model, Msg::Side(SideMsg::Removed { side: 1 }));
     assert_eq!((model.runs.len(), model.side), (1, 0));
-    assert_eq!(run(&model).script(), &run(&model).scenario);
+    assert_eq!(run(&model).edited(), &run(&model).scenario);
     update(&mut model, Msg::Side(SideMsg::Removed { side: 0 }));
     assert_eq!(model.runs.len(), 1);
     update(&mut model, Msg::Edit(EditMsg::Undone));

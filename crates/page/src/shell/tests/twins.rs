@@ -9,7 +9,7 @@ fn click(model: &mut Model, node: u16) {
 }
 
 fn faults(model: &Model) -> Vec<Fault> {
-    run(model).script().faults.iter().map(|timed| timed.fault.clone()).collect()
+    run(model).edited().faults.iter().map(|timed| timed.fault.clone()).collect()
 }
 
 fn twin(node: u16, side: &[u16]) -> Fault {

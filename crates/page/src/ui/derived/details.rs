@@ -56,7 +56,7 @@ impl DerivedState {
 
     fn refresh_culprits(&mut self, model: &Model, run: &Run, key: RunKey) {
         // The stories of built-in protocols have notes that say where to look.
-        let is_stopped = run.is_script() && model.story.is_at_violation();
+        let is_stopped = run.script().is_some() && model.story.is_at_violation();
         let stopped_at = model.story.narration.violation.as_ref().filter(|_| is_stopped);
         let property = model.panels.violation_shown.or(stopped_at.map(|story| story.property));
         let wanted = property.map(|property| (key, property));
@@ -78,7 +78,7 @@ impl DerivedState {
     }
 
     fn refresh_picture_with_culprits(&mut self, run: &Run) {
-        let last = self.culprits.last().filter(|_| run.is_script());
+        let last = self.culprits.last().filter(|_| run.script().is_some());
         let is_there = |last: &&Rc<EventView>| {
             run.playhead == Moment { applied: last.index + 1, time: last.time }
         };

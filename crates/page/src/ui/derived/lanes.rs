@@ -4,8 +4,6 @@ use std::rc::Rc;
 
 use splitbrain_presentation::internal::marks::Marks;
 use splitbrain_presentation::internal::notation::ShortHolding;
-use splitbrain_presentation::internal::notation_run::short_holding;
-use splitbrain_presentation::internal::script_run;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
 use splitbrain_presentation::side_row::SideRow;
@@ -37,14 +35,16 @@ pub struct LaneState {
 
 pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
     if is_due(state, model, run) {
-        state.key = Some((model.generation, run.events));
         let player = run.player.borrow();
+        let marks = player.script().map_or(Some(Marks::default()), |script| script.marks());
+        // The code for a script's marks may still be loading.
+        let Some(marks) = marks else { return *state = LaneState::default() };
+        state.key = Some((model.generation, run.events));
         let lanes = player.lanes();
         let judge = || Rc::new(JudgedLanes::new(lanes, player.clients()));
-        let marks = script_run::marks(&**player);
         state.judged = (!lanes.is_empty() || !marks.is_empty()).then(judge);
         state.marks = Some(Rc::new(marks));
-        state.short_holding = short_holding(&**player);
+        state.short_holding = player.short_holding();
         let is_row = model.runs.len() > 1 && player.clients() == Clients::Nodes;
         state.row = is_row.then(|| {
             let client = lanes.operations.first().map_or(NodeId(0), |first| first.client);

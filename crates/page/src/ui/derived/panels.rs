@@ -12,7 +12,6 @@ use splitbrain_presentation::history::ClientAct;
 use splitbrain_presentation::internal::requests;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::player::{EventView, FaultOutcome, Moment, Player};
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::NodeId;
@@ -65,7 +64,7 @@ pub fn refresh(
     // A question must not show its answer.
     let revealed = model.story.revealed(at);
     if derived.table_key.replace((key, revealed.applied)) != Some((key, revealed.applied)) {
-        let has_room = !has_grid(&run.cluster) || run.is_script();
+        let has_room = !has_grid(&run.cluster) || run.script().is_some();
         derived.table =
             has_room.then(|| run.player.borrow().table(revealed)).flatten().map(Rc::new);
     }
@@ -87,7 +86,7 @@ impl DerivedState {
             let id = player.find_message(name, at)?;
             player.message(id).map(|message| message.label)
         };
-        let labels = run.script().faults.iter().map(label).collect();
+        let labels = run.edited().faults.iter().map(label).collect();
         self.fault_labels = Rc::new(labels);
         let words = |(index, timed): (usize, &TimedFault)| {
             let label =
@@ -103,7 +102,7 @@ impl DerivedState {
         self.marks.faults = Rc::new(faults.map(words).collect());
         let story = &run.scenario.story;
         let dead_end = DeadEnd::of(&**player, &self.violations, story);
-        self.dead_end = dead_end.filter(|_| run.is_script() || is_found_run(story));
+        self.dead_end = dead_end.filter(|_| run.shows_dead_end());
     }
 
     fn refresh_overview(&mut self, run: &Run, key: (RunKey, bool)) {
@@ -190,5 +189,5 @@ fn fault_effects(run: &Run, outcomes: &[FaultOutcome]) -> Vec<FaultEffect> {
         let outcome = remaining.next()?;
         Some(if outcome.event.is_some() { FaultEffect::Applied } else { FaultEffect::NoEffect })
     };
-    (0..run.script().faults.len()).map_while(effect).collect()
+    (0..run.edited().faults.len()).map_while(effect).collect()
 }

@@ -49,8 +49,10 @@ impl Goals {
 
     /// Looks at the goals after the latest event.
     pub fn watch<P: ProtocolView>(&mut self, run: &Run<P>) {
-        let view = run.setup().protocol.script_view();
-        let states = view.goal_states(run.observer(), run.latest().world());
+        let script = run.setup().protocol.script();
+        let states = script
+            .map(|script| script.goal_states(run.observer(), run.latest().world()))
+            .unwrap_or_default();
         self.were_true_together |= states.iter().all(|state| state.is_true == Some(true));
         self.goals.resize_with(states.len(), Watched::default);
         for (goal, state) in self.goals.iter_mut().zip(states) {

@@ -71,7 +71,7 @@ impl Highlights {
         let is_twin = matches!(last.fault, Fault::Twin { .. });
         let change = after.change_from(player, &before).filter(|_| !is_twin);
         let detail = change.unwrap_or_else(|| effect(&faults));
-        let detail = match player.fault_remark(at.event) {
+        let detail = match player.script().and_then(|script| script.fault_remark(at.event)) {
             Some(remark) if detail.en.is_empty() => remark,
             Some(remark) => localized!("{}. {}", "{}。{}", detail, remark),
             None => detail,

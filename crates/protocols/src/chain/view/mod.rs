@@ -9,6 +9,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
@@ -66,6 +67,10 @@ message_kinds! {
 }
 
 impl ProtocolView for ChainReplication {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::chain::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         ClusterInfo {
             nodes: clients::nodes(self.roles(), words::SERVER, words::MASTER),

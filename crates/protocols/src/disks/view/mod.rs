@@ -9,6 +9,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::costs::{Attribution, Written};
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::{
@@ -136,6 +137,10 @@ impl Disks {
 }
 
 impl ProtocolView for Disks {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::disks::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.cluster_node(NodeId(id))).collect(),

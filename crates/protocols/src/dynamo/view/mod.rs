@@ -8,6 +8,7 @@ use splitbrain_base::internal::Label;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::{SoFar, unless};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
@@ -57,6 +58,10 @@ message_kinds! {
 }
 
 impl ProtocolView for Dynamo {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::dynamo::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let mut links = Vec::new();
         for home in self.home_ids().map(|id| self.node_of(id)) {

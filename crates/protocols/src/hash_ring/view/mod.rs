@@ -14,6 +14,7 @@ use splitbrain_base::internal::Label;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
@@ -82,6 +83,10 @@ message_kinds! {
 }
 
 impl ProtocolView for HashRing {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::ring::FACTS)
+    }
+
     /// The clock only tells a restart from the first start, and dates a change for the picture.
     fn uses_clocks(&self) -> bool {
         false

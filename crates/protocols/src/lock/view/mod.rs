@@ -9,6 +9,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{label, localized};
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::message_kinds;
@@ -67,6 +68,10 @@ message_kinds! {
 }
 
 impl ProtocolView for DistributedLock {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::lock::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let lock_nodes = self.lock_node_ids().chain([self.storage_id()]);
         let others: Vec<NodeId> = lock_nodes.collect();

@@ -9,6 +9,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::table::GAP;
@@ -64,6 +65,10 @@ message_kinds! {
 }
 
 impl ProtocolView for MultiPaxos {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::multipaxos::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         shared::cluster(self, shared::all_kinds(&Kind::ALL), &words::WORDS)
     }

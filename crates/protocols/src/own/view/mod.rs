@@ -377,8 +377,8 @@ impl ProtocolView for OwnProtocol {
         self
     }
 
-    fn script_view(&self) -> &dyn ScriptView<Self> {
-        self
+    fn script(&self) -> Option<&dyn ScriptView<Self>> {
+        Some(self)
     }
 
     fn client_view(&self) -> &dyn ClientView<Self> {

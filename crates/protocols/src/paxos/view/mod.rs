@@ -13,6 +13,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::history::{Edn, Operation};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::internal::table::TableView;
 use splitbrain_presentation::message_kinds;
@@ -61,6 +62,10 @@ message_kinds! {
 }
 
 impl ProtocolView for Paxos {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::paxos::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
         // The kinds from `Alive` on exist only with a distinguished proposer.

@@ -8,6 +8,7 @@ use splitbrain_base::internal::Label;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::names;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
@@ -63,6 +64,10 @@ message_kinds! {
 }
 
 impl ProtocolView for Pbft {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::pbft::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         shared::cluster_with(self, self.clients, Kind::ALL.to_vec(), &text::WORDS)
     }

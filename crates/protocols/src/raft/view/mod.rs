@@ -12,6 +12,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::{SoFar, unless};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
@@ -87,6 +88,10 @@ message_kinds! {
 }
 
 impl ProtocolView for Raft {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::raft::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let kinds = shared::all_kinds(&Kind::ALL);
         let cluster = shared::cluster(self, kinds, &words::WORDS);

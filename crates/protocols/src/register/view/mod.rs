@@ -9,6 +9,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{label, localized};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
@@ -52,6 +53,10 @@ message_kinds! {
 }
 
 impl ProtocolView for QuorumRegister {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::register::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let replicas: Vec<NodeId> = self.replica_ids().collect();
         let links = self.client_ids().flat_map(|client| {

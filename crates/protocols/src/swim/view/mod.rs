@@ -7,6 +7,7 @@ mod text;
 use splitbrain_base::internal::Label;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::{SoFar, unless};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::membership::{Belief, Health};
 use splitbrain_presentation::player::{
@@ -64,6 +65,10 @@ fn kind(message: &Message) -> Kind {
 }
 
 impl ProtocolView for Swim {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::swim::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.count).map(NodeId);
         let node = |id: NodeId| ClusterNode {

@@ -8,6 +8,7 @@ use splitbrain_base::internal::Label;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::names;
 use splitbrain_presentation::internal::notation::{ShortHolding, StatePart};
 use splitbrain_presentation::lanes::{Clients, Holding};
@@ -76,6 +77,10 @@ const NOT_PRIMARY: MessageKind = MessageKind::new("NotPrimary", Hue::Ink, Glyph:
 );
 
 impl ProtocolView for Viewstamped {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::vr::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let mut kinds = shared::all_kinds(&Kind::ALL);
         kinds[shared::ClientKind::NotLeader as usize] = NOT_PRIMARY;

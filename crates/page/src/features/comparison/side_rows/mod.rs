@@ -49,7 +49,7 @@ pub fn rows(contexts: &[RenderContext]) -> Html {
     let Some(RenderContext { ui, model, run, .. }) = contexts.first() else {
         return Html::default();
     };
-    let faults = run.script().faults.iter().map(|timed| timed.at);
+    let faults = run.edited().faults.iter().map(|timed| timed.at);
     let sides: Vec<Side> = contexts.iter().filter_map(side).collect();
     let manners: Vec<_> = sides.iter().map(|side| side.row.manner).collect();
     let props = RowsProps {

@@ -56,7 +56,7 @@ pub fn panel(context: &RenderContext) -> Html {
 /// Present buttons.
 pub fn notes(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    let notes = &run.script().story.notes;
+    let notes = &run.edited().story.notes;
     let (happens, stale) = notes.split_at(valid_note_count(model, notes));
     let valid = happens.iter().enumerate().map(|(index, note)| valid_note(context, index, note));
     let aside = model.story.set_aside.iter().filter(|note| !notes.contains(note));

@@ -69,7 +69,7 @@ fn begin(model: &mut Model, old: Option<StoryNote>) {
     model.playback.playing = false;
     let Some(run) = model.run() else { return };
     let at = run.playhead.time;
-    let here = || run.script().story.notes.iter().rev().find(|note| note.at == at);
+    let here = || run.edited().story.notes.iter().rev().find(|note| note.at == at);
     // The next note at the event of a question is its answer.
     let is_question = |note: &&StoryNote| markers::is_question(note.text.get(model.settings.lang));
     let old = old.or_else(|| here().filter(|note| !is_question(note)).cloned());
@@ -124,7 +124,7 @@ fn notes_until(model: &Model, notes: &[StoryNote], at: Time) -> usize {
 
 /// Applies `change` to the story, and keeps the notes tied to the run that they were written for.
 fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
-    let original = model.run().and_then(|run| narrator::original(model, run.script()));
+    let original = model.run().and_then(|run| narrator::original(model, run.edited()));
     let cmds = edit_story(model, change);
     let Some(present) = model.run().and_then(|run| run.whole.clone()) else { return cmds };
     if model.notices.problem.is_none() {
@@ -147,7 +147,7 @@ fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
 
 /// Adopts an edited run as the story's own, with `notes` as its notes.
 fn write_for_this_run(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
-    let entry = model.run().and_then(|run| run.script().base).and_then(catalog::entry);
+    let entry = model.run().and_then(|run| run.edited().base).and_then(catalog::entry);
     let cmds = edit_story(model, |story| {
         story.notes = notes;
         // The summary of the gallery tells of another run.
@@ -165,7 +165,7 @@ fn write_for_this_run(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
 /// generated notes of a changed run are kept too.
 fn partition_notes(model: &Model) -> (Vec<StoryNote>, Vec<StoryNote>) {
     let Some(run) = model.run() else { return Default::default() };
-    let written = &run.script().story.notes;
+    let written = &run.edited().story.notes;
     if model.story.told != Some(model.generation) || !model.story.is_changed() {
         return (written.clone(), Vec::new());
     }
@@ -201,10 +201,10 @@ fn set(known: &mut LocalizedText, text: &str, lang: Lang) {
 /// Returns the user's own story without the notes whose events no longer happen, which readers of a
 /// link or a file would take for true. `None` means that the story needs no change.
 pub fn true_story(model: &Model, run: &Run) -> Option<Story> {
-    let story = &run.script().story;
+    let story = &run.edited().story;
     let is_narrated = model.story.told == Some(model.generation) && model.story.is_changed();
     let own = model.story.opened.as_ref().is_some_and(|opened| opened.story == *story);
-    if !is_narrated || !own || crate::features::open::has_story_of_gallery(run.script()) {
+    if !is_narrated || !own || crate::features::open::has_story_of_gallery(run.edited()) {
         return None;
     }
     let kept = valid_note_count(model, &story.notes);

@@ -8,6 +8,7 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::internal::facts::Facts;
 use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::internal::table::{Checks, Table, TableView};
 use splitbrain_presentation::lanes::Clients;
@@ -76,6 +77,10 @@ message_kinds! {
 }
 
 impl ProtocolView for PaxosCommit {
+    fn facts(&self) -> Option<&'static Facts> {
+        Some(&crate::facts::paxoscommit::FACTS)
+    }
+
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
         ClusterInfo {

@@ -1,5 +1,7 @@
 //! Superseded items, kept for programs that use them under their released paths.
 
+mod built_in;
+
 use std::ops::RangeInclusive;
 
 use splitbrain_base::internal::{filled, gaps};

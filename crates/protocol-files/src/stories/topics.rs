@@ -14,7 +14,7 @@ const MODULE: &str = "crate::own::stories";
 
 pub struct Topics {
     /// Each topic's file, with the id of its first story.
-    files: Vec<(Value, String)>,
+    pub files: Vec<(Value, String)>,
     frozen: Value,
     /// All files that were read.
     pub paths: Vec<PathBuf>,

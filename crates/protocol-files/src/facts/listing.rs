@@ -1,10 +1,10 @@
-//! Compiles the tables that list all protocols. `src/listing.rs` has their types.
+//! Compiles the tables that list all protocols. The module `listing` of `protocols`
+//! has their types.
 
 use super::cards::cards;
-use super::texts::constant_name;
-use super::{Facts, by_order, static_text};
+use super::{Facts, by_order, protocols, static_text};
 use crate::stories::value::{Result, Value, each};
-use crate::stories::{Folder, Story, pair};
+use crate::stories::{Folder, Story, with_ids};
 
 /// The tools by the names of the faults that they inject, with their variants of `FaultTool`.
 const TOOLS: [(&str, &str); 11] = [
@@ -22,13 +22,12 @@ const TOOLS: [(&str, &str); 11] = [
 ];
 
 pub fn listing(files: &[Facts], folders: &[Folder]) -> Result<String> {
-    let protocols = files.iter().filter(|facts| !facts.is_shared);
-    let protocols = by_order(protocols.map(|facts| (&facts.file, facts)))?;
+    let protocols = protocols(files)?;
     let rows = |row: &dyn Fn(&Facts) -> Result<String>| -> Result<String> {
         protocols.iter().map(|facts| row(facts)).collect()
     };
     let of_stories = |row: fn(&str, &Story) -> Result<String>| -> Result<String> {
-        stories(folders).map(|(id, story)| row(&id, story)).collect()
+        with_ids(folders).map(|(id, story)| row(&id, story)).collect()
     };
     let failures = rows(&|facts| failures(facts, folders))? + &of_stories(story_failure)?;
     let tables = [
@@ -40,29 +39,12 @@ pub fn listing(files: &[Facts], folders: &[Folder]) -> Result<String> {
         ("INCIDENTS", "&str", incidents(&protocols, folders)?),
         ("EXPERIMENT_PATH", "&str", experiment_path(folders)?),
         ("EXPLORATIONS", "Exploration", rows(&exploration)?),
-        ("ALTERNATIVES", "(&str, &str)", rows(&alternatives)?),
-        ("PROPERTY_IDS", "PropertyId", files.iter().map(property_ids).collect::<Result<_>>()?),
-    ];
-    let texts = [
-        ("RULE_RUNS", rows(&rule_runs)?),
-        ("KEYWORDS", of_stories(story_keywords)? + &rows(&other_keywords)?),
-        ("SYNONYMS", rows(&synonyms)?),
     ];
     let mut code = String::new();
     for (name, row_type, rows) in tables {
         code += &format!("pub const {name}: &[{row_type}] = &[\n{rows}];\n");
     }
-    for (name, text) in texts {
-        code += &format!("pub const {name}: &str = {text:?};\n");
-    }
-    Ok(code)
-}
-
-/// Returns all stories with their ids.
-fn stories(folders: &[Folder]) -> impl Iterator<Item = (String, &Story)> {
-    folders.iter().flat_map(|folder| {
-        folder.stories.iter().map(|story| (format!("{}.{}", folder.protocol, story.name), story))
-    })
+    Ok(code + &format!("pub const RULE_RUNS: &str = {:?};\n", rows(&rule_runs)?))
 }
 
 fn ordered(facts: &Facts) -> Result<String> {
@@ -72,7 +54,7 @@ fn ordered(facts: &Facts) -> Result<String> {
 fn sequel(facts: &Facts, folders: &[Folder]) -> Result<String> {
     let Some(value) = facts.file.get("leads_to") else { return Ok(String::new()) };
     let story = value.string()?;
-    if stories(folders).all(|(id, _)| id != story) {
+    if with_ids(folders).all(|(id, _)| id != story) {
         return Err(value.error(format!("there is no story {story:?}")));
     }
     Ok(format!("({:?}, {story:?}),\n", facts.id))
@@ -121,7 +103,7 @@ fn incidents(protocols: &[&Facts], folders: &[Folder]) -> Result<String> {
 }
 
 fn experiment_path(folders: &[Folder]) -> Result<String> {
-    let sweeps = stories(folders).filter_map(|(id, story)| Some((story.file.get("sweep")?, id)));
+    let sweeps = with_ids(folders).filter_map(|(id, story)| Some((story.file.get("sweep")?, id)));
     Ok(quoted(&by_order(sweeps)?))
 }
 
@@ -178,74 +160,12 @@ fn own_link<'a>(facts: &Facts, link: &'a Value) -> Result<&'a str> {
     Ok(text)
 }
 
-fn alternatives(facts: &Facts) -> Result<String> {
-    let mut rows = String::new();
-    for rule in facts.file.entries("rules")? {
-        if rule.get("alternatives").map_or(Ok(false), Value::boolean)? {
-            rows += &format!("({:?}, {:?}),\n", facts.id, rule.key);
-        }
-    }
-    Ok(rows)
-}
-
-fn property_ids(facts: &Facts) -> Result<String> {
-    let mut rows = String::new();
-    for property in facts.file.entries("properties")? {
-        let Some(id) = property.get("id") else { continue };
-        let protocol = (!facts.is_shared).then_some(&facts.id);
-        let text = format!("super::facts::r#{}::properties::{}", facts.id, constant_name(property));
-        let id = id.string()?;
-        rows += &format!("PropertyId {{ protocol: {protocol:?}, text: {text}, id: {id:?} }},\n");
-    }
-    Ok(rows)
-}
-
 fn rule_runs(facts: &Facts) -> Result<String> {
     let mut lines = String::new();
     for rule in facts.file.entries("rules")? {
         let mut words = vec![facts.id.as_str(), &rule.key, own_link(facts, rule.require("run")?)?];
-        words.extend(rule.get("effect").map(line).transpose()?);
+        words.extend(rule.get("effect").map(Value::line).transpose()?);
         lines += &(words.join(" ") + "\n");
     }
     Ok(lines)
-}
-
-fn story_keywords(id: &str, story: &Story) -> Result<String> {
-    keywords(id, story.file.get("keywords"))
-}
-
-/// Returns the keywords of a protocol's sandbox and rules.
-fn other_keywords(facts: &Facts) -> Result<String> {
-    let sandbox = facts.file.get("search").and_then(|search| search.get("sandbox"));
-    let mut lines = keywords(&format!("{}.sandbox", facts.id), sandbox)?;
-    for rule in facts.file.entries("rules")? {
-        lines += &keywords(&format!("{}:{}", facts.id, rule.key), rule.get("keywords"))?;
-    }
-    Ok(lines)
-}
-
-/// Returns a block in the format of `crates/search/src/keywords.rs`.
-fn keywords(id: &str, text: Option<&Value>) -> Result<String> {
-    let Some(text) = text else { return Ok(String::new()) };
-    pair(text)?;
-    let lines = ["en", "zh"].into_iter().filter_map(|lang| text.get(lang));
-    let lines = lines.map(|words| Ok(format!("  {}\n", line(words)?)));
-    Ok(format!("{id}\n{}", lines.collect::<Result<String>>()?))
-}
-
-/// Returns lines in the format of `crates/search/data/vocabulary.txt`.
-fn synonyms(facts: &Facts) -> Result<String> {
-    let Some(search) = facts.file.get("search") else { return Ok(String::new()) };
-    search.allow(&["names", "synonyms", "sandbox"])?;
-    let mut lines = String::new();
-    for term in search.entries("synonyms")? {
-        let spellings = term.list()?.iter().map(line).collect::<Result<Vec<_>>>()?;
-        lines += &format!("{}: {}\n", term.key, spellings.join(", "));
-    }
-    Ok(lines)
-}
-
-fn line(value: &Value) -> Result<&str> {
-    let text = value.string()?;
-    if text.contains('\n') { Err(value.expected("a single line")) } else { Ok(text) }
 }

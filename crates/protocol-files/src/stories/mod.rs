@@ -10,7 +10,7 @@ pub mod value;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-pub use self::entry::pair;
+pub(crate) use self::entry::{budget, note_texts, pair, question};
 use self::topics::Topics;
 use self::value::{Result, Value};
 
@@ -92,6 +92,11 @@ impl Folder {
         self.stories.iter().find(|story| story.name == name)
     }
 
+    /// Returns the path of the script that `name` names.
+    pub(crate) fn script_path(&self, name: &Value) -> Result<PathBuf> {
+        entry::script_path(name, &self.path)
+    }
+
     /// Returns the lines of `listing::NOTE_CUES` for these stories.
     pub fn cues(&self) -> Result<String> {
         let id = |story: &Story| format!("{}.{}", self.protocol, story.name);
@@ -121,6 +126,13 @@ impl Folder {
         code += &constant("SOURCES", "Source", &sources);
         Ok(code + &constant("EXPERIMENTS", "ExperimentStory", &sweeps))
     }
+}
+
+/// Returns all stories with their ids.
+pub(crate) fn with_ids(folders: &[Folder]) -> impl Iterator<Item = (String, &Story)> {
+    folders.iter().flat_map(|folder| {
+        folder.stories.iter().map(|story| (format!("{}.{}", folder.protocol, story.name), story))
+    })
 }
 
 fn constant(name: &str, item_type: &str, items: &str) -> String {

@@ -81,6 +81,11 @@ impl Value {
         Ok(text)
     }
 
+    pub fn line(&self) -> Result<&str> {
+        let text = self.string()?;
+        if text.contains('\n') { Err(self.expected("a single line")) } else { Ok(text) }
+    }
+
     pub fn number(&self) -> Result<u32> {
         let number = if let Data::Integer(it) = self.data { it.try_into().ok() } else { None };
         number.ok_or_else(|| self.expected("a whole number from 0 to 4294967295"))

@@ -26,6 +26,8 @@ const PROTOCOL_KEYS: &[&str] = &[
     "leads_to",
     "tools",
     "assumes_no_lies",
+    "shared_properties",
+    "chooses_one_value",
     "card",
     "failures",
     "incidents",
@@ -88,6 +90,33 @@ pub fn modules(files: &[Facts], folders: &[Folder]) -> Result<String> {
         code += &texts::module(facts, files, folders)?;
     }
     Ok(code)
+}
+
+/// Returns the files of protocols, in the order of the gallery.
+pub(crate) fn protocols(files: &[Facts]) -> Result<Vec<&Facts>> {
+    by_order(files.iter().filter(|facts| !facts.is_shared).map(|facts| (&facts.file, facts)))
+}
+
+/// Returns the shared file with the id that is written at `from`.
+fn shared<'a>(from: &Value, files: &'a [Facts]) -> Result<&'a Facts> {
+    let id = from.string()?;
+    let shared = || files.iter().filter(|facts| facts.is_shared);
+    shared().find(|facts| facts.id == id).ok_or_else(|| {
+        let ids: Vec<&str> = shared().map(|facts| facts.id.as_str()).collect();
+        from.unknown("shared file", id, &ids)
+    })
+}
+
+/// Returns an entry of `table`, or else the one in a shared file that it is taken `from`.
+pub(crate) fn written_out<'a>(
+    entry: &'a Value,
+    table: &str,
+    files: &'a [Facts],
+) -> Result<&'a Value> {
+    let Some(from) = entry.get("from") else { return Ok(entry) };
+    let Facts { id, file, .. } = shared(from, files)?;
+    let found = file.get(table).and_then(|table| table.get(&entry.key));
+    found.ok_or_else(|| from.error(format!("{id} has no `{table}.{}`", entry.key)))
 }
 
 /// Sorts items by the `order` in their tables. Those without one come last.

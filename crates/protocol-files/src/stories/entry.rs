@@ -1,6 +1,6 @@
 //! Compiles one story to its gallery entry and the functions that the entry points to.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::value::{Result, Value, each};
 use super::{Story, scenario};
@@ -50,11 +50,16 @@ pub fn functions(
     Ok(code)
 }
 
-pub fn scripted(script: &Value, file: &Value, folder: &Path) -> Result<String> {
+pub fn script_path(script: &Value, folder: &Path) -> Result<PathBuf> {
     let path = folder.with_file_name("scripts").join(script.string()?);
     if !path.is_file() {
         return Err(script.error(format!("there is no script {}", path.display())));
     }
+    Ok(path)
+}
+
+pub fn scripted(script: &Value, file: &Value, folder: &Path) -> Result<String> {
+    let path = script_path(script, folder)?;
     let off = file.get("off").map_or(Ok(vec![]), Value::strings)?;
     Ok(format!("crate::own::stories::scripted(include_str!({path:?}), &{off:?})"))
 }
@@ -90,18 +95,24 @@ fn replace(id: &str, experiment: &Value) -> Result<String> {
 
 fn texts(id: &str, file: &Value) -> Result<String> {
     let (title, summary) = (pair(file.require("title")?)?, pair(file.require("summary")?)?);
-    // The script of an exercise has its question.
-    let task = file.one_of(TASKS)?.filter(|task| task.key != "exercise");
-    let question = task.map_or(Ok(("", "")), |it| pair(it.require("question")?))?;
-    let mut texts = Vec::new();
-    for (ms, note) in notes(file)? {
-        let (en, zh) = pair_beside(note, NOTE_KEYS)?;
-        texts.push((ms, en, zh));
-    }
+    let (question, texts) = (question(file)?, note_texts(file)?);
     Ok(format!(
         "Texts {{ id: {id:?}, title: {title:?}, summary: {summary:?}, question: {question:?}, \
          notes: &{texts:?} }}"
     ))
+}
+
+/// Returns the question of the story's experiment or challenge; empty if it has neither.
+pub fn question(file: &Value) -> Result<(&str, &str)> {
+    // The script of an exercise has its question.
+    let task = file.one_of(TASKS)?.filter(|task| task.key != "exercise");
+    task.map_or(Ok(("", "")), |it| pair(it.require("question")?))
+}
+
+/// Returns the time, the English and the Chinese of each note, in order.
+pub fn note_texts(file: &Value) -> Result<Vec<(u32, &str, &str)>> {
+    let text = |(ms, note)| pair_beside(note, NOTE_KEYS).map(|(en, zh)| (ms, en, zh));
+    notes(file)?.into_iter().map(text).collect()
 }
 
 /// Returns the notes with their times in ms, in order.
@@ -205,16 +216,21 @@ fn experiment(name: &str, experiment: &Value) -> Result<String> {
 
 fn challenge(challenge: &Value) -> Result<String> {
     challenge.allow(&["question", "violates", "budget", "timers"])?;
+    Ok(format!(
+        "Challenge {{ property: Property::safety({:?}), bounds: {}, timers: {} }}",
+        challenge.require("violates")?.string()?,
+        budget(challenge)?,
+        challenge.get("timers").map_or(Ok(0), Value::number)?,
+    ))
+}
+
+/// Compiles the faults that a challenge allows.
+pub fn budget(challenge: &Value) -> Result<String> {
     let budget = challenge.get("budget");
     budget.map_or(Ok(()), |budget| budget.allow(&BUDGET_KEYS))?;
-    let count = |value: Option<&Value>| value.map_or(Ok(0), Value::number);
-    let bound = |key| Ok(format!("{key}: {}, ", count(budget.and_then(|it| it.get(key)))?));
-    Ok(format!(
-        "Challenge {{ property: Property::safety({:?}), bounds: FaultBudget {{ {}}}, timers: {} }}",
-        challenge.require("violates")?.string()?,
-        BUDGET_KEYS.into_iter().map(bound).collect::<Result<String>>()?,
-        count(challenge.get("timers"))?,
-    ))
+    let count = |key| budget.and_then(|it| it.get(key)).map_or(Ok(0), Value::number);
+    let fields = BUDGET_KEYS.into_iter().map(|key| Ok(format!("{key}: {}, ", count(key)?)));
+    Ok(format!("FaultBudget {{ {}}}", fields.collect::<Result<String>>()?))
 }
 
 pub fn source(id: &str, source: &Value) -> Result<String> {

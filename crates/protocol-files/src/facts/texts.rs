@@ -1,6 +1,6 @@
 //! Compiles one file to the constants that a protocol's view shows. They are part of its chunk.
 
-use super::{Facts, static_text};
+use super::{Facts, shared, static_text, written_out};
 use crate::stories::value::{Result, Value};
 use crate::stories::{Folder, pair};
 
@@ -39,6 +39,9 @@ pub fn module(facts: &Facts, files: &[Facts], folders: &[Folder]) -> Result<Stri
     code += &PROPERTIES.array(facts, None)?;
     let assumes_no_lies = facts.file.get("assumes_no_lies").map_or(Ok(false), Value::boolean)?;
     code += &CAVEATS.array(facts, assumes_no_lies.then_some("NODES_ONLY_STOP"))?;
+    if !facts.is_shared {
+        code += &facts_constant(facts, files)?;
+    }
     code += &labels(facts)?;
     code += &param_function(facts)?;
     Ok(format!("pub mod r#{} {{\nuse super::*;\n{code}}}\n", facts.id))
@@ -66,15 +69,8 @@ impl Section {
     /// Returns the path of the entry of the same name in the shared file `from`.
     fn reference(&self, entry: &Value, from: &Value, files: &[Facts]) -> Result<String> {
         entry.allow(&[&["from"], self.own_keys].concat())?;
+        written_out(entry, self.key, files)?;
         let id = from.string()?;
-        let shared = || files.iter().filter(|facts| facts.is_shared);
-        let Some(source) = shared().find(|facts| facts.id == id) else {
-            let ids: Vec<&str> = shared().map(|facts| facts.id.as_str()).collect();
-            return Err(from.unknown("shared file", id, &ids));
-        };
-        if source.file.get(self.key).and_then(|table| table.get(&entry.key)).is_none() {
-            return Err(from.error(format!("{id} has no `{}.{}`", self.key, entry.key)));
-        }
         Ok(format!("crate::facts::r#{id}::{}", self.path(entry)))
     }
 
@@ -92,7 +88,7 @@ impl Section {
     }
 }
 
-pub fn constant_name(entry: &Value) -> String {
+fn constant_name(entry: &Value) -> String {
     entry.key.to_ascii_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_")
 }
 
@@ -108,6 +104,26 @@ fn name_and_topic(facts: &Facts, folders: &[Folder]) -> Result<String> {
         "pub const PROTOCOL: StaticText = {name};\n\
          pub const TOPIC: Topic = \
          Topic {{ question: {question}, answer: {answer}, names: &{names:?}, path: &{path:?} }};\n"
+    ))
+}
+
+fn facts_constant(Facts { file, .. }: &Facts, files: &[Facts]) -> Result<String> {
+    let mut properties = file.entries("properties")?;
+    if let Some(from) = file.get("shared_properties") {
+        properties.extend(shared(from, files)?.file.entries("properties")?);
+    }
+    let id = |entry| written_out(entry, "properties", files)?.require("id")?.string();
+    let ids = properties.into_iter().map(id).collect::<Result<Vec<_>>>()?;
+    let mut alternatives = Vec::new();
+    for rule in file.entries("rules")? {
+        if rule.get("alternatives").map_or(Ok(false), Value::boolean)? {
+            alternatives.push(&rule.key);
+        }
+    }
+    let chooses_one_value = file.get("chooses_one_value").map_or(Ok(false), Value::boolean)?;
+    Ok(format!(
+        "pub static FACTS: Facts = Facts {{ property_ids: &{ids:?}, \
+         alternatives: &{alternatives:?}, chooses_one_value: {chooses_one_value} }};\n"
     ))
 }
 

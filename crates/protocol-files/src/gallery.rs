@@ -1,0 +1,79 @@
+//! Compiles what the front page and the gallery say of all stories, which they show without any
+//! protocol's code. `crates/page/src/state/story_index.rs` reads these tables.
+
+use crate::Files;
+use crate::sections::{Listed, Section, sections};
+use crate::stories::value::{Result, Value};
+use crate::stories::{budget, note_texts};
+
+/// The seconds for which a note is typically shown besides those for its words, with the time in
+/// which the next message arrives.
+const NOTE_SECONDS: f64 = 4.0;
+const WORD_SECONDS: f64 = 0.3;
+
+/// Returns the constants `STORY_INDEX`, `FRONT_DOOR`, `SUMMARIES` and `CHALLENGE_BUDGETS`.
+pub fn tables(files: &Files) -> Result<String> {
+    let sections = sections(files)?;
+    let [mut index, mut summaries, mut budgets] = [const { String::new() }; 3];
+    for Section { id, name, answer, stories, .. } in &sections {
+        index += &row(&[id, "topic", name.0, name.1]);
+        summaries += &row(&[&format!("gallery.{id}"), answer.0, answer.1]);
+        for story in stories {
+            let (title, summary) = (story.text("title")?, story.text("summary")?);
+            index += &row(&[&story.id, kind(story), &seconds(story)?, title.0, title.1]);
+            summaries += &row(&[&story.id, summary.0, summary.1]);
+            if let Some(challenge) = story.story.file.get("challenge") {
+                budgets += &format!("({:?}, {}),\n", story.id, budget(challenge)?);
+            }
+        }
+    }
+    let front_door = front_door(&sections)?;
+    Ok(format!(
+        "pub const STORY_INDEX: &str = {index:?};\n\
+         pub const FRONT_DOOR: &str = {front_door:?};\n\
+         pub const SUMMARIES: &str = {summaries:?};\n\
+         pub const CHALLENGE_BUDGETS: &[(&str, FaultBudget)] = &[\n{budgets}];\n"
+    ))
+}
+
+/// The number of stories, then the rows of the index for paths and challenges, without any text.
+fn front_door(sections: &[Section]) -> Result<String> {
+    let count: usize = sections.iter().map(|section| section.stories.len()).sum();
+    let sequels = sections.iter().filter_map(|section| section.protocol.file.get("leads_to"));
+    let sequels = sequels.map(Value::string).collect::<Result<Vec<_>>>()?;
+    let mut rows = format!("{count}\n");
+    for section in sections {
+        // The front page has one card for all topics of scripts, without progress.
+        let has_card = !section.is_topic();
+        if has_card {
+            rows += &row(&[&section.id, "topic", "", ""]);
+        }
+        for story in &section.stories {
+            let is_on_other_path =
+                story.story.file.get("sweep").is_some() || sequels.contains(&story.id.as_str());
+            if has_card && kind(story) != "more" || is_on_other_path {
+                rows += &row(&[&story.id, kind(story), &seconds(story)?, "", ""]);
+            }
+        }
+    }
+    Ok(rows)
+}
+
+fn kind(story: &Listed) -> &'static str {
+    match (story.story.file.get("challenge"), story.step) {
+        (Some(_), _) => "challenge",
+        (None, Some(_)) => "path",
+        (None, None) => "more",
+    }
+}
+
+/// Estimates the time that it takes to read the notes, and to watch what happens between them.
+fn seconds(story: &Listed) -> Result<String> {
+    let notes = note_texts(&story.story.file)?;
+    let words: usize = notes.iter().map(|(_, en, _)| en.split_whitespace().count()).sum();
+    Ok(format!("{:.0}", NOTE_SECONDS * notes.len() as f64 + WORD_SECONDS * words as f64))
+}
+
+fn row(columns: &[&str]) -> String {
+    columns.join("\t") + "\n"
+}

@@ -1,0 +1,46 @@
+//! Reads the protocols' TOML files, and compiles them for the build scripts of `protocols` and
+//! `search`. `docs/adding-a-protocol.md` describes their keys.
+
+pub mod facts;
+pub mod gallery;
+pub mod search;
+mod sections;
+pub mod stories;
+
+use std::path::{Path, PathBuf};
+
+use crate::facts::Facts;
+use crate::stories::Folder;
+use crate::stories::value::Result;
+
+pub struct Files {
+    pub facts: Vec<Facts>,
+    pub folders: Vec<Folder>,
+}
+
+impl Files {
+    /// Reads the files below the protocols' `src`, and has Cargo run the calling build script again
+    /// when one changes.
+    pub fn read_and_watch(src: &Path) -> Result<Files> {
+        let mut paths = stories::paths_below(src)?;
+        paths.sort();
+        // Not all of `src`, or an edit of a protocol's code would rebuild the search. A new protocol
+        // comes with a change to the catalog.
+        watch(&src.join("../../catalog/src/lib.rs"));
+        let is_read = |path: &&PathBuf| path.ends_with("stories") || facts::is_file(path);
+        paths.iter().filter(is_read).for_each(|path| watch(path));
+        let mut files = Files { facts: Vec::new(), folders: Vec::new() };
+        for path in paths {
+            if path.ends_with(stories::INDEX) {
+                files.folders.push(Folder::read(&path)?);
+            } else if facts::is_file(&path) {
+                files.facts.push(Facts::read(&path)?);
+            }
+        }
+        Ok(files)
+    }
+}
+
+fn watch(path: &Path) {
+    println!("cargo::rerun-if-changed={}", path.display());
+}

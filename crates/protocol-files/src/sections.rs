@@ -1,0 +1,95 @@
+//! The sections in which the gallery and the search list the stories.
+
+use crate::Files;
+use crate::facts::{self, Facts};
+use crate::stories::value::{Result, Value};
+use crate::stories::{Folder, Story, pair};
+
+/// A text in English and Chinese.
+pub type Text<'a> = (&'a str, &'a str);
+
+/// A protocol, or a topic of scripts.
+pub struct Section<'a> {
+    /// The id of the protocol, or of the topic's first story.
+    pub id: String,
+    pub name: Text<'a>,
+    pub question: Text<'a>,
+    pub answer: Text<'a>,
+    /// Other names that lead to its first story.
+    pub names: Vec<&'a str>,
+    /// Those of its path come first, in the path's order.
+    pub stories: Vec<Listed<'a>>,
+    pub protocol: &'a Facts,
+    pub folder: &'a Folder,
+}
+
+pub struct Listed<'a> {
+    pub id: String,
+    pub story: &'a Story,
+    /// Its place in the section's path for beginners.
+    pub step: Option<usize>,
+}
+
+impl Section<'_> {
+    pub fn is_topic(&self) -> bool {
+        self.id != self.protocol.id
+    }
+}
+
+impl<'a> Listed<'a> {
+    pub fn text(&self, key: &str) -> Result<Text<'a>> {
+        pair(self.story.file.require(key)?)
+    }
+}
+
+pub fn sections(files: &Files) -> Result<Vec<Section<'_>>> {
+    let mut sections = Vec::new();
+    for protocol in facts::protocols(&files.facts)? {
+        let file = &protocol.file;
+        let folder = files.folders.iter().find(|folder| folder.protocol == protocol.id);
+        let folder = folder.ok_or_else(|| file.error("the protocol has no stories"))?;
+        let topics = folder.topics.as_ref().map_or(&[][..], |topics| &topics.files);
+        let mut others = Vec::from_iter(&folder.stories);
+        let mut of_topics = Vec::new();
+        for (topic, id) in topics {
+            let path = topic.require("stories")?.strings()?;
+            let stories = others.extract_if(.., |story| path.contains(&story.name.as_str()));
+            let name = pair(topic.require("name")?)?;
+            of_topics.push(Section {
+                id: id.clone(),
+                name,
+                question: name,
+                answer: pair(topic.require("summary")?)?,
+                names: Vec::new(),
+                stories: in_order(&protocol.id, stories.collect(), &path),
+                protocol,
+                folder,
+            });
+        }
+        let names = file.get("search").and_then(|search| search.get("names"));
+        let path = file.get("path").map_or(Ok(vec![]), Value::strings)?;
+        sections.push(Section {
+            id: protocol.id.clone(),
+            name: pair(file.require("name")?)?,
+            question: pair(file.require("question")?)?,
+            answer: pair(file.require("answer")?)?,
+            names: names.map_or(Ok(vec![]), Value::strings)?,
+            stories: in_order(&protocol.id, others, &path),
+            protocol,
+            folder,
+        });
+        sections.extend(of_topics);
+    }
+    Ok(sections)
+}
+
+fn in_order<'a>(protocol: &str, stories: Vec<&'a Story>, path: &[&str]) -> Vec<Listed<'a>> {
+    let listed = |story: &'a Story| Listed {
+        id: format!("{protocol}.{}", story.name),
+        story,
+        step: path.iter().position(|name| *name == story.name),
+    };
+    let mut stories: Vec<Listed> = stories.into_iter().map(listed).collect();
+    stories.sort_by_key(|story| story.step.unwrap_or(path.len()));
+    stories
+}
