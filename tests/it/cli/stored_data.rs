@@ -16,11 +16,12 @@ use crate::cli::commands::splitbrain;
 use crate::cli::released::{data_of, has_fields};
 
 const STORED: &str = "tests/compat/82d3aa43";
-
-const STORED_LATEST: &str = "tests/compat/5d208e98";
+const STORED_EPOCH_4: &str = "tests/compat/5d208e98";
+const STORED_EPOCH_5: &str = "tests/compat/3cf06460";
 
 fn cases(kind: &str, count: usize) -> Vec<PathBuf> {
-    let folders = [STORED, STORED_LATEST].map(|release| Path::new(release).join(kind));
+    let folders =
+        [STORED, STORED_EPOCH_4, STORED_EPOCH_5].map(|release| Path::new(release).join(kind));
     let entries = folders.iter().flat_map(|folder| fs::read_dir(folder).expect(kind));
     let cases: Vec<_> = entries.map(|entry| entry.expect("a folder").path()).collect();
     assert_eq!(cases.len(), count);
@@ -53,7 +54,7 @@ fn assert_json(arguments: &[&str], status: i32, released: &str) -> Value {
 
 #[test]
 fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
-    for case in cases("experiments", 9) {
+    for case in cases("experiments", 11) {
         let (link, csv) = (read(&case, "link.txt"), read(&case, "runs.csv"));
         let shards = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
         for command in [&["sweep", &link][..], &shards] {
@@ -67,7 +68,7 @@ fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
 
 #[test]
 fn the_recording_of_each_workload_replays_the_run_of_its_link() {
-    for case in cases("tests", 11) {
+    for case in cases("tests", 12) {
         let replay = ["test", "--replay", &path(&case, "run.sbrec")];
         // The one explanation that has been reworded since.
         let results = read(&case, "results.json").replace(
@@ -105,12 +106,22 @@ fn shards_of_different_versions_are_not_mixed() {
 
 /// Every story, every script's story after an edit, and every sandbox after a crash.
 #[test]
-fn links_and_files_open_the_runs_whose_hashes_they_carry() {
-    let stored = Path::new(STORED_LATEST);
+fn links_and_files_of_epoch_4_open_the_runs_whose_hashes_they_carry() {
+    assert_same_runs(STORED_EPOCH_4, &["files/own.log.json", "files/own.fifo.json"]);
+}
+
+/// The same, and scripts that use what language 4 has added.
+#[test]
+fn links_and_files_of_epoch_5_open_the_runs_whose_hashes_they_carry() {
+    assert_same_runs(STORED_EPOCH_5, &["files/kafka.json", "files/bank.json"]);
+}
+
+fn assert_same_runs(release: &str, files: &[&str]) {
+    let stored = Path::new(release);
     let links = read(stored, "links.txt");
     let mut opened: Vec<_> =
         links.lines().map(|text| (text, link::decode(text, PROTOCOLS).expect(text))).collect();
-    for name in ["files/own.log.json", "files/own.fifo.json"] {
+    for name in files {
         opened.push((name, file::from_json(&read(stored, name), PROTOCOLS).expect(name)));
     }
     assert!(opened.len() > 270);
@@ -125,7 +136,9 @@ fn links_and_files_open_the_runs_whose_hashes_they_carry() {
 /// rule changed, and as a sandbox after a crash.
 #[test]
 fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
-    for text in read(Path::new(STORED_LATEST), "topics.txt").lines() {
+    let links =
+        [STORED_EPOCH_4, STORED_EPOCH_5].map(|release| read(Path::new(release), "topics.txt"));
+    for text in links.iter().flat_map(|links| links.lines()) {
         let link::Decoded { scenario, provenance } = link::decode(text, PROTOCOLS).expect(text);
         let hash = comparison::trace_hash(&runs::finished_sides(&scenario));
         let found = provenance.map(|made| made.compare_run(&scenario, hash));
@@ -139,7 +152,7 @@ fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
 
 #[test]
 fn experiments_on_topics_keep_their_links_and_so_their_engine() {
-    for text in read(Path::new(STORED_LATEST), "topic-experiments.txt").lines() {
+    for text in read(Path::new(STORED_EPOCH_4), "topic-experiments.txt").lines() {
         assert_eq!(splitbrain_catalog::read_experiment(text).expect(text).link(), text);
     }
 }
