@@ -27,51 +27,6 @@ abc: node 0 by modulo
 ";
 
 #[test]
-fn a_project_outside_the_checkout_uses_the_crates_from_a_git_url() {
-    // Both folders outlive the test, so that the next run compiles only what has changed.
-    let cache = Path::new(env!("CARGO_TARGET_TMPDIR")).join("library");
-    let source = snapshot(&cache.join("snapshot.git"));
-    let project = Project::new();
-
-    // Offline, Cargo does not clone even a local URL. The judge needs no registry, so fetching it
-    // alone clones the repository without the network.
-    project.depend_on(&["splitbrain-judge"], &source);
-    stdout(cargo(project.0.path()).arg("fetch"));
-
-    // The workspace's lock file names the versions that are already downloaded.
-    project.depend_on(&CRATES, &source);
-    fs::copy(Path::new(ROOT).join("Cargo.lock"), project.0.path().join("Cargo.lock"))
-        .expect("copied");
-    let mut run = cargo(project.0.path());
-    run.args(["run", "--offline", "--target-dir"]).arg(cache.join("target"));
-    assert_eq!(stdout(&mut run), EXPECTED);
-
-    let packages = dependency_tree(project.0.path(), &[]);
-    let ours = packages.iter().map(String::as_str).filter(|name| name.starts_with("splitbrain"));
-    assert_eq!(ours.collect::<BTreeSet<_>>(), BTreeSet::from(CRATES));
-    assert_no_web_framework(&packages);
-}
-
-#[test]
-fn the_facade_without_default_features_has_no_yew() {
-    let arguments = ["--locked", "--package", "splitbrain", "--no-default-features"];
-    let packages = dependency_tree(Path::new(ROOT), &arguments);
-    assert!(CRATES.iter().all(|name| packages.contains(*name)), "{packages:?}");
-    assert_no_web_framework(&packages);
-}
-
-#[test]
-fn the_root_package_does_not_depend_on_the_page() {
-    let packages = dependency_tree(Path::new(ROOT), &["--locked", "--package", "splitbrain"]);
-    assert!(packages.contains("splitbrain-draw"), "{packages:?}");
-    assert!(!packages.contains("splitbrain-page"), "{packages:?}");
-    // The manifest also has what other features and platforms would add.
-    let package = root_package();
-    let declared = package["dependencies"].as_array().expect("a list");
-    assert!(declared.iter().all(|dependency| dependency["name"] != "splitbrain-page"));
-}
-
-#[test]
 fn cargo_install_finds_exactly_one_binary() {
     let package = root_package();
     let targets = package["targets"].as_array().expect("a list");
@@ -162,4 +117,54 @@ fn stdout(command: &mut Command) -> String {
     let output = command.output().unwrap_or_else(|error| panic!("{command:?}: {error}"));
     assert!(output.status.success(), "{command:?}\n{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8(output.stdout).expect("UTF-8")
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_project_outside_the_checkout_uses_the_crates_from_a_git_url() {
+        // Both folders outlive the test, so that the next run compiles only what has changed.
+        let cache = Path::new(env!("CARGO_TARGET_TMPDIR")).join("library");
+        let source = snapshot(&cache.join("snapshot.git"));
+        let project = Project::new();
+
+        // Offline, Cargo does not clone even a local URL. The judge needs no registry, so fetching it
+        // alone clones the repository without the network.
+        project.depend_on(&["splitbrain-judge"], &source);
+        stdout(cargo(project.0.path()).arg("fetch"));
+
+        // The workspace's lock file names the versions that are already downloaded.
+        project.depend_on(&CRATES, &source);
+        fs::copy(Path::new(ROOT).join("Cargo.lock"), project.0.path().join("Cargo.lock"))
+            .expect("copied");
+        let mut run = cargo(project.0.path());
+        run.args(["run", "--offline", "--target-dir"]).arg(cache.join("target"));
+        assert_eq!(stdout(&mut run), EXPECTED);
+
+        let packages = dependency_tree(project.0.path(), &[]);
+        let ours =
+            packages.iter().map(String::as_str).filter(|name| name.starts_with("splitbrain"));
+        assert_eq!(ours.collect::<BTreeSet<_>>(), BTreeSet::from(CRATES));
+        assert_no_web_framework(&packages);
+    }
+
+    #[test]
+    fn the_facade_without_default_features_has_no_yew() {
+        let arguments = ["--locked", "--package", "splitbrain", "--no-default-features"];
+        let packages = dependency_tree(Path::new(ROOT), &arguments);
+        assert!(CRATES.iter().all(|name| packages.contains(*name)), "{packages:?}");
+        assert_no_web_framework(&packages);
+    }
+
+    #[test]
+    fn the_root_package_does_not_depend_on_the_page() {
+        let packages = dependency_tree(Path::new(ROOT), &["--locked", "--package", "splitbrain"]);
+        assert!(packages.contains("splitbrain-draw"), "{packages:?}");
+        assert!(!packages.contains("splitbrain-page"), "{packages:?}");
+        // The manifest also has what other features and platforms would add.
+        let package = root_package();
+        let declared = package["dependencies"].as_array().expect("a list");
+        assert!(declared.iter().all(|dependency| dependency["name"] != "splitbrain-page"));
+    }
 }

@@ -140,43 +140,11 @@ fn code_among_re_exports_is_found() {
     assert!(!only_re_exports("pub mod d {\n    pub const E: u8 = 1;\n}"));
 }
 
-/// A text has both languages in one value or one call: `words!`, `localized!` or `text!`.
-#[test]
-fn no_text_keeps_its_languages_apart() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        if !is_deprecated(&module_of(&source)) && !source.path.starts_with("crates/base") {
-            let lines = languages_apart(&source.text).into_iter();
-            wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
-        }
-    }
-    report("texts that should use the macros or types of `splitbrain_base`", &wrong);
-}
-
 #[test]
 fn languages_kept_apart_are_found() {
     assert_eq!(languages_apart("fn note_zh() {}\nlet (ring, en, zh) = look();"), [1, 2]);
     assert_eq!(languages_apart("match (lang, n) {\n    (Lang::Zh, _) => \"是\",\n}"), [1]);
     assert!(languages_apart("match lang {\n    Lang::Zh => text.zh,\n}\n\"是\"").is_empty());
-}
-
-#[test]
-fn import_cycles_stay_small() {
-    let sources = sources();
-    let modules = sources.iter().map(module_of).zip(0..).collect();
-    let imports: Vec<Vec<usize>> =
-        sources.iter().map(|source| imported(source, &modules)).collect();
-    let reached: Vec<Vec<bool>> = (0..sources.len()).map(|from| reach(from, &imports)).collect();
-    let mut wrong = Vec::new();
-    for file in 0..sources.len() {
-        let cycle: Vec<usize> =
-            (0..sources.len()).filter(|to| reached[file][*to] && reached[*to][file]).collect();
-        if cycle.len() > FILES_PER_CYCLE && cycle[0] == file && !sources[file].is_protocol {
-            let names = cycle.iter().map(|file| sources[*file].path.display().to_string());
-            wrong.push(format!("{}: {}", cycle.len(), names.collect::<Vec<_>>().join(" ")));
-        }
-    }
-    report("files that import each other in a circle", &wrong);
 }
 
 /// `ARCHITECTURE.md` tells where to find things, so they have to be there.
@@ -192,28 +160,6 @@ fn the_map_names_files_that_exist() {
     let wrong: Vec<String> =
         paths.filter(|path| !Path::new(path).exists()).map(String::from).collect();
     report("paths in ARCHITECTURE.md without a file", &wrong);
-}
-
-#[test]
-fn functions_and_lines_keep_their_size() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        for (name, length) in functions(&source.text) {
-            if length > LINES_PER_FUNCTION {
-                wrong.push(format!("{}: fn {name}, {length}", source.path.display()));
-            }
-        }
-        for (number, line) in source.text.lines().enumerate() {
-            let columns = line.chars().count();
-            // A sentence of prose is one literal on a line of its own: rustfmt leaves it whole.
-            let is_prose = line.trim_start().starts_with('"');
-            if columns > COLUMNS && !is_prose {
-                let place = format!("{}:{}", source.path.display(), number + 1);
-                wrong.push(format!("{place}: {columns} columns"));
-            }
-        }
-    }
-    report("too long", &wrong);
 }
 
 #[test]
@@ -565,4 +511,63 @@ fn the_reader_of_imports_reads_groups() {
     assert_eq!(strip("let a = \"HashMap\"; // f32"), "let a = ; \n");
     let text = "fn a() {\n    1\n}\n\ntrait X {\n    fn b() {}\n    fn c();\n}\n";
     assert_eq!(functions(text), [("a".to_string(), 3)]);
+}
+
+mod thorough {
+    use super::*;
+
+    /// A text has both languages in one value or one call: `words!`, `localized!` or `text!`.
+    #[test]
+    fn no_text_keeps_its_languages_apart() {
+        let mut wrong = Vec::new();
+        for source in sources() {
+            if !is_deprecated(&module_of(&source)) && !source.path.starts_with("crates/base") {
+                let lines = languages_apart(&source.text).into_iter();
+                wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
+            }
+        }
+        report("texts that should use the macros or types of `splitbrain_base`", &wrong);
+    }
+
+    #[test]
+    fn import_cycles_stay_small() {
+        let sources = sources();
+        let modules = sources.iter().map(module_of).zip(0..).collect();
+        let imports: Vec<Vec<usize>> =
+            sources.iter().map(|source| imported(source, &modules)).collect();
+        let reached: Vec<Vec<bool>> =
+            (0..sources.len()).map(|from| reach(from, &imports)).collect();
+        let mut wrong = Vec::new();
+        for file in 0..sources.len() {
+            let cycle: Vec<usize> =
+                (0..sources.len()).filter(|to| reached[file][*to] && reached[*to][file]).collect();
+            if cycle.len() > FILES_PER_CYCLE && cycle[0] == file && !sources[file].is_protocol {
+                let names = cycle.iter().map(|file| sources[*file].path.display().to_string());
+                wrong.push(format!("{}: {}", cycle.len(), names.collect::<Vec<_>>().join(" ")));
+            }
+        }
+        report("files that import each other in a circle", &wrong);
+    }
+
+    #[test]
+    fn functions_and_lines_keep_their_size() {
+        let mut wrong = Vec::new();
+        for source in sources() {
+            for (name, length) in functions(&source.text) {
+                if length > LINES_PER_FUNCTION {
+                    wrong.push(format!("{}: fn {name}, {length}", source.path.display()));
+                }
+            }
+            for (number, line) in source.text.lines().enumerate() {
+                let columns = line.chars().count();
+                // A sentence of prose is one literal on a line of its own: rustfmt leaves it whole.
+                let is_prose = line.trim_start().starts_with('"');
+                if columns > COLUMNS && !is_prose {
+                    let place = format!("{}:{}", source.path.display(), number + 1);
+                    wrong.push(format!("{place}: {columns} columns"));
+                }
+            }
+        }
+        report("too long", &wrong);
+    }
 }

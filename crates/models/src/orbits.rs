@@ -192,25 +192,6 @@ fn of_commitment() {
 }
 
 #[test]
-fn of_paxos() {
-    for (acceptors, values, ballots, states) in
-        [(1, 2, 3, 275), (2, 2, 2, 145), (3, 3, 1, 105), (3, 2, 2, 3921)]
-    {
-        let sizes = format!("acceptors={acceptors} values={values} ballots={ballots}");
-        let model = paxos::from_params(&set(paxos::PARAMS, &sizes)).expect("a model");
-        assert_eq!(orbits(&model, &[("A", acceptors), ("v", values)]).0, states, "{sizes}");
-    }
-    let broken = set(paxos::PARAMS, "acceptors=2 values=2 ballots=2 mutant=forget");
-    orbits(&paxos::from_params(&broken).expect("a model"), &[("A", 2), ("v", 2)]);
-    for (ballots, states) in [(1, 40), (2, 599)] {
-        let params = set(voting::PARAMS, &format!("ballots={ballots}"));
-        let found = orbits(&voting::from_params(&params).expect("a model"), &[("A", 3), ("v", 2)]);
-        assert_eq!(found.0, states);
-        assert!(ballots == 1 || found.1 == 77);
-    }
-}
-
-#[test]
 fn of_paxos_commit() {
     for (n, acceptors, ballots, states) in
         [(3, 1, 1, 302), (2, 1, 2, 1425), (2, 3, 1, 545), (1, 3, 2, 1461)]
@@ -246,4 +227,28 @@ fn of_elections_and_the_small_ones() {
     assert_eq!(orbits(&consensus, &[("v", 4)]), (5, 2));
     let idle = idle::from_params(&set(idle::PARAMS, "actors=4 crashes=2"));
     assert_eq!(orbits(&idle, &[("", 4)]), (11, 3));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn of_paxos() {
+        for (acceptors, values, ballots, states) in
+            [(1, 2, 3, 275), (2, 2, 2, 145), (3, 3, 1, 105), (3, 2, 2, 3921)]
+        {
+            let sizes = format!("acceptors={acceptors} values={values} ballots={ballots}");
+            let model = paxos::from_params(&set(paxos::PARAMS, &sizes)).expect("a model");
+            assert_eq!(orbits(&model, &[("A", acceptors), ("v", values)]).0, states, "{sizes}");
+        }
+        let broken = set(paxos::PARAMS, "acceptors=2 values=2 ballots=2 mutant=forget");
+        orbits(&paxos::from_params(&broken).expect("a model"), &[("A", 2), ("v", 2)]);
+        for (ballots, states) in [(1, 40), (2, 599)] {
+            let params = set(voting::PARAMS, &format!("ballots={ballots}"));
+            let found =
+                orbits(&voting::from_params(&params).expect("a model"), &[("A", 3), ("v", 2)]);
+            assert_eq!(found.0, states);
+            assert!(ballots == 1 || found.1 == 77);
+        }
+    }
 }

@@ -116,14 +116,6 @@ fn with_a_base_every_link_of_it_is_checked() {
 }
 
 #[test]
-fn this_projects_own_documentation_holds() {
-    let root = env!("CARGO_MANIFEST_DIR");
-    let files = ["README.md", "docs", "tests/docs"].map(|file| format!("{root}/{file}"));
-    let told = printed(&["check-links", &files[0], &files[1], &files[2]], "");
-    assert!(told.ends_with(" 0 broken\n"), "{told}");
-}
-
-#[test]
 fn the_table_of_figures_holds() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/figures");
     let table = fs::read_to_string(format!("{folder}/expected.tsv")).expect("the table");
@@ -211,4 +203,16 @@ fn what_the_page_opens_is_not_broken() {
     let text: String = names.split(' ').map(|name| format!("https://x.org/#{name}\n")).collect();
     let told = checked(&folder("page", &[("a.md", &text)]), &["--base", "https://x.org/"]);
     assert_eq!(told, (true, String::from("12 links, 0 broken\n")));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn this_projects_own_documentation_holds() {
+        let root = env!("CARGO_MANIFEST_DIR");
+        let files = ["README.md", "docs", "tests/docs"].map(|file| format!("{root}/{file}"));
+        let told = printed(&["check-links", &files[0], &files[1], &files[2]], "");
+        assert!(told.ends_with(" 0 broken\n"), "{told}");
+    }
 }

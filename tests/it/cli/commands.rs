@@ -137,27 +137,6 @@ fn check_fails_if_a_property_is_violated() {
 }
 
 #[test]
-fn links_and_files_turn_into_each_other() {
-    for entry in catalog::entries() {
-        let payload = printed(&["link", "encode", entry.id], "");
-        let payload = payload.trim_end();
-        assert!(payload.starts_with(&format!("{}?c=", entry.id)), "{payload}");
-        let json = printed(&["link", "decode", payload], "");
-        let scenario = file::from_json(&json, catalog::PROTOCOLS).expect(entry.id).scenario;
-        assert_eq!(scenario, (entry.make)());
-        assert_eq!(printed(&["link", "encode", "-"], &json).trim_end(), payload);
-        // A link that carries a trace hash says nothing when the run is the same.
-        let output = splitbrain(&["run", payload], "");
-        let said = String::from_utf8(output.stderr).unwrap();
-        let is_quiet = said.lines().all(|line| line.contains("outside the fault model"));
-        assert!(output.status.success() && is_quiet, "{payload}: {said}");
-        let run = String::from_utf8(output.stdout).unwrap();
-        let hash = run.trim_end().rsplit(' ').next().unwrap_or_default();
-        assert!(payload.ends_with(&hash[..8]), "{payload} {hash}");
-    }
-}
-
-#[test]
 fn gallery_lists_every_entry() {
     let listed = printed(&["gallery"], "");
     let ids: Vec<&str> = listed.lines().filter_map(|line| line.split_whitespace().next()).collect();
@@ -250,4 +229,29 @@ fn a_closed_pipe_does_not_turn_a_violation_into_a_pass() {
 #[cfg(unix)]
 fn a_pipe_is_read_like_a_file() {
     assert_eq!(printed(&["run", "/dev/stdin"], DUEL), printed(&["run", DUEL], ""));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn links_and_files_turn_into_each_other() {
+        for entry in catalog::entries() {
+            let payload = printed(&["link", "encode", entry.id], "");
+            let payload = payload.trim_end();
+            assert!(payload.starts_with(&format!("{}?c=", entry.id)), "{payload}");
+            let json = printed(&["link", "decode", payload], "");
+            let scenario = file::from_json(&json, catalog::PROTOCOLS).expect(entry.id).scenario;
+            assert_eq!(scenario, (entry.make)());
+            assert_eq!(printed(&["link", "encode", "-"], &json).trim_end(), payload);
+            // A link that carries a trace hash says nothing when the run is the same.
+            let output = splitbrain(&["run", payload], "");
+            let said = String::from_utf8(output.stderr).unwrap();
+            let is_quiet = said.lines().all(|line| line.contains("outside the fault model"));
+            assert!(output.status.success() && is_quiet, "{payload}: {said}");
+            let run = String::from_utf8(output.stdout).unwrap();
+            let hash = run.trim_end().rsplit(' ').next().unwrap_or_default();
+            assert!(payload.ends_with(&hash[..8]), "{payload} {hash}");
+        }
+    }
 }

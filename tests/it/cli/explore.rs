@@ -83,27 +83,31 @@ fn what_it_does_not_understand_it_says() {
     assert!(printed(&["explore"], "").starts_with("tcommit n=3\n2pc n=3 mutant="));
 }
 
-#[test]
-fn with_check_the_exit_status_is_the_verdict() {
-    for (arguments, status) in [
-        ("2pc n=3", 0),
-        ("2pc n=3 --depth-first", 0),
-        ("2pc n=3 mutant=unprepare", 1),
-        ("2pc n=3 mutant=unprepare --first", 1),
-        ("tests/compat/cli/count.sb", 0),
-        ("examples/scripts/ring.sb", 1),
-        ("4pc", 2),
-        ("paxos --budget luck=1", 2),
-        // What was not searched has not passed.
-        ("2pc n=9 --limit 100", 3),
-        ("2pc n=3 --walks 5", 3),
-        ("ping-pong max=1 --depth-first", 3),
-    ] {
-        let mut arguments: Vec<&str> =
-            ["explore"].into_iter().chain(arguments.split(' ')).collect();
-        let unchecked = splitbrain(&arguments, "").status.code();
-        assert_eq!(unchecked, Some(i32::from(status == 2)), "{arguments:?}");
-        arguments.push("--check");
-        assert_eq!(splitbrain(&arguments, "").status.code(), Some(status), "{arguments:?}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn with_check_the_exit_status_is_the_verdict() {
+        for (arguments, status) in [
+            ("2pc n=3", 0),
+            ("2pc n=3 --depth-first", 0),
+            ("2pc n=3 mutant=unprepare", 1),
+            ("2pc n=3 mutant=unprepare --first", 1),
+            ("tests/compat/cli/count.sb", 0),
+            ("examples/scripts/ring.sb", 1),
+            ("4pc", 2),
+            ("paxos --budget luck=1", 2),
+            // What was not searched has not passed.
+            ("2pc n=9 --limit 100", 3),
+            ("2pc n=3 --walks 5", 3),
+            ("ping-pong max=1 --depth-first", 3),
+        ] {
+            let mut arguments: Vec<&str> =
+                ["explore"].into_iter().chain(arguments.split(' ')).collect();
+            let unchecked = splitbrain(&arguments, "").status.code();
+            assert_eq!(unchecked, Some(i32::from(status == 2)), "{arguments:?}");
+            arguments.push("--check");
+            assert_eq!(splitbrain(&arguments, "").status.code(), Some(status), "{arguments:?}");
+        }
     }
 }

@@ -91,24 +91,31 @@ fn a_consumer_that_waits_for_the_database_keeps_its_partition_and_works_off_its_
     assert!(!told.contains("misses the heartbeats"), "{told}");
 }
 
-/// Timeouts start new epochs without end, so liveness is left to the fault schedules. A missing
-/// truncation takes too many steps to find; the experiment of `own.failover` shows it.
-#[test]
-fn the_invariants_hold_with_the_rules_and_are_violated_without_each() {
-    let log = "explore kafka --set brokers=2 --budget crash=1,disk=1";
-    let group = "explore consumer --budget crash=1,timer=2";
-    for search in [log, group] {
-        let (_, told) = run(&format!("{search} --safety"), "");
-        assert!(told.contains("\nholds The script runs") && !told.contains("violated"), "{told}");
-    }
-    for (search, rule, property) in [
-        (log, "acksAll", "No lost record"),
-        (log, "minIsr", "Two copies"),
-        (log, "resyncs", "No lost record"),
-        (group, "processFirst", "At least once"),
-        (group, "idempotent", "At most once"),
-    ] {
-        let (_, told) = run(&format!("{search} --safety --first --set {rule}=false"), "");
-        assert!(told.contains(&format!("violated {property}")), "{rule}: {told}");
+mod thorough {
+    use super::*;
+
+    /// Timeouts start new epochs without end, so liveness is left to the fault schedules. A missing
+    /// truncation takes too many steps to find; the experiment of `own.failover` shows it.
+    #[test]
+    fn the_invariants_hold_with_the_rules_and_are_violated_without_each() {
+        let log = "explore kafka --set brokers=2 --budget crash=1,disk=1";
+        let group = "explore consumer --budget crash=1,timer=2";
+        for search in [log, group] {
+            let (_, told) = run(&format!("{search} --safety"), "");
+            assert!(
+                told.contains("\nholds The script runs") && !told.contains("violated"),
+                "{told}"
+            );
+        }
+        for (search, rule, property) in [
+            (log, "acksAll", "No lost record"),
+            (log, "minIsr", "Two copies"),
+            (log, "resyncs", "No lost record"),
+            (group, "processFirst", "At least once"),
+            (group, "idempotent", "At most once"),
+        ] {
+            let (_, told) = run(&format!("{search} --safety --first --set {rule}=false"), "");
+            assert!(told.contains(&format!("violated {property}")), "{rule}: {told}");
+        }
     }
 }

@@ -147,71 +147,6 @@ fn weights_that_do_nothing_are_pointed_out() {
     printed(&["place", "rendezvous", "--nodes", nodes.path(), "--keys", "-"], "k\n");
 }
 
-#[test]
-fn moved_counts_the_keys_that_change_their_node() {
-    let four = Scratch::new("four", "a\nb\nc\nd\n");
-    let five = Scratch::new("five", "a\nb\nc\nd\ne\n");
-    let table = printed(&["moved", four.path(), five.path()], "");
-    let rows: Vec<Vec<&str>> = table.lines().map(|line| line.split('\t').collect()).collect();
-    assert_eq!(rows.len(), 8, "{table}");
-    for row in &rows[..7] {
-        let moved: u64 = row[1].parse().expect(row[1]);
-        assert_eq!(row[2], "100000");
-        assert_eq!(row[3], format!("{}.{:03}%", moved / 1000, moved % 1000));
-        let expected = if row[0] == "modulo" { 80_000 } else { 20_000 };
-        assert!(moved.abs_diff(expected) < 4_000, "{row:?}");
-    }
-    assert_eq!(rows[7], ["least", "", "", "20.000%"]);
-
-    // Twenty numbers, twenty times h mod 4 against h mod 5: four of twenty stay.
-    let numbers: String = (0..20).map(|i| format!("{i}\n")).collect();
-    let modulo = ["moved", four.path(), five.path(), "modulo", "--hash", "number", "--keys", "-"];
-    assert_eq!(printed(&modulo, &numbers), "modulo\t16\t20\t80.000%\nleast\t\t\t20.000%\n");
-
-    // Nodes are the same by name, wherever they stand; an order that changes moves nothing.
-    let shuffled = Scratch::new("shuffled", "d\nb\na\nc\n");
-    for algorithm in ["ring", "rendezvous", "anchor"] {
-        let same = printed(&["moved", four.path(), shuffled.path(), algorithm], "");
-        assert_eq!(same, format!("{algorithm}\t0\t100000\t0.000%\nleast\t\t\t0.000%\n"));
-    }
-    // One goes from the middle: all but the buckets by number move only its keys.
-    let three = Scratch::new("three", "a\nc\nd\n");
-    let gone = printed(&["moved", four.path(), three.path()], "");
-    assert!(gone.ends_with("least\t\t\t25.000%\n"), "{gone}");
-}
-
-#[test]
-fn a_million_keys_stream_through() {
-    let nodes = Scratch::new("stream", "a\nb\nc\nd\ne\n");
-    let mut child = Command::new(PROGRAM)
-        .args(["place", "ring", "--nodes", nodes.path(), "--keys", "-"])
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .expect("the program starts");
-    let mut input = BufWriter::new(child.stdin.take().expect("a pipe"));
-    let writer = std::thread::spawn(move || {
-        for key in 0..1_000_000 {
-            writeln!(input, "key-{key}").expect("the program reads");
-        }
-    });
-    let output = BufReader::new(child.stdout.take().expect("a pipe"));
-    let pid = child.id();
-    let mut lines = 0_u32;
-    let mut heap_kb_max = 0;
-    for line in output.lines() {
-        lines += 1;
-        assert!(line.expect("text").starts_with("key-"));
-        if lines.is_multiple_of(100_000) {
-            heap_kb_max = heap_kb_max.max(heap_kb(pid));
-        }
-    }
-    writer.join().expect("all keys were read");
-    assert!(child.wait().expect("the program ends").success());
-    assert_eq!(lines, 1_000_000);
-    assert!(heap_kb_max < 6_000, "{heap_kb_max} KB");
-}
-
 /// Resident memory without the pages of the program itself; 0 where the system does not say.
 fn heap_kb(pid: u32) -> u64 {
     let status = fs::read_to_string(format!("/proc/{pid}/status")).unwrap_or_default();
@@ -340,4 +275,74 @@ fn bad_arguments_are_one_clear_line() {
     let long = "k".repeat(70_000);
     let too_long = refused(&["place", "ring", "--nodes", list, "--keys", "-"], &long);
     assert_eq!(too_long, "-: the key on line 1 is longer than 65536 bytes");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn moved_counts_the_keys_that_change_their_node() {
+        let four = Scratch::new("four", "a\nb\nc\nd\n");
+        let five = Scratch::new("five", "a\nb\nc\nd\ne\n");
+        let table = printed(&["moved", four.path(), five.path()], "");
+        let rows: Vec<Vec<&str>> = table.lines().map(|line| line.split('\t').collect()).collect();
+        assert_eq!(rows.len(), 8, "{table}");
+        for row in &rows[..7] {
+            let moved: u64 = row[1].parse().expect(row[1]);
+            assert_eq!(row[2], "100000");
+            assert_eq!(row[3], format!("{}.{:03}%", moved / 1000, moved % 1000));
+            let expected = if row[0] == "modulo" { 80_000 } else { 20_000 };
+            assert!(moved.abs_diff(expected) < 4_000, "{row:?}");
+        }
+        assert_eq!(rows[7], ["least", "", "", "20.000%"]);
+
+        // Twenty numbers, twenty times h mod 4 against h mod 5: four of twenty stay.
+        let numbers: String = (0..20).map(|i| format!("{i}\n")).collect();
+        let modulo =
+            ["moved", four.path(), five.path(), "modulo", "--hash", "number", "--keys", "-"];
+        assert_eq!(printed(&modulo, &numbers), "modulo\t16\t20\t80.000%\nleast\t\t\t20.000%\n");
+
+        // Nodes are the same by name, wherever they stand; an order that changes moves nothing.
+        let shuffled = Scratch::new("shuffled", "d\nb\na\nc\n");
+        for algorithm in ["ring", "rendezvous", "anchor"] {
+            let same = printed(&["moved", four.path(), shuffled.path(), algorithm], "");
+            assert_eq!(same, format!("{algorithm}\t0\t100000\t0.000%\nleast\t\t\t0.000%\n"));
+        }
+        // One goes from the middle: all but the buckets by number move only its keys.
+        let three = Scratch::new("three", "a\nc\nd\n");
+        let gone = printed(&["moved", four.path(), three.path()], "");
+        assert!(gone.ends_with("least\t\t\t25.000%\n"), "{gone}");
+    }
+
+    #[test]
+    fn a_million_keys_stream_through() {
+        let nodes = Scratch::new("stream", "a\nb\nc\nd\ne\n");
+        let mut child = Command::new(PROGRAM)
+            .args(["place", "ring", "--nodes", nodes.path(), "--keys", "-"])
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("the program starts");
+        let mut input = BufWriter::new(child.stdin.take().expect("a pipe"));
+        let writer = std::thread::spawn(move || {
+            for key in 0..1_000_000 {
+                writeln!(input, "key-{key}").expect("the program reads");
+            }
+        });
+        let output = BufReader::new(child.stdout.take().expect("a pipe"));
+        let pid = child.id();
+        let mut lines = 0_u32;
+        let mut heap_kb_max = 0;
+        for line in output.lines() {
+            lines += 1;
+            assert!(line.expect("text").starts_with("key-"));
+            if lines.is_multiple_of(100_000) {
+                heap_kb_max = heap_kb_max.max(heap_kb(pid));
+            }
+        }
+        writer.join().expect("all keys were read");
+        assert!(child.wait().expect("the program ends").success());
+        assert_eq!(lines, 1_000_000);
+        assert!(heap_kb_max < 6_000, "{heap_kb_max} KB");
+    }
 }

@@ -156,28 +156,32 @@ fn summary(text: String) -> String {
     format!("{} bytes, sha1 {hash}", text.len())
 }
 
-#[test]
-fn recorded_calls_give_the_same_output_and_status() {
-    let folder = tempfile::tempdir().expect("a folder");
-    for name in names(Path::new(FILES)) {
-        fs::copy(Path::new(FILES).join(&name), folder.path().join(&name)).expect("a copy");
-    }
-    let text = fs::read_to_string(CALLS).expect("the calls");
-    let mut calls: Vec<Call> =
-        text.lines().map(|line| serde_json::from_str(line).expect(line)).collect();
-    if let Ok(released) = env::var("RECORD_FROM") {
-        calls = calls.iter().map(|call| replay(call, &released, folder.path())).collect();
-        let lines = calls.iter().map(|call| serde_json::to_string(call).expect("JSON") + "\n");
-        fs::write(CALLS, lines.collect::<String>()).expect("the calls are written");
-    }
-    assert!(!calls.is_empty());
-    let changed = calls.iter().filter_map(|call| {
-        let mut now = replay(call, PROGRAM, folder.path());
-        if call.extended && has_lines(&now.stdout, &call.stdout) {
-            now.stdout.clone_from(&call.stdout);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn recorded_calls_give_the_same_output_and_status() {
+        let folder = tempfile::tempdir().expect("a folder");
+        for name in names(Path::new(FILES)) {
+            fs::copy(Path::new(FILES).join(&name), folder.path().join(&name)).expect("a copy");
         }
-        (now != *call).then(|| format!("released: {call:?}\n     now: {now:?}\n"))
-    });
-    let changed: String = changed.collect();
-    assert!(changed.is_empty(), "{changed}");
+        let text = fs::read_to_string(CALLS).expect("the calls");
+        let mut calls: Vec<Call> =
+            text.lines().map(|line| serde_json::from_str(line).expect(line)).collect();
+        if let Ok(released) = env::var("RECORD_FROM") {
+            calls = calls.iter().map(|call| replay(call, &released, folder.path())).collect();
+            let lines = calls.iter().map(|call| serde_json::to_string(call).expect("JSON") + "\n");
+            fs::write(CALLS, lines.collect::<String>()).expect("the calls are written");
+        }
+        assert!(!calls.is_empty());
+        let changed = calls.iter().filter_map(|call| {
+            let mut now = replay(call, PROGRAM, folder.path());
+            if call.extended && has_lines(&now.stdout, &call.stdout) {
+                now.stdout.clone_from(&call.stdout);
+            }
+            (now != *call).then(|| format!("released: {call:?}\n     now: {now:?}\n"))
+        });
+        let changed: String = changed.collect();
+        assert!(changed.is_empty(), "{changed}");
+    }
 }

@@ -121,26 +121,6 @@ fn an_animation_has_every_note_and_no_script() {
 }
 
 #[test]
-fn every_story_has_a_player_with_a_note_in_any_size() {
-    let sizes = [(720, None), (360, None), (200, Some(120)), (1_600, Some(300))];
-    for (index, entry) in catalog::entries().enumerate() {
-        let scenario = catalog::built_in(entry.id).expect("a story");
-        let has_notes = !scenario.story.notes.is_empty();
-        let sides = finished_sides(&scenario);
-        let subject = Subject::Run(Run::new(scenario, sides).expect("a run"));
-        let (width, height) = sizes[index % sizes.len()];
-        let lang = LANGS[index / sizes.len() % LANGS.len()];
-        let options =
-            Options { view: Some(View::Player), width, height, lang, ..Options::default() };
-        let picture = subject.draw(&options).expect(entry.id);
-        elements(&picture.svg);
-        assert_eq!(picture.size().0, width, "{}", entry.id);
-        assert!(!picture.svg.contains("NaN") && !picture.svg.contains("=\"-inf"), "{}", entry.id);
-        assert!(!has_notes || !picture.description.is_empty(), "{}", entry.id);
-    }
-}
-
-#[test]
 fn a_player_names_the_rules_that_are_off_and_the_sides_of_a_comparison() {
     assert!(words(&player(&["raft.stale"])).contains("ReadIndex off"));
     let sides = words(&player(&["commit.blocked?beside=threephase"]));
@@ -161,4 +141,32 @@ fn many_sides_are_rows_with_their_verdicts() {
 fn the_note_of_an_experiment_is_its_result() {
     let link = "raft?q=none&runs=20&vary=spread-20-150";
     assert!(words(&player(&[link])).contains("spread=150 has the lowest median"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_story_has_a_player_with_a_note_in_any_size() {
+        let sizes = [(720, None), (360, None), (200, Some(120)), (1_600, Some(300))];
+        for (index, entry) in catalog::entries().enumerate() {
+            let scenario = catalog::built_in(entry.id).expect("a story");
+            let has_notes = !scenario.story.notes.is_empty();
+            let sides = finished_sides(&scenario);
+            let subject = Subject::Run(Run::new(scenario, sides).expect("a run"));
+            let (width, height) = sizes[index % sizes.len()];
+            let lang = LANGS[index / sizes.len() % LANGS.len()];
+            let options =
+                Options { view: Some(View::Player), width, height, lang, ..Options::default() };
+            let picture = subject.draw(&options).expect(entry.id);
+            elements(&picture.svg);
+            assert_eq!(picture.size().0, width, "{}", entry.id);
+            assert!(
+                !picture.svg.contains("NaN") && !picture.svg.contains("=\"-inf"),
+                "{}",
+                entry.id
+            );
+            assert!(!has_notes || !picture.description.is_empty(), "{}", entry.id);
+        }
+    }
 }

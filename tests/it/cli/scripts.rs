@@ -136,23 +136,6 @@ const VERDICTS: &[(&str, (&str, &str), Option<u32>)] = &[
     ("snapshot", ("ordered = true", "ordered = false"), Some(8)),
 ];
 
-#[test]
-fn examples_hold_and_break_in_the_search_that_they_ask_for() {
-    for (name, (old, new), steps) in VERDICTS {
-        let text = fs::read_to_string(format!("examples/scripts/{name}.sb")).expect(name);
-        assert!(text.contains(old), "{name} has no {old}");
-        let told = printed(&["explore", "-"], &text.replacen(old, new, 1));
-        let is_right = match steps {
-            Some(steps) => told.ends_with(&format!(" in {steps} steps\n")),
-            None if *name == "clocks" => {
-                told.contains("not checked The script runs") && !told.contains("violated")
-            }
-            None => told.contains("holds The script runs") && !told.contains("violated"),
-        };
-        assert!(is_right, "{name} with {new}: {told}");
-    }
-}
-
 /// A run that changes while its script does not needs a new [`LANGUAGE_VERSION`].
 #[test]
 fn examples_have_their_golden_runs() {
@@ -198,4 +181,25 @@ fn a_script_that_waits_for_its_clock_is_not_proved() {
     let told = printed(&["explore", "crates/protocols/tests/scripts/truetime.sb"], "");
     assert!(told.contains("not checked External consistency"), "{told}");
     assert!(told.contains("reliable links") && !told.contains("violated"), "{told}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn examples_hold_and_break_in_the_search_that_they_ask_for() {
+        for (name, (old, new), steps) in VERDICTS {
+            let text = fs::read_to_string(format!("examples/scripts/{name}.sb")).expect(name);
+            assert!(text.contains(old), "{name} has no {old}");
+            let told = printed(&["explore", "-"], &text.replacen(old, new, 1));
+            let is_right = match steps {
+                Some(steps) => told.ends_with(&format!(" in {steps} steps\n")),
+                None if *name == "clocks" => {
+                    told.contains("not checked The script runs") && !told.contains("violated")
+                }
+                None => told.contains("holds The script runs") && !told.contains("violated"),
+            };
+            assert!(is_right, "{name} with {new}: {told}");
+        }
+    }
 }

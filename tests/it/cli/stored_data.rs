@@ -53,20 +53,6 @@ fn assert_json(arguments: &[&str], status: i32, released: &str) -> Value {
 }
 
 #[test]
-fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
-    for case in cases("experiments", 11) {
-        let (link, csv) = (read(&case, "link.txt"), read(&case, "runs.csv"));
-        let shards = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
-        for command in [&["sweep", &link][..], &shards] {
-            assert_json(command, 0, &read(&case, "summary.json"));
-            let now = splitbrain(&[command, &["--csv", "-"]].concat(), "").stdout;
-            let now = String::from_utf8(now).expect("text");
-            assert!(has_fields(&rows(&now), &rows(&csv)), "released:\n{csv}\nnow:\n{now}");
-        }
-    }
-}
-
-#[test]
 fn the_recording_of_each_workload_replays_the_run_of_its_link() {
     for case in cases("tests", 12) {
         let replay = ["test", "--replay", &path(&case, "run.sbrec")];
@@ -154,5 +140,23 @@ fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
 fn experiments_on_topics_keep_their_links_and_so_their_engine() {
     for text in read(Path::new(STORED_EPOCH_4), "topic-experiments.txt").lines() {
         assert_eq!(splitbrain_catalog::read_experiment(text).expect(text).link(), text);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
+        for case in cases("experiments", 11) {
+            let (link, csv) = (read(&case, "link.txt"), read(&case, "runs.csv"));
+            let shards = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
+            for command in [&["sweep", &link][..], &shards] {
+                assert_json(command, 0, &read(&case, "summary.json"));
+                let now = splitbrain(&[command, &["--csv", "-"]].concat(), "").stdout;
+                let now = String::from_utf8(now).expect("text");
+                assert!(has_fields(&rows(&now), &rows(&csv)), "released:\n{csv}\nnow:\n{now}");
+            }
+        }
     }
 }

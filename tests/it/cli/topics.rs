@@ -20,35 +20,6 @@ fn script(id: &str) -> String {
 }
 
 #[test]
-fn every_script_holds_with_its_rules_and_is_violated_without_each() {
-    let stories = catalog::entries().filter(|entry| entry.protocol == "own");
-    let mut scripts: BTreeSet<String> = stories.map(|entry| script(entry.id)).collect();
-    scripts.retain(|script| !own_scripts::rules(script).is_empty());
-    assert!(own_scripts::TOPICS.iter().all(|topic| scripts.contains(&script(topic.id))));
-    // These need searches of their own, which `kafka.rs` has.
-    scripts.retain(|script| !script.starts_with("// Kafka-style"));
-    for script in scripts {
-        let (status, told) = run("explore - --check", &script);
-        if script.contains("\nskew ") {
-            // The search does not advance clocks, so it proves nothing.
-            assert!(status == 3 && told.contains("nothing found in"), "{script}{told}");
-        } else {
-            assert!(status == 0 && !told.contains("not checked"), "{script}{told}");
-        }
-        assert!(script.contains("\nsometimes "), "nothing need happen in {script}");
-        for rule in own_scripts::rules(&script) {
-            assert!(!rule.meaning.zh.is_ascii(), "{} has no translation", rule.name);
-            // The last of a rule's values is the weakest.
-            let off = rule.values.last().map_or("false", |value| &value.en);
-            let line = format!("explore - --check --first --set {}={off}", rule.name);
-            let (status, told) = run(&line, &script);
-            assert!(status == 1 && told.contains("Violated: "), "{}: {told}", rule.name);
-            assert!(!told.contains("violated The script runs"), "{}: {told}", rule.name);
-        }
-    }
-}
-
-#[test]
 fn two_generals_fail_with_one_loss_however_many_messages_they_send() {
     let script = script("own.generals");
     for messages in 1..=6 {
@@ -124,5 +95,38 @@ fn every_command_takes_the_name_of_a_topic() {
 fn no_topic_is_named_like_a_reference_model() {
     for model in splitbrain::explorer::reference_specs::MODELS {
         assert!(!catalog::internal::is_sandbox_name(model.name), "{}", model.name);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_script_holds_with_its_rules_and_is_violated_without_each() {
+        let stories = catalog::entries().filter(|entry| entry.protocol == "own");
+        let mut scripts: BTreeSet<String> = stories.map(|entry| script(entry.id)).collect();
+        scripts.retain(|script| !own_scripts::rules(script).is_empty());
+        assert!(own_scripts::TOPICS.iter().all(|topic| scripts.contains(&script(topic.id))));
+        // These need searches of their own, which `kafka.rs` has.
+        scripts.retain(|script| !script.starts_with("// Kafka-style"));
+        for script in scripts {
+            let (status, told) = run("explore - --check", &script);
+            if script.contains("\nskew ") {
+                // The search does not advance clocks, so it proves nothing.
+                assert!(status == 3 && told.contains("nothing found in"), "{script}{told}");
+            } else {
+                assert!(status == 0 && !told.contains("not checked"), "{script}{told}");
+            }
+            assert!(script.contains("\nsometimes "), "nothing need happen in {script}");
+            for rule in own_scripts::rules(&script) {
+                assert!(!rule.meaning.zh.is_ascii(), "{} has no translation", rule.name);
+                // The last of a rule's values is the weakest.
+                let off = rule.values.last().map_or("false", |value| &value.en);
+                let line = format!("explore - --check --first --set {}={off}", rule.name);
+                let (status, told) = run(&line, &script);
+                assert!(status == 1 && told.contains("Violated: "), "{}: {told}", rule.name);
+                assert!(!told.contains("violated The script runs"), "{}: {told}", rule.name);
+            }
+        }
     }
 }

@@ -27,16 +27,6 @@ fn failure(folder: &str, row: &str) -> Option<String> {
         .then(|| format!("{row}\n{}, unmet: {unmet:?}\n{stdout}{stderr}\n", output.status))
 }
 
-#[test]
-fn every_row_gives_its_result() {
-    check_tables("tests/traces/cases");
-}
-
-#[test]
-fn readers_state_only_what_the_file_does() {
-    check_tables("tests/readers");
-}
-
 fn check_tables(folder: &str) {
     let paths = fs::read_dir(folder).expect("the cases").map(|entry| entry.expect("a file").path());
     let tables = paths.filter(|path| path.extension().is_some_and(|it| it == "tsv"));
@@ -46,4 +36,18 @@ fn check_tables(folder: &str) {
     assert!(!rows.is_empty());
     let failures: String = rows.into_iter().filter_map(|row| failure(folder, row)).collect();
     assert!(failures.is_empty(), "{failures}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_row_gives_its_result() {
+        check_tables("tests/traces/cases");
+    }
+
+    #[test]
+    fn readers_state_only_what_the_file_does() {
+        check_tables("tests/readers");
+    }
 }

@@ -76,17 +76,25 @@ fn drawn_traces_look_like_this() {
     }
 }
 
-#[test]
-#[cfg(target_os = "linux")]
-fn a_trace_that_does_not_fit_in_memory_is_refused() {
-    let within_200_mb = |lines: usize| {
-        let mut shell = std::process::Command::new("sh");
-        shell.args(["-c", "ulimit -v 200000 && exec \"$0\" run -", crate::cli::commands::PROGRAM]);
-        crate::cli::commands::output_of(&mut shell, "a line\n".repeat(lines).as_bytes())
-    };
-    assert!(within_200_mb(1_000).status.success());
-    let refused = within_200_mb(999_000);
-    let message = String::from_utf8_lossy(&refused.stderr);
-    assert_eq!(refused.status.code(), Some(1), "{message}");
-    assert!(message.contains("does not fit in the 195 MB of memory"), "{message}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn a_trace_that_does_not_fit_in_memory_is_refused() {
+        let within_200_mb = |lines: usize| {
+            let mut shell = std::process::Command::new("sh");
+            shell.args([
+                "-c",
+                "ulimit -v 200000 && exec \"$0\" run -",
+                crate::cli::commands::PROGRAM,
+            ]);
+            crate::cli::commands::output_of(&mut shell, "a line\n".repeat(lines).as_bytes())
+        };
+        assert!(within_200_mb(1_000).status.success());
+        let refused = within_200_mb(999_000);
+        let message = String::from_utf8_lossy(&refused.stderr);
+        assert_eq!(refused.status.code(), Some(1), "{message}");
+        assert!(message.contains("does not fit in the 195 MB of memory"), "{message}");
+    }
 }

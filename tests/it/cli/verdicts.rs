@@ -31,30 +31,6 @@ fn verdicts(line: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_design_is_refuted_by_a_run_and_proved_once_fixed() {
-    let files = fs::read_dir(DESIGNS).expect("the designs").map(|it| it.expect("a file").path());
-    let files: Vec<_> =
-        files.filter(|path| path.extension().is_some_and(|it| it == "sb")).collect();
-    assert_eq!(files.len(), 11);
-    for file in files {
-        let file = file.to_str().expect("a path");
-        let (status, told) = run(&format!("check {file} --set fixed=true"));
-        assert_eq!(status, 0, "{told}");
-        assert!(told.contains("searched with") && told.contains("holds: checked"), "{told}");
-        assert_eq!(run(&format!("check {file}")).0, 1, "{file}");
-        let results = properties(file);
-        let is_refuted = |it: &&Value| it["verdict"] == "violated" && it["kind"] != "sometimes";
-        assert!(results.iter().any(|it| is_refuted(&it)), "{file}: {results:?}");
-        for result in results.iter().filter(is_refuted) {
-            let (status, told) =
-                run(&format!("run {} --check", result["link"].as_str().expect(file)));
-            let name = result["name"].as_str().expect("a name");
-            assert!(status == 1 && told.contains(&format!("violated: {name}")), "{file}: {told}");
-        }
-    }
-}
-
-#[test]
 fn the_claims_of_the_list_of_designs_hold() {
     let (status, told) = run("check @claims.txt");
     assert!(status == 0 && told.ends_with(" 0 not as expected\n"), "{told}");
@@ -207,57 +183,6 @@ fn run_takes_a_seed_and_constants() {
     assert_eq!(run("run paxos --set n=5").0, 1);
 }
 
-/// Each row has a file, arguments, the allowed exit statuses and a pattern for the output.
-#[test]
-fn verdicts_at_the_edges_of_the_model_are_right() {
-    let rows = fs::read_to_string(format!("{DESIGNS}/edges/expected.tsv")).unwrap();
-    for row in rows.lines() {
-        let [file, line, statuses, pattern] = row.split('\t').collect::<Vec<_>>()[..] else {
-            panic!("{row}")
-        };
-        let (status, told) = run(&line.replace("{}", &format!("@edges/{file}")).replace('\'', ""));
-        assert!(
-            statuses.contains(&status.to_string()) && Regex::new(pattern).unwrap().is_match(&told),
-            "{row}: {status}\n{told}"
-        );
-    }
-}
-
-#[test]
-fn a_bare_protocol_gets_a_complete_search_with_timers() {
-    for protocol in splitbrain::catalog::PROTOCOLS {
-        let (status, told) = run(&format!("explore {}", protocol.id));
-        assert_eq!(status, 0, "{told}");
-        assert!(told.lines().any(|line| line.starts_with("holds ")), "{told}");
-        assert!(!told.contains("limit of") && !told.contains("warning: no "), "{told}");
-    }
-}
-
-#[test]
-fn each_default_search_catches_a_rule_that_is_off() {
-    // A script has no rules of the protocol's own.
-    for protocol in splitbrain::catalog::PROTOCOLS.iter().filter(|it| it.id != "own") {
-        let exploration = splitbrain::catalog::internal::listing::exploration(protocol.id);
-        let rule = exploration.and_then(|exploration| exploration.broken_by);
-        let rule = rule.unwrap_or_else(|| panic!("{} needs `explore.broken_by`", protocol.id));
-        let (status, told) = run(&format!("explore {} {rule} --first --check", protocol.id));
-        assert!(status == 1 && told.contains("\nviolated "), "{told}");
-    }
-}
-
-#[test]
-fn designs_from_bug_reports_break_and_hold_once_fixed() {
-    let files: Vec<_> = fs::read_dir(format!("{DESIGNS}/reports")).expect("a folder").collect();
-    assert_eq!(files.len(), 5);
-    for file in files {
-        let name = file.expect("a file").file_name().into_string().expect("a name");
-        let (status, told) = run(&format!("check @reports/{name}"));
-        assert!(status == 1 && told.contains(" ms  ") && told.contains("Violated"), "{told}");
-        let (status, told) = run(&format!("check @reports/{name} --set fixed=true"));
-        assert_eq!(status, 0, "{told}");
-    }
-}
-
 #[test]
 fn links_show_a_lasting_cut_and_a_flapping_goal() {
     for line in [
@@ -298,4 +223,89 @@ fn runs_with_any_number_of_choices_replay_from_their_links() {
         [invariant, goal].iter().all(|run| run.contains("Dial.right = 30")),
         "{invariant}{goal}"
     );
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_design_is_refuted_by_a_run_and_proved_once_fixed() {
+        let files =
+            fs::read_dir(DESIGNS).expect("the designs").map(|it| it.expect("a file").path());
+        let files: Vec<_> =
+            files.filter(|path| path.extension().is_some_and(|it| it == "sb")).collect();
+        assert_eq!(files.len(), 11);
+        for file in files {
+            let file = file.to_str().expect("a path");
+            let (status, told) = run(&format!("check {file} --set fixed=true"));
+            assert_eq!(status, 0, "{told}");
+            assert!(told.contains("searched with") && told.contains("holds: checked"), "{told}");
+            assert_eq!(run(&format!("check {file}")).0, 1, "{file}");
+            let results = properties(file);
+            let is_refuted = |it: &&Value| it["verdict"] == "violated" && it["kind"] != "sometimes";
+            assert!(results.iter().any(|it| is_refuted(&it)), "{file}: {results:?}");
+            for result in results.iter().filter(is_refuted) {
+                let (status, told) =
+                    run(&format!("run {} --check", result["link"].as_str().expect(file)));
+                let name = result["name"].as_str().expect("a name");
+                assert!(
+                    status == 1 && told.contains(&format!("violated: {name}")),
+                    "{file}: {told}"
+                );
+            }
+        }
+    }
+
+    /// Each row has a file, arguments, the allowed exit statuses and a pattern for the output.
+    #[test]
+    fn verdicts_at_the_edges_of_the_model_are_right() {
+        let rows = fs::read_to_string(format!("{DESIGNS}/edges/expected.tsv")).unwrap();
+        for row in rows.lines() {
+            let [file, line, statuses, pattern] = row.split('\t').collect::<Vec<_>>()[..] else {
+                panic!("{row}")
+            };
+            let (status, told) =
+                run(&line.replace("{}", &format!("@edges/{file}")).replace('\'', ""));
+            assert!(
+                statuses.contains(&status.to_string())
+                    && Regex::new(pattern).unwrap().is_match(&told),
+                "{row}: {status}\n{told}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_bare_protocol_gets_a_complete_search_with_timers() {
+        for protocol in splitbrain::catalog::PROTOCOLS {
+            let (status, told) = run(&format!("explore {}", protocol.id));
+            assert_eq!(status, 0, "{told}");
+            assert!(told.lines().any(|line| line.starts_with("holds ")), "{told}");
+            assert!(!told.contains("limit of") && !told.contains("warning: no "), "{told}");
+        }
+    }
+
+    #[test]
+    fn each_default_search_catches_a_rule_that_is_off() {
+        // A script has no rules of the protocol's own.
+        for protocol in splitbrain::catalog::PROTOCOLS.iter().filter(|it| it.id != "own") {
+            let exploration = splitbrain::catalog::internal::listing::exploration(protocol.id);
+            let rule = exploration.and_then(|exploration| exploration.broken_by);
+            let rule = rule.unwrap_or_else(|| panic!("{} needs `explore.broken_by`", protocol.id));
+            let (status, told) = run(&format!("explore {} {rule} --first --check", protocol.id));
+            assert!(status == 1 && told.contains("\nviolated "), "{told}");
+        }
+    }
+
+    #[test]
+    fn designs_from_bug_reports_break_and_hold_once_fixed() {
+        let files: Vec<_> = fs::read_dir(format!("{DESIGNS}/reports")).expect("a folder").collect();
+        assert_eq!(files.len(), 5);
+        for file in files {
+            let name = file.expect("a file").file_name().into_string().expect("a name");
+            let (status, told) = run(&format!("check @reports/{name}"));
+            assert!(status == 1 && told.contains(" ms  ") && told.contains("Violated"), "{told}");
+            let (status, told) = run(&format!("check @reports/{name} --set fixed=true"));
+            assert_eq!(status, 0, "{told}");
+        }
+    }
 }

@@ -90,22 +90,6 @@ fn both_languages_have_the_same_headings_runs_and_moments() {
 }
 
 #[test]
-fn every_link_is_sealed_with_the_hash_of_its_run() {
-    for name in pages() {
-        for lang in [Lang::En, Lang::Zh] {
-            let mut text = page(&name, lang);
-            for (from, to) in payloads(&text).into_iter().rev() {
-                let is_attribute = text[..from].ends_with("run=\"");
-                let made = sealed(&text[from..to]);
-                let made = if is_attribute { made.replace('&', "&amp;") } else { made };
-                text.replace_range(from..to, &made);
-            }
-            assert_snapshot(path(&name, lang), &text);
-        }
-    }
-}
-
-#[test]
 fn linked_traces_open_in_both_languages_alike() {
     let linked = |lang| -> Vec<String> {
         let text = page("your-traces", lang);
@@ -226,5 +210,25 @@ fn the_menu_has_every_page_under_its_title() {
         });
         let line = format!("[\"{name}\", \"{en}\", \"{zh}\"]");
         assert!(menu.contains(&line), "words.mjs has no {line}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_link_is_sealed_with_the_hash_of_its_run() {
+        for name in pages() {
+            for lang in [Lang::En, Lang::Zh] {
+                let mut text = page(&name, lang);
+                for (from, to) in payloads(&text).into_iter().rev() {
+                    let is_attribute = text[..from].ends_with("run=\"");
+                    let made = sealed(&text[from..to]);
+                    let made = if is_attribute { made.replace('&', "&amp;") } else { made };
+                    text.replace_range(from..to, &made);
+                }
+                assert_snapshot(path(&name, lang), &text);
+            }
+        }
     }
 }

@@ -42,15 +42,6 @@ fn rules_that_need_time_are_found_and_the_rule_fixes_the_run() {
     }
 }
 
-/// Redlock is not among them: it has nothing to fence with, so a slow write breaks it.
-#[test]
-fn intact_protocols_survive() {
-    for payload in ["lock", "lock?kind=queue", "backup", "chain"] {
-        let found = found(&open(payload), "crash=1,pause=1,cut=1", 0);
-        assert_eq!(found.map(|found| link_of(&found.scenario)), None);
-    }
-}
-
 #[test]
 fn a_search_from_the_playhead_begins_with_the_faults_before_it() {
     let scenario = open("lock?ephemeral=off&net=f8000&q=5-0-a.45-1-b&f=30c0");
@@ -76,4 +67,17 @@ fn a_script_that_relies_on_a_quick_answer_is_broken_by_a_slow_link() {
 fn a_harmless_setting_does_not_hide_what_breaks_with_all_rules() {
     let found = found(&open("lock?kind=redlock&watch=lowest"), "", 0).expect("a slow write");
     assert_eq!(found.property.1, "No stale write");
+}
+
+mod thorough {
+    use super::*;
+
+    /// Redlock is not among them: it has nothing to fence with, so a slow write breaks it.
+    #[test]
+    fn intact_protocols_survive() {
+        for payload in ["lock", "lock?kind=queue", "backup", "chain"] {
+            let found = found(&open(payload), "crash=1,pause=1,cut=1", 0);
+            assert_eq!(found.map(|found| link_of(&found.scenario)), None);
+        }
+    }
 }

@@ -158,11 +158,6 @@ fn assert_found(lines: impl Iterator<Item = Row>) {
     assert!(complaints.is_empty(), "\n{}", complaints.join("\n"));
 }
 
-#[test]
-fn broken_rules_are_found_within_stated_budgets_and_shown() {
-    assert_found(table().into_iter().filter(|line| slow::is_asked_for() || !line.is_slow));
-}
-
 /// A line of `searches.txt` that begins with this names a value of a rule that breaks no safety
 /// property, or none that is found by going through schedules: `unbroken backoff=fixed`.
 const UNBROKEN: &str = "unbroken ";
@@ -290,14 +285,6 @@ fn assert_unbroken(rows: Vec<(&str, &str)>) {
     }
 }
 
-#[test]
-fn intact_protocols_are_exhausted() {
-    assert_unbroken(unbroken());
-    if slow::is_asked_for() {
-        assert_unbroken(unbroken_at_length());
-    }
-}
-
 /// No lease runs out in a search, so this one begins when a server has left and joined again.
 #[test]
 fn a_chain_that_has_changed_survives_every_crash() {
@@ -351,4 +338,21 @@ fn the_command_line_begins_where_the_run_is_and_breaks_what_is_asked() {
     assert!(explore(&["--property", "Atom"]).ends_with("violated Atomicity in 11 steps\n"));
     assert!(explore(&["--from", "20", "--first"]).ends_with("violated Atomicity in 5 steps\n"));
     assert!(!explore(&["--property", "durability"]).contains("violated"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn broken_rules_are_found_within_stated_budgets_and_shown() {
+        assert_found(table().into_iter().filter(|line| slow::is_asked_for() || !line.is_slow));
+    }
+
+    #[test]
+    fn intact_protocols_are_exhausted() {
+        assert_unbroken(unbroken());
+        if slow::is_asked_for() {
+            assert_unbroken(unbroken_at_length());
+        }
+    }
 }

@@ -48,20 +48,24 @@ fn follow(language: &str, [create, build]: [&str; 2], [file, linted]: [&str; 2],
 }
 
 #[test]
-fn in_go() {
-    let files = ["main.go", "tests/nodes/go/guide/main.go"];
-    follow("go", ["go mod init", "go build"], files, "func main() {\n");
-}
-
-#[test]
-fn in_rust() {
-    let files = ["src/main.rs", "tests/nodes/rust/src/bin/guide.rs"];
-    follow("rust", ["cargo new", "cargo build"], files, "fn main() {\n");
-}
-
-#[test]
 fn both_languages_show_the_same_code() {
     for language in ["go", "rust", "sh", "yaml", "text"] {
         assert_eq!(blocks(Lang::En, language), blocks(Lang::Zh, language));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn in_go() {
+        let files = ["main.go", "tests/nodes/go/guide/main.go"];
+        follow("go", ["go mod init", "go build"], files, "func main() {\n");
+    }
+
+    #[test]
+    fn in_rust() {
+        let files = ["src/main.rs", "tests/nodes/rust/src/bin/guide.rs"];
+        follow("rust", ["cargo new", "cargo build"], files, "fn main() {\n");
     }
 }

@@ -8,32 +8,6 @@ const LOSSY: &str = "splitbrain test -w broadcast --bin \"$NODES/node.wasm\" bro
     --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 2";
 
 #[test]
-fn a_failure_is_shrunk_and_its_printed_command_replays_it() {
-    let options = "--seeds 4 --latency 3 --latency-dist uniform --concurrency 2n --topology line \
-        --availability 0.5 --key-count 2 --max-txn-length 2 --max-writes-per-key 3 \
-        --consistency-models causal --max-events 99999 --env 'A=b c'";
-    let found = run(&format!("{LOSSY} {options}")).says(1, "to 1 request and 1 fault.");
-    let results = run(&format!("{LOSSY} {options} --json")).json();
-    let again = run(&format!("{} --json", found.replay())).json();
-    assert_eq!(again["example"]["report"], results["example"]["shrunk"]["report"]);
-    assert_eq!((&again["options"], &again["program"]), (&results["options"], &results["program"]));
-    assert_eq!(again["options"]["concurrency"], 6);
-    run(&found.replay().replace(" no-retry", "")).says(0, "Holds");
-}
-
-#[test]
-fn a_failure_has_a_link_unless_it_needs_an_environment() {
-    let found = run(&format!("{LOSSY} --json")).json();
-    let link = found["example"]["link"].as_str().expect("a link");
-    run(LOSSY).says(1, &format!("\n  splitbrain open {link} --bin "));
-    let advice = run(&format!("splitbrain run {link}")).stderr;
-    let (_, command) = advice.trim().split_once("or run ").expect("a command");
-    let again = run(&format!("{command} --json")).json();
-    assert_eq!(again["example"]["report"], found["example"]["shrunk"]["report"]);
-    assert!(run(&format!("{LOSSY} --env A=b --json")).json()["example"]["link"].is_null());
-}
-
-#[test]
 fn a_build_that_interprets_says_so_and_how_to_get_wasmtime() {
     for output in ["", "--json", "--shard 1/1"] {
         let test = "splitbrain test -w echo --bin node.wasm echo --time-limit 1";
@@ -44,33 +18,6 @@ fn a_build_that_interprets_says_so_and_how_to_get_wasmtime() {
     }
     let recording = crate::cli::stored_tests::RECORDING;
     assert_eq!(run(&format!("splitbrain test --replay '{recording}'")).stderr, "");
-}
-
-#[test]
-fn results_do_not_depend_on_threads_or_shards() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let run = |script: &str| run_in(folder.path(), script);
-    let test = format!("{LOSSY} --seed 5 --seeds 7");
-    for shard in 1..=3 {
-        assert!(run(&format!("{test} --shard {shard}/3 > {shard}.json")).status < 2);
-    }
-    let whole = run(&format!("{test} --threads 1 --json")).says(1, "violated");
-    assert_eq!(run("splitbrain merge 3.json 1.json 2.json --json").result(), whole.result());
-    assert_eq!(
-        run("splitbrain merge ?.json").result(),
-        run(&format!("{test} --threads 3")).result()
-    );
-    let mut traces = whole.json()["runs"].as_array().expect("runs").clone();
-    traces.dedup_by_key(|run| run["trace"].clone());
-    assert_eq!(traces.len(), 7);
-
-    run("splitbrain merge 1.json 3.json").says(2, "no file has seed 7, 8");
-    run("splitbrain merge 1.json ?.json").says(2, "both have seed 5");
-    run("splitbrain merge 1.json 2.json absent").says(2, "absent");
-    run("head -c 99 3.json | splitbrain merge 1.json 2.json -").says(2, "not the complete output");
-    run(&format!("{test} --rate 1 --shard 3/3 | splitbrain merge 1.json 2.json -"))
-        .says(2, "another program, options or seeds");
-    run(&format!("{test} --shard 1/8")).says(2, "more shards than --seeds");
 }
 
 #[test]
@@ -105,22 +52,6 @@ fn a_recording_replays_without_its_module() {
 }
 
 #[test]
-fn mistakes_are_explained_and_limits_leave_a_run_undecided() {
-    for (mistake, status, explanation) in [
-        ("no-newline", 1, "newline"),
-        ("not-json", 1, "got a message"),
-        ("no-init-ok", 1, "init_ok"),
-        ("unknown-destination", 1, "nobody"),
-        ("panic", 1, "the planted panic"),
-        ("memory", 3, "MiB of memory"),
-    ] {
-        let test = "splitbrain test -w echo --node-count 1 --bin node.wasm mistake";
-        run(&format!("{test} {mistake}")).says(status, explanation);
-    }
-    run("splitbrain test -w echo --bin node.wasm echo --max-events 50").says(3, "Undecided");
-}
-
-#[test]
 fn bad_input_is_refused_before_anything_runs() {
     let folder = tempfile::tempdir().expect("a folder");
     fs::write(folder.path().join("main.go"), "package main").expect("a file");
@@ -141,21 +72,98 @@ fn bad_input_is_refused_before_anything_runs() {
     }
 }
 
-/// The commands of the Gossip Glomers challenges 1 to 6c, for at most two seconds.
-#[test]
-fn the_commands_of_gossip_glomers_work() {
-    let txn = "txn-rw-register --node-count 2 --concurrency 2n --rate 100 --availability total";
-    for options in [
-        "echo --node-count 1",
-        "unique-ids --rate 1000 --node-count 3 --availability total --nemesis partition",
-        "broadcast --node-count 25 --rate 10 --latency 100 --topology tree4",
-        "g-counter --node-count 3 --rate 100 --nemesis partition",
-        "kafka --node-count 2 --concurrency 2n --rate 100",
-        &format!("{txn} --consistency-models read-uncommitted --nemesis partition"),
-        &format!("{txn} --consistency-models read-committed --nemesis partition"),
-    ] {
-        let workload = options.split(' ').next().unwrap_or_default();
-        run(&format!("splitbrain test -w {options} --time-limit 2 --bin node.wasm {workload}"))
-            .says(0, "per operation");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_failure_is_shrunk_and_its_printed_command_replays_it() {
+        let options = "--seeds 4 --latency 3 --latency-dist uniform --concurrency 2n --topology line \
+            --availability 0.5 --key-count 2 --max-txn-length 2 --max-writes-per-key 3 \
+            --consistency-models causal --max-events 99999 --env 'A=b c'";
+        let found = run(&format!("{LOSSY} {options}")).says(1, "to 1 request and 1 fault.");
+        let results = run(&format!("{LOSSY} {options} --json")).json();
+        let again = run(&format!("{} --json", found.replay())).json();
+        assert_eq!(again["example"]["report"], results["example"]["shrunk"]["report"]);
+        assert_eq!(
+            (&again["options"], &again["program"]),
+            (&results["options"], &results["program"])
+        );
+        assert_eq!(again["options"]["concurrency"], 6);
+        run(&found.replay().replace(" no-retry", "")).says(0, "Holds");
+    }
+
+    #[test]
+    fn a_failure_has_a_link_unless_it_needs_an_environment() {
+        let found = run(&format!("{LOSSY} --json")).json();
+        let link = found["example"]["link"].as_str().expect("a link");
+        run(LOSSY).says(1, &format!("\n  splitbrain open {link} --bin "));
+        let advice = run(&format!("splitbrain run {link}")).stderr;
+        let (_, command) = advice.trim().split_once("or run ").expect("a command");
+        let again = run(&format!("{command} --json")).json();
+        assert_eq!(again["example"]["report"], found["example"]["shrunk"]["report"]);
+        assert!(run(&format!("{LOSSY} --env A=b --json")).json()["example"]["link"].is_null());
+    }
+
+    #[test]
+    fn results_do_not_depend_on_threads_or_shards() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let run = |script: &str| run_in(folder.path(), script);
+        let test = format!("{LOSSY} --seed 5 --seeds 7");
+        for shard in 1..=3 {
+            assert!(run(&format!("{test} --shard {shard}/3 > {shard}.json")).status < 2);
+        }
+        let whole = run(&format!("{test} --threads 1 --json")).says(1, "violated");
+        assert_eq!(run("splitbrain merge 3.json 1.json 2.json --json").result(), whole.result());
+        assert_eq!(
+            run("splitbrain merge ?.json").result(),
+            run(&format!("{test} --threads 3")).result()
+        );
+        let mut traces = whole.json()["runs"].as_array().expect("runs").clone();
+        traces.dedup_by_key(|run| run["trace"].clone());
+        assert_eq!(traces.len(), 7);
+
+        run("splitbrain merge 1.json 3.json").says(2, "no file has seed 7, 8");
+        run("splitbrain merge 1.json ?.json").says(2, "both have seed 5");
+        run("splitbrain merge 1.json 2.json absent").says(2, "absent");
+        run("head -c 99 3.json | splitbrain merge 1.json 2.json -")
+            .says(2, "not the complete output");
+        run(&format!("{test} --rate 1 --shard 3/3 | splitbrain merge 1.json 2.json -"))
+            .says(2, "another program, options or seeds");
+        run(&format!("{test} --shard 1/8")).says(2, "more shards than --seeds");
+    }
+
+    #[test]
+    fn mistakes_are_explained_and_limits_leave_a_run_undecided() {
+        for (mistake, status, explanation) in [
+            ("no-newline", 1, "newline"),
+            ("not-json", 1, "got a message"),
+            ("no-init-ok", 1, "init_ok"),
+            ("unknown-destination", 1, "nobody"),
+            ("panic", 1, "the planted panic"),
+            ("memory", 3, "MiB of memory"),
+        ] {
+            let test = "splitbrain test -w echo --node-count 1 --bin node.wasm mistake";
+            run(&format!("{test} {mistake}")).says(status, explanation);
+        }
+        run("splitbrain test -w echo --bin node.wasm echo --max-events 50").says(3, "Undecided");
+    }
+
+    /// The commands of the Gossip Glomers challenges 1 to 6c, for at most two seconds.
+    #[test]
+    fn the_commands_of_gossip_glomers_work() {
+        let txn = "txn-rw-register --node-count 2 --concurrency 2n --rate 100 --availability total";
+        for options in [
+            "echo --node-count 1",
+            "unique-ids --rate 1000 --node-count 3 --availability total --nemesis partition",
+            "broadcast --node-count 25 --rate 10 --latency 100 --topology tree4",
+            "g-counter --node-count 3 --rate 100 --nemesis partition",
+            "kafka --node-count 2 --concurrency 2n --rate 100",
+            &format!("{txn} --consistency-models read-uncommitted --nemesis partition"),
+            &format!("{txn} --consistency-models read-committed --nemesis partition"),
+        ] {
+            let workload = options.split(' ').next().unwrap_or_default();
+            run(&format!("splitbrain test -w {options} --time-limit 2 --bin node.wasm {workload}"))
+                .says(0, "per operation");
+        }
     }
 }

@@ -47,90 +47,10 @@ fn echo() {
 }
 
 #[test]
-fn unique_ids() {
-    holds("node unique-ids", CRASHES, 10);
-    holds("node unique-ids lin-tso", "--nemesis disk-loss", 10);
-    is_found("node unique-ids no-name", "", &["duplicate-id"]);
-    is_found("node unique-ids no-fsync", "--nemesis kill", &["duplicate-id"]);
-    is_found("node unique-ids", "--nemesis disk-loss", &["duplicate-id"]);
-}
-
-#[test]
-fn sets() {
-    for workload in ["broadcast", "g-set"] {
-        holds(&format!("node {workload}"), NETWORK, 5);
-        holds(&format!("node {workload}"), CRASHES, 5);
-        is_found(&format!("node {workload} no-retry"), "--nemesis partition", &["lost-write"]);
-        is_found(&format!("node {workload} no-fsync"), "--nemesis kill", &["lost-write"]);
-    }
-}
-
-#[test]
-fn counters() {
-    holds("node g-counter", NETWORK, 10);
-    holds("node pn-counter", NETWORK, 10);
-    is_found("node g-counter no-cas", "--latency 20", &["wrong-sum"]);
-    is_found("node g-counter stale-read", "", &["wrong-sum"]);
-    is_found("node pn-counter one-sum", "", &["wrong-sum"]);
-}
-
-#[test]
 fn lin_kv() {
     holds("node lin-kv", NETWORK, 10);
     is_found("node lin-kv seq-kv", "", &["not-linearizable"]);
     is_found("node lin-kv lww-kv", "", &["not-linearizable"]);
-}
-
-#[test]
-fn kafka() {
-    holds("node kafka", NETWORK, 10);
-    is_found("node kafka no-cas", "--latency 20", &["inconsistent-offsets"]);
-    is_found("node kafka skip", "", &["skipped-offset", "lost-write"]);
-}
-
-#[test]
-fn transactions() {
-    for workload in ["txn-list-append", "txn-rw-register"] {
-        let node = |variant| format!("node {workload} {variant}");
-        holds(&node(""), NETWORK, 5);
-        is_found(&node("no-cas"), "--latency 20", &["isolation-anomaly"]);
-        is_found(&node("seq-kv"), "", &["isolation-anomaly"]);
-        holds(&node("seq-kv"), "--consistency-models serializable,read-committed", 5);
-    }
-}
-
-#[test]
-fn tokio() {
-    let test =
-        format!("splitbrain test -w broadcast {SHORT} --seeds 5 --no-shrink --bin tokio.wasm");
-    run(&format!("{test} {NETWORK}")).says(0, "Holds");
-    run(&format!("{test} no-retry --nemesis partition")).says(1, "Violated");
-}
-
-#[test]
-fn go() {
-    holds("go broadcast", NETWORK, 2);
-    holds("go g-counter", NETWORK, 2);
-    holds("go unique-ids", CRASHES, 2);
-    is_found("go broadcast no-retry", "--nemesis partition", &["lost-write"]);
-    is_found("go g-counter stale-read", "", &["wrong-sum"]);
-    is_found("go unique-ids no-fsync", "--nemesis kill", &["duplicate-id"]);
-}
-
-#[test]
-fn handlers_interleave() {
-    for module in ["node", "go"] {
-        let test = format!(
-            "splitbrain test -w g-counter --node-count 1 --concurrency 10 --rate 5000 \
-             --time-limit 0.05 --no-shrink --bin {module}.wasm g-counter"
-        );
-        // The collector scans and moves the stacks of preempted goroutines.
-        run(&format!("{test} threads --env GOGC=5")).says(0, "Holds");
-        for bug in ["threads-fsync", "threads-relock"] {
-            let mut runs = (1..=10).map(|seed| run(&format!("{test} {bug} --seed {seed}")));
-            runs.find(|ended| ended.status != 0).expect(bug).says(1, "deltas add up to");
-        }
-    }
 }
 
 #[test]
@@ -174,13 +94,97 @@ fn raft_bugs_are_found(node: &str, seeds: u64) {
 }
 
 #[test]
-fn raft() {
-    raft_bugs_are_found("node.wasm raft", 5);
-}
-
-#[test]
 #[ignore = "needs etcd-io/raft: set SPLITBRAIN_ETCD_RAFT, see tests/README.md"]
 fn etcd_adapter() {
     run(&format!("{:?} etcd", repository().join("tools/nodes.sh"))).says(0, "");
     raft_bugs_are_found("etcd.wasm", 2);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn unique_ids() {
+        holds("node unique-ids", CRASHES, 10);
+        holds("node unique-ids lin-tso", "--nemesis disk-loss", 10);
+        is_found("node unique-ids no-name", "", &["duplicate-id"]);
+        is_found("node unique-ids no-fsync", "--nemesis kill", &["duplicate-id"]);
+        is_found("node unique-ids", "--nemesis disk-loss", &["duplicate-id"]);
+    }
+
+    #[test]
+    fn tokio() {
+        let test =
+            format!("splitbrain test -w broadcast {SHORT} --seeds 5 --no-shrink --bin tokio.wasm");
+        run(&format!("{test} {NETWORK}")).says(0, "Holds");
+        run(&format!("{test} no-retry --nemesis partition")).says(1, "Violated");
+    }
+
+    #[test]
+    fn go() {
+        holds("go broadcast", NETWORK, 2);
+        holds("go g-counter", NETWORK, 2);
+        holds("go unique-ids", CRASHES, 2);
+        is_found("go broadcast no-retry", "--nemesis partition", &["lost-write"]);
+        is_found("go g-counter stale-read", "", &["wrong-sum"]);
+        is_found("go unique-ids no-fsync", "--nemesis kill", &["duplicate-id"]);
+    }
+
+    #[test]
+    fn handlers_interleave() {
+        for module in ["node", "go"] {
+            let test = format!(
+                "splitbrain test -w g-counter --node-count 1 --concurrency 10 --rate 5000 \
+                 --time-limit 0.05 --no-shrink --bin {module}.wasm g-counter"
+            );
+            // The collector scans and moves the stacks of preempted goroutines.
+            run(&format!("{test} threads --env GOGC=5")).says(0, "Holds");
+            for bug in ["threads-fsync", "threads-relock"] {
+                let mut runs = (1..=10).map(|seed| run(&format!("{test} {bug} --seed {seed}")));
+                runs.find(|ended| ended.status != 0).expect(bug).says(1, "deltas add up to");
+            }
+        }
+    }
+
+    #[test]
+    fn raft() {
+        raft_bugs_are_found("node.wasm raft", 5);
+    }
+
+    #[test]
+    fn sets() {
+        for workload in ["broadcast", "g-set"] {
+            holds(&format!("node {workload}"), NETWORK, 5);
+            holds(&format!("node {workload}"), CRASHES, 5);
+            is_found(&format!("node {workload} no-retry"), "--nemesis partition", &["lost-write"]);
+            is_found(&format!("node {workload} no-fsync"), "--nemesis kill", &["lost-write"]);
+        }
+    }
+
+    #[test]
+    fn counters() {
+        holds("node g-counter", NETWORK, 10);
+        holds("node pn-counter", NETWORK, 10);
+        is_found("node g-counter no-cas", "--latency 20", &["wrong-sum"]);
+        is_found("node g-counter stale-read", "", &["wrong-sum"]);
+        is_found("node pn-counter one-sum", "", &["wrong-sum"]);
+    }
+
+    #[test]
+    fn kafka() {
+        holds("node kafka", NETWORK, 10);
+        is_found("node kafka no-cas", "--latency 20", &["inconsistent-offsets"]);
+        is_found("node kafka skip", "", &["skipped-offset", "lost-write"]);
+    }
+
+    #[test]
+    fn transactions() {
+        for workload in ["txn-list-append", "txn-rw-register"] {
+            let node = |variant| format!("node {workload} {variant}");
+            holds(&node(""), NETWORK, 5);
+            is_found(&node("no-cas"), "--latency 20", &["isolation-anomaly"]);
+            is_found(&node("seq-kv"), "", &["isolation-anomaly"]);
+            holds(&node("seq-kv"), "--consistency-models serializable,read-committed", 5);
+        }
+    }
 }

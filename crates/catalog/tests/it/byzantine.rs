@@ -140,28 +140,38 @@ fn a_scripts_property_is_skipped_if_it_reads_a_byzantine_node() {
     assert_eq!(check(&scenario, "source"), Check::NotChecked(READS_BYZANTINE_STATE));
 }
 
-#[test]
-fn every_protocol_with_a_twin_is_told_and_exported() {
-    for info in PROTOCOLS {
-        let plain = (info.plain)();
-        let count = finished(&Scenario { until: Time(1), ..plain.clone() }).cluster().nodes.len();
-        for node in [0, count / 2, count - 1].map(|index| NodeId(index as u16)) {
-            let mut scenario = Scenario { until: plain.until.min(Time(250_000)), ..plain.clone() };
-            let side = (0..count as u16).step_by(2).map(NodeId).filter(|it| *it != node).collect();
-            scenario.faults =
-                vec![TimedFault { at: Time(9_000), fault: Fault::Twin { node, side } }];
-            let player = finished(&scenario);
-            let (twin, at) = (&player.cluster().nodes[count], end(&*player));
-            assert_eq!(player.cluster().original_of(twin.id), Some(node), "{}", info.id);
-            assert_eq!(player.picture(Moment::default()).nodes.len(), count);
-            assert_eq!(player.picture(at).nodes.len(), count + 1);
-            assert_eq!(player.costs(at).nodes.len(), count + 1);
-            assert_eq!(player.node(twin.id, Moment::default()).status_text.en, "not created yet");
-            let told = Highlights::of(&*player);
-            assert!(told.all().iter().any(|it| it.title.en.contains("becomes Byzantine")));
-            for format in Format::ALL {
-                let text = format.write(&*player, 0..at.applied);
-                assert!(format == Format::History || text.contains(&twin.name), "{}", info.id);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_protocol_with_a_twin_is_told_and_exported() {
+        for info in PROTOCOLS {
+            let plain = (info.plain)();
+            let count =
+                finished(&Scenario { until: Time(1), ..plain.clone() }).cluster().nodes.len();
+            for node in [0, count / 2, count - 1].map(|index| NodeId(index as u16)) {
+                let mut scenario =
+                    Scenario { until: plain.until.min(Time(250_000)), ..plain.clone() };
+                let side =
+                    (0..count as u16).step_by(2).map(NodeId).filter(|it| *it != node).collect();
+                scenario.faults =
+                    vec![TimedFault { at: Time(9_000), fault: Fault::Twin { node, side } }];
+                let player = finished(&scenario);
+                let (twin, at) = (&player.cluster().nodes[count], end(&*player));
+                assert_eq!(player.cluster().original_of(twin.id), Some(node), "{}", info.id);
+                assert_eq!(player.picture(Moment::default()).nodes.len(), count);
+                assert_eq!(player.picture(at).nodes.len(), count + 1);
+                assert_eq!(player.costs(at).nodes.len(), count + 1);
+                assert_eq!(
+                    player.node(twin.id, Moment::default()).status_text.en,
+                    "not created yet"
+                );
+                let told = Highlights::of(&*player);
+                assert!(told.all().iter().any(|it| it.title.en.contains("becomes Byzantine")));
+                for format in Format::ALL {
+                    let text = format.write(&*player, 0..at.applied);
+                    assert!(format == Format::History || text.contains(&twin.name), "{}", info.id);
+                }
             }
         }
     }

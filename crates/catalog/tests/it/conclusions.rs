@@ -35,12 +35,16 @@ fn conclusions(entry: &Entry) -> Vec<Statement> {
     found
 }
 
-#[test]
-fn conclusions_are_true_of_their_runs() {
-    let prefix = env::var("CONCLUSIONS").unwrap_or_default();
-    let lines = protocol_files::lines("conclusions.txt");
-    let mut blocks = claims::blocks(lines.iter().map(|(_, line)| line.as_str()));
-    blocks.retain(|block| block.key.starts_with(&prefix));
-    let entries = catalog::entries().filter(|entry| entry.id.starts_with(&prefix));
-    claims::assert_true(entries.flat_map(conclusions), blocks);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn conclusions_are_true_of_their_runs() {
+        let prefix = env::var("CONCLUSIONS").unwrap_or_default();
+        let lines = protocol_files::lines("conclusions.txt");
+        let mut blocks = claims::blocks(lines.iter().map(|(_, line)| line.as_str()));
+        blocks.retain(|block| block.key.starts_with(&prefix));
+        let entries = catalog::entries().filter(|entry| entry.id.starts_with(&prefix));
+        claims::assert_true(entries.flat_map(conclusions), blocks);
+    }
 }

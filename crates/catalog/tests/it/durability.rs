@@ -57,25 +57,6 @@ fn the_formulas_match_the_oracle_and_the_chapter() {
 }
 
 #[test]
-fn random_disk_failures_lose_data_as_often_as_the_markov_model_says() {
-    for case in cases("durability.json", "codes") {
-        let Redundancy { k, m } = redundancy(&case);
-        let runs = slow::cases(if k < 10 { 400 } else { 100 });
-        let link = format!(
-            "disks?k={k}&m={m}&{FAST}&until=3000&runs={runs}&measure=lost&chaos=wipe-2000-200"
-        );
-        let experiment = catalog::read_experiment(&link).expect(&link);
-        let is_lost = |seed| {
-            let row = row_of(&experiment.scenario(0, seed), &[Measure::Lost]);
-            assert!(row.violated.iter().all(|name| name == "Durable"), "{link}: seed {seed}");
-            row.get(Measure::Lost).expect("a finished run") as f64
-        };
-        let lost: Vec<f64> = experiment.seeds().map(is_lost).collect();
-        assert_mean(&lost, number(&case["loss_within_run"]), f64::INFINITY, &link);
-    }
-}
-
-#[test]
 fn an_experiment_states_the_prediction_only_where_the_model_applies() {
     let notes = |link: &str| -> String {
         let experiment = catalog::read_experiment(link).expect(link);
@@ -140,5 +121,28 @@ fn the_chapter_has_the_chance_of_an_unreadable_bit_during_a_rebuild() {
             format!(" {:.1}% |", 100.0 * p)
         };
         assert_in_chapter(&format!("| {disks} × {size} TB |{}{}", cell(&pair[0]), cell(&pair[1])));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn random_disk_failures_lose_data_as_often_as_the_markov_model_says() {
+        for case in cases("durability.json", "codes") {
+            let Redundancy { k, m } = redundancy(&case);
+            let runs = slow::cases(if k < 10 { 400 } else { 100 });
+            let link = format!(
+                "disks?k={k}&m={m}&{FAST}&until=3000&runs={runs}&measure=lost&chaos=wipe-2000-200"
+            );
+            let experiment = catalog::read_experiment(&link).expect(&link);
+            let is_lost = |seed| {
+                let row = row_of(&experiment.scenario(0, seed), &[Measure::Lost]);
+                assert!(row.violated.iter().all(|name| name == "Durable"), "{link}: seed {seed}");
+                row.get(Measure::Lost).expect("a finished run") as f64
+            };
+            let lost: Vec<f64> = experiment.seeds().map(is_lost).collect();
+            assert_mean(&lost, number(&case["loss_within_run"]), f64::INFINITY, &link);
+        }
     }
 }

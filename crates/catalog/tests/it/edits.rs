@@ -103,20 +103,6 @@ fn assert_edits<P: Protocol>(name: &str, count: u64, setup: impl Fn(u64) -> Simu
     assert!(went_on > count / 4, "{name}: {went_on} of {count} went on from a snapshot");
 }
 
-#[test]
-fn an_edited_run_equals_one_from_the_start() {
-    assert_edits("beacon", slow::cases(1_000), generated);
-}
-
-#[test]
-fn an_edited_run_equals_one_from_the_start_for_every_protocol() {
-    for info in PROTOCOLS {
-        assert_edits(info.id, slow::cases(130), |seed| {
-            catalog::setup_of(&scenario(seed, &anything(info))).expect("well-formed")
-        });
-    }
-}
-
 /// Everything that the page shows of a run at some moments, and the run's text.
 pub fn shown(player: &dyn Player, seed: u64) -> String {
     let mut chance = Chance::new(seed);
@@ -141,30 +127,48 @@ fn finished(mut player: Box<dyn Player>) -> Box<dyn Player> {
     player
 }
 
-#[test]
-fn the_page_shows_an_edited_run_as_it_shows_one_from_the_start() {
-    for info in PROTOCOLS {
-        let plan = Plan { until: Time::from_ms(400), ..anything(info) };
-        for seed in 0..slow::cases(20) {
-            let mut chance = Chance::new(seed ^ 0x9a6e);
-            let old: Scenario = scenario(seed, &plan);
-            let nodes = (info.names)(&old.params).expect("names").len() as u16;
-            let mut new = old.clone();
-            new.faults.extend(chance.script(nodes, 1, plan.until.us()));
-            validate::normalize(&mut new);
-            let open = |scenario| catalog::open(scenario).expect("well-formed");
-            let mut previous = finished(open(&old));
-            let before = shown(&*previous, seed);
-            let mut edited = open(&new);
-            catalog::continue_run(&mut *edited, &mut *previous);
-            let case = format!("{}, seed {seed}", info.id);
-            assert_eq!(
-                shown(&*finished(edited), seed),
-                shown(&*finished(open(&new)), seed),
-                "{case}"
-            );
-            // The player that was continued from can still be played.
-            assert_eq!(shown(&*finished(previous), seed), before, "{case}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn an_edited_run_equals_one_from_the_start() {
+        assert_edits("beacon", slow::cases(1_000), generated);
+    }
+
+    #[test]
+    fn an_edited_run_equals_one_from_the_start_for_every_protocol() {
+        for info in PROTOCOLS {
+            assert_edits(info.id, slow::cases(130), |seed| {
+                catalog::setup_of(&scenario(seed, &anything(info))).expect("well-formed")
+            });
+        }
+    }
+
+    #[test]
+    fn the_page_shows_an_edited_run_as_it_shows_one_from_the_start() {
+        for info in PROTOCOLS {
+            let plan = Plan { until: Time::from_ms(400), ..anything(info) };
+            for seed in 0..slow::cases(20) {
+                let mut chance = Chance::new(seed ^ 0x9a6e);
+                let old: Scenario = scenario(seed, &plan);
+                let nodes = (info.names)(&old.params).expect("names").len() as u16;
+                let mut new = old.clone();
+                new.faults.extend(chance.script(nodes, 1, plan.until.us()));
+                validate::normalize(&mut new);
+                let open = |scenario| catalog::open(scenario).expect("well-formed");
+                let mut previous = finished(open(&old));
+                let before = shown(&*previous, seed);
+                let mut edited = open(&new);
+                catalog::continue_run(&mut *edited, &mut *previous);
+                let case = format!("{}, seed {seed}", info.id);
+                assert_eq!(
+                    shown(&*finished(edited), seed),
+                    shown(&*finished(open(&new)), seed),
+                    "{case}"
+                );
+                // The player that was continued from can still be played.
+                assert_eq!(shown(&*finished(previous), seed), before, "{case}");
+            }
         }
     }
 }

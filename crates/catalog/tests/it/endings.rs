@@ -205,74 +205,6 @@ fn mistake(scenario: &Scenario) -> Option<String> {
     (!wrong.is_empty()).then(|| format!("{wrong:?} at {end} ms: {}", note.text.en))
 }
 
-#[test]
-fn every_story_settles_or_gets_stuck_after_any_fault_and_says_so_truthfully() {
-    let mut mistakes = Vec::new();
-    for entry in catalog::entries() {
-        let story = (entry.make)();
-        let nodes = catalog::open(&story).expect("a valid story").cluster().nodes.len();
-        for node in (0..nodes.min(NODES_MAX) as u16).map(NodeId) {
-            let isolate = (nodes > 1).then(|| Fault::Partition { side: vec![node] });
-            for fault in [Fault::Crash { node }, Fault::Pause { node }].into_iter().chain(isolate) {
-                for at in MOMENTS.map(|percent| Time(story.until.us() * percent / 100)) {
-                    let found = mistake(&with_fault(story.clone(), at, fault.clone()));
-                    mistakes.extend(found.map(|why| format!("{} {fault:?} {at}: {why}", entry.id)));
-                }
-            }
-        }
-    }
-    assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
-}
-
-#[test]
-fn random_edits_of_every_sandbox_end_with_true_words() {
-    let (mut mistakes, mut partly_stuck) = (Vec::new(), 0);
-    for (info, seed) in
-        catalog::PROTOCOLS.iter().flat_map(|info| (0..40).map(move |seed| (info, seed)))
-    {
-        let mut state: u64 = seed;
-        let mut number = |below: usize| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
-            (state >> 33) as usize % below
-        };
-        let mut scenario = Scenario { seed, ..catalog::sandbox(info.id).unwrap().to_scenario() };
-        let cluster = catalog::open(&scenario).unwrap().cluster().clone();
-        for _ in 0..=number(2) {
-            let [node, other] = [(); 2].map(|()| NodeId(number(cluster.nodes.len()) as u16));
-            let mut side = vec![node.min(other), node.max(other)];
-            side.dedup();
-            let fault = match number(4) {
-                0 => Fault::Crash { node },
-                1 => Fault::Pause { node },
-                _ => Fault::Partition { side },
-            };
-            scenario = with_fault(scenario, Time::from_ms(1 + number(700) as u64), fault);
-        }
-        let last =
-            scenario.requests.last().map_or(Time::ZERO, |it| it.at).max(Time::from_ms(1_000));
-        for &node in cluster.askable.iter().take(2) {
-            let asked: Vec<_> = scenario.requests.iter().map(|it| it.word).collect();
-            scenario.requests.extend(offer(&cluster.requests, &asked).map(|word| TimedRequest {
-                at: last,
-                node,
-                word,
-            }));
-        }
-        scenario.until = scenario.until.max(last);
-        if catalog::validate(scenario.clone()).is_ok() {
-            let player = grown(&scenario);
-            let is_stuck = settling(&*player).unwrap().state == EndState::Stuck;
-            partly_stuck +=
-                usize::from(is_stuck && goes_on(&*player, &player.picture(end_of(&*player))));
-            mistakes.extend(mistake(&scenario).map(|why| format!("{}: {why}", link_of(&scenario))));
-        }
-    }
-    assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
-    assert!(partly_stuck > 20, "{partly_stuck}");
-}
-
 fn ending_of(link: &str) -> Ending {
     let decoded = splitbrain_scenario::link::decode(link, &catalog::protocols()).expect("a link");
     Ending::of(&*grown(&decoded.scenario)).expect("a simulated run")
@@ -337,5 +269,84 @@ fn a_grown_run_is_the_run_of_a_link_with_its_length() {
         finish(&mut *opened);
         assert_eq!(opened.trace_hash(), grown.trace_hash(), "{}", info.id);
         assert_eq!(Ending::of(&*opened), Ending::of(&*grown), "{}", info.id);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_story_settles_or_gets_stuck_after_any_fault_and_says_so_truthfully() {
+        let mut mistakes = Vec::new();
+        for entry in catalog::entries() {
+            let story = (entry.make)();
+            let nodes = catalog::open(&story).expect("a valid story").cluster().nodes.len();
+            for node in (0..nodes.min(NODES_MAX) as u16).map(NodeId) {
+                let isolate = (nodes > 1).then(|| Fault::Partition { side: vec![node] });
+                for fault in
+                    [Fault::Crash { node }, Fault::Pause { node }].into_iter().chain(isolate)
+                {
+                    for at in MOMENTS.map(|percent| Time(story.until.us() * percent / 100)) {
+                        let found = mistake(&with_fault(story.clone(), at, fault.clone()));
+                        mistakes
+                            .extend(found.map(|why| format!("{} {fault:?} {at}: {why}", entry.id)));
+                    }
+                }
+            }
+        }
+        assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
+    }
+
+    #[test]
+    fn random_edits_of_every_sandbox_end_with_true_words() {
+        let (mut mistakes, mut partly_stuck) = (Vec::new(), 0);
+        for (info, seed) in
+            catalog::PROTOCOLS.iter().flat_map(|info| (0..40).map(move |seed| (info, seed)))
+        {
+            let mut state: u64 = seed;
+            let mut number = |below: usize| {
+                state = state
+                    .wrapping_mul(6_364_136_223_846_793_005)
+                    .wrapping_add(1_442_695_040_888_963_407);
+                (state >> 33) as usize % below
+            };
+            let mut scenario =
+                Scenario { seed, ..catalog::sandbox(info.id).unwrap().to_scenario() };
+            let cluster = catalog::open(&scenario).unwrap().cluster().clone();
+            for _ in 0..=number(2) {
+                let [node, other] = [(); 2].map(|()| NodeId(number(cluster.nodes.len()) as u16));
+                let mut side = vec![node.min(other), node.max(other)];
+                side.dedup();
+                let fault = match number(4) {
+                    0 => Fault::Crash { node },
+                    1 => Fault::Pause { node },
+                    _ => Fault::Partition { side },
+                };
+                scenario = with_fault(scenario, Time::from_ms(1 + number(700) as u64), fault);
+            }
+            let last =
+                scenario.requests.last().map_or(Time::ZERO, |it| it.at).max(Time::from_ms(1_000));
+            for &node in cluster.askable.iter().take(2) {
+                let asked: Vec<_> = scenario.requests.iter().map(|it| it.word).collect();
+                scenario.requests.extend(
+                    offer(&cluster.requests, &asked).map(|word| TimedRequest {
+                        at: last,
+                        node,
+                        word,
+                    }),
+                );
+            }
+            scenario.until = scenario.until.max(last);
+            if catalog::validate(scenario.clone()).is_ok() {
+                let player = grown(&scenario);
+                let is_stuck = settling(&*player).unwrap().state == EndState::Stuck;
+                partly_stuck +=
+                    usize::from(is_stuck && goes_on(&*player, &player.picture(end_of(&*player))));
+                mistakes
+                    .extend(mistake(&scenario).map(|why| format!("{}: {why}", link_of(&scenario))));
+            }
+        }
+        assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
+        assert!(partly_stuck > 20, "{partly_stuck}");
     }
 }

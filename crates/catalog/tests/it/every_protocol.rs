@@ -102,27 +102,6 @@ fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
     assert_eq!(shown(&*untyped, scenario.seed), shown(&typed, scenario.seed), "{case}");
 }
 
-#[test]
-fn every_timed_run_is_a_path_of_the_untimed_relation() {
-    for info in PROTOCOLS {
-        for seed in 0..slow::cases(RUNS) {
-            let scenario = scenario(seed, &plan(info));
-            assert_included(&config(&scenario), &link_of(&scenario));
-        }
-    }
-}
-
-#[test]
-fn taking_out_a_fault_changes_nothing_before_it() {
-    for info in PROTOCOLS {
-        for seed in 0..slow::cases(RUNS) {
-            let scenario = scenario(seed, &plan(info));
-            let config = config(&scenario);
-            assert_faults_change_nothing_before_them(&config, &link_of(&scenario));
-        }
-    }
-}
-
 /// Generated runs and all stories of a protocol.
 fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
     let info = &ProtocolInfo::of::<P>();
@@ -134,34 +113,6 @@ fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
         for side in sides.iter().filter(|side| side.scenario.protocol == info.id) {
             assert_same_when_typed::<P>(&side.scenario);
         }
-    }
-}
-
-/// A few protocols are enough for what is written once for all of them, and a player for each would
-/// take long to compile.
-#[test]
-fn a_run_does_not_depend_on_whether_its_types_are_known() {
-    assert_all_same_when_typed::<TwoPhase>();
-    assert_all_same_when_typed::<HashRing>();
-    assert_all_same_when_typed::<Raft>();
-}
-
-/// Generated scenarios say every word that the page offers, and clients are answered.
-#[test]
-fn generated_scenarios_ask_what_each_protocol_understands() {
-    for info in PROTOCOLS {
-        let player = finished(&(info.plain)());
-        let forms = player.cluster().requests.iter();
-        let mut unsaid: Vec<&str> = forms.flat_map(|form| form.offers.clone()).collect();
-        let mut answered = 0;
-        for seed in 0..RUNS {
-            let scenario = scenario(seed, &plan(info));
-            unsaid
-                .retain(|word| scenario.requests.iter().all(|asked| asked.word.as_str() != *word));
-            answered += u64::from(finished(&scenario).timeline().contains("answers "));
-        }
-        assert!(unsaid.is_empty(), "{}: nobody says {unsaid:?}", info.id);
-        assert!(answered > 0, "{}: no client is ever answered", info.id);
     }
 }
 
@@ -178,4 +129,58 @@ fn links_for_browsers() {
     }
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("random-links.txt");
     fs::write(path, links).expect("the folder for the tests' files");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_timed_run_is_a_path_of_the_untimed_relation() {
+        for info in PROTOCOLS {
+            for seed in 0..slow::cases(RUNS) {
+                let scenario = scenario(seed, &plan(info));
+                assert_included(&config(&scenario), &link_of(&scenario));
+            }
+        }
+    }
+
+    #[test]
+    fn taking_out_a_fault_changes_nothing_before_it() {
+        for info in PROTOCOLS {
+            for seed in 0..slow::cases(RUNS) {
+                let scenario = scenario(seed, &plan(info));
+                let config = config(&scenario);
+                assert_faults_change_nothing_before_them(&config, &link_of(&scenario));
+            }
+        }
+    }
+
+    /// A few protocols are enough for what is written once for all of them, and a player for each would
+    /// take long to compile.
+    #[test]
+    fn a_run_does_not_depend_on_whether_its_types_are_known() {
+        assert_all_same_when_typed::<TwoPhase>();
+        assert_all_same_when_typed::<HashRing>();
+        assert_all_same_when_typed::<Raft>();
+    }
+
+    /// Generated scenarios say every word that the page offers, and clients are answered.
+    #[test]
+    fn generated_scenarios_ask_what_each_protocol_understands() {
+        for info in PROTOCOLS {
+            let player = finished(&(info.plain)());
+            let forms = player.cluster().requests.iter();
+            let mut unsaid: Vec<&str> = forms.flat_map(|form| form.offers.clone()).collect();
+            let mut answered = 0;
+            for seed in 0..RUNS {
+                let scenario = scenario(seed, &plan(info));
+                unsaid.retain(|word| {
+                    scenario.requests.iter().all(|asked| asked.word.as_str() != *word)
+                });
+                answered += u64::from(finished(&scenario).timeline().contains("answers "));
+            }
+            assert!(unsaid.is_empty(), "{}: nobody says {unsaid:?}", info.id);
+            assert!(answered > 0, "{}: no client is ever answered", info.id);
+        }
+    }
 }

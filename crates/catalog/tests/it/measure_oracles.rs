@@ -131,15 +131,6 @@ fn cold_start(case: &Value) -> String {
 }
 
 #[test]
-fn raft_elections_take_as_long_as_simulated() {
-    for case in ["cold_start", "wide_area"].map(|key| cases("raft_election.json", key)).concat() {
-        let link = cold_start(&case);
-        let values = sample(&open(&link), Measure::Leader, 1_000);
-        assert_distribution(&values, &case["until_the_win"], &link);
-    }
-}
-
-#[test]
 fn split_votes_are_as_frequent_as_the_formula_says() {
     for case in cases("raft_election.json", "cold_start") {
         let Some(split) = case.get("split_vote_closed_form") else { continue };
@@ -157,25 +148,6 @@ fn split_votes_are_as_frequent_as_the_formula_says() {
         };
         let terms: Vec<f64> = (1..=400).map(first_term).collect();
         assert_share_below(&terms, 1.0, 1.0 - number(split), f64::INFINITY, link(&case));
-    }
-}
-
-#[test]
-fn raft_failover_takes_as_long_as_simulated() {
-    for case in cases("raft_failover.json", "equal_logs") {
-        let (oracle, heartbeat) = (&case["until_the_win"], number(&case["heartbeat"]) as u64);
-        let cluster = format!("{}&heartbeat={heartbeat}&q=0-1-timeout", raft_cluster(&case));
-        let mut scenario = open(&format!("{cluster}&f=0c1"));
-        let mut chance = Chance::new(1);
-        let mut leaderless = |seed| {
-            let crash = Time(chance.between(3_000 * heartbeat, 4_000 * heartbeat - 1));
-            (scenario.seed, scenario.faults[0].at) = (seed, crash);
-            scenario.until = crash + (1e3 * number(&oracle["p99.9"])) as u64;
-            let row = row_of(&scenario, &[Measure::Leaderless]);
-            row.get(Measure::Leaderless).expect("a first leader") as f64
-        };
-        let values: Vec<f64> = (1..=400).map(&mut leaderless).collect();
-        assert_distribution(&values, oracle, &cluster);
     }
 }
 
@@ -200,5 +172,38 @@ fn salted_rings_are_as_balanced_as_random_points() {
         assert_mean(&peaks, number(&case["peak_over_mean"]["mean"]), f64::INFINITY, &link);
         let variance = number(&case["sd_of_share_over_mean"]).powi(2);
         assert_mean(&variances, variance, f64::INFINITY, &link);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn raft_elections_take_as_long_as_simulated() {
+        for case in ["cold_start", "wide_area"].map(|key| cases("raft_election.json", key)).concat()
+        {
+            let link = cold_start(&case);
+            let values = sample(&open(&link), Measure::Leader, 1_000);
+            assert_distribution(&values, &case["until_the_win"], &link);
+        }
+    }
+
+    #[test]
+    fn raft_failover_takes_as_long_as_simulated() {
+        for case in cases("raft_failover.json", "equal_logs") {
+            let (oracle, heartbeat) = (&case["until_the_win"], number(&case["heartbeat"]) as u64);
+            let cluster = format!("{}&heartbeat={heartbeat}&q=0-1-timeout", raft_cluster(&case));
+            let mut scenario = open(&format!("{cluster}&f=0c1"));
+            let mut chance = Chance::new(1);
+            let mut leaderless = |seed| {
+                let crash = Time(chance.between(3_000 * heartbeat, 4_000 * heartbeat - 1));
+                (scenario.seed, scenario.faults[0].at) = (seed, crash);
+                scenario.until = crash + (1e3 * number(&oracle["p99.9"])) as u64;
+                let row = row_of(&scenario, &[Measure::Leaderless]);
+                row.get(Measure::Leaderless).expect("a first leader") as f64
+            };
+            let values: Vec<f64> = (1..=400).map(&mut leaderless).collect();
+            assert_distribution(&values, oracle, &cluster);
+        }
     }
 }

@@ -43,39 +43,6 @@ fn answers(player: &dyn Player) -> u64 {
 }
 
 #[test]
-fn rows_agree_with_players() {
-    let stories = catalog::entries().map(|entry| (entry.make)());
-    let stories = stories.filter(|it| it.compared_with.is_empty() && it.until.us() <= 1_000_000);
-    for scenario in generated().chain(stories) {
-        let (row, player) = (whole_row(&scenario), runs::finished(&scenario));
-        let link = link_of(&scenario);
-        assert_eq!(row.violated, runs::violated_in(&*player), "{link}");
-        if row.cutoff.is_some() {
-            continue;
-        }
-        let costs = player.costs(Moment { applied: player.event_count(), time: scenario.until });
-        assert_eq!(row.get(Messages), Some(costs.sent().into()), "{link}");
-        assert_eq!(row.get(Writes), Some(costs.writes_of(|_| true).forced.into()), "{link}");
-        if row.has(Leader) {
-            let mut spans = player.role_spans().iter();
-            let first = spans.find(|span| span.role.style.has_crown());
-            assert_eq!(row.get(Leader), first.map(|span| span.from.time.us()), "{link}");
-        }
-        // Lanes leave out Dynamo's carts.
-        if row.has(Answered) && scenario.protocol != "dynamo" {
-            let per_answer = (u64::from(costs.sent()) * 1_000).checked_div(answers(&*player));
-            assert_eq!(row.get(MessagesPerAnswer), per_answer, "{link}");
-        }
-        // The protocol's observer finds stale reads in another way.
-        let has_fresh = player.cluster().properties.iter().any(|it| it.property.name == "Fresh");
-        if row.has(Stale) && has_fresh && !row.unchecked.iter().any(|id| id == "Fresh") {
-            let is_violated = row.violated.iter().any(|id| id == "Fresh");
-            assert_eq!(row.get(Stale) > Some(0), is_violated, "{link}");
-        }
-    }
-}
-
-#[test]
 fn stopping_early_and_slicing_change_no_value() {
     for scenario in generated().step_by(2) {
         let (whole, link) = (whole_row(&scenario), link_of(&scenario));
@@ -232,4 +199,44 @@ fn keys_and_rows_survive_a_round_trip() {
     let row = whole_row(&open("raft.crash"));
     let text = serde_json::to_string(&row).expect("plain data");
     assert_eq!(serde_json::from_str::<Row>(&text).expect("a row"), row);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn rows_agree_with_players() {
+        let stories = catalog::entries().map(|entry| (entry.make)());
+        let stories =
+            stories.filter(|it| it.compared_with.is_empty() && it.until.us() <= 1_000_000);
+        for scenario in generated().chain(stories) {
+            let (row, player) = (whole_row(&scenario), runs::finished(&scenario));
+            let link = link_of(&scenario);
+            assert_eq!(row.violated, runs::violated_in(&*player), "{link}");
+            if row.cutoff.is_some() {
+                continue;
+            }
+            let costs =
+                player.costs(Moment { applied: player.event_count(), time: scenario.until });
+            assert_eq!(row.get(Messages), Some(costs.sent().into()), "{link}");
+            assert_eq!(row.get(Writes), Some(costs.writes_of(|_| true).forced.into()), "{link}");
+            if row.has(Leader) {
+                let mut spans = player.role_spans().iter();
+                let first = spans.find(|span| span.role.style.has_crown());
+                assert_eq!(row.get(Leader), first.map(|span| span.from.time.us()), "{link}");
+            }
+            // Lanes leave out Dynamo's carts.
+            if row.has(Answered) && scenario.protocol != "dynamo" {
+                let per_answer = (u64::from(costs.sent()) * 1_000).checked_div(answers(&*player));
+                assert_eq!(row.get(MessagesPerAnswer), per_answer, "{link}");
+            }
+            // The protocol's observer finds stale reads in another way.
+            let has_fresh =
+                player.cluster().properties.iter().any(|it| it.property.name == "Fresh");
+            if row.has(Stale) && has_fresh && !row.unchecked.iter().any(|id| id == "Fresh") {
+                let is_violated = row.violated.iter().any(|id| id == "Fresh");
+                assert_eq!(row.get(Stale) > Some(0), is_violated, "{link}");
+            }
+        }
+    }
 }

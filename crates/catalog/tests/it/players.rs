@@ -75,20 +75,6 @@ fn extremes_can_be_opened_and_looked_at() {
     }
 }
 
-#[test]
-fn the_same_link_runs_the_same_however_it_is_watched() {
-    for info in PROTOCOLS {
-        for seed in 0..slow::cases(40) {
-            let scenario = scenario(seed, &anything(info));
-            let watched = run(&scenario, 7, true);
-            let payload =
-                link::encode(&valid(&scenario), Some(watched.0), PROTOCOLS).expect("short");
-            let decoded = link::decode(&payload, PROTOCOLS).expect(&payload);
-            assert_eq!(run(&decoded.scenario, EVENTS_MAX, false), watched, "{payload}");
-        }
-    }
-}
-
 fn run(scenario: &Scenario, at_once: u32, watched: bool) -> (u64, String) {
     let mut player = catalog::open(scenario).expect("well-formed");
     if watched {
@@ -100,4 +86,22 @@ fn run(scenario: &Scenario, at_once: u32, watched: bool) -> (u64, String) {
         look(&*player, scenario.seed);
     }
     (player.trace_hash(), player.timeline())
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_same_link_runs_the_same_however_it_is_watched() {
+        for info in PROTOCOLS {
+            for seed in 0..slow::cases(40) {
+                let scenario = scenario(seed, &anything(info));
+                let watched = run(&scenario, 7, true);
+                let payload =
+                    link::encode(&valid(&scenario), Some(watched.0), PROTOCOLS).expect("short");
+                let decoded = link::decode(&payload, PROTOCOLS).expect(&payload);
+                assert_eq!(run(&decoded.scenario, EVENTS_MAX, false), watched, "{payload}");
+            }
+        }
+    }
 }

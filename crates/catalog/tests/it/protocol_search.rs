@@ -91,32 +91,6 @@ fn assert_same(payload: &str, budget: &str, settings: Settings) {
     }
 }
 
-/// All states with SLOW_TESTS, the first thousands without. The number of threads changes nothing.
-#[test]
-fn every_schedule_is_explored_as_the_plain_search_does() {
-    let is_slow = slow::is_asked_for();
-    let states_max = if is_slow { 1_000_000 } else { 3_000 };
-    for (payload, budget) in SCHEDULES {
-        assert_same(payload, budget, Settings { states_max, ..Settings::default() });
-    }
-}
-
-/// The counterexamples of broken rules, step by step.
-#[test]
-fn the_same_runs_are_found() {
-    for (_, line) in protocol_files::lines("searches.txt") {
-        let mut columns = line.split(' ');
-        let (Some(payload), Some(budget)) = (columns.next(), columns.next()) else { continue };
-        if !payload.contains('?') || columns.next() != Some("-") {
-            continue;
-        }
-        let budget = if budget == "-" { "" } else { budget };
-        let settings =
-            Settings { states_max: 2_000, stop_at_violation: true, ..Settings::default() };
-        assert_same(payload, budget, settings);
-    }
-}
-
 /// The number of states, the steps to each violation, and what was done to explore fewer.
 fn searched(payload: &str, budget: &str, settings: Settings) -> (u64, Vec<String>, Reductions) {
     let mut search = TypedExploration::of_protocol(model(&open(payload), budget), settings);
@@ -148,5 +122,35 @@ fn fewer_states_come_to_the_same_verdict() {
         let (fewer, same, done) = searched(payload, budget, relevant);
         assert_eq!((&same, done.relevant_only), (&verdict, true), "{payload} with {budget}");
         assert!(fewer < all, "{payload} with {budget}: {fewer} of {all}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// All states with SLOW_TESTS, the first thousands without. The number of threads changes nothing.
+    #[test]
+    fn every_schedule_is_explored_as_the_plain_search_does() {
+        let is_slow = slow::is_asked_for();
+        let states_max = if is_slow { 1_000_000 } else { 3_000 };
+        for (payload, budget) in SCHEDULES {
+            assert_same(payload, budget, Settings { states_max, ..Settings::default() });
+        }
+    }
+
+    /// The counterexamples of broken rules, step by step.
+    #[test]
+    fn the_same_runs_are_found() {
+        for (_, line) in protocol_files::lines("searches.txt") {
+            let mut columns = line.split(' ');
+            let (Some(payload), Some(budget)) = (columns.next(), columns.next()) else { continue };
+            if !payload.contains('?') || columns.next() != Some("-") {
+                continue;
+            }
+            let budget = if budget == "-" { "" } else { budget };
+            let settings =
+                Settings { states_max: 2_000, stop_at_violation: true, ..Settings::default() };
+            assert_same(payload, budget, settings);
+        }
     }
 }

@@ -70,30 +70,6 @@ fn broken_by(report: &Report) -> Box<dyn Player> {
     finished(&open(payload))
 }
 
-#[test]
-fn what_is_found_in_slices_is_what_is_found_at_once() {
-    let order = search("paxos?adopt=ignore&q=2-0-blue.3-1-green", 0, LIMITS, "");
-    let reports = reports(&order);
-    assert!(reports.len() > 2);
-    assert!(reports.iter().any(|report| report.outcome == Outcome::Shrinking));
-    assert!(reports.windows(2).all(|pair| pair[0].counts.distinct <= pair[1].counts.distinct));
-    let found = reports.last().expect("a report");
-    assert_eq!((&found.outcome, found.steps.len()), (&Outcome::Found, 22));
-    let player = broken_by(found);
-    let property = player.cluster().properties[found.property.expect("a property")].property;
-    assert!(violated_in(&*player).contains(&property.name));
-}
-
-#[test]
-fn limits_end_a_search_honestly() {
-    let within = |limits| last(&search("paxos?q=2-0-blue.3-1-green", 0, limits, "crash=1")).outcome;
-    assert_eq!(within(Limits { states: 1_000, ..LIMITS }), Outcome::StoppedAtStates);
-    assert_eq!(within(Limits { megabytes: 1, ..LIMITS }), Outcome::StoppedAtMemory);
-    assert_eq!(within(Limits { seconds: 1, ..LIMITS }), Outcome::StoppedAtTime);
-    let whole = last(&search("commit?n=2", 0, LIMITS, "timer=1"));
-    assert_eq!((whole.outcome, whole.property), (Outcome::Exhausted, None));
-}
-
 /// A run up to some moment, and then everything: what was found begins as the run did.
 #[test]
 fn a_search_from_here_begins_with_what_the_run_has_done() {
@@ -181,35 +157,8 @@ fn a_violation_is_inevitable_where_no_schedule_escapes_it() {
     assert_eq!(find_escape(model(0, "crash=0"), 10), Escape::Unknown);
 }
 
-#[test]
-fn the_largest_limits_do_not_overflow() {
-    let limits = Limits { states: u64::MAX, megabytes: 1 << 44, seconds: u64::MAX };
-    let order = search("paxos?adopt=ignore&q=2-0-blue.3-1-green", 0, limits, "");
-    assert_eq!(last(&order).outcome, Outcome::Found);
-}
-
 fn challenges() -> impl Iterator<Item = (&'static Entry, Challenge)> {
     catalog::entries().filter_map(|entry| Some((entry, entry.challenge?)))
-}
-
-#[test]
-fn every_challenge_is_open_and_the_explorer_meets_it() {
-    for (entry, challenge) in challenges() {
-        let id = entry.id;
-        let first = (entry.make)();
-        let breaks = |scenario: &Scenario| {
-            violated_in(&*finished(scenario)).contains(&challenge.property.name)
-        };
-        let judged = |scenario: &Scenario| judge(&challenge, &first, scenario, breaks(scenario));
-        assert_eq!(judged(&first), ChallengeStatus::NotYet, "{id}");
-        let quest = SearchTask::Violation { events: 0, limits: LIMITS };
-        let budget = Budget { faults: challenge.bounds, timers: challenge.timers };
-        let wanted = finished(&first).cluster().index_of(challenge.property);
-        let found = last(&JobRequest { task: quest, payload: id.to_string(), budget, wanted });
-        let answer = open(found.payload.as_deref().unwrap_or_else(|| panic!("{id}: {found:?}")));
-        assert_eq!(judged(&answer), ChallengeStatus::Met, "{id}: {:?}", found.payload);
-        assert_eq!(catalog::challenge_of(&answer).map(|(entry, _)| entry.id), Some(id));
-    }
 }
 
 #[test]
@@ -223,4 +172,62 @@ fn a_challenge_is_not_met_by_more_than_it_allows() {
     assert_eq!(judged("paxos.dare?adopt=ignore"), ChallengeStatus::OtherRules);
     assert_eq!(judged("paxos.dare?q=5-0-green"), ChallengeStatus::OtherRules);
     assert_eq!(judged("paxos.dare?loss=50000"), ChallengeStatus::OtherRules);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn what_is_found_in_slices_is_what_is_found_at_once() {
+        let order = search("paxos?adopt=ignore&q=2-0-blue.3-1-green", 0, LIMITS, "");
+        let reports = reports(&order);
+        assert!(reports.len() > 2);
+        assert!(reports.iter().any(|report| report.outcome == Outcome::Shrinking));
+        assert!(reports.windows(2).all(|pair| pair[0].counts.distinct <= pair[1].counts.distinct));
+        let found = reports.last().expect("a report");
+        assert_eq!((&found.outcome, found.steps.len()), (&Outcome::Found, 22));
+        let player = broken_by(found);
+        let property = player.cluster().properties[found.property.expect("a property")].property;
+        assert!(violated_in(&*player).contains(&property.name));
+    }
+
+    #[test]
+    fn limits_end_a_search_honestly() {
+        let within =
+            |limits| last(&search("paxos?q=2-0-blue.3-1-green", 0, limits, "crash=1")).outcome;
+        assert_eq!(within(Limits { states: 1_000, ..LIMITS }), Outcome::StoppedAtStates);
+        assert_eq!(within(Limits { megabytes: 1, ..LIMITS }), Outcome::StoppedAtMemory);
+        assert_eq!(within(Limits { seconds: 1, ..LIMITS }), Outcome::StoppedAtTime);
+        let whole = last(&search("commit?n=2", 0, LIMITS, "timer=1"));
+        assert_eq!((whole.outcome, whole.property), (Outcome::Exhausted, None));
+    }
+
+    #[test]
+    fn the_largest_limits_do_not_overflow() {
+        let limits = Limits { states: u64::MAX, megabytes: 1 << 44, seconds: u64::MAX };
+        let order = search("paxos?adopt=ignore&q=2-0-blue.3-1-green", 0, limits, "");
+        assert_eq!(last(&order).outcome, Outcome::Found);
+    }
+
+    #[test]
+    fn every_challenge_is_open_and_the_explorer_meets_it() {
+        for (entry, challenge) in challenges() {
+            let id = entry.id;
+            let first = (entry.make)();
+            let breaks = |scenario: &Scenario| {
+                violated_in(&*finished(scenario)).contains(&challenge.property.name)
+            };
+            let judged =
+                |scenario: &Scenario| judge(&challenge, &first, scenario, breaks(scenario));
+            assert_eq!(judged(&first), ChallengeStatus::NotYet, "{id}");
+            let quest = SearchTask::Violation { events: 0, limits: LIMITS };
+            let budget = Budget { faults: challenge.bounds, timers: challenge.timers };
+            let wanted = finished(&first).cluster().index_of(challenge.property);
+            let found = last(&JobRequest { task: quest, payload: id.to_string(), budget, wanted });
+            let answer =
+                open(found.payload.as_deref().unwrap_or_else(|| panic!("{id}: {found:?}")));
+            assert_eq!(judged(&answer), ChallengeStatus::Met, "{id}: {:?}", found.payload);
+            assert_eq!(catalog::challenge_of(&answer).map(|(entry, _)| entry.id), Some(id));
+        }
+    }
 }

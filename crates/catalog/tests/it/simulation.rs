@@ -68,36 +68,6 @@ fn events<P: Protocol>(setup: &SimulationConfig<P>) -> Vec<Event<P>> {
 }
 
 #[test]
-fn every_timed_run_is_a_path_of_the_untimed_relation() {
-    let mut kinds = std::collections::BTreeSet::new();
-    for seed in 0..3_000 {
-        for action in assert_included(&generated(seed), &format!("seed {seed}")) {
-            let text = format!("{action:?}");
-            kinds.insert(text.split([' ', '(', '{']).next().unwrap_or_default().to_string());
-        }
-    }
-    // The generator reaches every action there is.
-    let expected = [
-        "Choose",
-        "Crash",
-        "Cut",
-        "Deliver",
-        "Drop",
-        "Duplicate",
-        "Fire",
-        "Heal",
-        "Pause",
-        "Refuse",
-        "Request",
-        "Restart",
-        "Resume",
-        "Sync",
-        "Tick",
-    ];
-    assert_eq!(kinds.iter().map(String::as_str).collect::<Vec<_>>(), expected);
-}
-
-#[test]
 fn the_same_scenario_gives_the_same_bytes() {
     for seed in 0..200 {
         let (a, b) = (Run::new(generated(seed)).finish(), Run::new(generated(seed)).finish());
@@ -129,27 +99,6 @@ fn looking_at_any_moment_equals_running_up_to_it() {
             run.with_state_at(applied, |looked, _| assert_eq!(looked.world(), sim.world()));
             let index = chance.between(0, run.event_count() as u64 - 1) as u32;
             assert_eq!(run.replay(index).as_ref(), all.get(index as usize), "seed {seed}");
-        }
-    }
-}
-
-#[test]
-fn messages_end_once_and_causes_come_first() {
-    for seed in 0..200 {
-        let run = Run::new(generated(seed)).finish();
-        let trace = run.trace();
-        for message in &trace.messages {
-            if let Some(end) = message.outcome.event() {
-                assert!(message.sent_by < end, "seed {seed}");
-                assert!(trace.past(end).contains(&message.sent_by));
-                if matches!(message.outcome, MessageOutcome::Delivered { .. }) {
-                    assert!(trace.future(message.sent_by).contains(&end));
-                }
-            }
-        }
-        for index in 0..run.event_count() {
-            let past = trace.past(index);
-            assert!(past.iter().all(|cause| trace.future(*cause).contains(&index)));
         }
     }
 }
@@ -363,4 +312,59 @@ fn every_moment_knows_all_requests_before_it() {
         assert_eq!(run.with_state_at(applied, |sim, _| sim.world().requests().count()), asked);
     }
     assert_eq!(asked, 200);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_timed_run_is_a_path_of_the_untimed_relation() {
+        let mut kinds = std::collections::BTreeSet::new();
+        for seed in 0..3_000 {
+            for action in assert_included(&generated(seed), &format!("seed {seed}")) {
+                let text = format!("{action:?}");
+                kinds.insert(text.split([' ', '(', '{']).next().unwrap_or_default().to_string());
+            }
+        }
+        // The generator reaches every action there is.
+        let expected = [
+            "Choose",
+            "Crash",
+            "Cut",
+            "Deliver",
+            "Drop",
+            "Duplicate",
+            "Fire",
+            "Heal",
+            "Pause",
+            "Refuse",
+            "Request",
+            "Restart",
+            "Resume",
+            "Sync",
+            "Tick",
+        ];
+        assert_eq!(kinds.iter().map(String::as_str).collect::<Vec<_>>(), expected);
+    }
+
+    #[test]
+    fn messages_end_once_and_causes_come_first() {
+        for seed in 0..200 {
+            let run = Run::new(generated(seed)).finish();
+            let trace = run.trace();
+            for message in &trace.messages {
+                if let Some(end) = message.outcome.event() {
+                    assert!(message.sent_by < end, "seed {seed}");
+                    assert!(trace.past(end).contains(&message.sent_by));
+                    if matches!(message.outcome, MessageOutcome::Delivered { .. }) {
+                        assert!(trace.future(message.sent_by).contains(&end));
+                    }
+                }
+            }
+            for index in 0..run.event_count() {
+                let past = trace.past(index);
+                assert!(past.iter().all(|cause| trace.future(*cause).contains(&index)));
+            }
+        }
+    }
 }

@@ -81,19 +81,6 @@ fn every_experiment_can_run() {
 }
 
 #[test]
-fn a_narrow_range_splits_votes_and_a_wide_one_is_slow() {
-    let four_up = samples(&read(&story("raft.election").link()));
-    assert_table(&["150–170 ms", "150–250 ms", "150–600 ms"], &four_up, &[50, 90, 99]);
-    // With the narrow range, only a split vote makes an election take longer than 300 ms.
-    assert!(quantile(&four_up[0], 50) > 300.0);
-    assert!(quantile(&four_up[2], 50) > quantile(&four_up[1], 50));
-    let three_up = samples(&variation("raft.election"));
-    assert!(
-        three_up.iter().zip(&four_up).all(|(three, four)| quantile(three, 90) > quantile(four, 90))
-    );
-}
-
-#[test]
 fn the_last_replica_makes_the_tail() {
     let story = story("register.tail");
     let reads = samples(&read(&story.link()));
@@ -106,16 +93,6 @@ fn the_last_replica_makes_the_tail() {
         );
     }
     assert!(nine - eight > nine / 4.0, "{eight} {nine}");
-}
-
-#[test]
-fn only_quorums_that_need_not_overlap_read_stale_values() {
-    let experiment = variation("register.tail");
-    for (setting, stale) in experiment.settings().iter().zip(samples(&experiment)) {
-        let (r, w) = (setting.values[0] + 1, setting.values[1] + 1);
-        assert_eq!(mean(&stale) == 0.0, r + w > 3, "{}", setting.label);
-        assert!(r + w > 2 || (0.22..0.28).contains(&mean(&stale)), "{}", mean(&stale));
-    }
 }
 
 #[test]
@@ -160,9 +137,39 @@ fn best_range(experiment: &ValidExperiment) -> u64 {
     runs::number(&experiment.scenario(winner.setting, 1), "spread")
 }
 
-#[test]
-fn the_best_range_is_ten_to_fourteen_latencies() {
-    assert_eq!(best_range(&read(&story("raft.tuning").link())), 150);
-    let slow = best_range(&variation("raft.tuning"));
-    assert!((10 * 22..=14 * 22).contains(&slow), "{slow}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_narrow_range_splits_votes_and_a_wide_one_is_slow() {
+        let four_up = samples(&read(&story("raft.election").link()));
+        assert_table(&["150–170 ms", "150–250 ms", "150–600 ms"], &four_up, &[50, 90, 99]);
+        // With the narrow range, only a split vote makes an election take longer than 300 ms.
+        assert!(quantile(&four_up[0], 50) > 300.0);
+        assert!(quantile(&four_up[2], 50) > quantile(&four_up[1], 50));
+        let three_up = samples(&variation("raft.election"));
+        assert!(
+            three_up
+                .iter()
+                .zip(&four_up)
+                .all(|(three, four)| quantile(three, 90) > quantile(four, 90))
+        );
+    }
+
+    #[test]
+    fn only_quorums_that_need_not_overlap_read_stale_values() {
+        let experiment = variation("register.tail");
+        for (setting, stale) in experiment.settings().iter().zip(samples(&experiment)) {
+            let (r, w) = (setting.values[0] + 1, setting.values[1] + 1);
+            assert_eq!(mean(&stale) == 0.0, r + w > 3, "{}", setting.label);
+            assert!(r + w > 2 || (0.22..0.28).contains(&mean(&stale)), "{}", mean(&stale));
+        }
+    }
+
+    #[test]
+    fn the_best_range_is_ten_to_fourteen_latencies() {
+        assert_eq!(best_range(&read(&story("raft.tuning").link())), 150);
+        let slow = best_range(&variation("raft.tuning"));
+        assert!((10 * 22..=14 * 22).contains(&slow), "{slow}");
+    }
 }

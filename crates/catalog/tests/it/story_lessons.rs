@@ -59,14 +59,6 @@ fn wrong_experiment(entry: &Entry) -> Option<String> {
 }
 
 #[test]
-fn experiments_show_what_they_promise() {
-    let wrong = catalog::entries()
-        .filter_map(|entry| Some(format!("{}: {}", entry.id, wrong_experiment(entry)?)));
-    let wrong: Vec<String> = wrong.collect();
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
 fn experiments_are_asked_for_by_a_question_and_a_button() {
     for entry in catalog::entries() {
         let Some(experiment) = entry.lesson.experiment else { continue };
@@ -120,4 +112,16 @@ fn wrong_experiments_are_found() {
         found(Outcome::Succeeds, |scenario| add_fault(scenario, 1, crash(99)))
             .contains("can't run")
     );
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn experiments_show_what_they_promise() {
+        let wrong = catalog::entries()
+            .filter_map(|entry| Some(format!("{}: {}", entry.id, wrong_experiment(entry)?)));
+        let wrong: Vec<String> = wrong.collect();
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 }

@@ -135,40 +135,6 @@ fn edited(entry: &Entry, seed: u64) -> Option<Scenario> {
 }
 
 #[test]
-fn notes_are_whole_sentences_and_tell_every_fault_and_change_of_leader() {
-    let (mut wrong, mut edits) = (Vec::new(), 0);
-    for (index, entry) in (0..).zip(catalog::entries()) {
-        let original = (entry.make)();
-        let changed: Vec<Scenario> =
-            (0..2).filter_map(|nth| edited(entry, 2 * index + nth)).collect();
-        edits += changed.len();
-        for scenario in [original.clone()].into_iter().chain(experiment(entry)).chain(changed) {
-            let found = complaints(&original, &scenario).into_iter();
-            wrong.extend(found.map(|flaw| format!("{}: {flaw}", runs::link_of(&scenario))));
-        }
-    }
-    assert!(edits > 150, "only {edits} edits were valid");
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn verdicts_are_whole_sentences() {
-    let mut wrong = Vec::new();
-    for entry in catalog::entries() {
-        for scenario in [(entry.make)()].into_iter().chain(experiment(entry)) {
-            let player = runs::finished_sides(&scenario).swap_remove(0).player;
-            let Some(violation) = explained(entry, &scenario, &*player) else { continue };
-            let texts = violation.steps.iter().map(|step| &step.text).chain([&violation.headline]);
-            for (text, lang) in texts.flat_map(|text| [(text, Lang::En), (text, Lang::Zh)]) {
-                let found = flaws(text.get(lang), lang, player.cluster()).into_iter();
-                wrong.extend(found.map(|flaw| format!("{}: {flaw}", entry.id)));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
 fn why_opens_at_the_step_that_the_rule_forbids() {
     for (id, ms, parts) in [
         ("raft.figure8", 642, ["S1", "commits up to index 2", "S1 may not do that yet"]),
@@ -219,4 +185,43 @@ fn an_event_that_violates_two_invariants_has_a_highlight_for_each() {
     let violations = highlights.all().iter().filter(|highlight| highlight.rank == Rank::Violation);
     let titles: Vec<&str> = violations.map(|highlight| highlight.title.en.as_str()).collect();
     assert_eq!(titles, ["Invariant violated: zero", "Invariant violated: small"]);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn notes_are_whole_sentences_and_tell_every_fault_and_change_of_leader() {
+        let (mut wrong, mut edits) = (Vec::new(), 0);
+        for (index, entry) in (0..).zip(catalog::entries()) {
+            let original = (entry.make)();
+            let changed: Vec<Scenario> =
+                (0..2).filter_map(|nth| edited(entry, 2 * index + nth)).collect();
+            edits += changed.len();
+            for scenario in [original.clone()].into_iter().chain(experiment(entry)).chain(changed) {
+                let found = complaints(&original, &scenario).into_iter();
+                wrong.extend(found.map(|flaw| format!("{}: {flaw}", runs::link_of(&scenario))));
+            }
+        }
+        assert!(edits > 150, "only {edits} edits were valid");
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    #[test]
+    fn verdicts_are_whole_sentences() {
+        let mut wrong = Vec::new();
+        for entry in catalog::entries() {
+            for scenario in [(entry.make)()].into_iter().chain(experiment(entry)) {
+                let player = runs::finished_sides(&scenario).swap_remove(0).player;
+                let Some(violation) = explained(entry, &scenario, &*player) else { continue };
+                let texts =
+                    violation.steps.iter().map(|step| &step.text).chain([&violation.headline]);
+                for (text, lang) in texts.flat_map(|text| [(text, Lang::En), (text, Lang::Zh)]) {
+                    let found = flaws(text.get(lang), lang, player.cluster()).into_iter();
+                    wrong.extend(found.map(|flaw| format!("{}: {flaw}", entry.id)));
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
 }

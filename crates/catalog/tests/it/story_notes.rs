@@ -147,19 +147,6 @@ fn faults_of(story: &Story, sides: &[Played]) -> Vec<String> {
     wrong
 }
 
-#[test]
-fn notes_tell_what_has_just_happened_and_can_be_read() {
-    let mut wrong = Vec::new();
-    for entry in catalog::entries() {
-        let scenario = (entry.make)();
-        let found = faults_of(&scenario.story, &runs::finished_sides(&scenario));
-        wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
-        let last = scenario.story.notes.last().expect("a note");
-        assert!(last.at <= scenario.until, "{}: the run ends before the last note", entry.id);
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
 /// What an answer says about chosen values, against what the observers have found.
 fn wrongly_chosen(answer: &str, sides: &[Played]) -> bool {
     let findings = sides.iter().flat_map(|side| side.player.findings());
@@ -174,27 +161,6 @@ fn wrongly_chosen(answer: &str, sides: &[Played]) -> bool {
         })
     });
     says_chosen || answer.contains("nothing is chosen") && is_chosen("”")
-}
-
-/// An answer is checked as a note at the end of the run that the experiment makes.
-#[test]
-fn answers_tell_what_the_experiments_have_shown() {
-    let mut wrong = Vec::new();
-    for entry in catalog::entries().filter(|entry| !entry.answer.en.is_empty()) {
-        let experiment = entry.lesson.experiment.expect("a question to answer");
-        let mut scenario = (entry.make)();
-        (experiment.change)(&mut scenario);
-        let sides = runs::finished_sides(&scenario);
-        let StaticText { en, zh } = entry.answer;
-        let answer = StoryNote { at: scenario.until, text: LocalizedText::new(en, zh) };
-        let found = faults_of(&Story { notes: vec![answer], ..Story::default() }, &sides);
-        wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
-        // Only its observer says what is chosen.
-        if entry.protocol == "paxos" && wrongly_chosen(en, &sides) {
-            wrong.push(format!("{}: “{en}” is wrong", entry.id));
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// The checks above, with notes that are wrong in one way each.
@@ -221,5 +187,43 @@ fn wrong_notes_are_found() {
     for (notes, expected) in wrong {
         let found = faults(notes);
         assert!(found.iter().any(|fault| fault.contains(expected)), "{expected}: {found:?}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn notes_tell_what_has_just_happened_and_can_be_read() {
+        let mut wrong = Vec::new();
+        for entry in catalog::entries() {
+            let scenario = (entry.make)();
+            let found = faults_of(&scenario.story, &runs::finished_sides(&scenario));
+            wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
+            let last = scenario.story.notes.last().expect("a note");
+            assert!(last.at <= scenario.until, "{}: the run ends before the last note", entry.id);
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    /// An answer is checked as a note at the end of the run that the experiment makes.
+    #[test]
+    fn answers_tell_what_the_experiments_have_shown() {
+        let mut wrong = Vec::new();
+        for entry in catalog::entries().filter(|entry| !entry.answer.en.is_empty()) {
+            let experiment = entry.lesson.experiment.expect("a question to answer");
+            let mut scenario = (entry.make)();
+            (experiment.change)(&mut scenario);
+            let sides = runs::finished_sides(&scenario);
+            let StaticText { en, zh } = entry.answer;
+            let answer = StoryNote { at: scenario.until, text: LocalizedText::new(en, zh) };
+            let found = faults_of(&Story { notes: vec![answer], ..Story::default() }, &sides);
+            wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
+            // Only its observer says what is chosen.
+            if entry.protocol == "paxos" && wrongly_chosen(en, &sides) {
+                wrong.push(format!("{}: “{en}” is wrong", entry.id));
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
 }

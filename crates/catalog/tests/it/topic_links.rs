@@ -55,30 +55,6 @@ fn every_script_of_a_topic_has_a_name_of_its_own() {
 }
 
 #[test]
-fn every_rule_of_a_topic_is_a_key_and_no_link_holds_the_script() {
-    for sandbox in sandboxes() {
-        for id in sandbox.stories.iter().chain([&sandbox.name]) {
-            let start = open(id);
-            let text = own_scripts::text(&start);
-            for rule in own_scripts::rules(text) {
-                let other = rule.values.iter().find(|value| **value != rule.value);
-                let value = other.map_or((!rule.is_on).to_string(), |value| value.en.clone());
-                let pair = format!("{}={value}", constants::key(&rule.name));
-                let mut changed = open(&format!("{id}?{pair}"));
-                let edited = own_scripts::with_constants(text, &[(&rule.name, &value)]);
-                let edited = own_scripts::with_text(&start, &edited.expect("a rule"));
-                assert_eq!(edited.expect("a script"), changed);
-                assert!(link_of(&changed).contains(&format!("&{pair}&e=")), "{id}?{pair}");
-
-                changed.story.title.en = String::from("Mine");
-                changed.params.set(PROTOCOLS[PROTOCOLS.len() - 1].specs, "cuts", "last").unwrap();
-                assert!(link_of(&changed).len() < 500, "{id}?{pair}");
-            }
-        }
-    }
-}
-
-#[test]
 fn the_constants_of_any_script_are_keys() {
     let scenario = open(&with_script("acks=1&set.seed=-4&word=b-c&nodes=2&seed=9"));
     let text = own_scripts::text(&scenario);
@@ -154,5 +130,36 @@ fn an_older_link_starts_from_the_frozen_story_and_stays_what_it_was() {
         let typed = file::from_json(&format!(r#"{{"scenario": "{id}"}}"#), PROTOCOLS).expect(id);
         assert_eq!(typed.scenario, open(id));
         assert!(open(id).base == Some(id) && link_of(&open(id)).ends_with("&e=5"));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_rule_of_a_topic_is_a_key_and_no_link_holds_the_script() {
+        for sandbox in sandboxes() {
+            for id in sandbox.stories.iter().chain([&sandbox.name]) {
+                let start = open(id);
+                let text = own_scripts::text(&start);
+                for rule in own_scripts::rules(text) {
+                    let other = rule.values.iter().find(|value| **value != rule.value);
+                    let value = other.map_or((!rule.is_on).to_string(), |value| value.en.clone());
+                    let pair = format!("{}={value}", constants::key(&rule.name));
+                    let mut changed = open(&format!("{id}?{pair}"));
+                    let edited = own_scripts::with_constants(text, &[(&rule.name, &value)]);
+                    let edited = own_scripts::with_text(&start, &edited.expect("a rule"));
+                    assert_eq!(edited.expect("a script"), changed);
+                    assert!(link_of(&changed).contains(&format!("&{pair}&e=")), "{id}?{pair}");
+
+                    changed.story.title.en = String::from("Mine");
+                    changed
+                        .params
+                        .set(PROTOCOLS[PROTOCOLS.len() - 1].specs, "cuts", "last")
+                        .unwrap();
+                    assert!(link_of(&changed).len() < 500, "{id}?{pair}");
+                }
+            }
+        }
     }
 }

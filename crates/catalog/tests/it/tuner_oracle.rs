@@ -27,22 +27,30 @@ fn tune(goal: &str) -> (u64, Winner) {
     (spreads[winner.setting].parse().expect("a number"), winner)
 }
 
-#[test]
-fn the_least_mean_is_within_three_percent_of_the_best() {
-    let (spread, winner) = tune("least-mean-leader");
-    assert!(cases("tuner.json", "within_3_percent_of_best").contains(&spread.into()), "{spread}");
-    for (spread, confirmed) in [(spread, winner.found), (20, winner.present)] {
-        let settings = cases("tuner.json", "settings");
-        let oracle = settings.iter().find(|it| it["spread"] == spread).expect("the setting");
-        let error = number(&oracle["sd"]) * (1.0 / 1000.0 + 1.0 / number(&oracle["runs"])).sqrt();
-        let mean = confirmed.estimate.expect("runs").value / 1000.0;
-        assert!((mean - number(&oracle["mean"])).abs() <= 4.0 * error, "{spread}: {mean} ms");
-    }
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn the_least_p90_is_at_150_ms() {
-    let (spread, winner) = tune("least-p90-leader");
-    assert_eq!(spread, 150);
-    assert!(winner.at_edge.is_empty() && winner.comparison.is_clear());
+    #[test]
+    fn the_least_mean_is_within_three_percent_of_the_best() {
+        let (spread, winner) = tune("least-mean-leader");
+        assert!(
+            cases("tuner.json", "within_3_percent_of_best").contains(&spread.into()),
+            "{spread}"
+        );
+        for (spread, confirmed) in [(spread, winner.found), (20, winner.present)] {
+            let settings = cases("tuner.json", "settings");
+            let oracle = settings.iter().find(|it| it["spread"] == spread).expect("the setting");
+            let error =
+                number(&oracle["sd"]) * (1.0 / 1000.0 + 1.0 / number(&oracle["runs"])).sqrt();
+            let mean = confirmed.estimate.expect("runs").value / 1000.0;
+            assert!((mean - number(&oracle["mean"])).abs() <= 4.0 * error, "{spread}: {mean} ms");
+        }
+    }
+
+    #[test]
+    fn the_least_p90_is_at_150_ms() {
+        let (spread, winner) = tune("least-p90-leader");
+        assert_eq!(spread, 150);
+        assert!(winner.at_edge.is_empty() && winner.comparison.is_clear());
+    }
 }

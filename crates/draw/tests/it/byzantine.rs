@@ -56,17 +56,23 @@ fn a_twins_lane_forks_from_the_lane_before_it() {
     assert_eq!(lane(&until(90), &overview.byzantine, TWIN), []);
 }
 
-#[test]
-fn every_protocol_is_drawn_before_and_after_a_twin() {
-    let large = ["paxos?n=30", "swim?n=40"].map(open);
-    for plain in PROTOCOLS.iter().map(|info| (info.plain)()).chain(large) {
-        let fault = Fault::Twin { node: NodeId(1), side: vec![NodeId(0)] };
-        let faults = vec![TimedFault { at: Time::from_ms(20), fault }];
-        let player = finished(&Scenario { faults, until: Time::from_ms(60), ..plain });
-        for (of, ms) in FigureKind::ALL.into_iter().flat_map(|of| [(of, 10), (of, 60)]) {
-            let Some(svg) = figure(&*player, of, Time::from_ms(ms), "twin").svg() else { continue };
-            elements(&svg);
-            assert!(!svg.contains("NaN"), "{} {}", player.cluster().protocol.en, of.name());
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_protocol_is_drawn_before_and_after_a_twin() {
+        let large = ["paxos?n=30", "swim?n=40"].map(open);
+        for plain in PROTOCOLS.iter().map(|info| (info.plain)()).chain(large) {
+            let fault = Fault::Twin { node: NodeId(1), side: vec![NodeId(0)] };
+            let faults = vec![TimedFault { at: Time::from_ms(20), fault }];
+            let player = finished(&Scenario { faults, until: Time::from_ms(60), ..plain });
+            for (of, ms) in FigureKind::ALL.into_iter().flat_map(|of| [(of, 10), (of, 60)]) {
+                let Some(svg) = figure(&*player, of, Time::from_ms(ms), "twin").svg() else {
+                    continue;
+                };
+                elements(&svg);
+                assert!(!svg.contains("NaN"), "{} {}", player.cluster().protocol.en, of.name());
+            }
         }
     }
 }

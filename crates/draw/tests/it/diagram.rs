@@ -106,32 +106,6 @@ fn assert_readable(diagram: &LaidOut, case: &str) {
     assert!(diagram.axes.lane_gap() >= 17.0, "{case}");
 }
 
-#[test]
-fn no_arrow_crosses_a_label_and_no_labels_overlap() {
-    let everything: HideableSet = Hideable::ALL.into_iter().collect();
-    let sizes = [(1_280.0, 184.0, false), (700.0, 400.0, false), (360.0, 420.0, true)];
-    let mut labels = 0;
-    for (index, entry) in catalog::entries().enumerate() {
-        let scenario = (entry.make)();
-        let player = finished(&scenario);
-        let halves = [(0, 2), (1, 2), (0, 1)].map(|(from, to)| {
-            View::between(Time(scenario.until.us() * from / 2), Time(scenario.until.us() * to / 2))
-        });
-        for (nth, (width, height, down)) in sizes.into_iter().enumerate() {
-            for (lang, turn) in [(Lang::En, index + nth), (Lang::Zh, index + nth + 1)] {
-                let parts = if turn % 2 == 0 { everything } else { HideableSet::default() };
-                let revealed = Revealed { parts, ..Revealed::default() };
-                let size = Size::new(width, height);
-                let look = Look { size, down, lang, view: halves[turn % 3], revealed };
-                let diagram = look.at(&*player);
-                assert_readable(&diagram, &format!("{} {look:?}", entry.id));
-                labels += diagram.scene.texts.len();
-            }
-        }
-    }
-    assert!(labels > 3_000, "only {labels} labels found a place");
-}
-
 fn texts(diagram: &LaidOut, ms: u64) -> Vec<&str> {
     let now = diagram.axes.along(Time::from_ms(ms));
     let shown = diagram.scene.texts.iter().filter(|text| text.is_shown(now));
@@ -231,4 +205,37 @@ fn arrows_show_what_they_carry_if_all_are_of_one_kind() {
         assert!(names.iter().all(|name| name == "Prepare"), "only the kind: {names:?}");
     }
     assert!(labels("commit.transfer", &Look::until(60), "Prepare").contains(&"Prepare".into()));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn no_arrow_crosses_a_label_and_no_labels_overlap() {
+        let everything: HideableSet = Hideable::ALL.into_iter().collect();
+        let sizes = [(1_280.0, 184.0, false), (700.0, 400.0, false), (360.0, 420.0, true)];
+        let mut labels = 0;
+        for (index, entry) in catalog::entries().enumerate() {
+            let scenario = (entry.make)();
+            let player = finished(&scenario);
+            let halves = [(0, 2), (1, 2), (0, 1)].map(|(from, to)| {
+                View::between(
+                    Time(scenario.until.us() * from / 2),
+                    Time(scenario.until.us() * to / 2),
+                )
+            });
+            for (nth, (width, height, down)) in sizes.into_iter().enumerate() {
+                for (lang, turn) in [(Lang::En, index + nth), (Lang::Zh, index + nth + 1)] {
+                    let parts = if turn % 2 == 0 { everything } else { HideableSet::default() };
+                    let revealed = Revealed { parts, ..Revealed::default() };
+                    let size = Size::new(width, height);
+                    let look = Look { size, down, lang, view: halves[turn % 3], revealed };
+                    let diagram = look.at(&*player);
+                    assert_readable(&diagram, &format!("{} {look:?}", entry.id));
+                    labels += diagram.scene.texts.len();
+                }
+            }
+        }
+        assert!(labels > 3_000, "only {labels} labels found a place");
+    }
 }

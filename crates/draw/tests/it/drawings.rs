@@ -496,41 +496,45 @@ fn the_scrubber_is_a_slider_with_its_ticks() {
     golden("scrubber.html", &text);
 }
 
-#[test]
-fn every_gallery_run_is_drawn_at_every_size() {
-    for entry in splitbrain_catalog::entries() {
-        let scenario = (entry.make)();
-        let mut player = catalog::open(&scenario).expect("the gallery opens");
-        while !player.advance(10_000).finished {}
-        let info = Rc::new(player.cluster().clone());
-        let player: Rc<dyn Player> = player.into();
-        for percent in [0, 20, 45, 70, 100] {
-            let time = Time(scenario.until.us() * percent / 100);
-            let at = Moment { applied: player.events_until(time), time };
-            for size in [(860.0, 420.0), (360.0, 262.0)] {
-                let picture = player.picture(at);
-                let props = ClusterProps {
-                    cluster: info.clone(),
-                    view: Rc::new(ClusterView::new(&*player, &picture, at)),
-                    picture: Rc::new(picture),
-                    ..cluster_props(size)
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_gallery_run_is_drawn_at_every_size() {
+        for entry in splitbrain_catalog::entries() {
+            let scenario = (entry.make)();
+            let mut player = catalog::open(&scenario).expect("the gallery opens");
+            while !player.advance(10_000).finished {}
+            let info = Rc::new(player.cluster().clone());
+            let player: Rc<dyn Player> = player.into();
+            for percent in [0, 20, 45, 70, 100] {
+                let time = Time(scenario.until.us() * percent / 100);
+                let at = Moment { applied: player.events_until(time), time };
+                for size in [(860.0, 420.0), (360.0, 262.0)] {
+                    let picture = player.picture(at);
+                    let props = ClusterProps {
+                        cluster: info.clone(),
+                        view: Rc::new(ClusterView::new(&*player, &picture, at)),
+                        picture: Rc::new(picture),
+                        ..cluster_props(size)
+                    };
+                    let text = render(cluster(props));
+                    assert!(!text.contains("NaN") && !text.contains("inf"), "{} {time}", entry.id);
+                }
+                let asked = player.clone();
+                let fetch = move |wanted: splitbrain_draw::spacetime::WindowRequest| {
+                    Rc::new(wanted.answer(&*asked))
                 };
-                let text = render(cluster(props));
-                assert!(!text.contains("NaN") && !text.contains("inf"), "{} {time}", entry.id);
+                let props = SpacetimeProps {
+                    cluster: info.clone(),
+                    until: scenario.until,
+                    time,
+                    window: Callback::from(fetch),
+                    ..spacetime_props((860.0, 300.0), false)
+                };
+                let text = render(spacetime(props));
+                assert!(!text.contains("NaN") && text.contains("class=\"arrow "), "{}", entry.id);
             }
-            let asked = player.clone();
-            let fetch = move |wanted: splitbrain_draw::spacetime::WindowRequest| {
-                Rc::new(wanted.answer(&*asked))
-            };
-            let props = SpacetimeProps {
-                cluster: info.clone(),
-                until: scenario.until,
-                time,
-                window: Callback::from(fetch),
-                ..spacetime_props((860.0, 300.0), false)
-            };
-            let text = render(spacetime(props));
-            assert!(!text.contains("NaN") && text.contains("class=\"arrow "), "{}", entry.id);
         }
     }
 }

@@ -33,30 +33,6 @@ pub fn figure<'a>(
 }
 
 #[test]
-fn every_picture_of_the_gallery_is_whole_and_needs_no_page() {
-    for entry in catalog::entries() {
-        let scenario = (entry.make)();
-        let player = finished(&scenario);
-        for (index, of) in FigureKind::ALL.into_iter().enumerate() {
-            for part in [1, 2, 3] {
-                let until = Time(scenario.until.us() * part / 3);
-                let mut figure = figure(&*player, of, until, entry.id);
-                figure.theme = THEMES[(index + part as usize) % THEMES.len()];
-                figure.lang = if part == 2 { Lang::Zh } else { Lang::En };
-                let Some(svg) = figure.svg() else {
-                    assert!(of == FigureKind::Ring && scenario.protocol != "ring", "{}", entry.id);
-                    continue;
-                };
-                elements(&svg);
-                let of_a_page = ["var(", "color-mix", "class=", "tabindex", "NaN", "inf"];
-                let found = of_a_page.iter().find(|word| svg.contains(*word));
-                assert_eq!(found, None, "{} {}", entry.id, of.name());
-            }
-        }
-    }
-}
-
-#[test]
 fn pictures_of_a_blocked_commit_look_like_this() {
     let player = finished(&open("commit.blocked"));
     for of in [FigureKind::Cluster, FigureKind::Spacetime] {
@@ -89,4 +65,36 @@ fn the_cluster_of_disks_is_saved_with_every_bit() {
         svg.contains(">✓ 101: the syndrome") && svg.contains(">✗ ") && !svg.contains("Click"),
         "{svg}"
     );
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_picture_of_the_gallery_is_whole_and_needs_no_page() {
+        for entry in catalog::entries() {
+            let scenario = (entry.make)();
+            let player = finished(&scenario);
+            for (index, of) in FigureKind::ALL.into_iter().enumerate() {
+                for part in [1, 2, 3] {
+                    let until = Time(scenario.until.us() * part / 3);
+                    let mut figure = figure(&*player, of, until, entry.id);
+                    figure.theme = THEMES[(index + part as usize) % THEMES.len()];
+                    figure.lang = if part == 2 { Lang::Zh } else { Lang::En };
+                    let Some(svg) = figure.svg() else {
+                        assert!(
+                            of == FigureKind::Ring && scenario.protocol != "ring",
+                            "{}",
+                            entry.id
+                        );
+                        continue;
+                    };
+                    elements(&svg);
+                    let of_a_page = ["var(", "color-mix", "class=", "tabindex", "NaN", "inf"];
+                    let found = of_a_page.iter().find(|word| svg.contains(*word));
+                    assert_eq!(found, None, "{} {}", entry.id, of.name());
+                }
+            }
+        }
+    }
 }

@@ -231,147 +231,6 @@ fn random_cuts(count: u16, number: &mut impl FnMut(u64) -> u64) -> Vec<Link> {
 }
 
 #[test]
-fn nodes_lie_in_their_groups_and_messages_die_at_cracks_whatever_is_cut() {
-    let raft = [1, 2, 3, 5, 9].map(|servers| format!("raft?n={servers}&q=none&until=1"));
-    let others = ["paxos.crash", "commit.transfer", "chain.first", "lock.fencing", "ring.first"];
-    let runs = raft.iter().map(String::as_str).chain(others);
-    let mut clusters: Vec<(ClusterInfo, Vec<NodeRole>)> = Vec::new();
-    for player in runs.map(|link| finished(&open(link))) {
-        clusters.push((player.cluster().clone(), player.roles(Moment::default())));
-    }
-    for cluster in [1, 7, 14, 23].map(cluster_info) {
-        let mut circle = ClusterInfo { links: Vec::new(), ..cluster.clone() };
-        for node in &mut circle.nodes {
-            let at = Point::at_turn(f64::from(node.id.0) / cluster.nodes.len() as f64 - 0.25);
-            node.place = (0.5 + 0.4 * at.x as f32, 0.5 + 0.4 * at.y as f32);
-        }
-        let roles: Vec<NodeRole> = cluster.nodes.iter().map(unnamed_role).collect();
-        clusters.extend([(cluster, roles.clone()), (circle, roles)]);
-    }
-    let (mut blocked, mut seen) = (0, BTreeSet::new());
-    for seed in 0..900 {
-        let mut nth = 0;
-        let mut number = |below: u64| {
-            nth += 1;
-            draw(seed, Stream::Tool, 0, nth) % below
-        };
-        let (cluster, roles) = &clusters[seed as usize % clusters.len()];
-        let count = cluster.nodes.len() as u16;
-        let size = Size::new(330.0 + number(571) as f64, 260.0 + number(341) as f64);
-        let size = if number(4) == 0 { SMALL } else { size };
-        let cuts = random_cuts(count, &mut number);
-        let message = |id: u32| {
-            let [from, to] = [number(3.min(count).into()), number(count.into())];
-            let fraction = number(101) as f32 / 100.0;
-            let message = flying(id, from as u16, to as u16, 0, "Prepare 12·P2", fraction);
-            InFlightMessage {
-                lost: number(2) == 0,
-                duplicate: id == 1,
-                corrupt: id == 2,
-                ..message
-            }
-        };
-        let flying = (0..14).map(message).collect();
-        let nodes = vec![up(Some("12"), Some(("“green”", true))); count.into()];
-        let picture = Picture { nodes, flying, cuts, partition: None };
-        let groups = groups(&picture, roles, &[]);
-        let view = ClusterView { roles: roles.clone(), groups, ..plain_view(cluster, &picture) };
-        let drawn = Drawn::new(cluster, picture, view, size, Lang::En);
-        let case = format!("seed {seed}, {count} nodes, {size:?}");
-        drawn.assert_nodes_are_in_their_groups(&case);
-        drawn.assert_legible(&case);
-        if seed % 5 == 1 {
-            drawn.assert_labels_are_clear(cluster, seed % 2 == 0, &mut seen, &case);
-        }
-        blocked += drawn.assert_messages_die_at_the_first_crack(&case);
-    }
-    assert!(blocked > 2_000, "{blocked}");
-    assert!(seen.contains("cut-link") && seen.contains("zigzag"), "{seen:?}");
-}
-
-#[test]
-fn every_story_is_legible_and_names_every_role() {
-    let mut unlabelled = Vec::new();
-    for entry in splitbrain_catalog::entries() {
-        let scenario = (entry.make)();
-        let player = finished(&scenario);
-        for eighth in 0..=8 {
-            let time = Time(scenario.until.us() * eighth / 8);
-            let lang = if eighth % 3 == 2 { Lang::Zh } else { Lang::En };
-            for size in [SMALL, Size::new(340.0, 440.0), USUAL, LARGE] {
-                let drawn = Drawn::of_run(&*player, time, size, lang);
-                let case = format!("{} at {time} ms, {size:?}", entry.id);
-                drawn.assert_legible(&case);
-                drawn.assert_nodes_are_in_their_groups(&case);
-                drawn.assert_messages_die_at_the_first_crack(&case);
-                let nodes = drawn.scene.nodes.iter();
-                let mut titles = nodes.map(|node| {
-                    node.text.title.is_empty() || node.lines.iter().any(|it| it.style.is_none())
-                });
-                if size.width >= USUAL.width && titles.len() <= 12 && !titles.all(|has| has) {
-                    unlabelled.push(case);
-                }
-            }
-        }
-    }
-    assert_eq!(unlabelled, [""; 0]);
-}
-
-#[test]
-fn every_mark_has_one_legend_entry_and_no_line_crosses_a_label() {
-    let stories = splitbrain_catalog::entries().map(|entry| ((entry.make)(), false));
-    let sandboxes = splitbrain_catalog::PROTOCOLS
-        .iter()
-        .map(|info| (splitbrain_catalog::sandbox(info.id).unwrap().to_scenario(), true));
-    let (mut wrong, mut marks, mut seen) = (Vec::new(), 0, BTreeSet::new());
-    let mut still = false;
-    for (scenario, is_sandbox) in stories.chain(sandboxes) {
-        let player = finished(&scenario);
-        let cluster = player.cluster();
-        let mark = |kind, class, term| {
-            (outline(cluster, kind, class), is_hollow(class), hue_of(cluster, kind, term))
-        };
-        let notes = scenario.story.notes.iter().map(|note| note.at);
-        let times = notes
-            .chain((1..10).map(|step| Time::from_ms(15 * step)))
-            .filter(|it| *it <= scenario.until);
-        for (time, size) in times
-            .flat_map(|time| [SMALL, USUAL, LARGE].map(|size| (time, size)))
-            .filter(|_| !has_grid(cluster))
-        {
-            let drawn = Drawn::of_run(&*player, time, size, Lang::En);
-            let case =
-                format!("{} at {time} ms, {size:?}", scenario.base.unwrap_or(scenario.protocol));
-            if is_sandbox || scenario.story.notes.iter().any(|note| note.at == time) {
-                still = !still;
-                drawn.assert_labels_are_clear(cluster, still, &mut seen, &case);
-            }
-            let Drawn { picture, view, stage, flights, .. } = drawn;
-            let (row, rest) = legend_with_rest(&stage, cluster, &picture, &view, Lang::En);
-            let (mut known, mut names) = (Vec::new(), String::new());
-            for entry in row.into_iter().chain(rest) {
-                let Symbol::Message(look) = entry.symbol else { continue };
-                let mark = mark(look.kind, look.class, look.term);
-                assert!(!known.contains(&mark), "{case}: {mark:?} has two entries");
-                known.push(mark);
-                names += &entry.label.text;
-            }
-            for message in flights.iter().map(|it| &picture.flying[it.index]).filter(|it| !it.lost)
-            {
-                let name = cluster.message_kinds[usize::from(message.kind)].name;
-                wrong.extend((!names.contains(name)).then(|| format!("{case}: {name}")));
-                marks += 1;
-            }
-        }
-    }
-    assert_eq!(wrong, [""; 0]);
-    assert!(marks > 1_000);
-    for class in "links waits wake ahead whole spent head glyph loss byzantine-edge".split(' ') {
-        assert!(seen.contains(class), "no {class} was drawn");
-    }
-}
-
-#[test]
 fn crowds_of_nodes_stay_apart() {
     for size in [SMALL, USUAL, Size::new(1400.0, 700.0)] {
         let cluster = cluster_info(98);
@@ -523,4 +382,155 @@ fn loops_and_lines_cut_off_what_they_enclose() {
     // The acceptors have no links to each other, and stay together.
     let down = [Point::new(380.0, 5.0), Point::new(385.0, 375.0)];
     assert_eq!(cuts_drawn(&stage, &down), [partition(&[0, 1])]);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn nodes_lie_in_their_groups_and_messages_die_at_cracks_whatever_is_cut() {
+        let raft = [1, 2, 3, 5, 9].map(|servers| format!("raft?n={servers}&q=none&until=1"));
+        let others =
+            ["paxos.crash", "commit.transfer", "chain.first", "lock.fencing", "ring.first"];
+        let runs = raft.iter().map(String::as_str).chain(others);
+        let mut clusters: Vec<(ClusterInfo, Vec<NodeRole>)> = Vec::new();
+        for player in runs.map(|link| finished(&open(link))) {
+            clusters.push((player.cluster().clone(), player.roles(Moment::default())));
+        }
+        for cluster in [1, 7, 14, 23].map(cluster_info) {
+            let mut circle = ClusterInfo { links: Vec::new(), ..cluster.clone() };
+            for node in &mut circle.nodes {
+                let at = Point::at_turn(f64::from(node.id.0) / cluster.nodes.len() as f64 - 0.25);
+                node.place = (0.5 + 0.4 * at.x as f32, 0.5 + 0.4 * at.y as f32);
+            }
+            let roles: Vec<NodeRole> = cluster.nodes.iter().map(unnamed_role).collect();
+            clusters.extend([(cluster, roles.clone()), (circle, roles)]);
+        }
+        let (mut blocked, mut seen) = (0, BTreeSet::new());
+        for seed in 0..900 {
+            let mut nth = 0;
+            let mut number = |below: u64| {
+                nth += 1;
+                draw(seed, Stream::Tool, 0, nth) % below
+            };
+            let (cluster, roles) = &clusters[seed as usize % clusters.len()];
+            let count = cluster.nodes.len() as u16;
+            let size = Size::new(330.0 + number(571) as f64, 260.0 + number(341) as f64);
+            let size = if number(4) == 0 { SMALL } else { size };
+            let cuts = random_cuts(count, &mut number);
+            let message = |id: u32| {
+                let [from, to] = [number(3.min(count).into()), number(count.into())];
+                let fraction = number(101) as f32 / 100.0;
+                let message = flying(id, from as u16, to as u16, 0, "Prepare 12·P2", fraction);
+                InFlightMessage {
+                    lost: number(2) == 0,
+                    duplicate: id == 1,
+                    corrupt: id == 2,
+                    ..message
+                }
+            };
+            let flying = (0..14).map(message).collect();
+            let nodes = vec![up(Some("12"), Some(("“green”", true))); count.into()];
+            let picture = Picture { nodes, flying, cuts, partition: None };
+            let groups = groups(&picture, roles, &[]);
+            let view =
+                ClusterView { roles: roles.clone(), groups, ..plain_view(cluster, &picture) };
+            let drawn = Drawn::new(cluster, picture, view, size, Lang::En);
+            let case = format!("seed {seed}, {count} nodes, {size:?}");
+            drawn.assert_nodes_are_in_their_groups(&case);
+            drawn.assert_legible(&case);
+            if seed % 5 == 1 {
+                drawn.assert_labels_are_clear(cluster, seed % 2 == 0, &mut seen, &case);
+            }
+            blocked += drawn.assert_messages_die_at_the_first_crack(&case);
+        }
+        assert!(blocked > 2_000, "{blocked}");
+        assert!(seen.contains("cut-link") && seen.contains("zigzag"), "{seen:?}");
+    }
+
+    #[test]
+    fn every_story_is_legible_and_names_every_role() {
+        let mut unlabelled = Vec::new();
+        for entry in splitbrain_catalog::entries() {
+            let scenario = (entry.make)();
+            let player = finished(&scenario);
+            for eighth in 0..=8 {
+                let time = Time(scenario.until.us() * eighth / 8);
+                let lang = if eighth % 3 == 2 { Lang::Zh } else { Lang::En };
+                for size in [SMALL, Size::new(340.0, 440.0), USUAL, LARGE] {
+                    let drawn = Drawn::of_run(&*player, time, size, lang);
+                    let case = format!("{} at {time} ms, {size:?}", entry.id);
+                    drawn.assert_legible(&case);
+                    drawn.assert_nodes_are_in_their_groups(&case);
+                    drawn.assert_messages_die_at_the_first_crack(&case);
+                    let nodes = drawn.scene.nodes.iter();
+                    let mut titles = nodes.map(|node| {
+                        node.text.title.is_empty() || node.lines.iter().any(|it| it.style.is_none())
+                    });
+                    if size.width >= USUAL.width && titles.len() <= 12 && !titles.all(|has| has) {
+                        unlabelled.push(case);
+                    }
+                }
+            }
+        }
+        assert_eq!(unlabelled, [""; 0]);
+    }
+
+    #[test]
+    fn every_mark_has_one_legend_entry_and_no_line_crosses_a_label() {
+        let stories = splitbrain_catalog::entries().map(|entry| ((entry.make)(), false));
+        let sandboxes = splitbrain_catalog::PROTOCOLS
+            .iter()
+            .map(|info| (splitbrain_catalog::sandbox(info.id).unwrap().to_scenario(), true));
+        let (mut wrong, mut marks, mut seen) = (Vec::new(), 0, BTreeSet::new());
+        let mut still = false;
+        for (scenario, is_sandbox) in stories.chain(sandboxes) {
+            let player = finished(&scenario);
+            let cluster = player.cluster();
+            let mark = |kind, class, term| {
+                (outline(cluster, kind, class), is_hollow(class), hue_of(cluster, kind, term))
+            };
+            let notes = scenario.story.notes.iter().map(|note| note.at);
+            let times = notes
+                .chain((1..10).map(|step| Time::from_ms(15 * step)))
+                .filter(|it| *it <= scenario.until);
+            for (time, size) in times
+                .flat_map(|time| [SMALL, USUAL, LARGE].map(|size| (time, size)))
+                .filter(|_| !has_grid(cluster))
+            {
+                let drawn = Drawn::of_run(&*player, time, size, Lang::En);
+                let case = format!(
+                    "{} at {time} ms, {size:?}",
+                    scenario.base.unwrap_or(scenario.protocol)
+                );
+                if is_sandbox || scenario.story.notes.iter().any(|note| note.at == time) {
+                    still = !still;
+                    drawn.assert_labels_are_clear(cluster, still, &mut seen, &case);
+                }
+                let Drawn { picture, view, stage, flights, .. } = drawn;
+                let (row, rest) = legend_with_rest(&stage, cluster, &picture, &view, Lang::En);
+                let (mut known, mut names) = (Vec::new(), String::new());
+                for entry in row.into_iter().chain(rest) {
+                    let Symbol::Message(look) = entry.symbol else { continue };
+                    let mark = mark(look.kind, look.class, look.term);
+                    assert!(!known.contains(&mark), "{case}: {mark:?} has two entries");
+                    known.push(mark);
+                    names += &entry.label.text;
+                }
+                for message in
+                    flights.iter().map(|it| &picture.flying[it.index]).filter(|it| !it.lost)
+                {
+                    let name = cluster.message_kinds[usize::from(message.kind)].name;
+                    wrong.extend((!names.contains(name)).then(|| format!("{case}: {name}")));
+                    marks += 1;
+                }
+            }
+        }
+        assert_eq!(wrong, [""; 0]);
+        assert!(marks > 1_000);
+        for class in "links waits wake ahead whole spent head glyph loss byzantine-edge".split(' ')
+        {
+            assert!(seen.contains(class), "no {class} was drawn");
+        }
+    }
 }

@@ -148,27 +148,6 @@ fn in_time(model: &ProtocolModel<RuleTable>) -> Option<Option<Vec<Action<RuleTab
 }
 
 #[test]
-fn counterexamples_that_need_an_arbitrary_fault_replay() {
-    for budget in ["lie=1,timer=1", "rot=1,crash=1"] {
-        let (mut found, mut replayed) = (0, 0);
-        for seed in 0..200 {
-            let table = RuleTable { clients: 1, ..RuleTable::random(&mut Chance::new(seed)) };
-            let model = model(table, &[(CLIENT, 0)], budget);
-            let benign = model.clone().with_arbitrary(Default::default()).expect("no twins");
-            if in_time(&benign) != Some(None) {
-                continue;
-            }
-            let Some(steps) = in_time(&model).flatten() else { continue };
-            found += 1;
-            let run = replay::violation(&model, &steps, 0);
-            let shows = run.is_some_and(|run| shrink::first_violation(&run, SAFE.name).is_some());
-            replayed += u32::from(shows);
-        }
-        assert!(found >= 3 && replayed == found, "{budget}: {replayed} of {found}");
-    }
-}
-
-#[test]
 fn random_runs_find_each_kind_and_shrink_it() {
     let cases = [
         (credulous(), CLIENT, "lie=3", 1),
@@ -192,5 +171,31 @@ fn random_runs_find_each_kind_and_shrink_it() {
         let (_, run) = (0..3_000).find_map(|it| search.attempt_with(it, arbitrary)).expect(budget);
         let needed = run.faults.iter().filter(|it| !matches!(it.fault, Fault::SlowLink { .. }));
         assert_eq!(needed.count(), faults, "{budget}: {:?}", run.faults);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn counterexamples_that_need_an_arbitrary_fault_replay() {
+        for budget in ["lie=1,timer=1", "rot=1,crash=1"] {
+            let (mut found, mut replayed) = (0, 0);
+            for seed in 0..200 {
+                let table = RuleTable { clients: 1, ..RuleTable::random(&mut Chance::new(seed)) };
+                let model = model(table, &[(CLIENT, 0)], budget);
+                let benign = model.clone().with_arbitrary(Default::default()).expect("no twins");
+                if in_time(&benign) != Some(None) {
+                    continue;
+                }
+                let Some(steps) = in_time(&model).flatten() else { continue };
+                found += 1;
+                let run = replay::violation(&model, &steps, 0);
+                let shows =
+                    run.is_some_and(|run| shrink::first_violation(&run, SAFE.name).is_some());
+                replayed += u32::from(shows);
+            }
+            assert!(found >= 3 && replayed == found, "{budget}: {replayed} of {found}");
+        }
     }
 }

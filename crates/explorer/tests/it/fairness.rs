@@ -61,39 +61,6 @@ const REDUCED: Settings = Settings {
 };
 
 #[test]
-fn generated_protocols_get_the_verdict_of_the_naive_search() {
-    let budgets = ["", "timer=1", "lose=1", "crash=1", "crash=1,restart=0", "crash=1,disk=1"];
-    let (mut verdicts, mut undecided) = (Vec::new(), Vec::new());
-    for seed in 0..if slow::is_asked_for() { 3_000 } else { 120 } {
-        let mut chance = Chance::new(seed);
-        let (is_script, connections) = (chance.one_in(2), chance.one_in(5));
-        let is_instant = seed % 4 == 0;
-        let table =
-            RuleTable { is_script, is_instant, connections, ..RuleTable::random(&mut chance) };
-        let network = if chance.one_in(5) { fifo() } else { Network::default() };
-        let requests = [(chance.node(2), chance.between(0, 1) as u8)];
-        let model = table.model(&requests, chance.pick::<&str>(&budgets)).ordered(&network);
-        let disk = DiskConfig { force: Latency::Fixed { us: 0 }, ..DiskConfig::default() };
-        let model = model.with_timing(1, disk);
-        let Some(untimed) = naive_verdict(&model, is_instant) else { continue };
-        let timed =
-            if untimed == Naive::Violated { naive_verdict(&model, true) } else { Some(untimed) };
-        let Some(timed) = timed else { continue };
-        for settings in [Settings::default(), REDUCED] {
-            match verdict(&model, settings) {
-                Ok(found) => assert!(found == timed || found == untimed, "seed {seed}: {found:?}"),
-                Err(why) => undecided.push((seed, why, timed)),
-            }
-        }
-        verdicts.push(timed);
-    }
-    let count = |wanted| verdicts.iter().filter(|verdict| **verdict == wanted).count();
-    let counts = [count(Naive::Holds), count(Naive::Violated)];
-    assert!(counts[0] > 20 && counts[1] > 20, "{counts:?}");
-    assert!(undecided.len() <= verdicts.len() / 20, "{undecided:?}");
-}
-
-#[test]
 fn a_choice_that_is_made_again_and_again_takes_every_branch() {
     let with = |second_branch| {
         let server: [(_, _, &[_]); 3] = [
@@ -164,4 +131,46 @@ fn a_search_names_the_faults_that_could_never_happen() {
         ["lose", "torn", "disk", "timer"]
     );
     assert_eq!(unused(&[Persist, Send(0), Start(20)], "lose=1,torn=1,disk=1,timer=2"), [""; 0]);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn generated_protocols_get_the_verdict_of_the_naive_search() {
+        let budgets = ["", "timer=1", "lose=1", "crash=1", "crash=1,restart=0", "crash=1,disk=1"];
+        let (mut verdicts, mut undecided) = (Vec::new(), Vec::new());
+        for seed in 0..if slow::is_asked_for() { 3_000 } else { 120 } {
+            let mut chance = Chance::new(seed);
+            let (is_script, connections) = (chance.one_in(2), chance.one_in(5));
+            let is_instant = seed % 4 == 0;
+            let table =
+                RuleTable { is_script, is_instant, connections, ..RuleTable::random(&mut chance) };
+            let network = if chance.one_in(5) { fifo() } else { Network::default() };
+            let requests = [(chance.node(2), chance.between(0, 1) as u8)];
+            let model = table.model(&requests, chance.pick::<&str>(&budgets)).ordered(&network);
+            let disk = DiskConfig { force: Latency::Fixed { us: 0 }, ..DiskConfig::default() };
+            let model = model.with_timing(1, disk);
+            let Some(untimed) = naive_verdict(&model, is_instant) else { continue };
+            let timed = if untimed == Naive::Violated {
+                naive_verdict(&model, true)
+            } else {
+                Some(untimed)
+            };
+            let Some(timed) = timed else { continue };
+            for settings in [Settings::default(), REDUCED] {
+                match verdict(&model, settings) {
+                    Ok(found) => {
+                        assert!(found == timed || found == untimed, "seed {seed}: {found:?}")
+                    }
+                    Err(why) => undecided.push((seed, why, timed)),
+                }
+            }
+            verdicts.push(timed);
+        }
+        let count = |wanted| verdicts.iter().filter(|verdict| **verdict == wanted).count();
+        let counts = [count(Naive::Holds), count(Naive::Violated)];
+        assert!(counts[0] > 20 && counts[1] > 20, "{counts:?}");
+        assert!(undecided.len() <= verdicts.len() / 20, "{undecided:?}");
+    }
 }

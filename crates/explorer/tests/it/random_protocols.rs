@@ -240,44 +240,51 @@ fn verdict(mut search: TypedExploration<ProtocolModel<RandomProtocol>>) -> Optio
     })
 }
 
-#[test]
-fn every_way_to_explore_comes_to_the_same_verdict() {
-    let is_slow = slow::is_asked_for();
-    let count = if is_slow { 10_000 } else { 150 };
-    let budgets = ["", "lose=1", "crash=1", "timer=1", "cut=1", "duplicate=1", "pause=1"];
-    let (mut compared, mut broken) = (0, 0);
-    let (mut exchanged, mut left_out, mut caught) = (0, 0, 0);
-    for seed in 0..count {
-        let mut chance = Chance::new(seed);
-        let protocol = RandomProtocol::new(&mut chance);
-        let budget: &str = chance.pick::<&str>(&budgets);
-        let budget = Budget::parse(budget).expect("a budget");
-        let requests = [(LEADER, Message(REQUEST)), (NodeId(1), Message(REQUEST))];
-        let requests = requests[..chance.between(1, 2) as usize].to_vec();
-        let names = vec![GATHERED.name, AHEAD.name];
-        let has_odd_one = protocol.has_odd_one;
-        let model = ProtocolModel::new(protocol, requests, budget, names, Vec::new());
-        let settings = Settings { states_max: STATES_MAX, ..Settings::default() };
-        let plain = verdict(TypedExploration::on_one_thread(model.clone(), settings));
-        let Some(plain) = plain else { continue };
-        let fast = verdict(TypedExploration::of_protocol(model.clone(), settings));
-        let fast = fast.expect("as many states");
-        assert_eq!((&fast.steps, fast.states), (&plain.steps, plain.states), "seed {seed}");
-        compared += 1;
-        broken += u32::from(plain.steps.iter().any(Option::is_some));
-        for (symmetry, relevant_only) in [(true, false), (false, true), (true, true)] {
-            let settings = Settings { symmetry, relevant_only, ..settings };
-            let few = verdict(TypedExploration::of_protocol(model.clone(), settings));
-            let few = few.expect("no more states");
-            let context = format!("seed {seed}, {:?}", few.done);
-            assert_eq!(few.steps, plain.steps, "{context}");
-            exchanged += u32::from(symmetry && few.states < plain.states);
-            left_out += u32::from(relevant_only && !symmetry && few.states < plain.states);
-            caught += u32::from(symmetry && has_odd_one && few.done.interchangeable.is_empty());
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_way_to_explore_comes_to_the_same_verdict() {
+        let is_slow = slow::is_asked_for();
+        let count = if is_slow { 10_000 } else { 150 };
+        let budgets = ["", "lose=1", "crash=1", "timer=1", "cut=1", "duplicate=1", "pause=1"];
+        let (mut compared, mut broken) = (0, 0);
+        let (mut exchanged, mut left_out, mut caught) = (0, 0, 0);
+        for seed in 0..count {
+            let mut chance = Chance::new(seed);
+            let protocol = RandomProtocol::new(&mut chance);
+            let budget: &str = chance.pick::<&str>(&budgets);
+            let budget = Budget::parse(budget).expect("a budget");
+            let requests = [(LEADER, Message(REQUEST)), (NodeId(1), Message(REQUEST))];
+            let requests = requests[..chance.between(1, 2) as usize].to_vec();
+            let names = vec![GATHERED.name, AHEAD.name];
+            let has_odd_one = protocol.has_odd_one;
+            let model = ProtocolModel::new(protocol, requests, budget, names, Vec::new());
+            let settings = Settings { states_max: STATES_MAX, ..Settings::default() };
+            let plain = verdict(TypedExploration::on_one_thread(model.clone(), settings));
+            let Some(plain) = plain else { continue };
+            let fast = verdict(TypedExploration::of_protocol(model.clone(), settings));
+            let fast = fast.expect("as many states");
+            assert_eq!((&fast.steps, fast.states), (&plain.steps, plain.states), "seed {seed}");
+            compared += 1;
+            broken += u32::from(plain.steps.iter().any(Option::is_some));
+            for (symmetry, relevant_only) in [(true, false), (false, true), (true, true)] {
+                let settings = Settings { symmetry, relevant_only, ..settings };
+                let few = verdict(TypedExploration::of_protocol(model.clone(), settings));
+                let few = few.expect("no more states");
+                let context = format!("seed {seed}, {:?}", few.done);
+                assert_eq!(few.steps, plain.steps, "{context}");
+                exchanged += u32::from(symmetry && few.states < plain.states);
+                left_out += u32::from(relevant_only && !symmetry && few.states < plain.states);
+                caught += u32::from(symmetry && has_odd_one && few.done.interchangeable.is_empty());
+            }
         }
+        let many = count as u32 / 20;
+        assert!(compared > many * 10 && broken > many, "{compared} compared, {broken} broken");
+        assert!(
+            exchanged > many && left_out > many && caught > 0,
+            "{exchanged}, {left_out}, {caught}"
+        );
+        assert!(broken < compared, "{broken} of {compared} are broken");
     }
-    let many = count as u32 / 20;
-    assert!(compared > many * 10 && broken > many, "{compared} compared, {broken} broken");
-    assert!(exchanged > many && left_out > many && caught > 0, "{exchanged}, {left_out}, {caught}");
-    assert!(broken < compared, "{broken} of {compared} are broken");
 }

@@ -28,28 +28,6 @@ fn logs_that_begin_like_json_have_an_event_per_line() {
 }
 
 #[test]
-fn logs_are_read_in_other_encodings_and_with_zeros() {
-    let log = "café\na {\"a\":1}\nanswers\nb {\"a\":1,\"b\":1}\n";
-    let units = || [0xfeff].into_iter().chain(log.encode_utf16());
-    let files: [Vec<u8>; 4] = [
-        log.chars().map(|c| c as u8).collect(),
-        units().flat_map(u16::to_le_bytes).collect(),
-        units().flat_map(u16::to_be_bytes).collect(),
-        [&[0; 20], log.as_bytes(), &[0; 20]].concat(),
-    ];
-    for bytes in files {
-        let trace = read(&Source::of("a.log", &bytes).expect("a log"));
-        assert_eq!(messages(&trace), ["a: café -> b: answers"]);
-        assert_eq!(remarks(&trace), "");
-    }
-    assert_eq!(Source::of("a.bin", &(0..=255).collect::<Vec<u8>>()), None);
-    let mut long = log.as_bytes().to_vec();
-    long.resize(TRACE_BYTES_MAX + 1, 0);
-    let error = Source::of("a.log", &long).expect("a log").read().expect_err("too long");
-    assert!(matches!(error.problem, Problem::TooLong { .. }));
-}
-
-#[test]
 fn json_lines_have_a_lane_for_each_program() {
     let lanes = |line: fn(&str) -> Json| lines(&["a", "b"].map(line)).hosts;
     assert_eq!(lanes(|name| json!({"level": "info", "msg": name})), ["log"]);
@@ -182,5 +160,31 @@ fn the_name_that_follows_a_known_header_is_the_lane() {
     ] {
         let trace = read(&text(&["1", "2"].map(|number| form.replace('#', number)).join("\n")));
         assert_eq!((trace.hosts.last().map(String::as_str), trace.has_time), (Some(lane), true));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn logs_are_read_in_other_encodings_and_with_zeros() {
+        let log = "café\na {\"a\":1}\nanswers\nb {\"a\":1,\"b\":1}\n";
+        let units = || [0xfeff].into_iter().chain(log.encode_utf16());
+        let files: [Vec<u8>; 4] = [
+            log.chars().map(|c| c as u8).collect(),
+            units().flat_map(u16::to_le_bytes).collect(),
+            units().flat_map(u16::to_be_bytes).collect(),
+            [&[0; 20], log.as_bytes(), &[0; 20]].concat(),
+        ];
+        for bytes in files {
+            let trace = read(&Source::of("a.log", &bytes).expect("a log"));
+            assert_eq!(messages(&trace), ["a: café -> b: answers"]);
+            assert_eq!(remarks(&trace), "");
+        }
+        assert_eq!(Source::of("a.bin", &(0..=255).collect::<Vec<u8>>()), None);
+        let mut long = log.as_bytes().to_vec();
+        long.resize(TRACE_BYTES_MAX + 1, 0);
+        let error = Source::of("a.log", &long).expect("a log").read().expect_err("too long");
+        assert!(matches!(error.problem, Problem::TooLong { .. }));
     }
 }

@@ -111,48 +111,6 @@ fn causes_come_first_whatever_the_log_says() {
     assert_eq!(turned.events[0].line, 8);
 }
 
-#[test]
-fn a_wrong_log_says_line_and_reason() {
-    let many: String = (0..=HOSTS_MAX).map(|n| format!("x\nh{n} {{\"h{n}\":1}}\n")).collect();
-    for (text, said) in [
-        ("x\na {\"a\":}\n", "line 2: the clock {\"a\":} should map hosts to integers: {\"n1\": 1}"),
-        (
-            "x\na {\"a\":1.5}\n",
-            "line 2: the clock {\"a\":1.5} should map hosts to integers: {\"n1\": 1}",
-        ),
-        ("x\na {\"b\":1}\n", "line 2: a is missing from its own clock"),
-        ("(?<event>.*) (?<host>)(?<clock>x)\n\nx x\n", "line 3: the event has no host"),
-        (
-            "(?<event>.*) (?<clock>x)\n\nx\n",
-            "line 1: the expression needs a group (?<host>…) that captures the host",
-        ),
-        ("(?<event>.*\nx\n", "line 1: invalid expression at character 1: a bracket is not closed"),
-        (
-            "(?<event>three)\n\none\ntwo\n",
-            "no events found in a known format. An event is a line of text and a line with a host and a vector clock, such as n1 {\"n1\": 1}; for other formats, put a regular expression on the first line, such as (?<host>\\S+) (?<event>.*)",
-        ),
-        (
-            "(?<event>(x*)*(x*)*y)(?<host>)(?<clock>)\n\nxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\n",
-            "the expression is too slow on this text; start it with ^, and avoid nested repetition such as (\\w+ ?)+",
-        ),
-        (
-            &many,
-            "line 202: this is host 101, but the limit is 100 lanes; use an expression that matches fewer hosts",
-        ),
-    ] {
-        let error = source(text).read().expect_err(text);
-        assert_eq!(error.to_string(), said);
-        assert!(!error.message().zh.is_ascii(), "{said}");
-    }
-    let huge = format!("{TALK}{}", " ".repeat(TRACE_BYTES_MAX));
-    let error = source(&huge).read().expect_err("too long").to_string();
-    let (bytes, max) = (huge.len(), TRACE_BYTES_MAX);
-    assert_eq!(
-        error,
-        format!("the trace is {bytes} bytes, but the limit is {max}; open a smaller part of it")
-    );
-}
-
 /// Events that can't be true are left out and counted, and the first reason is told.
 #[test]
 fn impossible_clocks_are_left_out() {
@@ -183,33 +141,6 @@ fn impossible_clocks_are_left_out() {
     {
         let left_out = read(text).left_out;
         assert_eq!((left_out.events, left_out.hosts), (0, vec![host.to_string()]));
-    }
-}
-
-#[test]
-fn our_own_logs_come_back_with_the_causes_that_the_page_shows() {
-    let known = generated(60).filter(|scenario| scenario.protocol != "beacon");
-    for scenario in known.chain([open("ring.join"), open("commit.blocked")]) {
-        let player = finished(&scenario);
-        let trace = read(&Format::ShiViz.write(&*player, 0..u32::MAX));
-        assert_eq!(trace.events.len(), player.event_count() as usize);
-        // Which was written in an order of causes and times, so it stays as it is.
-        for (index, event) in trace.events.iter().enumerate() {
-            // Below two empty lines, two for each event, the clock in the second.
-            assert_eq!(event.line as usize, 2 + 2 * index + 2);
-        }
-        for index in (0..player.event_count()).rev() {
-            let is_of_node = |event: &u32| {
-                player.event(*event, Lang::En).is_some_and(|event| event.node.is_some())
-            };
-            if !is_of_node(&index) || index % 7 != 0 {
-                continue;
-            }
-            let kept = |events: Vec<u32>| events.into_iter().filter(is_of_node).collect::<Vec<_>>();
-            let (theirs, ours) = (player.cone(index), trace.cone(index));
-            assert_eq!(kept(ours.0), kept(theirs.past), "before {index}");
-            assert_eq!(kept(ours.1), kept(theirs.future), "after {index}");
-        }
     }
 }
 
@@ -310,36 +241,6 @@ fn wrong_states_say_what_should_be_there() {
 }
 
 #[test]
-fn our_own_states_come_back() {
-    for scenario in generated(30).filter(|scenario| scenario.protocol != "beacon") {
-        let player = finished(&scenario);
-        let events = player.event_count().min(200);
-        let trace = read(&Format::Itf.write(&*player, 0..events));
-        let names: Vec<&str> =
-            player.cluster().nodes.iter().map(|node| node.name.as_str()).collect();
-        // Maps are sorted by their keys.
-        let mut sorted = names.clone();
-        sorted.sort_unstable();
-        let lanes: Vec<&str> =
-            trace.hosts.iter().map(String::as_str).filter(|name| *name != "other").collect();
-        assert_eq!(lanes, sorted);
-        let steps = trace.events.last().map_or(0, |event| event.step);
-        assert_eq!(steps + 1, events);
-        // At the end every lane says what its node does.
-        let at = Moment { applied: events, time: scenario.until };
-        for node in &player.cluster().nodes {
-            let lane = trace.hosts.iter().position(|name| *name == node.name).expect("a lane");
-            let last = trace.events.iter().rev().find(|event| usize::from(event.host) == lane);
-            let facts = &last.expect("an event").facts;
-            let told = |label: &str| facts.iter().find(|known| known.label == label);
-            assert_eq!(told("role").map(|fact| fact.value.as_str()), Some(node.role.en));
-            let is_down = player.node(node.id, at).status == Status::Crashed;
-            assert_eq!(told("status").is_some_and(|fact| fact.value == "crashed"), is_down);
-        }
-    }
-}
-
-#[test]
 fn a_search_finds_words_fields_and_expressions() {
     let trace = read(&sample("threads.log"));
     assert_eq!(fields(&trace), ["host", "event", "level"]);
@@ -411,28 +312,6 @@ fn a_link_carries_all_of_a_trace_or_says_how_long_it_is() {
     let long = TraceLink { source: source(&noise), ..TraceLink::default() };
     let error = imported_trace::encode(&long).expect_err("too long").to_string();
     assert!(error.contains("the limit for a link is 65536"), "{error}");
-}
-
-/// Nothing that arrives takes anything down with it.
-#[test]
-fn every_beginning_of_a_trace_is_read_or_refused() {
-    for name in ["threads.log", "lease.itf.json"] {
-        let text = sample(name);
-        for end in 0..text.len() {
-            if let Some(source) = Source::of(name, &text.as_bytes()[..end]) {
-                played(&source);
-            }
-        }
-        for at in 0..text.len() {
-            for byte in [b'{', b'"', b'9', b'\n', b'(', 0xff] {
-                let mut bytes = text.clone().into_bytes();
-                bytes[at] = byte;
-                if let Some(source) = Source::of(name, &bytes) {
-                    played(&source);
-                }
-            }
-        }
-    }
 }
 
 fn played(source: &Source) {
@@ -519,4 +398,138 @@ fn old_links_open_the_traces_they_opened() {
     }
     assert!(links >= 3, "the list has shrunk");
     assert_snapshot(path, &kept);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_wrong_log_says_line_and_reason() {
+        let many: String = (0..=HOSTS_MAX).map(|n| format!("x\nh{n} {{\"h{n}\":1}}\n")).collect();
+        for (text, said) in [
+            (
+                "x\na {\"a\":}\n",
+                "line 2: the clock {\"a\":} should map hosts to integers: {\"n1\": 1}",
+            ),
+            (
+                "x\na {\"a\":1.5}\n",
+                "line 2: the clock {\"a\":1.5} should map hosts to integers: {\"n1\": 1}",
+            ),
+            ("x\na {\"b\":1}\n", "line 2: a is missing from its own clock"),
+            ("(?<event>.*) (?<host>)(?<clock>x)\n\nx x\n", "line 3: the event has no host"),
+            (
+                "(?<event>.*) (?<clock>x)\n\nx\n",
+                "line 1: the expression needs a group (?<host>…) that captures the host",
+            ),
+            (
+                "(?<event>.*\nx\n",
+                "line 1: invalid expression at character 1: a bracket is not closed",
+            ),
+            (
+                "(?<event>three)\n\none\ntwo\n",
+                "no events found in a known format. An event is a line of text and a line with a host and a vector clock, such as n1 {\"n1\": 1}; for other formats, put a regular expression on the first line, such as (?<host>\\S+) (?<event>.*)",
+            ),
+            (
+                "(?<event>(x*)*(x*)*y)(?<host>)(?<clock>)\n\nxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx\n",
+                "the expression is too slow on this text; start it with ^, and avoid nested repetition such as (\\w+ ?)+",
+            ),
+            (
+                &many,
+                "line 202: this is host 101, but the limit is 100 lanes; use an expression that matches fewer hosts",
+            ),
+        ] {
+            let error = source(text).read().expect_err(text);
+            assert_eq!(error.to_string(), said);
+            assert!(!error.message().zh.is_ascii(), "{said}");
+        }
+        let huge = format!("{TALK}{}", " ".repeat(TRACE_BYTES_MAX));
+        let error = source(&huge).read().expect_err("too long").to_string();
+        let (bytes, max) = (huge.len(), TRACE_BYTES_MAX);
+        assert_eq!(
+            error,
+            format!(
+                "the trace is {bytes} bytes, but the limit is {max}; open a smaller part of it"
+            )
+        );
+    }
+
+    #[test]
+    fn our_own_logs_come_back_with_the_causes_that_the_page_shows() {
+        let known = generated(60).filter(|scenario| scenario.protocol != "beacon");
+        for scenario in known.chain([open("ring.join"), open("commit.blocked")]) {
+            let player = finished(&scenario);
+            let trace = read(&Format::ShiViz.write(&*player, 0..u32::MAX));
+            assert_eq!(trace.events.len(), player.event_count() as usize);
+            // Which was written in an order of causes and times, so it stays as it is.
+            for (index, event) in trace.events.iter().enumerate() {
+                // Below two empty lines, two for each event, the clock in the second.
+                assert_eq!(event.line as usize, 2 + 2 * index + 2);
+            }
+            for index in (0..player.event_count()).rev() {
+                let is_of_node = |event: &u32| {
+                    player.event(*event, Lang::En).is_some_and(|event| event.node.is_some())
+                };
+                if !is_of_node(&index) || index % 7 != 0 {
+                    continue;
+                }
+                let kept =
+                    |events: Vec<u32>| events.into_iter().filter(is_of_node).collect::<Vec<_>>();
+                let (theirs, ours) = (player.cone(index), trace.cone(index));
+                assert_eq!(kept(ours.0), kept(theirs.past), "before {index}");
+                assert_eq!(kept(ours.1), kept(theirs.future), "after {index}");
+            }
+        }
+    }
+
+    #[test]
+    fn our_own_states_come_back() {
+        for scenario in generated(30).filter(|scenario| scenario.protocol != "beacon") {
+            let player = finished(&scenario);
+            let events = player.event_count().min(200);
+            let trace = read(&Format::Itf.write(&*player, 0..events));
+            let names: Vec<&str> =
+                player.cluster().nodes.iter().map(|node| node.name.as_str()).collect();
+            // Maps are sorted by their keys.
+            let mut sorted = names.clone();
+            sorted.sort_unstable();
+            let lanes: Vec<&str> =
+                trace.hosts.iter().map(String::as_str).filter(|name| *name != "other").collect();
+            assert_eq!(lanes, sorted);
+            let steps = trace.events.last().map_or(0, |event| event.step);
+            assert_eq!(steps + 1, events);
+            // At the end every lane says what its node does.
+            let at = Moment { applied: events, time: scenario.until };
+            for node in &player.cluster().nodes {
+                let lane = trace.hosts.iter().position(|name| *name == node.name).expect("a lane");
+                let last = trace.events.iter().rev().find(|event| usize::from(event.host) == lane);
+                let facts = &last.expect("an event").facts;
+                let told = |label: &str| facts.iter().find(|known| known.label == label);
+                assert_eq!(told("role").map(|fact| fact.value.as_str()), Some(node.role.en));
+                let is_down = player.node(node.id, at).status == Status::Crashed;
+                assert_eq!(told("status").is_some_and(|fact| fact.value == "crashed"), is_down);
+            }
+        }
+    }
+
+    /// Nothing that arrives takes anything down with it.
+    #[test]
+    fn every_beginning_of_a_trace_is_read_or_refused() {
+        for name in ["threads.log", "lease.itf.json"] {
+            let text = sample(name);
+            for end in 0..text.len() {
+                if let Some(source) = Source::of(name, &text.as_bytes()[..end]) {
+                    played(&source);
+                }
+            }
+            for at in 0..text.len() {
+                for byte in [b'{', b'"', b'9', b'\n', b'(', 0xff] {
+                    let mut bytes = text.clone().into_bytes();
+                    bytes[at] = byte;
+                    if let Some(source) = Source::of(name, &bytes) {
+                        played(&source);
+                    }
+                }
+            }
+        }
+    }
 }

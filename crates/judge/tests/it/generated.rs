@@ -108,63 +108,6 @@ fn answered(operation: &Operation) -> Option<u32> {
 }
 
 #[test]
-fn registers_break_where_the_general_search_says() {
-    let mut holding = 0;
-    check(100_000, prop_oneof![histories(ONE_KEY), histories(TWO_KEYS)], |operations| {
-        let found = broken(verdicts(&operations).of(Level::Linearizable));
-        let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched);
-        holding += u64::from(found.is_none());
-    });
-    let all = slow::cases(100_000);
-    assert!((all / 20..all / 2).contains(&holding), "{holding} are linearizable");
-}
-
-#[test]
-fn sequential_consistency_breaks_where_the_general_search_says() {
-    check(20_000, prop_oneof![1 => histories(ONE_KEY), 3 => histories(TWO_KEYS)], |operations| {
-        let found = broken(verdicts(&operations).of(Level::Sequential));
-        let searched = broken(&search::sequential(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched);
-    });
-}
-
-#[test]
-fn session_levels_break_where_their_definitions_say() {
-    check(10_000, histories(TWO_KEYS), |operations| {
-        let verdicts = verdicts(&operations);
-        let mut answers: Vec<(u32, usize)> =
-            (0..operations.len()).filter_map(|at| Some((answered(&operations[at])?, at))).collect();
-        answers.sort_unstable();
-        for level in &Level::ALL[2..] {
-            let is_broken = |(place, _): &(u32, usize)| {
-                !definitions::holds(&history_until(&operations, *place), *level)
-            };
-            let first = answers.partition_point(|answer| !is_broken(answer));
-            let expected = answers.get(first).map(|(_, at)| *at);
-            let found = broken(verdicts.of(*level));
-            assert_eq!(found, expected, "{level:?}");
-        }
-    });
-}
-
-#[test]
-fn a_history_that_is_cut_off_has_the_verdicts_it_had_then() {
-    check(5_000, histories(TWO_KEYS), |operations| {
-        let whole = verdicts(&operations);
-        for place in 0..=2 * operations.len() as u32 {
-            let then = verdicts(&history_until(&operations, place));
-            for level in Level::ALL {
-                let was_answered =
-                    |at: &usize| answered(&operations[*at]).is_some_and(|end| end <= place);
-                let expected = broken(whole.of(level)).filter(was_answered);
-                assert_eq!(broken(then.of(level)), expected, "{level:?} at {place}");
-            }
-        }
-    });
-}
-
-#[test]
 fn a_stronger_level_breaks_no_later() {
     check(20_000, histories(TWO_KEYS), |operations| {
         let verdicts = verdicts(&operations);
@@ -176,36 +119,6 @@ fn a_stronger_level_breaks_no_later() {
         assert!(place(Level::Linearizable) <= place(Level::Sequential));
         assert!(place(Level::Sequential) <= causal);
         assert!(Level::ALL[3..].iter().all(|level| causal <= place(*level)));
-    });
-}
-
-#[test]
-fn the_order_before_the_first_break_explains_every_answer() {
-    let repeating = histories(Shape { values: 3, ..TWO_KEYS });
-    check(20_000, prop_oneof![3 => histories(TWO_KEYS), 1 => repeating], |operations| {
-        let until = broken(verdicts(&operations).of(Level::Linearizable));
-        let until = until.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX);
-        let moments = linearization(&operations, &BTreeMap::new(), until);
-        let mut values: BTreeMap<u32, Value> = BTreeMap::new();
-        for moment in &moments {
-            let operation = operations[moment.operation];
-            assert!(moment.after >= operation.asked, "before its question");
-            let end = answered(&operation).unwrap_or(u32::MAX);
-            assert!(moment.after < end, "after its answer");
-            match operation.action {
-                Action::Write(value) => {
-                    values.insert(operation.key, value);
-                }
-                action => {
-                    let (found, value) = (action.value(), values.get(&operation.key));
-                    let value = value.copied().flatten();
-                    assert_eq!(found, value);
-                }
-            }
-        }
-        let is_explained = |at| moments.iter().any(|moment| moment.operation == at);
-        let was_answered = |at: &usize| answered(&operations[*at]).is_some_and(|at| at < until);
-        assert!((0..operations.len()).filter(was_answered).all(is_explained));
     });
 }
 
@@ -300,38 +213,6 @@ fn reasons_name_only_operations_of_the_history() {
     });
 }
 
-#[test]
-fn the_untimed_judge_says_the_same_at_every_event() {
-    let short = histories(Shape { operations: 12, ..ONE_KEY });
-    check(50_500, prop_oneof![100 => short, 1 => nearly_right()], |operations| {
-        let expected = broken(verdicts(&operations).of(Level::Linearizable));
-        let mut events = Vec::new();
-        for (at, operation) in operations.iter().enumerate() {
-            events.push((operation.asked, at, true));
-            events.extend(answered(operation).map(|place| (place, at, false)));
-        }
-        events.sort_unstable();
-        let mut register = UntimedRegister::new(None);
-        let mut found = None;
-        for (_, at, is_question) in events {
-            // A session of its own for each operation: some have gone on without an answer.
-            let session = at as u32;
-            match (operations[at].action, is_question) {
-                (_, true) if matches!(operations[at].outcome, Outcome::Failed(_)) => {}
-                (Action::Write(value), true) => register.invoke_write(session, value),
-                (_, true) => register.invoke_read(session),
-                (action, false) => {
-                    if register.respond(session, action.value()).is_err() {
-                        found = Some(at);
-                        break;
-                    }
-                }
-            }
-        }
-        assert_eq!(found, expected);
-    });
-}
-
 /// Long histories of a register that works, except that a read now and then returns any earlier
 /// value.
 fn nearly_right() -> impl Strategy<Value = Vec<Operation>> {
@@ -409,4 +290,132 @@ fn lists_that_are_no_histories_are_judged_too() {
         verdicts(&operations);
         linearization(&operations, &BTreeMap::new(), u32::MAX);
     });
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn registers_break_where_the_general_search_says() {
+        let mut holding = 0;
+        check(100_000, prop_oneof![histories(ONE_KEY), histories(TWO_KEYS)], |operations| {
+            let found = broken(verdicts(&operations).of(Level::Linearizable));
+            let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
+            assert_eq!(found, searched);
+            holding += u64::from(found.is_none());
+        });
+        let all = slow::cases(100_000);
+        assert!((all / 20..all / 2).contains(&holding), "{holding} are linearizable");
+    }
+
+    #[test]
+    fn sequential_consistency_breaks_where_the_general_search_says() {
+        check(
+            20_000,
+            prop_oneof![1 => histories(ONE_KEY), 3 => histories(TWO_KEYS)],
+            |operations| {
+                let found = broken(verdicts(&operations).of(Level::Sequential));
+                let searched = broken(&search::sequential(&operations, &BTreeMap::new()));
+                assert_eq!(found, searched);
+            },
+        );
+    }
+
+    #[test]
+    fn session_levels_break_where_their_definitions_say() {
+        check(10_000, histories(TWO_KEYS), |operations| {
+            let verdicts = verdicts(&operations);
+            let mut answers: Vec<(u32, usize)> = (0..operations.len())
+                .filter_map(|at| Some((answered(&operations[at])?, at)))
+                .collect();
+            answers.sort_unstable();
+            for level in &Level::ALL[2..] {
+                let is_broken = |(place, _): &(u32, usize)| {
+                    !definitions::holds(&history_until(&operations, *place), *level)
+                };
+                let first = answers.partition_point(|answer| !is_broken(answer));
+                let expected = answers.get(first).map(|(_, at)| *at);
+                let found = broken(verdicts.of(*level));
+                assert_eq!(found, expected, "{level:?}");
+            }
+        });
+    }
+
+    #[test]
+    fn a_history_that_is_cut_off_has_the_verdicts_it_had_then() {
+        check(5_000, histories(TWO_KEYS), |operations| {
+            let whole = verdicts(&operations);
+            for place in 0..=2 * operations.len() as u32 {
+                let then = verdicts(&history_until(&operations, place));
+                for level in Level::ALL {
+                    let was_answered =
+                        |at: &usize| answered(&operations[*at]).is_some_and(|end| end <= place);
+                    let expected = broken(whole.of(level)).filter(was_answered);
+                    assert_eq!(broken(then.of(level)), expected, "{level:?} at {place}");
+                }
+            }
+        });
+    }
+
+    #[test]
+    fn the_order_before_the_first_break_explains_every_answer() {
+        let repeating = histories(Shape { values: 3, ..TWO_KEYS });
+        check(20_000, prop_oneof![3 => histories(TWO_KEYS), 1 => repeating], |operations| {
+            let until = broken(verdicts(&operations).of(Level::Linearizable));
+            let until = until.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX);
+            let moments = linearization(&operations, &BTreeMap::new(), until);
+            let mut values: BTreeMap<u32, Value> = BTreeMap::new();
+            for moment in &moments {
+                let operation = operations[moment.operation];
+                assert!(moment.after >= operation.asked, "before its question");
+                let end = answered(&operation).unwrap_or(u32::MAX);
+                assert!(moment.after < end, "after its answer");
+                match operation.action {
+                    Action::Write(value) => {
+                        values.insert(operation.key, value);
+                    }
+                    action => {
+                        let (found, value) = (action.value(), values.get(&operation.key));
+                        let value = value.copied().flatten();
+                        assert_eq!(found, value);
+                    }
+                }
+            }
+            let is_explained = |at| moments.iter().any(|moment| moment.operation == at);
+            let was_answered = |at: &usize| answered(&operations[*at]).is_some_and(|at| at < until);
+            assert!((0..operations.len()).filter(was_answered).all(is_explained));
+        });
+    }
+
+    #[test]
+    fn the_untimed_judge_says_the_same_at_every_event() {
+        let short = histories(Shape { operations: 12, ..ONE_KEY });
+        check(50_500, prop_oneof![100 => short, 1 => nearly_right()], |operations| {
+            let expected = broken(verdicts(&operations).of(Level::Linearizable));
+            let mut events = Vec::new();
+            for (at, operation) in operations.iter().enumerate() {
+                events.push((operation.asked, at, true));
+                events.extend(answered(operation).map(|place| (place, at, false)));
+            }
+            events.sort_unstable();
+            let mut register = UntimedRegister::new(None);
+            let mut found = None;
+            for (_, at, is_question) in events {
+                // A session of its own for each operation: some have gone on without an answer.
+                let session = at as u32;
+                match (operations[at].action, is_question) {
+                    (_, true) if matches!(operations[at].outcome, Outcome::Failed(_)) => {}
+                    (Action::Write(value), true) => register.invoke_write(session, value),
+                    (_, true) => register.invoke_read(session),
+                    (action, false) => {
+                        if register.respond(session, action.value()).is_err() {
+                            found = Some(at);
+                            break;
+                        }
+                    }
+                }
+            }
+            assert_eq!(found, expected);
+        });
+    }
 }

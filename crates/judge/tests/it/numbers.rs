@@ -129,31 +129,6 @@ fn searched(operations: &[Operation]) -> Option<usize> {
     broken(&splitbrain_judge::judge_linearizable(operations, &BTreeMap::new()))
 }
 
-#[test]
-fn numbers_break_where_the_general_search_says() {
-    let mut holding = 0;
-    check(20_000, addition_first(), |calls| {
-        let (operations, found) = run(&calls);
-        assert_eq!(found, searched(&operations), "{operations:#?}");
-        holding += u64::from(found.is_none());
-    });
-    assert!((5_000..50_000).contains(&holding), "{holding} are linearizable");
-}
-
-/// Also what is open at the first update, or when a value is first written again, is judged.
-#[test]
-fn a_register_that_becomes_a_number_breaks_where_the_general_search_says() {
-    for calls in [updates().boxed(), reads_and_repeated_writes().boxed()] {
-        let mut broken = 0;
-        check(20_000, calls, |calls| {
-            let (operations, found) = run(&calls);
-            assert_eq!(found, searched(&operations), "{operations:#?}");
-            broken += u32::from(found.is_some());
-        });
-        assert!(broken > 1_000, "{broken} are not linearizable");
-    }
-}
-
 /// Whether some choice of writes for the reads from `next` on makes the history hold at a level, by
 /// the definitions. An update is a read and a write here, and values name their writes.
 fn holds_somehow(
@@ -269,4 +244,33 @@ fn sessions_of_numbers_break_where_their_definitions_say() {
         }
     });
     assert!(decided > 4_000 && broken_count > 300, "{broken_count} of {decided} broken");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn numbers_break_where_the_general_search_says() {
+        let mut holding = 0;
+        check(20_000, addition_first(), |calls| {
+            let (operations, found) = run(&calls);
+            assert_eq!(found, searched(&operations), "{operations:#?}");
+            holding += u64::from(found.is_none());
+        });
+        assert!((5_000..50_000).contains(&holding), "{holding} are linearizable");
+    }
+
+    /// Also what is open at the first update, or when a value is first written again, is judged.
+    #[test]
+    fn a_register_that_becomes_a_number_breaks_where_the_general_search_says() {
+        for calls in [updates().boxed(), reads_and_repeated_writes().boxed()] {
+            let mut broken = 0;
+            check(20_000, calls, |calls| {
+                let (operations, found) = run(&calls);
+                assert_eq!(found, searched(&operations), "{operations:#?}");
+                broken += u32::from(found.is_some());
+            });
+            assert!(broken > 1_000, "{broken} are not linearizable");
+        }
+    }
 }

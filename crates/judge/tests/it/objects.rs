@@ -85,28 +85,6 @@ fn compare<O: Object + Clone + Debug>(action: impl Strategy<Value = O>) -> u64 {
     holding
 }
 
-#[test]
-fn the_search_finds_an_order_of_any_object_if_there_is_one() {
-    let found = || prop::option::weighted(0.67, 1..=2_i64);
-    let swap = (found(), found(), any::<bool>())
-        .prop_map(|(from, to, succeeded)| CasRegister::CompareAndSet { from, to, succeeded });
-    let registers = compare(prop_oneof![
-        found().prop_map(CasRegister::Read),
-        found().prop_map(CasRegister::Write),
-        swap,
-    ]);
-    let queues = compare(prop_oneof![
-        (1..=2_i64).prop_map(Queue::Enqueue),
-        found().prop_map(Queue::Dequeue)
-    ]);
-    let stacks = compare(prop_oneof![
-        2 => (1..=2_i64).prop_map(Stack::Push),
-        2 => found().prop_map(Stack::Pop),
-        1 => (0..=2_usize).prop_map(Stack::Length),
-    ]);
-    assert!(registers.min(queues).min(stacks) > 100, "{registers}, {queues}, {stacks}");
-}
-
 /// Sessions acquire and release in turn, and go on only when they are answered.
 #[test]
 fn locks_break_where_the_general_search_says() {
@@ -127,4 +105,30 @@ fn locks_break_where_the_general_search_says() {
         holding += u32::from(found.is_none());
     });
     assert!(holding > 100, "{holding}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_search_finds_an_order_of_any_object_if_there_is_one() {
+        let found = || prop::option::weighted(0.67, 1..=2_i64);
+        let swap = (found(), found(), any::<bool>())
+            .prop_map(|(from, to, succeeded)| CasRegister::CompareAndSet { from, to, succeeded });
+        let registers = compare(prop_oneof![
+            found().prop_map(CasRegister::Read),
+            found().prop_map(CasRegister::Write),
+            swap,
+        ]);
+        let queues = compare(prop_oneof![
+            (1..=2_i64).prop_map(Queue::Enqueue),
+            found().prop_map(Queue::Dequeue)
+        ]);
+        let stacks = compare(prop_oneof![
+            2 => (1..=2_i64).prop_map(Stack::Push),
+            2 => found().prop_map(Stack::Pop),
+            1 => (0..=2_usize).prop_map(Stack::Length),
+        ]);
+        assert!(registers.min(queues).min(stacks) > 100, "{registers}, {queues}, {stacks}");
+    }
 }

@@ -161,26 +161,6 @@ fn long_run(transactions: usize, lists: u32) -> Vec<Transaction> {
 }
 
 #[test]
-fn verdicts_agree_with_the_definitions() {
-    let (mut broken, mut holding) = ([0; Level::ALL.len()], [0; Level::ALL.len()]);
-    for has_lists in [false, true] {
-        check(600, small_runs(has_lists), |transactions| {
-            for versions in [VersionOrder::Numbered, VersionOrder::Unknown] {
-                for (at, level) in Level::ALL.into_iter().enumerate() {
-                    let expected = definition::holds(&transactions, versions, level);
-                    let verdict = judge(&transactions, versions, level, BUDGET);
-                    let case = || format!("{level:?} {versions:?} {verdict:?}");
-                    assert_eq!(holds(&verdict), Some(expected), "{}", case());
-                    *if expected { &mut holding[at] } else { &mut broken[at] } += 1;
-                }
-            }
-        });
-    }
-    let rarest = broken.iter().chain(&holding).min();
-    assert!(rarest > Some(&50), "{broken:?} {holding:?}");
-}
-
-#[test]
 fn explanations_are_true_and_as_short_as_possible() {
     let mut lengths = BTreeMap::new();
     check(1_000, small_runs(false), |transactions| {
@@ -283,5 +263,29 @@ fn an_order_of_versions_is_found_for_long_runs() {
     for lists in [0, 3, 5] {
         let verdicts = judge_all(&long_run(300, lists), VersionOrder::Unknown, BUDGET);
         assert!(verdicts.values().all(|verdict| *verdict == Verdict::Holds), "{verdicts:?}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn verdicts_agree_with_the_definitions() {
+        let (mut broken, mut holding) = ([0; Level::ALL.len()], [0; Level::ALL.len()]);
+        for has_lists in [false, true] {
+            check(600, small_runs(has_lists), |transactions| {
+                for versions in [VersionOrder::Numbered, VersionOrder::Unknown] {
+                    for (at, level) in Level::ALL.into_iter().enumerate() {
+                        let expected = definition::holds(&transactions, versions, level);
+                        let verdict = judge(&transactions, versions, level, BUDGET);
+                        let case = || format!("{level:?} {versions:?} {verdict:?}");
+                        assert_eq!(holds(&verdict), Some(expected), "{}", case());
+                        *if expected { &mut holding[at] } else { &mut broken[at] } += 1;
+                    }
+                }
+            });
+        }
+        let rarest = broken.iter().chain(&holding).min();
+        assert!(rarest > Some(&50), "{broken:?} {holding:?}");
     }
 }

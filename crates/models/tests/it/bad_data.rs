@@ -44,26 +44,6 @@ fn check(spec: &str, expected: &Json) {
     }
 }
 
-#[test]
-fn pbft() {
-    let sizes = [("n", "n"), ("quorum", "quorum"), ("views", "views"), ("off", "mutant")];
-    let faults = [("power", "power"), ("traitor", "byzantine"), ("side", "side"), ("lies", "lies")];
-    let mut cases = 0;
-    for row in list(&read("byzantine.json")["pbft"]) {
-        for result in row.as_object().expect("a row").values().filter(|it| it.is_object()) {
-            let violation = result["breaks"].is_string().then_some(result);
-            for case in list(&result["searched"]).iter().chain(violation) {
-                check(
-                    &format!("abstract-pbft{}{}", settings(row, &sizes), settings(case, &faults)),
-                    case,
-                );
-                cases += 1;
-            }
-        }
-    }
-    assert_eq!(cases, 56);
-}
-
 /// Honest code never forges a certificate or a proposal, so twins can't exercise these checks.
 #[test]
 fn twins_reach_the_same_states_without_the_checks_of_evidence() {
@@ -106,5 +86,34 @@ fn write_hole() {
     for case in read("damage.json")["stripe"].as_array().expect("cases") {
         let recovery = settings(case, &[("guard", "recovery")]);
         check(&format!("write-hole{}{recovery}", settings(case, &sizes)), case);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn pbft() {
+        let sizes = [("n", "n"), ("quorum", "quorum"), ("views", "views"), ("off", "mutant")];
+        let faults =
+            [("power", "power"), ("traitor", "byzantine"), ("side", "side"), ("lies", "lies")];
+        let mut cases = 0;
+        for row in list(&read("byzantine.json")["pbft"]) {
+            for result in row.as_object().expect("a row").values().filter(|it| it.is_object()) {
+                let violation = result["breaks"].is_string().then_some(result);
+                for case in list(&result["searched"]).iter().chain(violation) {
+                    check(
+                        &format!(
+                            "abstract-pbft{}{}",
+                            settings(row, &sizes),
+                            settings(case, &faults)
+                        ),
+                        case,
+                    );
+                    cases += 1;
+                }
+            }
+        }
+        assert_eq!(cases, 56);
     }
 }

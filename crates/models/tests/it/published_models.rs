@@ -144,65 +144,70 @@ fn from_sizes(case: &Json) -> String {
     settings + reduced
 }
 
-#[test]
-fn replicated_logs() {
-    let is_slow = |case: &Json| case["states"].as_u64().is_some_and(|states| states > STATES_MAX);
-    let skips_slow = !slow::is_asked_for();
-    let file = read("replicated_log.json");
-    let models = file.as_object().expect("models").iter().filter(|(key, _)| *key != "about");
-    for (model, published) in models {
-        let model = name(&model.as_str().into());
-        let counts = published["counts"].as_array().expect("counts");
-        for case in counts.iter().filter(|case| !(skips_slow && is_slow(case))) {
-            let spec = format!("{model}{}", from_sizes(case));
-            let mut exploration = started(Order::Breadth, &spec);
-            let expected: Vec<u64> =
-                list(&case["levels"]).iter().filter_map(Json::as_u64).collect();
-            assert_eq!(levels(&mut *exploration, None), expected, "{spec}");
-            for finding in exploration.findings() {
-                assert!(!finding.is_violation(), "{spec}: {}", finding.property);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn replicated_logs() {
+        let is_slow =
+            |case: &Json| case["states"].as_u64().is_some_and(|states| states > STATES_MAX);
+        let skips_slow = !slow::is_asked_for();
+        let file = read("replicated_log.json");
+        let models = file.as_object().expect("models").iter().filter(|(key, _)| *key != "about");
+        for (model, published) in models {
+            let model = name(&model.as_str().into());
+            let counts = published["counts"].as_array().expect("counts");
+            for case in counts.iter().filter(|case| !(skips_slow && is_slow(case))) {
+                let spec = format!("{model}{}", from_sizes(case));
+                let mut exploration = started(Order::Breadth, &spec);
+                let expected: Vec<u64> =
+                    list(&case["levels"]).iter().filter_map(Json::as_u64).collect();
+                assert_eq!(levels(&mut *exploration, None), expected, "{spec}");
+                for finding in exploration.findings() {
+                    assert!(!finding.is_violation(), "{spec}: {}", finding.property);
+                }
+                for (event, after) in case["soonest"].as_object().into_iter().flatten() {
+                    let found = steps(&*exploration, &name(&event.as_str().into()));
+                    assert_eq!(found, after.as_u64(), "{spec}: {event}");
+                }
             }
-            for (event, after) in case["soonest"].as_object().into_iter().flatten() {
-                let found = steps(&*exploration, &name(&event.as_str().into()));
-                assert_eq!(found, after.as_u64(), "{spec}: {event}");
+            for case in list(&published["broken"]) {
+                let spec = format!("{model}{}", from_sizes(case));
+                let mut exploration = started(Order::Breadth, &spec);
+                let property = name(&case["property"]);
+                levels(&mut *exploration, Some(&property));
+                let found = steps(&*exploration, &property);
+                assert_eq!(found, case["steps"].as_u64(), "{spec}: {property}");
+                let states = exploration.counts().distinct;
+                assert_eq!(case["states"].as_u64().unwrap_or(states), states, "{spec}");
             }
-        }
-        for case in list(&published["broken"]) {
-            let spec = format!("{model}{}", from_sizes(case));
-            let mut exploration = started(Order::Breadth, &spec);
-            let property = name(&case["property"]);
-            levels(&mut *exploration, Some(&property));
-            let found = steps(&*exploration, &property);
-            assert_eq!(found, case["steps"].as_u64(), "{spec}: {property}");
-            let states = exploration.counts().distinct;
-            assert_eq!(case["states"].as_u64().unwrap_or(states), states, "{spec}");
         }
     }
-}
 
-/// Random walks through every model at its largest sizes, with each value of each rule. Sizes that
-/// don't go together are refused.
-#[test]
-fn no_size_and_no_rule_is_too_much() {
-    let order = Order::Walks(WalkSettings { walks: 4, steps: 100, seed: 1 });
-    for entry in MODELS {
-        for round in 0..8 {
-            let mut params = Params::default();
-            for spec in entry.params {
-                let value = match spec.kind {
-                    ParamKind::Number { max, .. } => max.to_string(),
-                    ParamKind::Quorum { .. } => "majority".to_string(),
-                    ParamKind::Text => spec.default.to_string(),
-                    ParamKind::Choice(values) => values[round % values.len()].to_string(),
-                };
-                params.set(entry.params, spec.key, &value).expect(entry.name);
+    /// Random walks through every model at its largest sizes, with each value of each rule. Sizes that
+    /// don't go together are refused.
+    #[test]
+    fn no_size_and_no_rule_is_too_much() {
+        let order = Order::Walks(WalkSettings { walks: 4, steps: 100, seed: 1 });
+        for entry in MODELS {
+            for round in 0..8 {
+                let mut params = Params::default();
+                for spec in entry.params {
+                    let value = match spec.kind {
+                        ParamKind::Number { max, .. } => max.to_string(),
+                        ParamKind::Quorum { .. } => "majority".to_string(),
+                        ParamKind::Text => spec.default.to_string(),
+                        ParamKind::Choice(values) => values[round % values.len()].to_string(),
+                    };
+                    params.set(entry.params, spec.key, &value).expect(entry.name);
+                }
+                let started = (entry.explore)(&params, Settings { order, ..Settings::default() });
+                let Ok(mut exploration) = started else { continue };
+                while exploration.status() == SearchStatus::Running {
+                    exploration.advance(BLOCK, 1);
+                }
+                assert!(exploration.counts().distinct > 1, "{}", entry.name);
             }
-            let started = (entry.explore)(&params, Settings { order, ..Settings::default() });
-            let Ok(mut exploration) = started else { continue };
-            while exploration.status() == SearchStatus::Running {
-                exploration.advance(BLOCK, 1);
-            }
-            assert!(exploration.counts().distinct > 1, "{}", entry.name);
         }
     }
 }

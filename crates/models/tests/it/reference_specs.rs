@@ -191,21 +191,6 @@ fn paxos_with_quorums_apart() {
 }
 
 #[test]
-fn paxos_with_broken_rules() {
-    let published = [
-        ("ballots=2 mutant=ignore", Some(12)),
-        ("ballots=2 mutant=promise", Some(12)),
-        ("ballots=2 mutant=forget", Some(13)),
-        ("ballots=1 mutant=two-values", Some(9)),
-        ("ballots=2 mutant=lowest", None),
-        ("ballots=3 mutant=lowest", Some(17)),
-    ];
-    for (spec, published) in published {
-        assert_eq!(steps(&format!("paxos {spec}"), "agreement"), published, "{spec}");
-    }
-}
-
-#[test]
 fn voting() {
     let distinct = |values, ballots| counts(&format!("voting values={values} ballots={ballots}")).0;
     assert_eq!([distinct(2, 1), distinct(2, 2)], [40, 599]);
@@ -343,42 +328,6 @@ fn of_states_that_differ_by_names_one_stands_for_all() {
 }
 
 #[test]
-fn symmetry_changes_no_shortest_run() {
-    let properties = [
-        ("2pc n=3 mutant=unprepare", "consistent"),
-        ("2pc-block n=3", "not-blocked"),
-        ("3pc n=2 partition=on", "consistent"),
-        ("lease fencing=off", "no-stale-write"),
-        ("voting ballots=2", "chosen"),
-        ("paxos mutant=promise", "agreement"),
-        ("paxos q1=1 q2=2", "agreement"),
-        ("paxos-commit n=2", "committed"),
-        ("raft-election mutant=forget", "one-leader-a-term"),
-    ];
-    for (spec, property) in properties {
-        let whole = explored(spec);
-        let spec = format!("{spec} --symmetry");
-        let reduced = explored(&spec);
-        assert_eq!(in_numbers(&*whole).2, in_numbers(&*reduced).2, "{spec}");
-        assert!(in_numbers(&*whole).0 > in_numbers(&*reduced).0, "{spec}");
-        assert_eq!(steps(&spec, property), steps(spec.trim_end_matches(" --symmetry"), property));
-    }
-}
-
-#[test]
-fn threads_change_nothing() {
-    for spec in ["2pc n=4 mutant=unprepare", "paxos mutant=ignore", "2pc-block n=3"] {
-        let one = explored_on(1, spec);
-        for threads in [2, 3, 64, 100] {
-            let many = explored_on(threads, spec);
-            assert_eq!(in_numbers(&*one), in_numbers(&*many), "{spec} on {threads}");
-            let runs = one.findings().into_iter().map(|finding| finding.run);
-            assert!(runs.eq(many.findings().into_iter().map(|finding| finding.run)), "{spec}");
-        }
-    }
-}
-
-#[test]
 fn depth_first_sees_the_same_states() {
     for spec in ["2pc n=4", "paxos", "voting --symmetry", "2pc n=3 mutant=unprepare"] {
         let (breadth, depth) = (explored(spec), explored_in(Order::Depth, 1, spec));
@@ -415,17 +364,76 @@ fn erasing_a_model_changes_no_search() {
     }
 }
 
-#[test]
-fn random_walks_see_what_can_be_reached_and_come_again() {
-    let walked = |spec: &str, seed| {
-        explored_in(Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed }), 1, spec)
-    };
-    for (spec, broken) in [("paxos ballots=3", false), ("paxos ballots=2 mutant=promise", true)] {
-        let findings = walked(spec, 7).findings();
-        assert_eq!(findings[0].is_violation(), broken, "{spec}");
-        let again = walked(spec, 7).findings();
-        assert!(findings.iter().map(|f| &f.run).eq(again.iter().map(|f| &f.run)), "{spec}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn paxos_with_broken_rules() {
+        let published = [
+            ("ballots=2 mutant=ignore", Some(12)),
+            ("ballots=2 mutant=promise", Some(12)),
+            ("ballots=2 mutant=forget", Some(13)),
+            ("ballots=1 mutant=two-values", Some(9)),
+            ("ballots=2 mutant=lowest", None),
+            ("ballots=3 mutant=lowest", Some(17)),
+        ];
+        for (spec, published) in published {
+            assert_eq!(steps(&format!("paxos {spec}"), "agreement"), published, "{spec}");
+        }
     }
-    let counts = walked("2pc n=2", 1).counts();
-    assert_eq!(counts.distinct, 56, "all states are met in two thousand walks");
+
+    #[test]
+    fn symmetry_changes_no_shortest_run() {
+        let properties = [
+            ("2pc n=3 mutant=unprepare", "consistent"),
+            ("2pc-block n=3", "not-blocked"),
+            ("3pc n=2 partition=on", "consistent"),
+            ("lease fencing=off", "no-stale-write"),
+            ("voting ballots=2", "chosen"),
+            ("paxos mutant=promise", "agreement"),
+            ("paxos q1=1 q2=2", "agreement"),
+            ("paxos-commit n=2", "committed"),
+            ("raft-election mutant=forget", "one-leader-a-term"),
+        ];
+        for (spec, property) in properties {
+            let whole = explored(spec);
+            let spec = format!("{spec} --symmetry");
+            let reduced = explored(&spec);
+            assert_eq!(in_numbers(&*whole).2, in_numbers(&*reduced).2, "{spec}");
+            assert!(in_numbers(&*whole).0 > in_numbers(&*reduced).0, "{spec}");
+            assert_eq!(
+                steps(&spec, property),
+                steps(spec.trim_end_matches(" --symmetry"), property)
+            );
+        }
+    }
+
+    #[test]
+    fn threads_change_nothing() {
+        for spec in ["2pc n=4 mutant=unprepare", "paxos mutant=ignore", "2pc-block n=3"] {
+            let one = explored_on(1, spec);
+            for threads in [2, 3, 64, 100] {
+                let many = explored_on(threads, spec);
+                assert_eq!(in_numbers(&*one), in_numbers(&*many), "{spec} on {threads}");
+                let runs = one.findings().into_iter().map(|finding| finding.run);
+                assert!(runs.eq(many.findings().into_iter().map(|finding| finding.run)), "{spec}");
+            }
+        }
+    }
+
+    #[test]
+    fn random_walks_see_what_can_be_reached_and_come_again() {
+        let walked = |spec: &str, seed| {
+            explored_in(Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed }), 1, spec)
+        };
+        for (spec, broken) in [("paxos ballots=3", false), ("paxos ballots=2 mutant=promise", true)]
+        {
+            let findings = walked(spec, 7).findings();
+            assert_eq!(findings[0].is_violation(), broken, "{spec}");
+            let again = walked(spec, 7).findings();
+            assert!(findings.iter().map(|f| &f.run).eq(again.iter().map(|f| &f.run)), "{spec}");
+        }
+        let counts = walked("2pc n=2", 1).counts();
+        assert_eq!(counts.distinct, 56, "all states are met in two thousand walks");
+    }
 }

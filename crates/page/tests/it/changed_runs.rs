@@ -66,19 +66,6 @@ fn ends_early(model: &Model) -> bool {
 }
 
 #[test]
-fn the_closing_note_comes_when_it_is_true() {
-    assert!(!ends_early(&opened("register.first?f=1c2")));
-    let entries = catalog::entries().filter(|entry| entry.lesson.experiment.is_some());
-    let early = entries.filter(|entry| {
-        let mut model = opened(entry.id);
-        send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
-        let is_closed = model.story.narration.violation.is_none() || !entry.answer.en.is_empty();
-        model.story.is_changed() && is_closed && ends_early(&model)
-    });
-    assert_eq!(early.map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
-}
-
-#[test]
 fn the_closing_note_of_a_comparison_waits_for_every_side() {
     let mut model = opened("backup.partition");
     send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
@@ -249,5 +236,23 @@ fn the_authors_note_on_a_violation_stands_at_the_same_stop() {
             model.story.notes().iter().any(|note| note.moment == violation.moment),
             "{payload}"
         );
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_closing_note_comes_when_it_is_true() {
+        assert!(!ends_early(&opened("register.first?f=1c2")));
+        let entries = catalog::entries().filter(|entry| entry.lesson.experiment.is_some());
+        let early = entries.filter(|entry| {
+            let mut model = opened(entry.id);
+            send(&mut model, Msg::Edit(EditMsg::ExperimentMade));
+            let is_closed =
+                model.story.narration.violation.is_none() || !entry.answer.en.is_empty();
+            model.story.is_changed() && is_closed && ends_early(&model)
+        });
+        assert_eq!(early.map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
     }
 }

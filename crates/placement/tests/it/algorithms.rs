@@ -38,43 +38,6 @@ fn algorithms(chance: &mut Chance) -> [Algorithm; 3] {
     ]
 }
 
-/// The ring, rendezvous and anchor are monotone: when nodes come, keys move only to them, when
-/// nodes go, only theirs move, one change after the other, whatever came before.
-#[test]
-fn only_changed_nodes_are_touched() {
-    for seed in 0..12 {
-        let mut chance = Chance::new(seed);
-        for algorithm in algorithms(&mut chance) {
-            let count = chance.between(1, 8) as u16;
-            let mut members: Vec<Member> = (0..count).map(|id| weighted(id, &mut chance)).collect();
-            let mut placer = algorithm.build(&members).expect("a list");
-            let mut before = places(&mut placer);
-            for next in count..count + 12 {
-                let leaves = members.len() > 1 && chance.one_in(2);
-                let changed = if leaves {
-                    let index = chance.between(0, members.len() as u64 - 1) as usize;
-                    members.remove(index).id
-                } else {
-                    members.push(weighted(next, &mut chance));
-                    next
-                };
-                placer = algorithm.change(&placer, &members).expect("a list");
-                let after = places(&mut placer);
-                for (key, (from, to)) in before.iter().zip(&after).enumerate() {
-                    let mover = if leaves { from } else { to };
-                    let context = format!("seed {seed}, {algorithm:?}, key {key}, {from} to {to}");
-                    assert!(from == to || *mover == changed, "{context}");
-                    assert!(members.iter().any(|member| member.id == *to), "{context}");
-                }
-                if !leaves && algorithm.name() != "ring" {
-                    assert!(after.contains(&changed), "seed {seed}: nothing for the new node");
-                }
-                before = after;
-            }
-        }
-    }
-}
-
 /// Rendezvous ranks all nodes for a key: the first is its node, and without that one the others are
 /// the ranking as it was.
 #[test]
@@ -317,4 +280,47 @@ fn points_follow_weights() {
     assert_eq!(points(&[1, 3], 1), Err(PlacementError::TooLight { label: name(0) }));
     assert_eq!(points(&[1, 1_000_000], 160), Err(PlacementError::TooLight { label: name(0) }));
     assert_eq!(points(&[1, 0], 160), Err(PlacementError::NoWeight { label: name(1) }));
+}
+
+mod thorough {
+    use super::*;
+
+    /// The ring, rendezvous and anchor are monotone: when nodes come, keys move only to them, when
+    /// nodes go, only theirs move, one change after the other, whatever came before.
+    #[test]
+    fn only_changed_nodes_are_touched() {
+        for seed in 0..12 {
+            let mut chance = Chance::new(seed);
+            for algorithm in algorithms(&mut chance) {
+                let count = chance.between(1, 8) as u16;
+                let mut members: Vec<Member> =
+                    (0..count).map(|id| weighted(id, &mut chance)).collect();
+                let mut placer = algorithm.build(&members).expect("a list");
+                let mut before = places(&mut placer);
+                for next in count..count + 12 {
+                    let leaves = members.len() > 1 && chance.one_in(2);
+                    let changed = if leaves {
+                        let index = chance.between(0, members.len() as u64 - 1) as usize;
+                        members.remove(index).id
+                    } else {
+                        members.push(weighted(next, &mut chance));
+                        next
+                    };
+                    placer = algorithm.change(&placer, &members).expect("a list");
+                    let after = places(&mut placer);
+                    for (key, (from, to)) in before.iter().zip(&after).enumerate() {
+                        let mover = if leaves { from } else { to };
+                        let context =
+                            format!("seed {seed}, {algorithm:?}, key {key}, {from} to {to}");
+                        assert!(from == to || *mover == changed, "{context}");
+                        assert!(members.iter().any(|member| member.id == *to), "{context}");
+                    }
+                    if !leaves && algorithm.name() != "ring" {
+                        assert!(after.contains(&changed), "seed {seed}: nothing for the new node");
+                    }
+                    before = after;
+                }
+            }
+        }
+    }
 }

@@ -75,40 +75,6 @@ fn deviation(shares: &[Vec<f64>]) -> f64 {
     (squares / shares.iter().flatten().count() as f64).sqrt()
 }
 
-/// A node's share is Beta(v, (n - 1) v): its relative deviation is sqrt((n - 1) / (n v + 1)). The
-/// figures are of many rings at once; what is left is the error of a sample.
-#[test]
-fn the_load_of_a_ring_deviates_as_beta_says() {
-    let table = [
-        (
-            3,
-            [
-                std::f64::consts::FRAC_1_SQRT_2,
-                0.254_000_3,
-                0.128_564_9,
-                0.081_513_9,
-                0.064_482_6,
-                0.025_815_6,
-            ],
-        ),
-        (5, [0.816_496_6, 0.280_056_0, 0.141_069_1, 0.089_353_4, 0.070_666_5, 0.028_281_4]),
-        (10, [0.904_534_0, 0.298_511_2, 0.149_812_9, 0.094_820_9, 0.074_976_6, 0.029_998_5]),
-        (100, [0.990_049_5, 0.314_485_5, 0.157_301_7, 0.099_493_8, 0.078_658_2, 0.031_464_1]),
-        (1000, [0.999_000_5, 0.316_053_8, 0.158_032_8, 0.099_949_5, 0.079_017_2, 0.031_606_9]),
-    ];
-    for (nodes, deviations) in table {
-        for (points, expected) in [1, 10, 40, 100, 160, 1000].into_iter().zip(deviations) {
-            let exact = ((nodes as f64 - 1.0) / (nodes as f64 * f64::from(points) + 1.0)).sqrt();
-            assert!((exact - expected).abs() < 1e-6, "{nodes} nodes, {points} points");
-            let samples = if points == 1000 { 1000 } else { 3000 };
-            let rings = samples / nodes + 1;
-            let measured = deviation(&shares(nodes, points, rings, HashKind::XxHash64));
-            let off = (measured / expected - 1.0).abs();
-            assert!(off < 0.06, "{nodes} nodes, {points} points: {measured}, not {expected}");
-        }
-    }
-}
-
 /// The same of ketama's own hash, and the table in the paper on jump hash, for one ring of 1,000
 /// nodes and 1, 10 and 100 points.
 #[test]
@@ -182,5 +148,44 @@ fn bounded_loads_move_few_keys_for_each_that_has_to() {
         assert!(ratio >= 1.0 && ratio <= 1.0 + 2.0 / (share * share), "{share}: {ratio}");
         assert!(ratio < previous, "{share}: {ratio} after {previous}");
         previous = ratio;
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// A node's share is Beta(v, (n - 1) v): its relative deviation is sqrt((n - 1) / (n v + 1)). The
+    /// figures are of many rings at once; what is left is the error of a sample.
+    #[test]
+    fn the_load_of_a_ring_deviates_as_beta_says() {
+        let table = [
+            (
+                3,
+                [
+                    std::f64::consts::FRAC_1_SQRT_2,
+                    0.254_000_3,
+                    0.128_564_9,
+                    0.081_513_9,
+                    0.064_482_6,
+                    0.025_815_6,
+                ],
+            ),
+            (5, [0.816_496_6, 0.280_056_0, 0.141_069_1, 0.089_353_4, 0.070_666_5, 0.028_281_4]),
+            (10, [0.904_534_0, 0.298_511_2, 0.149_812_9, 0.094_820_9, 0.074_976_6, 0.029_998_5]),
+            (100, [0.990_049_5, 0.314_485_5, 0.157_301_7, 0.099_493_8, 0.078_658_2, 0.031_464_1]),
+            (1000, [0.999_000_5, 0.316_053_8, 0.158_032_8, 0.099_949_5, 0.079_017_2, 0.031_606_9]),
+        ];
+        for (nodes, deviations) in table {
+            for (points, expected) in [1, 10, 40, 100, 160, 1000].into_iter().zip(deviations) {
+                let exact =
+                    ((nodes as f64 - 1.0) / (nodes as f64 * f64::from(points) + 1.0)).sqrt();
+                assert!((exact - expected).abs() < 1e-6, "{nodes} nodes, {points} points");
+                let samples = if points == 1000 { 1000 } else { 3000 };
+                let rings = samples / nodes + 1;
+                let measured = deviation(&shares(nodes, points, rings, HashKind::XxHash64));
+                let off = (measured / expected - 1.0).abs();
+                assert!(off < 0.06, "{nodes} nodes, {points} points: {measured}, not {expected}");
+            }
+        }
     }
 }

@@ -147,35 +147,6 @@ fn mermaid_shows_what_each_node_did_in_order() {
     assert!(late < all / 3, "{late} of {all} arrows are late");
 }
 
-/// ADR-015: every state gives a value to every variable, maps are lists of pairs, and what is said of
-/// a node is what the page says at that moment.
-#[test]
-fn an_itf_trace_has_every_node_after_every_event() {
-    for player in players() {
-        let text = Format::Itf.write(&*player, 0..100);
-        let trace: serde_json::Value = serde_json::from_str(&text).expect("JSON");
-        assert_eq!(trace["#meta"]["format"], "ITF");
-        let vars: Vec<&str> =
-            trace["vars"].as_array().expect("a list").iter().filter_map(|v| v.as_str()).collect();
-        let states = trace["states"].as_array().expect("a list");
-        assert_eq!(states.len() as u32, player.event_count().min(100));
-        for (index, state) in states.iter().enumerate() {
-            assert_eq!(state["#meta"]["index"], index);
-            assert!(vars.iter().all(|var| state.get(*var).is_some()), "{state}");
-            let event = player.event(index as u32, Lang::En).expect("an event");
-            assert_eq!(state["time_us"]["#bigint"], event.time.us().to_string());
-            let nodes = state["nodes"]["#map"].as_array().expect("pairs");
-            assert_eq!(nodes.len(), player.cluster().nodes.len());
-            let at = Moment { applied: index as u32 + 1, time: event.time };
-            for (pair, member) in nodes.iter().zip(&player.cluster().nodes) {
-                assert_eq!(pair[0], member.name.as_str());
-                let is_down = player.node(member.id, at).status == Status::Crashed;
-                assert_eq!(pair[1]["memory"] == "None", is_down);
-            }
-        }
-    }
-}
-
 /// Two properties are violated, one after the other.
 const BROKEN: &str = "paxos.crash?adopt=ignore";
 
@@ -200,5 +171,42 @@ fn every_format_says_what_is_violated() {
         let first = violated.clone().position(|set| set.iter().any(|name| name == id));
         assert_eq!(first, Some(violation.event as usize));
         assert_eq!(violated.next_back().map(Vec::len), Some(violations.len()));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// ADR-015: every state gives a value to every variable, maps are lists of pairs, and what is said of
+    /// a node is what the page says at that moment.
+    #[test]
+    fn an_itf_trace_has_every_node_after_every_event() {
+        for player in players() {
+            let text = Format::Itf.write(&*player, 0..100);
+            let trace: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+            assert_eq!(trace["#meta"]["format"], "ITF");
+            let vars: Vec<&str> = trace["vars"]
+                .as_array()
+                .expect("a list")
+                .iter()
+                .filter_map(|v| v.as_str())
+                .collect();
+            let states = trace["states"].as_array().expect("a list");
+            assert_eq!(states.len() as u32, player.event_count().min(100));
+            for (index, state) in states.iter().enumerate() {
+                assert_eq!(state["#meta"]["index"], index);
+                assert!(vars.iter().all(|var| state.get(*var).is_some()), "{state}");
+                let event = player.event(index as u32, Lang::En).expect("an event");
+                assert_eq!(state["time_us"]["#bigint"], event.time.us().to_string());
+                let nodes = state["nodes"]["#map"].as_array().expect("pairs");
+                assert_eq!(nodes.len(), player.cluster().nodes.len());
+                let at = Moment { applied: index as u32 + 1, time: event.time };
+                for (pair, member) in nodes.iter().zip(&player.cluster().nodes) {
+                    assert_eq!(pair[0], member.name.as_str());
+                    let is_down = player.node(member.id, at).status == Status::Crashed;
+                    assert_eq!(pair[1]["memory"] == "None", is_down);
+                }
+            }
+        }
     }
 }

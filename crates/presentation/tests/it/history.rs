@@ -99,73 +99,6 @@ fn history(player: &dyn Player) -> Vec<Line> {
     read(&Format::History.write(player, 0..u32::MAX))
 }
 
-/// Every request of clients is invoked, and every answer that is told completes one of them.
-#[test]
-fn invocations_and_completions_are_the_runs_own() {
-    let mut answered = BTreeMap::new();
-    for scenario in generated(400).chain(from_gallery(6)) {
-        if scenario.protocol == "beacon" {
-            continue;
-        }
-        let player = finished(&scenario);
-        let history = history(&*player);
-        let mut counts = checked(&history);
-        // What registers held from the start is written without a request: 0, as no client writes.
-        let is_stored = |line: &&Line| {
-            line["f"] == ":write" && (line["value"] == "0" || line["value"].ends_with(" 0]"))
-        };
-        for line in history.iter().filter(is_stored) {
-            counts.entry(&line["type"]).and_modify(|count| *count -= 1);
-        }
-        let count = |kind: &str| counts.get(kind).copied().unwrap_or(0);
-        // What is said to members about the ring is no client's.
-        let is_of_clients = |request: &TimedRequest| {
-            let word = request.word.to_string();
-            scenario.protocol != "ring" || word.starts_with(['p', 'g'])
-        };
-        let wished = scenario.requests.iter().filter(|request| is_of_clients(request)).count();
-        let (mut taken, mut answers) = (0, 0);
-        for index in 0..player.event_count() {
-            let event = player.event(index, Lang::En).expect("an event");
-            taken += usize::from(event.kind == EventCategory::Request);
-            // A history leaves out Dynamo's shopping cart.
-            let is_answer = |line: &&String| line.starts_with("answers") && !line.contains('{');
-            answers += event.details.iter().filter(is_answer).count();
-        }
-        // A node that is paused to the end never takes in what it was asked.
-        assert!(count(":invoke") <= wished && count(":invoke") <= taken, "{counts:?}");
-        // Clients that are nodes do one thing after another, and may not come to the last.
-        const WITH_CLIENTS: [&str; 10] = [
-            "ring",
-            "register",
-            "backup",
-            "chain",
-            "dynamo",
-            "raft",
-            "multipaxos",
-            "vr",
-            "pbft",
-            "own",
-        ];
-        if !WITH_CLIENTS.contains(&scenario.protocol) {
-            assert_eq!(count(":invoke"), taken, "{}", scenario.protocol);
-        }
-        let refused = count(":invoke") - count(":ok") - count(":info");
-        assert_eq!(refused, count(":fail"));
-        // Such a script's transactions complete at `history commit`, before any answer.
-        if script_of(&scenario).is_some_and(|script| script.contains("history commit")) {
-            continue;
-        }
-        assert!(count(":ok") <= answers, "{answers} answers, {counts:?}");
-        // Where nothing goes wrong every answer is somebody's.
-        if scenario.faults.is_empty() && scenario.protocol != "ring" {
-            assert_eq!(count(":ok") + count(":fail"), answers, "{}", scenario.protocol);
-        }
-        *answered.entry(scenario.protocol).or_insert(0) += count(":ok");
-    }
-    assert!(answered.len() >= 5 && answered.values().all(|count| *count > 5), "{answered:?}");
-}
-
 fn types(payload: &str) -> Vec<String> {
     let shown = |line: &Line| {
         format!("{} {} {} {}", line["process"], line["type"], line["f"], line["value"])
@@ -370,24 +303,95 @@ fn what_finds_nothing_finds_a_number_that_was_there_from_the_start() {
     assert_eq!(told, expected);
 }
 
-/// An operation's key is one byte, so the operations on further keys are left out.
-#[test]
-fn a_history_with_too_many_keys_is_not_passed() {
-    let statuses = |keys: u64| {
-        let mut scenario = open("ring");
-        scenario.faults.clear();
-        scenario.requests = (0..keys)
-            .map(|key| TimedRequest {
-                at: Time::from_ms(1 + key),
-                node: NodeId(0),
-                word: RequestText::new(&format!("pk{key}")).unwrap(),
-            })
-            .collect();
-        scenario.until = Time::from_ms(400);
-        let player = finished(&scenario);
-        let judged = JudgedLanes::new(player.lanes(), player.clients());
-        SHOWN.map(|level| judged.verdicts.at(level, player.event_count()))
-    };
-    assert_eq!(statuses(256), [Status::Holds; 5]);
-    assert_eq!(statuses(257), [Status::NotDecided; 5]);
+mod thorough {
+    use super::*;
+
+    /// Every request of clients is invoked, and every answer that is told completes one of them.
+    #[test]
+    fn invocations_and_completions_are_the_runs_own() {
+        let mut answered = BTreeMap::new();
+        for scenario in generated(400).chain(from_gallery(6)) {
+            if scenario.protocol == "beacon" {
+                continue;
+            }
+            let player = finished(&scenario);
+            let history = history(&*player);
+            let mut counts = checked(&history);
+            // What registers held from the start is written without a request: 0, as no client writes.
+            let is_stored = |line: &&Line| {
+                line["f"] == ":write" && (line["value"] == "0" || line["value"].ends_with(" 0]"))
+            };
+            for line in history.iter().filter(is_stored) {
+                counts.entry(&line["type"]).and_modify(|count| *count -= 1);
+            }
+            let count = |kind: &str| counts.get(kind).copied().unwrap_or(0);
+            // What is said to members about the ring is no client's.
+            let is_of_clients = |request: &TimedRequest| {
+                let word = request.word.to_string();
+                scenario.protocol != "ring" || word.starts_with(['p', 'g'])
+            };
+            let wished = scenario.requests.iter().filter(|request| is_of_clients(request)).count();
+            let (mut taken, mut answers) = (0, 0);
+            for index in 0..player.event_count() {
+                let event = player.event(index, Lang::En).expect("an event");
+                taken += usize::from(event.kind == EventCategory::Request);
+                // A history leaves out Dynamo's shopping cart.
+                let is_answer = |line: &&String| line.starts_with("answers") && !line.contains('{');
+                answers += event.details.iter().filter(is_answer).count();
+            }
+            // A node that is paused to the end never takes in what it was asked.
+            assert!(count(":invoke") <= wished && count(":invoke") <= taken, "{counts:?}");
+            // Clients that are nodes do one thing after another, and may not come to the last.
+            const WITH_CLIENTS: [&str; 10] = [
+                "ring",
+                "register",
+                "backup",
+                "chain",
+                "dynamo",
+                "raft",
+                "multipaxos",
+                "vr",
+                "pbft",
+                "own",
+            ];
+            if !WITH_CLIENTS.contains(&scenario.protocol) {
+                assert_eq!(count(":invoke"), taken, "{}", scenario.protocol);
+            }
+            let refused = count(":invoke") - count(":ok") - count(":info");
+            assert_eq!(refused, count(":fail"));
+            // Such a script's transactions complete at `history commit`, before any answer.
+            if script_of(&scenario).is_some_and(|script| script.contains("history commit")) {
+                continue;
+            }
+            assert!(count(":ok") <= answers, "{answers} answers, {counts:?}");
+            // Where nothing goes wrong every answer is somebody's.
+            if scenario.faults.is_empty() && scenario.protocol != "ring" {
+                assert_eq!(count(":ok") + count(":fail"), answers, "{}", scenario.protocol);
+            }
+            *answered.entry(scenario.protocol).or_insert(0) += count(":ok");
+        }
+        assert!(answered.len() >= 5 && answered.values().all(|count| *count > 5), "{answered:?}");
+    }
+
+    /// An operation's key is one byte, so the operations on further keys are left out.
+    #[test]
+    fn a_history_with_too_many_keys_is_not_passed() {
+        let statuses = |keys: u64| {
+            let mut scenario = open("ring");
+            scenario.faults.clear();
+            scenario.requests = (0..keys)
+                .map(|key| TimedRequest {
+                    at: Time::from_ms(1 + key),
+                    node: NodeId(0),
+                    word: RequestText::new(&format!("pk{key}")).unwrap(),
+                })
+                .collect();
+            scenario.until = Time::from_ms(400);
+            let player = finished(&scenario);
+            let judged = JudgedLanes::new(player.lanes(), player.clients());
+            SHOWN.map(|level| judged.verdicts.at(level, player.event_count()))
+        };
+        assert_eq!(statuses(256), [Status::Holds; 5]);
+        assert_eq!(statuses(257), [Status::NotDecided; 5]);
+    }
 }

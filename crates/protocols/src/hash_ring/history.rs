@@ -130,36 +130,6 @@ mod tests {
         HashRing::from_params(&params).expect("well-formed")
     }
 
-    /// Every past of four nodes up to four changes: what is left out places nothing elsewhere, and
-    /// from any earlier one only keys of the nodes move that came or went.
-    #[test]
-    fn the_shortest_past_places_as_the_whole_one() {
-        let ring = anchored();
-        let table = |past: &MembershipHistory| {
-            let members = ring.memberships(past).pop().unwrap_or_else(|| ring.first_members());
-            ring.place(members, past.clone())
-        };
-        for number in 0..4_u32.pow(4) {
-            let digit = |at: u32| NodeId((number / 4_u32.pow(at) % 4) as u16);
-            let past = MembershipHistory((0..4).map(digit).collect());
-            let after = table(&past.shortest());
-            assert_eq!(moved_parts(&table(&past), &after), [], "{past:?}");
-            for length in 0..past.0.len() {
-                let before = table(&MembershipHistory(past.0[..length].to_vec()).shortest());
-                let changed = differing(&before.members, &after.members);
-                let is_its = |(_, _, from, to): &(u32, u32, NodeId, NodeId)| {
-                    changed.contains(from) || changed.contains(to)
-                };
-                let goes_on = after.past.goes_on_from(&before.past, &changed);
-                let moved = moved_parts(&before, &after);
-                assert!(!goes_on || moved.iter().all(is_its), "{length} of {past:?}");
-                // The last change alone is no other order; the last member's going is no change.
-                let is_one = length + 1 == past.0.len() && !changed.is_empty();
-                assert!(goes_on || !is_one, "{length} of {past:?}");
-            }
-        }
-    }
-
     #[test]
     fn of_two_orders_all_choose_the_same() {
         let list = |ids: &[u16]| MembershipHistory(ids.iter().copied().map(NodeId).collect());
@@ -187,5 +157,39 @@ mod tests {
             ring.past_of_table(&own, &members),
             MembershipHistory(vec![NodeId(1), NodeId(3)])
         );
+    }
+
+    mod thorough {
+        use super::*;
+
+        /// Every past of four nodes up to four changes: what is left out places nothing elsewhere, and
+        /// from any earlier one only keys of the nodes move that came or went.
+        #[test]
+        fn the_shortest_past_places_as_the_whole_one() {
+            let ring = anchored();
+            let table = |past: &MembershipHistory| {
+                let members = ring.memberships(past).pop().unwrap_or_else(|| ring.first_members());
+                ring.place(members, past.clone())
+            };
+            for number in 0..4_u32.pow(4) {
+                let digit = |at: u32| NodeId((number / 4_u32.pow(at) % 4) as u16);
+                let past = MembershipHistory((0..4).map(digit).collect());
+                let after = table(&past.shortest());
+                assert_eq!(moved_parts(&table(&past), &after), [], "{past:?}");
+                for length in 0..past.0.len() {
+                    let before = table(&MembershipHistory(past.0[..length].to_vec()).shortest());
+                    let changed = differing(&before.members, &after.members);
+                    let is_its = |(_, _, from, to): &(u32, u32, NodeId, NodeId)| {
+                        changed.contains(from) || changed.contains(to)
+                    };
+                    let goes_on = after.past.goes_on_from(&before.past, &changed);
+                    let moved = moved_parts(&before, &after);
+                    assert!(!goes_on || moved.iter().all(is_its), "{length} of {past:?}");
+                    // The last change alone is no other order; the last member's going is no change.
+                    let is_one = length + 1 == past.0.len() && !changed.is_empty();
+                    assert!(goes_on || !is_one, "{length} of {past:?}");
+                }
+            }
+        }
     }
 }

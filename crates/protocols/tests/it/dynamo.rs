@@ -67,22 +67,6 @@ fn has_all_items(versions: &[String]) -> bool {
 }
 
 #[test]
-fn no_added_item_is_lost_and_after_a_read_all_homes_agree() {
-    let mut with_siblings = 0;
-    for seed in 0..slow::cases(1_000) {
-        let scenario = shopping("", seed);
-        let (player, link) = (finished(&scenario), link_of(&scenario));
-        let [first, second, third, spares @ ..] =
-            [3, 4, 5, 6, 7].map(|it| disk(&*player, it, 3_200));
-        assert!(!violated_in(&*player).contains(&"Nothing forgotten"), "{link}");
-        assert!(has_all_items(&first) && first == second && first == third, "{link}");
-        assert_eq!(spares.concat(), [""; 0], "{link}");
-        with_siblings += u32::from(first.len() > 1);
-    }
-    assert!(with_siblings > 100, "{with_siblings}");
-}
-
-#[test]
 fn whenever_the_last_write_has_lost_an_item_the_observer_says_so() {
     let mut lost = 0;
     for seed in 0..300 {
@@ -94,4 +78,24 @@ fn whenever_the_last_write_has_lost_an_item_the_observer_says_so() {
         }
     }
     assert!(lost > 30, "{lost}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn no_added_item_is_lost_and_after_a_read_all_homes_agree() {
+        let mut with_siblings = 0;
+        for seed in 0..slow::cases(1_000) {
+            let scenario = shopping("", seed);
+            let (player, link) = (finished(&scenario), link_of(&scenario));
+            let [first, second, third, spares @ ..] =
+                [3, 4, 5, 6, 7].map(|it| disk(&*player, it, 3_200));
+            assert!(!violated_in(&*player).contains(&"Nothing forgotten"), "{link}");
+            assert!(has_all_items(&first) && first == second && first == third, "{link}");
+            assert_eq!(spares.concat(), [""; 0], "{link}");
+            with_siblings += u32::from(first.len() > 1);
+        }
+        assert!(with_siblings > 100, "{with_siblings}");
+    }
 }

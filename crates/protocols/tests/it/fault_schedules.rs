@@ -120,36 +120,6 @@ macro_rules! protocols {
     };
 }
 
-protocols! {
-    paxos: Paxos, LATE_ONE_IN, [("adopt=ignore", "Stability"), ("store=lazy", "Stability")];
-    two_phase_commit: TwoPhase, LATE_ONE_IN,
-        [("fprep=lazy", "Durability"), ("alone=abort", "Atomicity")];
-    three_phase_commit: ThreePhase, LATE_ONE_IN,
-        [("pre=skip", "Atomicity"), ("recover=alone", "Atomicity")];
-    paxos_commit: PaxosCommit, LATE_ONE_IN,
-        [("adopt=ignore", "Atomicity"), ("choose=one", "Atomicity")];
-    hash_ring: HashRing, LATE_ONE_IN, [("handover=after", "Freshness"), ("w=1", "Freshness")];
-    quorum_register: QuorumRegister, LATE_ONE_IN,
-        [("back=off", "Linearizable"), ("keep=latest", "Linearizable")];
-    lock: DistributedLock, LATE_ONE_IN,
-        [("fence=off", "No stale write"), ("store=none", "One holder"), ("ephemeral=off", STALL)];
-    primary_backup: PrimaryBackup, LATE_ONE_IN,
-        [("promote=any", "Durable"), ("fence=off", "Prefix"), ("lease=off", "One primary")];
-    chain_replication: ChainReplication, LATE_ONE_IN,
-        [("resend=off", "Propagation"), ("reads=clean", "Linearizable")];
-    dynamo: Dynamo, LATE_ONE_IN, [("conflict=last", "Nothing forgotten")];
-    raft: Raft, LOG_LATE_ONE_IN,
-        [("newer=off", "Completeness"), ("reads=local", "Linearizable"), ("cut=always", "Durable")];
-    multi_paxos: MultiPaxos, LOG_LATE_ONE_IN,
-        [("adopt=ignore", "Agreement"), ("sessions=off", "Exactly once")];
-    viewstamped_replication: Viewstamped, LOG_LATE_ONE_IN,
-        [("recovery=off", "Kept"), ("sessions=off", "Exactly once")];
-    pbft: Pbft, LOG_LATE_ONE_IN,
-        [("replies=1", "Linearizable"), ("carry=off", "State machines")];
-    swim: Swim, LATE_ONE_IN, [("incarnation=off", "No return")];
-    disks: Disks, LATE_ONE_IN, [("hole=off", "Intact"), ("code=shamir fresh=off", "Secret")];
-}
-
 /// Returns what the clients of a protocol see under a schedule that all three tolerate.
 fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Status) {
     let model = FaultModel { lost_disks: LostDisks::Clients, ..model_for("vr", 0) };
@@ -165,26 +135,67 @@ fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Status) {
     (judged, standing)
 }
 
-#[test]
-fn the_three_siblings_get_one_verdict_on_the_same_scripts() {
-    for protocol in ["raft", "multipaxos", "vr"] {
-        let (mut added, mut swapped, mut refused) = (0, 0, 0);
-        for seed in 0..200 {
-            let (judged, standing) = judged(protocol, seed, "on");
-            assert!(matches!(standing, Status::Holds | Status::Unasked), "{protocol}, seed {seed}");
-            let answered = judged.lanes.operations.iter().filter(|one| one.answered().is_some());
-            for action in answered.map(|one| one.access.action) {
-                match action {
-                    Action::Update(Update::Add(_), _) => added += 1,
-                    Action::Update(..) if action.changes() => swapped += 1,
-                    Action::Update(..) => refused += 1,
-                    _ => {}
+mod thorough {
+    use super::*;
+
+    protocols! {
+        paxos: Paxos, LATE_ONE_IN, [("adopt=ignore", "Stability"), ("store=lazy", "Stability")];
+        two_phase_commit: TwoPhase, LATE_ONE_IN,
+            [("fprep=lazy", "Durability"), ("alone=abort", "Atomicity")];
+        three_phase_commit: ThreePhase, LATE_ONE_IN,
+            [("pre=skip", "Atomicity"), ("recover=alone", "Atomicity")];
+        paxos_commit: PaxosCommit, LATE_ONE_IN,
+            [("adopt=ignore", "Atomicity"), ("choose=one", "Atomicity")];
+        hash_ring: HashRing, LATE_ONE_IN, [("handover=after", "Freshness"), ("w=1", "Freshness")];
+        quorum_register: QuorumRegister, LATE_ONE_IN,
+            [("back=off", "Linearizable"), ("keep=latest", "Linearizable")];
+        lock: DistributedLock, LATE_ONE_IN,
+            [("fence=off", "No stale write"), ("store=none", "One holder"), ("ephemeral=off", STALL)];
+        primary_backup: PrimaryBackup, LATE_ONE_IN,
+            [("promote=any", "Durable"), ("fence=off", "Prefix"), ("lease=off", "One primary")];
+        chain_replication: ChainReplication, LATE_ONE_IN,
+            [("resend=off", "Propagation"), ("reads=clean", "Linearizable")];
+        dynamo: Dynamo, LATE_ONE_IN, [("conflict=last", "Nothing forgotten")];
+        raft: Raft, LOG_LATE_ONE_IN,
+            [("newer=off", "Completeness"), ("reads=local", "Linearizable"), ("cut=always", "Durable")];
+        multi_paxos: MultiPaxos, LOG_LATE_ONE_IN,
+            [("adopt=ignore", "Agreement"), ("sessions=off", "Exactly once")];
+        viewstamped_replication: Viewstamped, LOG_LATE_ONE_IN,
+            [("recovery=off", "Kept"), ("sessions=off", "Exactly once")];
+        pbft: Pbft, LOG_LATE_ONE_IN,
+            [("replies=1", "Linearizable"), ("carry=off", "State machines")];
+        swim: Swim, LATE_ONE_IN, [("incarnation=off", "No return")];
+        disks: Disks, LATE_ONE_IN, [("hole=off", "Intact"), ("code=shamir fresh=off", "Secret")];
+    }
+
+    #[test]
+    fn the_three_siblings_get_one_verdict_on_the_same_scripts() {
+        for protocol in ["raft", "multipaxos", "vr"] {
+            let (mut added, mut swapped, mut refused) = (0, 0, 0);
+            for seed in 0..200 {
+                let (judged, standing) = judged(protocol, seed, "on");
+                assert!(
+                    matches!(standing, Status::Holds | Status::Unasked),
+                    "{protocol}, seed {seed}"
+                );
+                let answered =
+                    judged.lanes.operations.iter().filter(|one| one.answered().is_some());
+                for action in answered.map(|one| one.access.action) {
+                    match action {
+                        Action::Update(Update::Add(_), _) => added += 1,
+                        Action::Update(..) if action.changes() => swapped += 1,
+                        Action::Update(..) => refused += 1,
+                        _ => {}
+                    }
                 }
             }
+            assert!(
+                added.min(swapped).min(refused) >= 10,
+                "{protocol}: {added}, {swapped}, {refused}"
+            );
+            // The scripts are hard enough for the judge to notice a command that counts twice.
+            let is_broken = |seed| matches!(judged(protocol, seed, "off").1, Status::Broken(_));
+            assert!((0..200).any(is_broken), "{protocol}");
         }
-        assert!(added.min(swapped).min(refused) >= 10, "{protocol}: {added}, {swapped}, {refused}");
-        // The scripts are hard enough for the judge to notice a command that counts twice.
-        let is_broken = |seed| matches!(judged(protocol, seed, "off").1, Status::Broken(_));
-        assert!((0..200).any(is_broken), "{protocol}");
     }
 }

@@ -60,31 +60,6 @@ fn generated(seed: u64, until: Time) -> Scenario {
     scenario
 }
 
-/// Everything is healed at 3 s. Within 12 s, 60 periods, running nodes agree and hold what they
-/// ought to.
-#[test]
-fn nothing_is_lost_and_all_is_where_it_belongs_once_healed() {
-    const HEALED: Time = Time::from_ms(3_000);
-    for seed in 0..slow::cases(1_300) {
-        let mut scenario = generated(seed, HEALED);
-        scenario.until = HEALED + 12_000_000;
-        scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
-        let player = finished(&scenario);
-        let broken: Vec<&str> =
-            violated_in(&*player).into_iter().filter(|one| *one != CONVERGENCE).collect();
-        assert!(broken.is_empty(), "properties {broken:?} broken by {}", link_of(&scenario));
-        let end = Moment { applied: player.event_count(), time: scenario.until };
-        let goal = player.properties(end, Lang::En).pop().expect("the goal");
-        let link = link_of(&scenario);
-        assert!(
-            matches!(goal.verdict, Verdict::Holds),
-            "{:?} in {link}: {}",
-            goal.verdict,
-            goal.text
-        );
-    }
-}
-
 /// Each answer `KEY stored as VERSION` of the run, and whether the observer told of a write that
 /// was overwritten by one which did not know it.
 fn told_of_writes(player: &dyn Player) -> (Vec<String>, bool) {
@@ -92,20 +67,6 @@ fn told_of_writes(player: &dyn Player) -> (Vec<String>, bool) {
     let told = text.lines().filter_map(|line| line.trim().strip_prefix("answers "));
     let stored = told.filter(|answer| answer.contains(" stored as ")).map(str::to_string);
     (stored.collect(), text.contains(" concurrent"))
-}
-
-/// Two writes under one number would each be taken for the other.
-#[test]
-fn no_two_acknowledged_writes_have_one_number() {
-    for seed in 0..slow::cases(500) {
-        let mut scenario = generated(seed, Time::from_ms(3_000));
-        scenario.until = Time::from_ms(6_000);
-        let (mut stored, _) = told_of_writes(&*finished(&scenario));
-        let count = stored.len();
-        stored.sort_unstable();
-        stored.dedup();
-        assert_eq!(stored.len(), count, "{}", link_of(&scenario));
-    }
 }
 
 /// Outages too short for a suspicion, lost messages, and clients that write one key: one node
@@ -152,30 +113,6 @@ fn answers_that_tell_of_another_write_are_no_acknowledgement() {
         assert_eq!(stored, versions, "{more}");
         assert!(player.timeline().contains("answers key1 is v3·B"), "{more}");
         assert!(!is_told, "{more}");
-    }
-}
-
-#[test]
-fn random_search_catches_every_broken_rule() {
-    let rules: &[(&[(&str, &str)], &str)] = &[
-        (&[("handover", "after"), ("keys", "90")], FRESHNESS),
-        (&[("apart", "off"), ("r", "2")], DISTINCT),
-        (&[("full", "stay"), ("bound", "10"), ("keys", "90")], BOUNDED),
-        (&[("hash", "poor"), ("bound", "10"), ("keys", "90")], BOUNDED),
-        (&[("algo", "modulo"), ("bound", "0"), ("keys", "90")], MONOTONE),
-        (&[("full", "emptiest"), ("bound", "10"), ("keys", "90")], MONOTONE),
-        (&[("w", "1"), ("r", "3")], FRESHNESS),
-        (&[("w", "majority"), ("r", "3")], FRESHNESS),
-    ];
-    for (settings, property) in rules {
-        let is_caught = |seed: u64| {
-            let mut scenario = generated(seed, Time::from_ms(3_000));
-            for (key, value) in *settings {
-                set(&mut scenario, key, value);
-            }
-            violated(&scenario).contains(property)
-        };
-        assert!((0..400).any(is_caught), "{settings:?}: property {property} never failed");
     }
 }
 
@@ -304,76 +241,11 @@ fn a_hot_key_is_served_by_its_owner_or_by_its_replicas_in_turn() {
     }
 }
 
-/// The picture counts every key once, each moved one once, and follows keys to where they are.
-#[test]
-fn the_picture_adds_up() {
-    for keys in [240_u64, 50_000] {
-        let scenario = open(&format!("ring?n=40&keys={keys}&r=3&q=500-40-join&until=1500"));
-        let player = finished(&scenario);
-        let at = Moment { applied: player.event_count(), time: scenario.until };
-        let picture = player.ring(None, at).expect("a ring");
-        assert_eq!(picture.members.iter().map(|member| member.keys).sum::<u64>(), keys);
-        let arcs: u64 = picture.members.iter().map(|member| u64::from(member.arc_ppm)).sum();
-        assert!(arcs.abs_diff(1_000_000) <= 41, "{arcs}");
-        let change = picture.change.as_ref().expect("a change");
-        assert_eq!(change.flows.iter().map(|(_, _, keys)| keys).sum::<u64>(), change.moved);
-        assert!(change.flows.iter().all(|(_, to, _)| *to == NodeId(40)), "only to the new node");
-        match &picture.keys {
-            RingKeys::Each(marks) => {
-                let moved = marks.iter().filter(|mark| mark.moved).count() as u64;
-                assert_eq!((marks.len() as u64, moved), (keys, change.moved));
-                for mark in marks.iter().step_by(7) {
-                    let path = player.ring_key(&mark.name, None, at).expect("a path");
-                    assert_eq!((path.position, path.replicas[0]), (mark.position, mark.owner));
-                    assert_eq!(path.replicas.len(), 3);
-                }
-            }
-            RingKeys::Density(slots) => {
-                let sum = |of: fn(&(u32, u32)) -> u32| slots.iter().map(of).sum::<u32>().into();
-                let (all, moved): (u64, u64) = (sum(|slot| slot.0), sum(|slot| slot.1));
-                assert_eq!((all, moved), (keys, change.moved));
-            }
-        }
-        let rows = compared(&*player, at);
-        let current: Vec<_> = rows.iter().filter(|row| row.current).collect();
-        assert_eq!(current.len(), 1);
-        let expected = change.moved * 1_000_000 / keys;
-        let measured = current[0].measured.expect("placed to the end");
-        assert!(keys > 20_000 || u64::from(measured.moved_ppm) == expected);
-    }
-}
-
 fn compared(player: &dyn Player, at: Moment) -> Vec<ComparisonRow> {
     let mut comparing = player.comparison(None, at).expect("a ring");
     assert!(comparing.rows().iter().all(|row| row.measured.is_none()));
     while comparing.work() {}
     comparing.rows()
-}
-
-#[test]
-fn a_ring_that_everybody_has_left_is_still_drawn() {
-    for algorithm in ["ring", "rendezvous", "jump", "maglev", "anchor", "modulo"] {
-        let bound = if algorithm == "ring" { "&bound=25" } else { "" };
-        for more in ["", bound] {
-            let link = format!(
-                "ring?n=1&spare=1&algo={algorithm}&q=300-0-leave.900-1-join&until=2000{more}"
-            );
-            let scenario = open(&link);
-            let player = finished(&scenario);
-            for applied in 0..=player.event_count() {
-                let at = Moment { applied, time: scenario.until };
-                for viewer in [None, Some(NodeId(0)), Some(NodeId(1))] {
-                    let picture = player.ring(viewer, at);
-                    let keys = picture.as_ref().and_then(|ring| ring.change.as_ref());
-                    assert!(keys.is_none_or(|change| change.modulo_ppm <= 1_000_000), "{link}");
-                    player.ring_key("key1", viewer, at);
-                    if let Some(mut comparing) = player.comparison(viewer, at) {
-                        while comparing.work() {}
-                    }
-                }
-            }
-        }
-    }
 }
 
 /// The number in the ring and the row of the table tell of the same keys.
@@ -423,73 +295,6 @@ fn the_picture_and_the_comparison_agree_on_an_anchor_with_a_past() {
     assert_eq!(moved, Some(change.moved * 1_000));
 }
 
-/// Nodes join, leave, return, crash and restart, one after the other and with time to hear of it:
-/// also with an anchor, only keys of the node that changed move, and all come to one table.
-#[test]
-fn an_anchor_moves_only_what_it_must_while_all_hear_of_changes_in_order() {
-    const STEP: u64 = 2_000;
-    for seed in 0..slow::cases(27) {
-        let mut chance = Chance::new(seed);
-        let mut members = [true, true, true, true, false, false];
-        let (mut asked, mut faults, mut changed) = (Vec::new(), Vec::new(), Vec::new());
-        let mut at = 500;
-        for _ in 0..8 {
-            // A stays, to be looked at.
-            let node = chance.between(1, 5) as usize;
-            if members[node] && chance.one_in(3) {
-                faults.push(format!("{at}c{node}.{}r{node}", at + STEP));
-                changed.push((at, node));
-                at += STEP;
-            } else {
-                let word = if members[node] { "leave" } else { "join" };
-                members[node] ^= true;
-                asked.push(format!("{at}-{node}-{word}"));
-            }
-            changed.push((at, node));
-            at += STEP;
-        }
-        let list = |list: Vec<String>| if list.is_empty() { "none".into() } else { list.join(".") };
-        let link = format!(
-            "ring?n=4&spare=2&r=1&algo=anchor&gossip=100&seed={seed}&q={}&f={}&until={at}",
-            list(asked),
-            list(faults)
-        );
-        let player = finished(&open(&link));
-        assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
-        for (from, node) in changed {
-            let time = Time::from_ms(from + STEP - 1);
-            let moment = Moment { applied: player.events_until(time), time };
-            let picture = player.ring(Some(NodeId(0)), moment).expect("a ring");
-            let node = NodeId(node as u16);
-            let flows = &picture.change.as_ref().expect("a change").flows;
-            let is_its = |(old, new, _): &(NodeId, NodeId, u64)| *old == node || *new == node;
-            assert!(!flows.is_empty() && flows.iter().all(is_its), "{from} in {link}: {flows:?}");
-            assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{from} in {link}");
-        }
-        let end = Moment { applied: player.event_count(), time: Time::from_ms(at) };
-        let goal = player.properties(end, Lang::En).pop().expect("the goal");
-        assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
-    }
-}
-
-/// Two sides of a partition saw changes in other orders: healed, they come to one.
-#[test]
-fn anchors_that_were_apart_come_to_one_order() {
-    for seed in 0..slow::cases(7) {
-        let link = format!(
-            "ring?n=4&spare=1&r=2&algo=anchor&gossip=200&seed={seed}&q=500-4-join.2600-1-leave\
-             &f=1000o0-2.1000o2-0.1000o0-3.1000o3-0.1000o1-2.1000o2-1.1000o1-3.1000o3-1\
-             .1000o4-2.1000o2-4.4000h&until=9000"
-        );
-        let player = finished(&open(&link));
-        let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
-        let picture = player.ring(None, end).expect("a ring");
-        assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{link}");
-        let goal = player.properties(end, Lang::En).pop().expect("the goal");
-        assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
-    }
-}
-
 /// A bound does not fix lists that may name a node twice.
 #[test]
 fn doubled_replicas_stay_doubled_with_a_bound() {
@@ -516,5 +321,211 @@ fn what_keeps_a_large_ring_from_its_goal_is_seen() {
         let end = Moment { applied: player.event_count(), time: scenario.until };
         let goal = player.properties(end, Lang::En).pop().expect("the goal");
         assert!(goal.text.contains(words), "{settings}: {}", goal.text);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// Everything is healed at 3 s. Within 12 s, 60 periods, running nodes agree and hold what they
+    /// ought to.
+    #[test]
+    fn nothing_is_lost_and_all_is_where_it_belongs_once_healed() {
+        const HEALED: Time = Time::from_ms(3_000);
+        for seed in 0..slow::cases(1_300) {
+            let mut scenario = generated(seed, HEALED);
+            scenario.until = HEALED + 12_000_000;
+            scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
+            let player = finished(&scenario);
+            let broken: Vec<&str> =
+                violated_in(&*player).into_iter().filter(|one| *one != CONVERGENCE).collect();
+            assert!(broken.is_empty(), "properties {broken:?} broken by {}", link_of(&scenario));
+            let end = Moment { applied: player.event_count(), time: scenario.until };
+            let goal = player.properties(end, Lang::En).pop().expect("the goal");
+            let link = link_of(&scenario);
+            assert!(
+                matches!(goal.verdict, Verdict::Holds),
+                "{:?} in {link}: {}",
+                goal.verdict,
+                goal.text
+            );
+        }
+    }
+
+    /// Two writes under one number would each be taken for the other.
+    #[test]
+    fn no_two_acknowledged_writes_have_one_number() {
+        for seed in 0..slow::cases(500) {
+            let mut scenario = generated(seed, Time::from_ms(3_000));
+            scenario.until = Time::from_ms(6_000);
+            let (mut stored, _) = told_of_writes(&*finished(&scenario));
+            let count = stored.len();
+            stored.sort_unstable();
+            stored.dedup();
+            assert_eq!(stored.len(), count, "{}", link_of(&scenario));
+        }
+    }
+
+    #[test]
+    fn random_search_catches_every_broken_rule() {
+        let rules: &[(&[(&str, &str)], &str)] = &[
+            (&[("handover", "after"), ("keys", "90")], FRESHNESS),
+            (&[("apart", "off"), ("r", "2")], DISTINCT),
+            (&[("full", "stay"), ("bound", "10"), ("keys", "90")], BOUNDED),
+            (&[("hash", "poor"), ("bound", "10"), ("keys", "90")], BOUNDED),
+            (&[("algo", "modulo"), ("bound", "0"), ("keys", "90")], MONOTONE),
+            (&[("full", "emptiest"), ("bound", "10"), ("keys", "90")], MONOTONE),
+            (&[("w", "1"), ("r", "3")], FRESHNESS),
+            (&[("w", "majority"), ("r", "3")], FRESHNESS),
+        ];
+        for (settings, property) in rules {
+            let is_caught = |seed: u64| {
+                let mut scenario = generated(seed, Time::from_ms(3_000));
+                for (key, value) in *settings {
+                    set(&mut scenario, key, value);
+                }
+                violated(&scenario).contains(property)
+            };
+            assert!((0..400).any(is_caught), "{settings:?}: property {property} never failed");
+        }
+    }
+
+    /// The picture counts every key once, each moved one once, and follows keys to where they are.
+    #[test]
+    fn the_picture_adds_up() {
+        for keys in [240_u64, 50_000] {
+            let scenario = open(&format!("ring?n=40&keys={keys}&r=3&q=500-40-join&until=1500"));
+            let player = finished(&scenario);
+            let at = Moment { applied: player.event_count(), time: scenario.until };
+            let picture = player.ring(None, at).expect("a ring");
+            assert_eq!(picture.members.iter().map(|member| member.keys).sum::<u64>(), keys);
+            let arcs: u64 = picture.members.iter().map(|member| u64::from(member.arc_ppm)).sum();
+            assert!(arcs.abs_diff(1_000_000) <= 41, "{arcs}");
+            let change = picture.change.as_ref().expect("a change");
+            assert_eq!(change.flows.iter().map(|(_, _, keys)| keys).sum::<u64>(), change.moved);
+            assert!(
+                change.flows.iter().all(|(_, to, _)| *to == NodeId(40)),
+                "only to the new node"
+            );
+            match &picture.keys {
+                RingKeys::Each(marks) => {
+                    let moved = marks.iter().filter(|mark| mark.moved).count() as u64;
+                    assert_eq!((marks.len() as u64, moved), (keys, change.moved));
+                    for mark in marks.iter().step_by(7) {
+                        let path = player.ring_key(&mark.name, None, at).expect("a path");
+                        assert_eq!((path.position, path.replicas[0]), (mark.position, mark.owner));
+                        assert_eq!(path.replicas.len(), 3);
+                    }
+                }
+                RingKeys::Density(slots) => {
+                    let sum = |of: fn(&(u32, u32)) -> u32| slots.iter().map(of).sum::<u32>().into();
+                    let (all, moved): (u64, u64) = (sum(|slot| slot.0), sum(|slot| slot.1));
+                    assert_eq!((all, moved), (keys, change.moved));
+                }
+            }
+            let rows = compared(&*player, at);
+            let current: Vec<_> = rows.iter().filter(|row| row.current).collect();
+            assert_eq!(current.len(), 1);
+            let expected = change.moved * 1_000_000 / keys;
+            let measured = current[0].measured.expect("placed to the end");
+            assert!(keys > 20_000 || u64::from(measured.moved_ppm) == expected);
+        }
+    }
+
+    #[test]
+    fn a_ring_that_everybody_has_left_is_still_drawn() {
+        for algorithm in ["ring", "rendezvous", "jump", "maglev", "anchor", "modulo"] {
+            let bound = if algorithm == "ring" { "&bound=25" } else { "" };
+            for more in ["", bound] {
+                let link = format!(
+                    "ring?n=1&spare=1&algo={algorithm}&q=300-0-leave.900-1-join&until=2000{more}"
+                );
+                let scenario = open(&link);
+                let player = finished(&scenario);
+                for applied in 0..=player.event_count() {
+                    let at = Moment { applied, time: scenario.until };
+                    for viewer in [None, Some(NodeId(0)), Some(NodeId(1))] {
+                        let picture = player.ring(viewer, at);
+                        let keys = picture.as_ref().and_then(|ring| ring.change.as_ref());
+                        assert!(keys.is_none_or(|change| change.modulo_ppm <= 1_000_000), "{link}");
+                        player.ring_key("key1", viewer, at);
+                        if let Some(mut comparing) = player.comparison(viewer, at) {
+                            while comparing.work() {}
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Nodes join, leave, return, crash and restart, one after the other and with time to hear of it:
+    /// also with an anchor, only keys of the node that changed move, and all come to one table.
+    #[test]
+    fn an_anchor_moves_only_what_it_must_while_all_hear_of_changes_in_order() {
+        const STEP: u64 = 2_000;
+        for seed in 0..slow::cases(27) {
+            let mut chance = Chance::new(seed);
+            let mut members = [true, true, true, true, false, false];
+            let (mut asked, mut faults, mut changed) = (Vec::new(), Vec::new(), Vec::new());
+            let mut at = 500;
+            for _ in 0..8 {
+                // A stays, to be looked at.
+                let node = chance.between(1, 5) as usize;
+                if members[node] && chance.one_in(3) {
+                    faults.push(format!("{at}c{node}.{}r{node}", at + STEP));
+                    changed.push((at, node));
+                    at += STEP;
+                } else {
+                    let word = if members[node] { "leave" } else { "join" };
+                    members[node] ^= true;
+                    asked.push(format!("{at}-{node}-{word}"));
+                }
+                changed.push((at, node));
+                at += STEP;
+            }
+            let list =
+                |list: Vec<String>| if list.is_empty() { "none".into() } else { list.join(".") };
+            let link = format!(
+                "ring?n=4&spare=2&r=1&algo=anchor&gossip=100&seed={seed}&q={}&f={}&until={at}",
+                list(asked),
+                list(faults)
+            );
+            let player = finished(&open(&link));
+            assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
+            for (from, node) in changed {
+                let time = Time::from_ms(from + STEP - 1);
+                let moment = Moment { applied: player.events_until(time), time };
+                let picture = player.ring(Some(NodeId(0)), moment).expect("a ring");
+                let node = NodeId(node as u16);
+                let flows = &picture.change.as_ref().expect("a change").flows;
+                let is_its = |(old, new, _): &(NodeId, NodeId, u64)| *old == node || *new == node;
+                assert!(
+                    !flows.is_empty() && flows.iter().all(is_its),
+                    "{from} in {link}: {flows:?}"
+                );
+                assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{from} in {link}");
+            }
+            let end = Moment { applied: player.event_count(), time: Time::from_ms(at) };
+            let goal = player.properties(end, Lang::En).pop().expect("the goal");
+            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+        }
+    }
+
+    /// Two sides of a partition saw changes in other orders: healed, they come to one.
+    #[test]
+    fn anchors_that_were_apart_come_to_one_order() {
+        for seed in 0..slow::cases(7) {
+            let link = format!(
+                "ring?n=4&spare=1&r=2&algo=anchor&gossip=200&seed={seed}&q=500-4-join.2600-1-leave\
+                 &f=1000o0-2.1000o2-0.1000o0-3.1000o3-0.1000o1-2.1000o2-1.1000o1-3.1000o3-1\
+                 .1000o4-2.1000o2-4.4000h&until=9000"
+            );
+            let player = finished(&open(&link));
+            let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
+            let picture = player.ring(None, end).expect("a ring");
+            assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{link}");
+            let goal = player.properties(end, Lang::En).pop().expect("the goal");
+            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+        }
     }
 }

@@ -44,28 +44,6 @@ fn let_clocks_nearly_agree(scenario: &mut Scenario) {
 }
 
 #[test]
-fn fencing_does_not_depend_on_clocks() {
-    for kind in ["lease", "queue"] {
-        for seed in 0..1_000 {
-            assert_violates_nothing(&generated(seed, kind), &[ONE_BELIEVER, PROGRESS]);
-        }
-    }
-}
-
-#[test]
-fn one_client_believes_in_its_lock_while_clocks_nearly_agree() {
-    for kind in ["lease", "queue", "redlock"] {
-        for seed in 0..1_000 {
-            let mut scenario = generated(seed, kind);
-            let_clocks_nearly_agree(&mut scenario);
-            // Redlock has nothing to fence with.
-            let but = if kind == "redlock" { [PROGRESS, NO_STALE_WRITE] } else { [PROGRESS; 2] };
-            assert_violates_nothing(&scenario, &but);
-        }
-    }
-}
-
-#[test]
 fn once_all_is_healed_every_client_gets_the_lock() {
     for kind in ["lease", "queue", "redlock"] {
         for seed in 0..300 {
@@ -129,4 +107,31 @@ fn a_service_that_keeps_away_issues_no_token_twice() {
         _ => None,
     });
     assert_eq!(tokens.collect::<Vec<_>>(), (33..113).chain([200]).collect::<Vec<_>>());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn fencing_does_not_depend_on_clocks() {
+        for kind in ["lease", "queue"] {
+            for seed in 0..1_000 {
+                assert_violates_nothing(&generated(seed, kind), &[ONE_BELIEVER, PROGRESS]);
+            }
+        }
+    }
+
+    #[test]
+    fn one_client_believes_in_its_lock_while_clocks_nearly_agree() {
+        for kind in ["lease", "queue", "redlock"] {
+            for seed in 0..1_000 {
+                let mut scenario = generated(seed, kind);
+                let_clocks_nearly_agree(&mut scenario);
+                // Redlock has nothing to fence with.
+                let but =
+                    if kind == "redlock" { [PROGRESS, NO_STALE_WRITE] } else { [PROGRESS; 2] };
+                assert_violates_nothing(&scenario, &but);
+            }
+        }
+    }
 }

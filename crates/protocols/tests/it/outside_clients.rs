@@ -83,25 +83,6 @@ fn transactions(protocol: &str, seed: u64, faults_max: u64) -> Scenario {
     scenario
 }
 
-/// Strict two-phase locking and atomic commitment give strict serializability, whatever fails.
-/// Three-phase commit is not made for networks that split (Skeen, 1981).
-#[test]
-fn locks_held_until_the_decision_make_transactions_strictly_serializable() {
-    for (protocol, faults_max) in [("commit", 12), ("paxoscommit", 12), ("threephase", 0)] {
-        let mut committed = 0;
-        for seed in 0..1_000 {
-            let scenario = transactions(protocol, seed, faults_max);
-            let player = finished(&scenario);
-            let broken = broken(&*player);
-            assert_eq!(broken, [], "{}", link_of(&scenario));
-            let lanes = judged(&*player).lanes;
-            let answered = lanes.transactions.iter().filter(|one| one.answered().is_some());
-            committed += answered.count();
-        }
-        assert!(committed > 1_000, "{protocol}: only {committed} transactions were judged");
-    }
-}
-
 /// Each of two transfers finds what the other one has changed: none can be before the other.
 #[test]
 fn locks_let_go_early_show_as_a_cycle() {
@@ -119,33 +100,6 @@ fn locks_let_go_early_show_as_a_cycle() {
     let at_first = "T1 precedes T1·C2: it read 1a without seeing T1·C2’s write v2.";
     assert!(reasons(payload).iter().any(|sentence| sentence == at_first));
     assert_eq!(reasons(&payload.replace("early", "hold")), Vec::<String>::new());
-}
-
-/// Oracle: the judge of what a whole history says is given the file that the run exports.
-#[test]
-fn exported_transactions_have_the_verdict_of_the_run() {
-    let mut counts = [0, 0];
-    for seed in 0..600 {
-        let mut scenario = transactions("commit", seed, 4);
-        set(&mut scenario, "strict", ["early", "hold"][(seed % 2) as usize]);
-        let player = finished(&scenario);
-        let judged = judged(&*player);
-        if judged.promises().is_empty() {
-            continue;
-        }
-        let exported = Format::History.write(&*player, 0..u32::MAX);
-        let history = imported_history::read(&exported, None).expect("a history");
-        let imported = ImportedHistory::new(history, &Choices::default()).expect("transactions");
-        for promise in judged.promises() {
-            let Promise::Isolation(level) = promise else { panic!("{promise:?}") };
-            let (verdict, _) = imported.verdict(Imported::Isolation(level)).expect("a verdict");
-            let is_broken = matches!(judged.at(promise, player.event_count()), Status::Broken(_));
-            let is_broken_there = matches!(verdict, Verdict::Broken(_));
-            assert_eq!(is_broken, is_broken_there, "{promise:?} of {}", link_of(&scenario));
-            counts[usize::from(is_broken)] += 1;
-        }
-    }
-    assert!(counts.iter().all(|count| *count > 50), "{counts:?}");
 }
 
 /// Clients put and get a few keys at members of a ring to which nothing happens. No request is sent
@@ -285,4 +239,56 @@ fn a_sum_during_a_transfer_is_read_skew() {
         ]
     );
     assert_eq!(reasons(&payload.replace("ro=on", "ro=off")), Vec::<String>::new());
+}
+
+mod thorough {
+    use super::*;
+
+    /// Strict two-phase locking and atomic commitment give strict serializability, whatever fails.
+    /// Three-phase commit is not made for networks that split (Skeen, 1981).
+    #[test]
+    fn locks_held_until_the_decision_make_transactions_strictly_serializable() {
+        for (protocol, faults_max) in [("commit", 12), ("paxoscommit", 12), ("threephase", 0)] {
+            let mut committed = 0;
+            for seed in 0..1_000 {
+                let scenario = transactions(protocol, seed, faults_max);
+                let player = finished(&scenario);
+                let broken = broken(&*player);
+                assert_eq!(broken, [], "{}", link_of(&scenario));
+                let lanes = judged(&*player).lanes;
+                let answered = lanes.transactions.iter().filter(|one| one.answered().is_some());
+                committed += answered.count();
+            }
+            assert!(committed > 1_000, "{protocol}: only {committed} transactions were judged");
+        }
+    }
+
+    /// Oracle: the judge of what a whole history says is given the file that the run exports.
+    #[test]
+    fn exported_transactions_have_the_verdict_of_the_run() {
+        let mut counts = [0, 0];
+        for seed in 0..600 {
+            let mut scenario = transactions("commit", seed, 4);
+            set(&mut scenario, "strict", ["early", "hold"][(seed % 2) as usize]);
+            let player = finished(&scenario);
+            let judged = judged(&*player);
+            if judged.promises().is_empty() {
+                continue;
+            }
+            let exported = Format::History.write(&*player, 0..u32::MAX);
+            let history = imported_history::read(&exported, None).expect("a history");
+            let imported =
+                ImportedHistory::new(history, &Choices::default()).expect("transactions");
+            for promise in judged.promises() {
+                let Promise::Isolation(level) = promise else { panic!("{promise:?}") };
+                let (verdict, _) = imported.verdict(Imported::Isolation(level)).expect("a verdict");
+                let is_broken =
+                    matches!(judged.at(promise, player.event_count()), Status::Broken(_));
+                let is_broken_there = matches!(verdict, Verdict::Broken(_));
+                assert_eq!(is_broken, is_broken_there, "{promise:?} of {}", link_of(&scenario));
+                counts[usize::from(is_broken)] += 1;
+            }
+        }
+        assert!(counts.iter().all(|count| *count > 50), "{counts:?}");
+    }
 }

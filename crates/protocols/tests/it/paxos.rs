@@ -22,18 +22,6 @@ const SIZES: &[(&str, u32, u32)] = &[("p", 1, 3), ("n", 3, 7), ("l", 0, 2)];
 const SMALL: &[(&str, u32, u32)] = &[("p", 2, 3), ("n", 3, 3)];
 
 #[test]
-fn ten_thousand_fault_schedules_break_nothing() {
-    let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxos"), SIZES) };
-    for seed in 0..10_000 {
-        let mut scenario = scenario(seed, &plan);
-        if seed.is_multiple_of(4) {
-            set(&mut scenario, "lead", "on");
-        }
-        assert_violates_nothing(&scenario, &[PROGRESS]);
-    }
-}
-
-#[test]
 fn quorums_that_meet_are_as_safe_as_majorities() {
     let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxos"), SIZES) };
     for seed in 0..1_500 {
@@ -43,37 +31,6 @@ fn quorums_that_meet_are_as_safe_as_majorities() {
         set(&mut scenario, "q1", &(acceptors + 1 - phase2).to_string());
         set(&mut scenario, "q2", &phase2.to_string());
         assert_violates_nothing(&scenario, &[PROGRESS]);
-    }
-}
-
-/// Everything is healed at 700 ms and a client asks again: a value is chosen, and every client that
-/// asks after that is answered, within 10 s of virtual time.
-#[test]
-fn once_all_is_healed_a_value_is_chosen_and_clients_are_answered() {
-    const HEALED: Time = Time::from_ms(700);
-    let plan = Plan { until: HEALED, ..by_the_paper(info("paxos"), SIZES) };
-    for seed in 0..1_000 {
-        let mut scenario = scenario(seed, &plan);
-        if seed.is_multiple_of(3) {
-            set(&mut scenario, "lead", "on");
-        }
-        scenario.until = HEALED + 10_000_000;
-        scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
-        let word = RequestText::new("late").expect("a word");
-        let asked = HEALED + 1_000;
-        scenario.requests.push(TimedRequest { at: asked, node: NodeId(0), word });
-        let player = finished(&scenario);
-        let timeline = player.timeline();
-        let link = link_of(&scenario);
-        assert!(timeline.contains("is chosen, in ballot"), "nothing chosen in {link}");
-        let after = timeline.split("asked late").nth(1).unwrap_or_default();
-        assert!(after.contains("answers "), "the client is not answered in {link}");
-        let end = Moment { applied: player.event_count(), time: scenario.until };
-        for node in player.cluster().askable.clone() {
-            let memory = player.node(node, end).memory;
-            let waits = memory.iter().any(|fact| fact.label == "wants");
-            assert!(!waits, "a client of {node} still waits in {link}");
-        }
     }
 }
 
@@ -126,5 +83,52 @@ fn a_broken_rule_is_blamed_and_the_fixed_one_is_not() {
     for (broken, property, mended) in told {
         assert!(violated(&open(broken)).contains(&property), "{broken}");
         assert!(violated(&open(mended)).is_empty(), "{mended}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn ten_thousand_fault_schedules_break_nothing() {
+        let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxos"), SIZES) };
+        for seed in 0..10_000 {
+            let mut scenario = scenario(seed, &plan);
+            if seed.is_multiple_of(4) {
+                set(&mut scenario, "lead", "on");
+            }
+            assert_violates_nothing(&scenario, &[PROGRESS]);
+        }
+    }
+
+    /// Everything is healed at 700 ms and a client asks again: a value is chosen, and every client that
+    /// asks after that is answered, within 10 s of virtual time.
+    #[test]
+    fn once_all_is_healed_a_value_is_chosen_and_clients_are_answered() {
+        const HEALED: Time = Time::from_ms(700);
+        let plan = Plan { until: HEALED, ..by_the_paper(info("paxos"), SIZES) };
+        for seed in 0..1_000 {
+            let mut scenario = scenario(seed, &plan);
+            if seed.is_multiple_of(3) {
+                set(&mut scenario, "lead", "on");
+            }
+            scenario.until = HEALED + 10_000_000;
+            scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
+            let word = RequestText::new("late").expect("a word");
+            let asked = HEALED + 1_000;
+            scenario.requests.push(TimedRequest { at: asked, node: NodeId(0), word });
+            let player = finished(&scenario);
+            let timeline = player.timeline();
+            let link = link_of(&scenario);
+            assert!(timeline.contains("is chosen, in ballot"), "nothing chosen in {link}");
+            let after = timeline.split("asked late").nth(1).unwrap_or_default();
+            assert!(after.contains("answers "), "the client is not answered in {link}");
+            let end = Moment { applied: player.event_count(), time: scenario.until };
+            for node in player.cluster().askable.clone() {
+                let memory = player.node(node, end).memory;
+                let waits = memory.iter().any(|fact| fact.label == "wants");
+                assert!(!waits, "a client of {node} still waits in {link}");
+            }
+        }
     }
 }

@@ -56,78 +56,6 @@ fn generated(seed: u64, plan: &Plan) -> Scenario {
     scenario
 }
 
-#[test]
-fn two_thousand_fault_schedules_break_nothing() {
-    let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("paxoscommit"), SIZES) };
-    let (mut commits, mut aborts, mut ballots) = (0, 0, 0);
-    for seed in 0..slow::cases(2_000) {
-        let scenario = generated(seed, &plan);
-        let player = finished(&scenario);
-        let mut broken = violated_in(&*player);
-        broken.retain(|property| *property != PROGRESS);
-        assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
-        let timeline = player.timeline();
-        commits += timeline.matches("* commits ").count();
-        aborts += timeline.matches("* aborts ").count();
-        ballots += timeline.matches("* starts ballot ").count();
-    }
-    let counts = (commits, aborts, ballots);
-    assert!(commits > 500 && aborts > 500 && ballots > 500, "{counts:?}");
-}
-
-/// Everything is healed at 800 ms: within 3 s of virtual time every transaction has ended.
-#[test]
-fn once_all_is_healed_every_transaction_ends() {
-    const HEALED: Time = Time::from_ms(800);
-    let plan = Plan { until: HEALED, ..by_the_paper(info("paxoscommit"), SIZES) };
-    for seed in 0..1_500 {
-        let mut scenario = generated(seed, &plan);
-        scenario.network.default.latency = Network::default().default.latency;
-        scenario.network.links.clear();
-        scenario.disk = DiskConfig::default();
-        scenario.until = HEALED + 3_000_000;
-        scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
-        let player = finished(&scenario);
-        let properties = player.properties(end(&*player, &scenario), Lang::En);
-        let hold = properties.iter().all(|one| one.verdict == Verdict::Holds);
-        assert!(hold, "{}: {properties:?}", link_of(&scenario));
-    }
-}
-
-/// The paper's claim: F acceptors may be down for good, the coordinator among them, and whoever is
-/// prepared still hears how it ended.
-#[test]
-fn with_f_acceptors_down_nobody_is_blocked() {
-    for seed in 0..1_200 {
-        let chance = &mut Chance::new(seed);
-        let f = chance.between(1, 2) as u16;
-        let n = chance.between(2, 4) as u16;
-        let mut scenario = open(&format!("paxoscommit?n={n}&tolerate={f}"));
-        scenario.seed = seed;
-        scenario.until = Time::from_ms(3_000);
-        let at = Time(chance.between(0, 30_000));
-        let word = transaction(chance, u64::from(n), 2);
-        scenario.requests = vec![TimedRequest { at, node: NodeId(0), word }];
-        let mut acceptors = vec![0];
-        acceptors.extend(n + 1..n + 1 + 2 * f);
-        for _ in 0..f {
-            let index = chance.between(0, acceptors.len() as u64 - 1) as usize;
-            let node = NodeId(acceptors.swap_remove(index));
-            let at = Time(chance.between(0, 90_000));
-            scenario.faults.push(TimedFault { at, fault: Fault::Crash { node } });
-        }
-        validate::normalize(&mut scenario);
-        let player = finished(&scenario);
-        let at = end(&*player, &scenario);
-        for node in 1..=n {
-            let memory = player.node(NodeId(node), at).memory;
-            let open = memory.iter().any(|fact| fact.label == "prepared");
-            assert!(!open, "R{node} is in doubt in {}", link_of(&scenario));
-        }
-        assert!(violated_in(&*player).is_empty(), "{}", link_of(&scenario));
-    }
-}
-
 /// One transaction, with losses, crashes and restarts drawn around its votes and decision.
 fn stormy(seed: u64, rule: (&str, &str)) -> Scenario {
     let chance = &mut Chance::new(seed);
@@ -160,33 +88,6 @@ fn stormy(seed: u64, rule: (&str, &str)) -> Scenario {
     }
     validate::normalize(&mut scenario);
     scenario
-}
-
-#[test]
-fn random_search_catches_every_broken_rule() {
-    for (rule, property) in [
-        (("all", "some"), VALIDITY),
-        (("all", "some"), CONSERVATION),
-        (("fprep", "lazy"), DURABILITY),
-    ] {
-        let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxoscommit"), SIZES) };
-        let breaks = |seed: u64| {
-            let mut scenario = generated(seed, &plan);
-            set(&mut scenario, rule.0, rule.1);
-            violated(&scenario).contains(&property)
-        };
-        assert!((0..2_000).any(breaks), "{rule:?}: property {property} was never seen to fail");
-    }
-    for rule in [("facc", "lazy"), ("adopt", "ignore"), ("promise", "break"), ("choose", "one")] {
-        let breaks = |seed: u64| violated(&stormy(seed, rule)).contains(&ATOMICITY);
-        let seed = (0..20_000).find(|seed| breaks(*seed));
-        assert!(seed.is_some(), "{rule:?}: atomicity was never seen to fail");
-    }
-    // The same storms under the rules.
-    for seed in 0..3_000 {
-        let scenario = stormy(seed, ("all", "every"));
-        assert!(violated(&scenario).is_empty(), "{}", link_of(&scenario));
-    }
 }
 
 #[test]
@@ -286,6 +187,111 @@ fn with_one_acceptor_it_is_two_phase_commit() {
             // Who refused is told all the same here.
             let told: Vec<String> = one.iter().filter(|line| two.contains(line)).cloned().collect();
             assert_eq!(told, two, "{script}");
+        }
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn two_thousand_fault_schedules_break_nothing() {
+        let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("paxoscommit"), SIZES) };
+        let (mut commits, mut aborts, mut ballots) = (0, 0, 0);
+        for seed in 0..slow::cases(2_000) {
+            let scenario = generated(seed, &plan);
+            let player = finished(&scenario);
+            let mut broken = violated_in(&*player);
+            broken.retain(|property| *property != PROGRESS);
+            assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
+            let timeline = player.timeline();
+            commits += timeline.matches("* commits ").count();
+            aborts += timeline.matches("* aborts ").count();
+            ballots += timeline.matches("* starts ballot ").count();
+        }
+        let counts = (commits, aborts, ballots);
+        assert!(commits > 500 && aborts > 500 && ballots > 500, "{counts:?}");
+    }
+
+    /// Everything is healed at 800 ms: within 3 s of virtual time every transaction has ended.
+    #[test]
+    fn once_all_is_healed_every_transaction_ends() {
+        const HEALED: Time = Time::from_ms(800);
+        let plan = Plan { until: HEALED, ..by_the_paper(info("paxoscommit"), SIZES) };
+        for seed in 0..1_500 {
+            let mut scenario = generated(seed, &plan);
+            scenario.network.default.latency = Network::default().default.latency;
+            scenario.network.links.clear();
+            scenario.disk = DiskConfig::default();
+            scenario.until = HEALED + 3_000_000;
+            scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
+            let player = finished(&scenario);
+            let properties = player.properties(end(&*player, &scenario), Lang::En);
+            let hold = properties.iter().all(|one| one.verdict == Verdict::Holds);
+            assert!(hold, "{}: {properties:?}", link_of(&scenario));
+        }
+    }
+
+    /// The paper's claim: F acceptors may be down for good, the coordinator among them, and whoever is
+    /// prepared still hears how it ended.
+    #[test]
+    fn with_f_acceptors_down_nobody_is_blocked() {
+        for seed in 0..1_200 {
+            let chance = &mut Chance::new(seed);
+            let f = chance.between(1, 2) as u16;
+            let n = chance.between(2, 4) as u16;
+            let mut scenario = open(&format!("paxoscommit?n={n}&tolerate={f}"));
+            scenario.seed = seed;
+            scenario.until = Time::from_ms(3_000);
+            let at = Time(chance.between(0, 30_000));
+            let word = transaction(chance, u64::from(n), 2);
+            scenario.requests = vec![TimedRequest { at, node: NodeId(0), word }];
+            let mut acceptors = vec![0];
+            acceptors.extend(n + 1..n + 1 + 2 * f);
+            for _ in 0..f {
+                let index = chance.between(0, acceptors.len() as u64 - 1) as usize;
+                let node = NodeId(acceptors.swap_remove(index));
+                let at = Time(chance.between(0, 90_000));
+                scenario.faults.push(TimedFault { at, fault: Fault::Crash { node } });
+            }
+            validate::normalize(&mut scenario);
+            let player = finished(&scenario);
+            let at = end(&*player, &scenario);
+            for node in 1..=n {
+                let memory = player.node(NodeId(node), at).memory;
+                let open = memory.iter().any(|fact| fact.label == "prepared");
+                assert!(!open, "R{node} is in doubt in {}", link_of(&scenario));
+            }
+            assert!(violated_in(&*player).is_empty(), "{}", link_of(&scenario));
+        }
+    }
+
+    #[test]
+    fn random_search_catches_every_broken_rule() {
+        for (rule, property) in [
+            (("all", "some"), VALIDITY),
+            (("all", "some"), CONSERVATION),
+            (("fprep", "lazy"), DURABILITY),
+        ] {
+            let plan =
+                Plan { until: Time::from_ms(700), ..by_the_paper(info("paxoscommit"), SIZES) };
+            let breaks = |seed: u64| {
+                let mut scenario = generated(seed, &plan);
+                set(&mut scenario, rule.0, rule.1);
+                violated(&scenario).contains(&property)
+            };
+            assert!((0..2_000).any(breaks), "{rule:?}: property {property} was never seen to fail");
+        }
+        for rule in [("facc", "lazy"), ("adopt", "ignore"), ("promise", "break"), ("choose", "one")]
+        {
+            let breaks = |seed: u64| violated(&stormy(seed, rule)).contains(&ATOMICITY);
+            let seed = (0..20_000).find(|seed| breaks(*seed));
+            assert!(seed.is_some(), "{rule:?}: atomicity was never seen to fail");
+        }
+        // The same storms under the rules.
+        for seed in 0..3_000 {
+            let scenario = stormy(seed, ("all", "every"));
+            assert!(violated(&scenario).is_empty(), "{}", link_of(&scenario));
         }
     }
 }

@@ -189,19 +189,6 @@ fn walk(paxos: &Paxos, seed: u64) -> Vec<&'static str> {
 }
 
 #[test]
-fn walks_without_a_clock_break_nothing() {
-    let rules: [&[(&str, &str)]; 4] =
-        [&[], &[("lead", "on")], &[("q1", "3"), ("q2", "1")], &[("q1", "1"), ("q2", "all")]];
-    for rules in rules {
-        let paxos = configured(rules);
-        for seed in 0..1_500 {
-            let broken = walk(&paxos, seed);
-            assert!(broken.is_empty(), "properties {broken:?}, {rules:?}, seed {seed}");
-        }
-    }
-}
-
-#[test]
 fn walks_without_a_clock_catch_broken_rules() {
     let rules: [&[(&str, &str)]; 6] = [
         &[("q1", "1"), ("q2", "1")],
@@ -215,5 +202,22 @@ fn walks_without_a_clock_catch_broken_rules() {
         let paxos = configured(rules);
         let caught = (0..1_500).any(|seed| !walk(&paxos, seed).is_empty());
         assert!(caught, "{rules:?} was never seen to break anything");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn walks_without_a_clock_break_nothing() {
+        let rules: [&[(&str, &str)]; 4] =
+            [&[], &[("lead", "on")], &[("q1", "3"), ("q2", "1")], &[("q1", "1"), ("q2", "all")]];
+        for rules in rules {
+            let paxos = configured(rules);
+            for seed in 0..1_500 {
+                let broken = walk(&paxos, seed);
+                assert!(broken.is_empty(), "properties {broken:?}, {rules:?}, seed {seed}");
+            }
+        }
     }
 }

@@ -62,26 +62,6 @@ fn a_quorum_is_the_smallest_of_which_any_two_share_an_honest_replica() {
     }
 }
 
-/// The figures come from a Python program that shares no code with this one.
-#[test]
-fn a_request_and_a_view_change_cost_what_an_independent_count_gives() {
-    let cases = [
-        (4, 1, 3, [1, 3, 9, 12, 4], [9, 3]),
-        (5, 1, 4, [1, 4, 16, 20, 5], [16, 4]),
-        (7, 2, 5, [1, 6, 36, 42, 7], [36, 6]),
-        (10, 3, 7, [1, 9, 81, 90, 10], [81, 9]),
-        (31, 10, 21, [1, 30, 900, 930, 31], [900, 30]),
-        (100, 33, 67, [1, 99, 9_801, 9_900, 100], [9_801, 99]),
-    ];
-    for (n, f, q, request, view_change) in cases {
-        let pbft = configured(&[("n", n)]).expect("a cluster");
-        assert_eq!((pbft.tolerated(), pbft.quorum()), (f, q));
-        let link = format!("pbft?n={n}&until=400&q=20-0-wx1");
-        assert_eq!(sent(&link, ["Request", "PrePrepare", "Prepare", "Commit", "Reply"]), request);
-        assert_eq!(sent(&format!("{link}&f=10c2"), ["ViewChange", "NewView"]), view_change);
-    }
-}
-
 #[test]
 fn a_result_takes_five_message_delays_and_three_forced_writes() {
     let events = events(&open("pbft?q=20-0-wx1"));
@@ -234,4 +214,31 @@ fn every_genuine_signature_in_flight_was_first_sent_by_its_signer() {
         }
     }
     assert!(passed_on > 1_000 && forged > 10, "{passed_on} passed on, {forged} forged");
+}
+
+mod thorough {
+    use super::*;
+
+    /// The figures come from a Python program that shares no code with this one.
+    #[test]
+    fn a_request_and_a_view_change_cost_what_an_independent_count_gives() {
+        let cases = [
+            (4, 1, 3, [1, 3, 9, 12, 4], [9, 3]),
+            (5, 1, 4, [1, 4, 16, 20, 5], [16, 4]),
+            (7, 2, 5, [1, 6, 36, 42, 7], [36, 6]),
+            (10, 3, 7, [1, 9, 81, 90, 10], [81, 9]),
+            (31, 10, 21, [1, 30, 900, 930, 31], [900, 30]),
+            (100, 33, 67, [1, 99, 9_801, 9_900, 100], [9_801, 99]),
+        ];
+        for (n, f, q, request, view_change) in cases {
+            let pbft = configured(&[("n", n)]).expect("a cluster");
+            assert_eq!((pbft.tolerated(), pbft.quorum()), (f, q));
+            let link = format!("pbft?n={n}&until=400&q=20-0-wx1");
+            assert_eq!(
+                sent(&link, ["Request", "PrePrepare", "Prepare", "Commit", "Reply"]),
+                request
+            );
+            assert_eq!(sent(&format!("{link}&f=10c2"), ["ViewChange", "NewView"]), view_change);
+        }
+    }
 }

@@ -176,25 +176,31 @@ fn table(rows: &[(&Row, Crosses)], lang: Lang) -> String {
     text
 }
 
-#[test]
-fn ticks_hold_in_every_run_and_crosses_have_one_that_breaks_them() {
-    let rows = ROWS.each_ref().map(|row| (row, crosses(row)));
-    let mut wrong = Vec::new();
-    for (Row { names: [name, _], ticks, .. }, broken) in &rows {
-        for ((level, is_kept), broken) in SHOWN.into_iter().zip(ticks).zip(broken) {
-            if broken.is_none() != *is_kept {
-                wrong.push(format!("{name}: {level:?}, {broken:?}"));
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn ticks_hold_in_every_run_and_crosses_have_one_that_breaks_them() {
+        let rows = ROWS.each_ref().map(|row| (row, crosses(row)));
+        let mut wrong = Vec::new();
+        for (Row { names: [name, _], ticks, .. }, broken) in &rows {
+            for ((level, is_kept), broken) in SHOWN.into_iter().zip(ticks).zip(broken) {
+                if broken.is_none() != *is_kept {
+                    wrong.push(format!("{name}: {level:?}, {broken:?}"));
+                }
             }
         }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-    for (file, lang) in [("docs/replication.md", Lang::En), ("docs/zh/replication.md", Lang::Zh)] {
-        let text = fs::read_to_string(repo_path(file)).expect("a readable file");
-        let (before, rest) = text.split_once(HEADING).expect("the heading of the table");
-        let (intro, old) = rest.split_once("\n| ").expect("the table");
-        let after =
-            old.split_once("\n\n").map(|(_, after)| format!("\n{after}")).unwrap_or_default();
-        let new = format!("{before}{HEADING}{intro}\n{}{after}", table(&rows, lang));
-        assert_snapshot(repo_path(file), &new);
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        for (file, lang) in
+            [("docs/replication.md", Lang::En), ("docs/zh/replication.md", Lang::Zh)]
+        {
+            let text = fs::read_to_string(repo_path(file)).expect("a readable file");
+            let (before, rest) = text.split_once(HEADING).expect("the heading of the table");
+            let (intro, old) = rest.split_once("\n| ").expect("the table");
+            let after =
+                old.split_once("\n\n").map(|(_, after)| format!("\n{after}")).unwrap_or_default();
+            let new = format!("{before}{HEADING}{intro}\n{}{after}", table(&rows, lang));
+            assert_snapshot(repo_path(file), &new);
+        }
     }
 }

@@ -128,24 +128,6 @@ fn random_schedule(seed: u64) -> Scenario {
     scenario
 }
 
-#[test]
-fn protocol_aware_recovery_survives_random_bit_rot() {
-    let mut seen =
-        ["repairs ", "discards corrupt", "· snapshot up to", "haveFaulty"].map(|it| (it, 0));
-    for seed in 1..=slow::cases(150) {
-        let scenario = random_schedule(seed);
-        let player = finished(&scenario);
-        assert_eq!(safety_violations(&*player), [""; 0], "{}", link_of(&scenario));
-        let timeline = player.timeline();
-        // Without a no-op, a read waits until some write commits.
-        let may_wait =
-            link_of(&scenario).contains("noop=off") || timeline.contains("cannot repair");
-        assert!(may_wait || has_made_progress(&*player), "{}", link_of(&scenario));
-        seen.iter_mut().for_each(|(text, runs)| *runs += u32::from(timeline.contains(*text)));
-    }
-    assert!(seen.iter().all(|(_, runs)| *runs > 0), "{seen:?}");
-}
-
 /// Howard and Abraham's five servers, with a write every 100 ms.
 #[test]
 fn a_partial_partition_deposes_leaders_only_without_prevote() {
@@ -161,5 +143,27 @@ fn a_partial_partition_deposes_leaders_only_without_prevote() {
     for seed in 1..=10 {
         assert!((4..=6).contains(&new_leaders("&prevote=off&sticky=off", seed)), "{seed}");
         assert_eq!(new_leaders("", seed), 0, "{seed}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn protocol_aware_recovery_survives_random_bit_rot() {
+        let mut seen =
+            ["repairs ", "discards corrupt", "· snapshot up to", "haveFaulty"].map(|it| (it, 0));
+        for seed in 1..=slow::cases(150) {
+            let scenario = random_schedule(seed);
+            let player = finished(&scenario);
+            assert_eq!(safety_violations(&*player), [""; 0], "{}", link_of(&scenario));
+            let timeline = player.timeline();
+            // Without a no-op, a read waits until some write commits.
+            let may_wait =
+                link_of(&scenario).contains("noop=off") || timeline.contains("cannot repair");
+            assert!(may_wait || has_made_progress(&*player), "{}", link_of(&scenario));
+            seen.iter_mut().for_each(|(text, runs)| *runs += u32::from(timeline.contains(*text)));
+        }
+        assert!(seen.iter().all(|(_, runs)| *runs > 0), "{seen:?}");
     }
 }

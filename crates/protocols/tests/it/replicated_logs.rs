@@ -21,28 +21,33 @@ fn a_write_waits_for_four_messages_and_for_the_disks() {
 }
 
 #[test]
-fn a_server_that_has_missed_ten_thousand_entries_catches_up() {
-    for protocol in ["multipaxos", "raft", "vr"] {
-        let write = |value: u64| requests(&[(value * 50, 0, &format!("wx{value}"))]);
-        let link = format!("{protocol}?n=3&clients=1&q=1-0-rx&until=505000&f=1c3.502000r3");
-        let scenario = Scenario { requests: (1..=9_999).flat_map(write).collect(), ..open(&link) };
-        let player = finished(&scenario);
-        assert_eq!(violated_in(&*player), [""; 0], "{protocol}");
-        let end = Moment { applied: player.event_count(), time: scenario.until };
-        let logs = player.logs(end).expect("logs");
-        assert!(logs.committed >= 9_999, "{protocol}: {}", logs.committed);
-        for server in &logs.servers {
-            assert_eq!(server.commit_index, Some(logs.committed), "{protocol}");
-        }
-    }
-}
-
-#[test]
 fn clients_that_are_answered_one_after_the_other_are_no_stall() {
     for protocol in ["backup", "chain", "dynamo", "multipaxos", "raft", "register", "vr"] {
         let write = |value: u64| requests(&[(300, 0, &format!("wx{value}"))]);
         let plain = open(&format!("{protocol}?until=5000"));
         let player = finished(&Scenario { requests: (1..=60).flat_map(write).collect(), ..plain });
         assert_eq!(player.violations(Lang::En), [], "{protocol}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_server_that_has_missed_ten_thousand_entries_catches_up() {
+        for protocol in ["multipaxos", "raft", "vr"] {
+            let write = |value: u64| requests(&[(value * 50, 0, &format!("wx{value}"))]);
+            let link = format!("{protocol}?n=3&clients=1&q=1-0-rx&until=505000&f=1c3.502000r3");
+            let scenario =
+                Scenario { requests: (1..=9_999).flat_map(write).collect(), ..open(&link) };
+            let player = finished(&scenario);
+            assert_eq!(violated_in(&*player), [""; 0], "{protocol}");
+            let end = Moment { applied: player.event_count(), time: scenario.until };
+            let logs = player.logs(end).expect("logs");
+            assert!(logs.committed >= 9_999, "{protocol}: {}", logs.committed);
+            for server in &logs.servers {
+                assert_eq!(server.commit_index, Some(logs.committed), "{protocol}");
+            }
+        }
     }
 }

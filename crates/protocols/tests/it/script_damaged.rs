@@ -38,38 +38,42 @@ fn damaged(chance: &mut Chance, text: &str) -> String {
     words.concat()
 }
 
-#[test]
-fn damaged_scripts_are_refused_or_run() {
-    let scripts = scripts();
-    let (mut read, mut refused) = (0, 0);
-    let seconds = std::env::var("FUZZ_SECONDS").ok().and_then(|seconds| seconds.parse().ok());
-    let end = Instant::now() + Duration::from_secs(seconds.unwrap_or(0));
-    let wanted = std::env::var("DAMAGED_SCRIPTS").ok().and_then(|count| count.parse().ok());
-    let count = DAMAGED_MIN.max(wanted.unwrap_or(0));
-    for seed in (0..).take_while(|seed| *seed < count || Instant::now() < end) {
-        let mut chance = Chance::new(seed);
-        let text = damaged(&mut chance, &scripts[seed as usize % scripts.len()]);
-        // Every part of the text has a colour but the space between.
-        let covered = lexer::colours(&text);
-        assert!(covered.is_sorted_by(|(one, _), (next, _)| one.end <= next.start), "{text}");
-        match own_scripts::scenario(&text) {
-            Ok(mut scenario) => {
-                read += 1;
-                scenario.seed = seed;
-                // The whole of it is too slow for every one.
-                if seed % 8 < 2 {
-                    let mut player = catalog::open(&scenario).expect("a checked script");
-                    player.advance(EVENTS_MAX);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn damaged_scripts_are_refused_or_run() {
+        let scripts = scripts();
+        let (mut read, mut refused) = (0, 0);
+        let seconds = std::env::var("FUZZ_SECONDS").ok().and_then(|seconds| seconds.parse().ok());
+        let end = Instant::now() + Duration::from_secs(seconds.unwrap_or(0));
+        let wanted = std::env::var("DAMAGED_SCRIPTS").ok().and_then(|count| count.parse().ok());
+        let count = DAMAGED_MIN.max(wanted.unwrap_or(0));
+        for seed in (0..).take_while(|seed| *seed < count || Instant::now() < end) {
+            let mut chance = Chance::new(seed);
+            let text = damaged(&mut chance, &scripts[seed as usize % scripts.len()]);
+            // Every part of the text has a colour but the space between.
+            let covered = lexer::colours(&text);
+            assert!(covered.is_sorted_by(|(one, _), (next, _)| one.end <= next.start), "{text}");
+            match own_scripts::scenario(&text) {
+                Ok(mut scenario) => {
+                    read += 1;
+                    scenario.seed = seed;
+                    // The whole of it is too slow for every one.
+                    if seed % 8 < 2 {
+                        let mut player = catalog::open(&scenario).expect("a checked script");
+                        player.advance(EVENTS_MAX);
+                    }
+                }
+                Err(error) => {
+                    refused += 1;
+                    assert!(error.range.end as usize <= text.len(), "{text}");
+                    assert!(!error.with_line(&text).is_empty());
+                    assert!(own_scripts::errors(&text).contains(&error), "{text}");
                 }
             }
-            Err(error) => {
-                refused += 1;
-                assert!(error.range.end as usize <= text.len(), "{text}");
-                assert!(!error.with_line(&text).is_empty());
-                assert!(own_scripts::errors(&text).contains(&error), "{text}");
-            }
         }
+        println!("{read} damaged scripts were read and {refused} refused");
+        assert!(read > 200 && refused > 200, "{read} read, {refused} refused");
     }
-    println!("{read} damaged scripts were read and {refused} refused");
-    assert!(read > 200 && refused > 200, "{read} read, {refused} refused");
 }

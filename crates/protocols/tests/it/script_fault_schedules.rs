@@ -43,53 +43,6 @@ fn scripts() -> Vec<(String, Script)> {
 }
 
 #[test]
-fn scripts_are_safe_and_make_progress_within_their_fault_models() {
-    let mut failures = Vec::new();
-    for (path, script) in scripts() {
-        let (before, mut schedules, mut faults) = (failures.len(), 0, 0);
-        for seed in 0..count(USUAL) {
-            let (scenario, verdict) = script.play(seed);
-            schedules += 1;
-            faults += scenario.faults.len();
-            if seed < REPLAYED {
-                let link = link_of(&scenario);
-                assert_eq!(finished(&open(&link)).trace_hash(), verdict.trace_hash, "{link}");
-            }
-            if let Some(failure) = verdict.failure {
-                let link = link_of(&script.shrink_failure(scenario, &failure));
-                failures.push(format!("{path}: schedule {seed}: {}: {link}", failure.name));
-            }
-            if failures.len() == before + FAILURES_MAX {
-                break;
-            }
-        }
-        let failed = failures.len() - before;
-        println!("{path}: {schedules} schedules, {faults} faults, {failed} failures");
-    }
-    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
-}
-
-#[test]
-fn scripts_serve_200_requests_within_their_limits() {
-    let mut failures = Vec::new();
-    for (path, script) in scripts() {
-        // A run does not grow for as long as a slow script needs to work off its queue.
-        let mut scenario = script.under_load(REQUESTS, 100);
-        let (mut player, mut end) = grown(&scenario);
-        if end == EndState::Limit && !player.is_full() {
-            scenario = script.under_load(REQUESTS, 500);
-            (player, end) = grown(&scenario);
-        }
-        let (violated, unknown) = (violated_in(&*player), unknown_properties(&*player));
-        if end != EndState::Settled || !violated.is_empty() || !unknown.is_empty() {
-            let link = link_of(&scenario);
-            failures.push(format!("{path}: {end:?}, violated {violated:?}, {unknown:?}: {link}"));
-        }
-    }
-    assert!(failures.is_empty(), "\n{}", failures.join("\n"));
-}
-
-#[test]
 fn the_schedules_notice_a_broken_rule_and_a_false_claim() {
     let rows = [
         ("truetime", "waits = true", "waits = false", "External consistency"),
@@ -102,5 +55,57 @@ fn the_schedules_notice_a_broken_rule_and_a_false_claim() {
         let script = Script::read(&fs::read_to_string(path).unwrap().replace(old, new)).unwrap();
         let fails = |seed| script.play(seed).1.failure.is_some_and(|it| it.name.contains(failure));
         assert!((0..USUAL).any(fails), "{name} with {new}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn scripts_are_safe_and_make_progress_within_their_fault_models() {
+        let mut failures = Vec::new();
+        for (path, script) in scripts() {
+            let (before, mut schedules, mut faults) = (failures.len(), 0, 0);
+            for seed in 0..count(USUAL) {
+                let (scenario, verdict) = script.play(seed);
+                schedules += 1;
+                faults += scenario.faults.len();
+                if seed < REPLAYED {
+                    let link = link_of(&scenario);
+                    assert_eq!(finished(&open(&link)).trace_hash(), verdict.trace_hash, "{link}");
+                }
+                if let Some(failure) = verdict.failure {
+                    let link = link_of(&script.shrink_failure(scenario, &failure));
+                    failures.push(format!("{path}: schedule {seed}: {}: {link}", failure.name));
+                }
+                if failures.len() == before + FAILURES_MAX {
+                    break;
+                }
+            }
+            let failed = failures.len() - before;
+            println!("{path}: {schedules} schedules, {faults} faults, {failed} failures");
+        }
+        assert!(failures.is_empty(), "\n{}", failures.join("\n"));
+    }
+
+    #[test]
+    fn scripts_serve_200_requests_within_their_limits() {
+        let mut failures = Vec::new();
+        for (path, script) in scripts() {
+            // A run does not grow for as long as a slow script needs to work off its queue.
+            let mut scenario = script.under_load(REQUESTS, 100);
+            let (mut player, mut end) = grown(&scenario);
+            if end == EndState::Limit && !player.is_full() {
+                scenario = script.under_load(REQUESTS, 500);
+                (player, end) = grown(&scenario);
+            }
+            let (violated, unknown) = (violated_in(&*player), unknown_properties(&*player));
+            if end != EndState::Settled || !violated.is_empty() || !unknown.is_empty() {
+                let link = link_of(&scenario);
+                failures
+                    .push(format!("{path}: {end:?}, violated {violated:?}, {unknown:?}: {link}"));
+            }
+        }
+        assert!(failures.is_empty(), "\n{}", failures.join("\n"));
     }
 }

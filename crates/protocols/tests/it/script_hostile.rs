@@ -71,76 +71,6 @@ fn told(player: &dyn Player) -> String {
 }
 
 #[test]
-fn no_call_of_a_player_takes_many_steps() {
-    for Hostile { name, stop, scenario } in all() {
-        let mut player = catalog::open(&scenario).expect(name);
-        let mut before = player.steps_taken();
-        let mut check = |player: &dyn Player, what: &str| {
-            let steps = player.steps_taken() - std::mem::replace(&mut before, player.steps_taken());
-            assert!(steps <= CALL_STEPS_MAX, "{name}: {what} took {steps} steps");
-        };
-        while !player.advance(u32::MAX).finished {
-            check(&*player, "simulating");
-        }
-        check(&*player, "simulating");
-        for event in (0..40).rev().map(|nth| player.event_count() * nth / 40) {
-            let time = player.event(event, Lang::En).expect("an event").time;
-            check(&*player, "an event");
-            player.picture(Moment { applied: event, time });
-            check(&*player, "a picture");
-        }
-        tell_run(&*player, &Highlights::of(&*player), &scenario.story, None, Compared::default());
-        check(&*player, "telling the run");
-        let stops = player.violations(Lang::En).into_iter().filter(|violation| {
-            player.cluster().properties[violation.property].property.name == "The script runs"
-        });
-        let said: String = stops.map(|violation| violation.text).collect();
-        assert!(said.contains(stop) && said.is_empty() == stop.is_empty(), "{name}: {said}");
-    }
-}
-
-#[test]
-fn a_run_that_would_fill_the_memory_ends_and_says_so() {
-    for name in [
-        "large states",
-        "large states on disk",
-        "many small lists",
-        "long notes",
-        "many timers",
-        "8,000 messages in flight",
-        "properties that keep breaking",
-    ] {
-        let mut endless = Scenario { until: Time::from_ms(1_000_000), ..named(name) };
-        // A restart gives a node no new share.
-        add_fault(&mut endless, 50, crash(0));
-        add_fault(&mut endless, 51, restart(0));
-        let (player, megabytes) = with_megabytes(|| finished(&endless));
-        assert!(megabytes < RUN_MEGABYTES_MAX, "{name}: {megabytes} MB");
-        let said = player.violations(Lang::En).into_iter().map(|violation| violation.text);
-        assert!(said.collect::<String>().contains("too many events and values"), "{name}");
-    }
-}
-
-#[test]
-fn an_edited_run_ends_where_a_new_one_does_and_has_not_stalled() {
-    let text = "BIG\nnode A { let l = big.take(4000)\n every t(1) { l[0] = clock } }\nnode B { }\n\
-                eventually \"never\": false";
-    let first = Scenario { until: Time::from_ms(1_000_000), ..scenario(text) };
-    let mut edited = first.clone();
-    add_fault(&mut edited, 300, crash(1));
-    let mut continued = catalog::open(&edited).expect("well-formed");
-    catalog::continue_run(&mut *continued, &mut *finished(&first));
-    assert!(continued.event_count() > 250);
-    while !continued.advance(u32::MAX).finished {}
-    assert_eq!(continued.timeline(), finished(&edited).timeline());
-
-    let flood = "node A * 10 { on start { send M() to me }\n on M() { send M() to nodes } }\n\
-                 eventually \"never\": false";
-    let flood = finished(&Scenario { until: first.until, ..scenario(flood) });
-    assert_eq!(flood.violations(Lang::En).len(), 1, "nothing is known after the last event");
-}
-
-#[test]
 fn thousands_of_faults_that_a_violation_does_not_need_go_in_a_few_runs() {
     let mut crowded = scenario("node A { }");
     for ms in 0..3_000 {
@@ -200,5 +130,86 @@ fn limits_hold_for_parts_together() {
     ] {
         let said = told(&*finished(&scenario(text)));
         assert!(said.contains(expected), "{text}: {said}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn no_call_of_a_player_takes_many_steps() {
+        for Hostile { name, stop, scenario } in all() {
+            let mut player = catalog::open(&scenario).expect(name);
+            let mut before = player.steps_taken();
+            let mut check = |player: &dyn Player, what: &str| {
+                let steps =
+                    player.steps_taken() - std::mem::replace(&mut before, player.steps_taken());
+                assert!(steps <= CALL_STEPS_MAX, "{name}: {what} took {steps} steps");
+            };
+            while !player.advance(u32::MAX).finished {
+                check(&*player, "simulating");
+            }
+            check(&*player, "simulating");
+            for event in (0..40).rev().map(|nth| player.event_count() * nth / 40) {
+                let time = player.event(event, Lang::En).expect("an event").time;
+                check(&*player, "an event");
+                player.picture(Moment { applied: event, time });
+                check(&*player, "a picture");
+            }
+            tell_run(
+                &*player,
+                &Highlights::of(&*player),
+                &scenario.story,
+                None,
+                Compared::default(),
+            );
+            check(&*player, "telling the run");
+            let stops = player.violations(Lang::En).into_iter().filter(|violation| {
+                player.cluster().properties[violation.property].property.name == "The script runs"
+            });
+            let said: String = stops.map(|violation| violation.text).collect();
+            assert!(said.contains(stop) && said.is_empty() == stop.is_empty(), "{name}: {said}");
+        }
+    }
+
+    #[test]
+    fn a_run_that_would_fill_the_memory_ends_and_says_so() {
+        for name in [
+            "large states",
+            "large states on disk",
+            "many small lists",
+            "long notes",
+            "many timers",
+            "8,000 messages in flight",
+            "properties that keep breaking",
+        ] {
+            let mut endless = Scenario { until: Time::from_ms(1_000_000), ..named(name) };
+            // A restart gives a node no new share.
+            add_fault(&mut endless, 50, crash(0));
+            add_fault(&mut endless, 51, restart(0));
+            let (player, megabytes) = with_megabytes(|| finished(&endless));
+            assert!(megabytes < RUN_MEGABYTES_MAX, "{name}: {megabytes} MB");
+            let said = player.violations(Lang::En).into_iter().map(|violation| violation.text);
+            assert!(said.collect::<String>().contains("too many events and values"), "{name}");
+        }
+    }
+
+    #[test]
+    fn an_edited_run_ends_where_a_new_one_does_and_has_not_stalled() {
+        let text = "BIG\nnode A { let l = big.take(4000)\n every t(1) { l[0] = clock } }\nnode B { }\n\
+                    eventually \"never\": false";
+        let first = Scenario { until: Time::from_ms(1_000_000), ..scenario(text) };
+        let mut edited = first.clone();
+        add_fault(&mut edited, 300, crash(1));
+        let mut continued = catalog::open(&edited).expect("well-formed");
+        catalog::continue_run(&mut *continued, &mut *finished(&first));
+        assert!(continued.event_count() > 250);
+        while !continued.advance(u32::MAX).finished {}
+        assert_eq!(continued.timeline(), finished(&edited).timeline());
+
+        let flood = "node A * 10 { on start { send M() to me }\n on M() { send M() to nodes } }\n\
+                     eventually \"never\": false";
+        let flood = finished(&Scenario { until: first.until, ..scenario(flood) });
+        assert_eq!(flood.violations(Lang::En).len(), 1, "nothing is known after the last event");
     }
 }

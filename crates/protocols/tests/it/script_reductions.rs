@@ -204,11 +204,15 @@ fn generated_scripts_have_the_same_verdicts_with_and_without_reductions() {
     assert!(counts.iter().all(|count| *count >= scripts / 20), "{counts:?}");
 }
 
-/// Without reductions it has 1,264,282 states, and the built-in Paxos has 32,301 with them.
-#[test]
-fn the_paxos_script_has_about_as_many_states_as_the_built_in_one() {
-    let scenario = (catalog::entry("own.paxos").expect("a story").make)();
-    let found = search(own_scripts::text(&scenario), true, 100_000).expect("fewer states");
-    assert_eq!((found.states, found.interchangeable.as_str()), (35_534, "A1 A2 A3"));
-    assert!(found.steps.iter().all(Option::is_none));
+mod thorough {
+    use super::*;
+
+    /// Without reductions it has 1,264,282 states, and the built-in Paxos has 32,301 with them.
+    #[test]
+    fn the_paxos_script_has_about_as_many_states_as_the_built_in_one() {
+        let scenario = (catalog::entry("own.paxos").expect("a story").make)();
+        let found = search(own_scripts::text(&scenario), true, 100_000).expect("fewer states");
+        assert_eq!((found.states, found.interchangeable.as_str()), (35_534, "A1 A2 A3"));
+        assert!(found.steps.iter().all(Option::is_none));
+    }
 }

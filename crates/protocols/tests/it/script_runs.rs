@@ -140,18 +140,6 @@ fn nothing_runs_for_ever() {
     }
 }
 
-/// A call that simulates returns soon, whatever the script does.
-#[test]
-fn simulation_pauses_when_a_script_works_hard() {
-    let text =
-        "node A * 20 { every t(1) { for a in nodes { for b in nodes { let c = a == b } } } }";
-    let mut player = catalog::open(&scenario(text)).expect("well-formed");
-    let progress = player.advance(100_000);
-    assert!(!progress.finished && player.event_count() < 200, "{}", player.event_count());
-    while !player.advance(100_000).finished {}
-    assert!(player.event_count() > 5_000);
-}
-
 #[test]
 fn the_parts_that_ran_are_known_for_every_event() {
     let text = "node A { let n = 1\n on start { n = 2 }\n timer t(5) { }\n\
@@ -277,4 +265,20 @@ fn a_script_may_begin_with_a_byte_order_mark() {
     assert!(own_scripts::is_script("\u{feff}node A { }"));
     let player = finished(&scenario("\u{feff}// Title\nnode A { }"));
     assert_eq!(player.cluster().protocol.en, "Title");
+}
+
+mod thorough {
+    use super::*;
+
+    /// A call that simulates returns soon, whatever the script does.
+    #[test]
+    fn simulation_pauses_when_a_script_works_hard() {
+        let text =
+            "node A * 20 { every t(1) { for a in nodes { for b in nodes { let c = a == b } } } }";
+        let mut player = catalog::open(&scenario(text)).expect("well-formed");
+        let progress = player.advance(100_000);
+        assert!(!progress.finished && player.event_count() < 200, "{}", player.event_count());
+        while !player.advance(100_000).finished {}
+        assert!(player.event_count() > 5_000);
+    }
 }

@@ -105,47 +105,6 @@ fn open_at(player: &dyn Player, at: Moment, node: NodeId) -> Vec<String> {
     labels.filter(|label| open.contains(&label.as_str())).collect()
 }
 
-/// Skeen's two claims: nobody ever disagrees, and who is up is never blocked.
-#[test]
-fn without_partitions_two_thousand_schedules_of_crashes_split_and_block_nobody() {
-    let (mut commits, mut aborts, mut backups) = (0, 0, 0);
-    for seed in 0..slow::cases(2_000) {
-        let (scenario, always_up) = generated(seed, false);
-        let player = finished(&scenario);
-        let mut broken = violated_in(&*player);
-        broken.retain(|property| *property != PROGRESS);
-        assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
-        for node in always_up {
-            let open = open_at(&*player, end(&*player, &scenario), node);
-            assert!(open.is_empty(), "{node} has {open:?} open in {}", link_of(&scenario));
-        }
-        let timeline = player.timeline();
-        commits += timeline.matches("* commits ").count();
-        aborts += timeline.matches("* aborts ").count();
-        backups += timeline.matches("* becomes the backup coordinator").count();
-    }
-    let counts = (commits, aborts, backups);
-    assert!(commits > 650 && aborts > 650 && backups > 330, "{counts:?}");
-}
-
-/// Everybody may be down at once: once all are back, every transaction ends, and all agree.
-#[test]
-fn total_failures_end_once_everybody_is_back() {
-    let mut without_a_decision = 0;
-    for seed in 0..2_000 {
-        let (mut scenario, _) = generated(seed, true);
-        let fault = Fault::HealEverything;
-        scenario.faults.push(TimedFault { at: Time::from_ms(1_200), fault });
-        validate::normalize(&mut scenario);
-        let player = finished(&scenario);
-        let properties = player.properties(end(&*player, &scenario), Lang::En);
-        let hold = properties.iter().all(|one| one.verdict == Verdict::Holds);
-        assert!(hold, "{}: {properties:?}", link_of(&scenario));
-        without_a_decision += player.timeline().matches("* finds that no node has decided").count();
-    }
-    assert!(without_a_decision > 0, "rule 9 was never needed");
-}
-
 #[test]
 fn random_search_catches_every_broken_rule() {
     for (rule, property) in [
@@ -245,5 +204,51 @@ fn a_clean_commit_costs_what_the_literature_says() {
         assert_eq!((two.sent() - n, delays(&two)), (3 * n, Some(3)));
         let forced = |costs: &splitbrain_presentation::costs::Costs| costs.nodes[1].writes.forced;
         assert_eq!((forced(&three), forced(&two)), (3, 2));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// Skeen's two claims: nobody ever disagrees, and who is up is never blocked.
+    #[test]
+    fn without_partitions_two_thousand_schedules_of_crashes_split_and_block_nobody() {
+        let (mut commits, mut aborts, mut backups) = (0, 0, 0);
+        for seed in 0..slow::cases(2_000) {
+            let (scenario, always_up) = generated(seed, false);
+            let player = finished(&scenario);
+            let mut broken = violated_in(&*player);
+            broken.retain(|property| *property != PROGRESS);
+            assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
+            for node in always_up {
+                let open = open_at(&*player, end(&*player, &scenario), node);
+                assert!(open.is_empty(), "{node} has {open:?} open in {}", link_of(&scenario));
+            }
+            let timeline = player.timeline();
+            commits += timeline.matches("* commits ").count();
+            aborts += timeline.matches("* aborts ").count();
+            backups += timeline.matches("* becomes the backup coordinator").count();
+        }
+        let counts = (commits, aborts, backups);
+        assert!(commits > 650 && aborts > 650 && backups > 330, "{counts:?}");
+    }
+
+    /// Everybody may be down at once: once all are back, every transaction ends, and all agree.
+    #[test]
+    fn total_failures_end_once_everybody_is_back() {
+        let mut without_a_decision = 0;
+        for seed in 0..2_000 {
+            let (mut scenario, _) = generated(seed, true);
+            let fault = Fault::HealEverything;
+            scenario.faults.push(TimedFault { at: Time::from_ms(1_200), fault });
+            validate::normalize(&mut scenario);
+            let player = finished(&scenario);
+            let properties = player.properties(end(&*player, &scenario), Lang::En);
+            let hold = properties.iter().all(|one| one.verdict == Verdict::Holds);
+            assert!(hold, "{}: {properties:?}", link_of(&scenario));
+            without_a_decision +=
+                player.timeline().matches("* finds that no node has decided").count();
+        }
+        assert!(without_a_decision > 0, "rule 9 was never needed");
     }
 }

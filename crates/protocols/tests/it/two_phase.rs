@@ -57,61 +57,6 @@ fn generated(seed: u64, plan: &Plan) -> Scenario {
     scenario
 }
 
-#[test]
-fn three_thousand_fault_schedules_break_nothing() {
-    let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("commit"), SIZES) };
-    let (mut commits, mut aborts) = (0, 0);
-    for seed in 0..slow::cases(3_000) {
-        let scenario = generated(seed, &plan);
-        let player = finished(&scenario);
-        let mut broken = violated_in(&*player);
-        broken.retain(|property| *property != PROGRESS);
-        assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
-        let timeline = player.timeline();
-        commits += timeline.matches("* commits ").count();
-        aborts += timeline.matches("* aborts ").count();
-    }
-    // Neither by always aborting nor by never being asked.
-    assert!(commits > 1_000 && aborts > 1_000, "{commits} commits, {aborts} aborts");
-}
-
-/// Everything is healed at 800 ms: within 3 s of virtual time every transaction has ended at every
-/// node, every lock is free and the bank's total is what it was.
-#[test]
-fn once_all_is_healed_every_transaction_ends() {
-    const HEALED: Time = Time::from_ms(800);
-    let plan = Plan { until: HEALED, ..by_the_paper(info("commit"), SIZES) };
-    for seed in 0..1_500 {
-        let mut scenario = generated(seed, &plan);
-        scenario.network.default.latency =
-            splitbrain_sim::world::network::Network::default().default.latency;
-        scenario.network.links.clear();
-        scenario.disk = splitbrain_sim::world::network::DiskConfig::default();
-        scenario.until = HEALED + 3_000_000;
-        scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
-        let player = finished(&scenario);
-        let link = link_of(&scenario);
-        let at = end(&*player, &scenario);
-        let properties = player.properties(at, Lang::En);
-        assert!(
-            properties.iter().all(|one| one.verdict == Verdict::Holds),
-            "{link}: {properties:?}"
-        );
-        let coordinators = number(&scenario, "coord") as u16;
-        let mut total = 0;
-        for node in &player.cluster().nodes {
-            let memory = player.node(node.id, at).memory;
-            let open = ["prepared", "locks", "waiting for a lock", "collecting", "decided"];
-            assert!(memory.iter().all(|fact| !open.contains(&&*fact.label)), "{link}: {memory:?}");
-            let accounts = memory.iter().find(|fact| fact.label == "accounts");
-            let words = accounts.map(|fact| fact.value.split(' ').collect()).unwrap_or(Vec::new());
-            total += words.iter().filter_map(|word| word.parse::<i64>().ok()).sum::<i64>();
-        }
-        let nodes = player.cluster().nodes.len() as i64 - coordinators as i64;
-        assert_eq!(total, nodes * number(&scenario, "accounts") as i64 * 100, "{link}");
-    }
-}
-
 /// Whether one of `seeds` generated runs under the broken rule violates the property.
 fn is_caught(rule: (&str, &str), property: &str, seeds: u64) -> bool {
     let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("commit"), SIZES) };
@@ -121,29 +66,6 @@ fn is_caught(rule: (&str, &str), property: &str, seeds: u64) -> bool {
         violated(&scenario).contains(&property)
     };
     (0..seeds).any(breaks)
-}
-
-#[test]
-fn random_search_catches_every_broken_rule() {
-    for (rule, property) in [
-        (("all", "some"), ATOMICITY),
-        (("all", "some"), VALIDITY),
-        (("all", "some"), CONSERVATION),
-        (("fprep", "lazy"), DURABILITY),
-        (("fdec", "lazy"), ATOMICITY),
-        (("fdec", "lazy"), NO_UNDO),
-        (("fdec", "lazy"), DURABILITY),
-        (("alone", "abort"), ATOMICITY),
-        (("alone", "commit"), ATOMICITY),
-        (("remember", "forget"), ATOMICITY),
-        (("remember", "forget"), DURABILITY),
-        (("strict", "early"), ISOLATION),
-    ] {
-        assert!(
-            is_caught(rule, property, 1_500),
-            "{rule:?}: property {property} was never seen to fail"
-        );
-    }
 }
 
 /// The gallery's runs, as told and with a rule broken or fixed.
@@ -201,4 +123,90 @@ fn atomicity_is_judged_between_any_two_nodes() {
 fn isolation_is_of_changes_only() {
     let payload = "commit?coord=2&strict=early&until=100&q=5-0-r1a2b.20-1-t1a2b30";
     assert!(!violated(&open(payload)).contains(&ISOLATION));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn three_thousand_fault_schedules_break_nothing() {
+        let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("commit"), SIZES) };
+        let (mut commits, mut aborts) = (0, 0);
+        for seed in 0..slow::cases(3_000) {
+            let scenario = generated(seed, &plan);
+            let player = finished(&scenario);
+            let mut broken = violated_in(&*player);
+            broken.retain(|property| *property != PROGRESS);
+            assert!(broken.is_empty(), "{broken:?} in {}", link_of(&scenario));
+            let timeline = player.timeline();
+            commits += timeline.matches("* commits ").count();
+            aborts += timeline.matches("* aborts ").count();
+        }
+        // Neither by always aborting nor by never being asked.
+        assert!(commits > 1_000 && aborts > 1_000, "{commits} commits, {aborts} aborts");
+    }
+
+    /// Everything is healed at 800 ms: within 3 s of virtual time every transaction has ended at every
+    /// node, every lock is free and the bank's total is what it was.
+    #[test]
+    fn once_all_is_healed_every_transaction_ends() {
+        const HEALED: Time = Time::from_ms(800);
+        let plan = Plan { until: HEALED, ..by_the_paper(info("commit"), SIZES) };
+        for seed in 0..1_500 {
+            let mut scenario = generated(seed, &plan);
+            scenario.network.default.latency =
+                splitbrain_sim::world::network::Network::default().default.latency;
+            scenario.network.links.clear();
+            scenario.disk = splitbrain_sim::world::network::DiskConfig::default();
+            scenario.until = HEALED + 3_000_000;
+            scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
+            let player = finished(&scenario);
+            let link = link_of(&scenario);
+            let at = end(&*player, &scenario);
+            let properties = player.properties(at, Lang::En);
+            assert!(
+                properties.iter().all(|one| one.verdict == Verdict::Holds),
+                "{link}: {properties:?}"
+            );
+            let coordinators = number(&scenario, "coord") as u16;
+            let mut total = 0;
+            for node in &player.cluster().nodes {
+                let memory = player.node(node.id, at).memory;
+                let open = ["prepared", "locks", "waiting for a lock", "collecting", "decided"];
+                assert!(
+                    memory.iter().all(|fact| !open.contains(&&*fact.label)),
+                    "{link}: {memory:?}"
+                );
+                let accounts = memory.iter().find(|fact| fact.label == "accounts");
+                let words =
+                    accounts.map(|fact| fact.value.split(' ').collect()).unwrap_or(Vec::new());
+                total += words.iter().filter_map(|word| word.parse::<i64>().ok()).sum::<i64>();
+            }
+            let nodes = player.cluster().nodes.len() as i64 - coordinators as i64;
+            assert_eq!(total, nodes * number(&scenario, "accounts") as i64 * 100, "{link}");
+        }
+    }
+
+    #[test]
+    fn random_search_catches_every_broken_rule() {
+        for (rule, property) in [
+            (("all", "some"), ATOMICITY),
+            (("all", "some"), VALIDITY),
+            (("all", "some"), CONSERVATION),
+            (("fprep", "lazy"), DURABILITY),
+            (("fdec", "lazy"), ATOMICITY),
+            (("fdec", "lazy"), NO_UNDO),
+            (("fdec", "lazy"), DURABILITY),
+            (("alone", "abort"), ATOMICITY),
+            (("alone", "commit"), ATOMICITY),
+            (("remember", "forget"), ATOMICITY),
+            (("remember", "forget"), DURABILITY),
+            (("strict", "early"), ISOLATION),
+        ] {
+            assert!(
+                is_caught(rule, property, 1_500),
+                "{rule:?}: property {property} was never seen to fail"
+            );
+        }
+    }
 }

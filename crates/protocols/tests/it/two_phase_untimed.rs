@@ -31,20 +31,6 @@ fn walk(protocol: &TwoPhase, seed: u64) -> Vec<&'static str> {
 }
 
 #[test]
-fn walks_without_a_clock_break_nothing() {
-    for presume in ["nothing", "abort", "commit"] {
-        for more in [&[] as &[_], &[("ro", "on"), ("lock", "waitdie")], &[("coop", "off")]] {
-            let settings = [&[("presume", presume)], more].concat();
-            let protocol = protocol(&settings);
-            for seed in 0..700 {
-                let broken = walk(&protocol, seed);
-                assert!(broken.is_empty(), "properties {broken:?}, {settings:?}, seed {seed}");
-            }
-        }
-    }
-}
-
-#[test]
 fn walks_without_a_clock_catch_broken_rules() {
     for rule in [
         ("all", "some"),
@@ -58,5 +44,23 @@ fn walks_without_a_clock_catch_broken_rules() {
         let protocol = protocol(&[rule]);
         let caught = (0..1_500).any(|seed| !walk(&protocol, seed).is_empty());
         assert!(caught, "{rule:?} was never seen to break anything");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn walks_without_a_clock_break_nothing() {
+        for presume in ["nothing", "abort", "commit"] {
+            for more in [&[] as &[_], &[("ro", "on"), ("lock", "waitdie")], &[("coop", "off")]] {
+                let settings = [&[("presume", presume)], more].concat();
+                let protocol = protocol(&settings);
+                for seed in 0..700 {
+                    let broken = walk(&protocol, seed);
+                    assert!(broken.is_empty(), "properties {broken:?}, {settings:?}, seed {seed}");
+                }
+            }
+        }
     }
 }

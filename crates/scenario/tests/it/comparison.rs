@@ -74,47 +74,6 @@ fn what_stands_alone_says_nothing_of_sides() {
 }
 
 #[test]
-fn every_damaged_link_of_sides_is_refused() {
-    // All that can be typed is tried on links without sides.
-    let others: Vec<char> = "aZ09-._~&=%? 中🙂".chars().collect();
-    let few = generated(40).filter(|whole| whole.faults.len() < 3);
-    for whole in few.take(3).chain([open("commit.doubt")]) {
-        let payload = link::encode(&valid(&whole), Some(0xfeed_beef_0000_0001), PROTOCOLS);
-        let payload = payload.expect("well-formed");
-        let id = payload.find('?').unwrap_or_default();
-        for len in id + 1..payload.len() {
-            let error = link::decode(&payload[..len], PROTOCOLS).expect_err(&payload[..len]);
-            assert!(error.to_string().starts_with("the link was truncated: "), "{error}");
-        }
-        for at in 0..payload.len() {
-            for other in others.iter().filter(|c| !payload[at..].starts_with(**c)) {
-                let changed = format!("{}{other}{}", &payload[..at], &payload[at + 1..]);
-                if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {
-                    assert_eq!(decoded.scenario, whole, "{changed}");
-                }
-            }
-        }
-    }
-}
-
-#[test]
-fn a_link_of_sides_by_hand_is_refused_or_well_formed() {
-    let others: Vec<char> = "a0-._~&=N%中".chars().collect();
-    for whole in generated(slow::cases(4)) {
-        let text = link::spell_out(&valid(&whole), PROTOCOLS);
-        for at in 0..text.len() {
-            for other in &others {
-                let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
-                if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {
-                    validate::well_formed(&decoded.scenario, PROTOCOLS).expect(&changed);
-                    catalog::open_sides(&decoded.scenario).map(|_| ()).expect(&changed);
-                }
-            }
-        }
-    }
-}
-
-#[test]
 fn refusals_say_which_side() {
     let cases = [
         ("paxos?beside=pasta", "unknown protocol \"pasta\" (at character 14)"),
@@ -158,33 +117,6 @@ fn more_sides_fit_if_all_have_clients() {
     for info in PROTOCOLS.iter().filter(|info| info.id != "own") {
         let player = catalog::open(&(info.plain)()).expect(info.id);
         assert_eq!(info.has_clients, player.clients() == Clients::Nodes, "{}", info.id);
-    }
-}
-
-#[test]
-fn every_side_runs_as_it_would_alone() {
-    for whole in generated(60) {
-        let payload = link_of(&whole);
-        let parts = comparison::parts(&whole, PROTOCOLS).expect(&payload);
-        assert_eq!(parts.len(), comparison::count(&whole));
-        let together = finished_sides(&whole);
-        for (part, played) in parts.iter().zip(&together) {
-            validate::well_formed(&part.scenario, PROTOCOLS).expect(&payload);
-            assert_eq!(finished(&part.scenario).timeline(), played.player.timeline(), "{payload}");
-            // The script is split, nothing is lost.
-            let faults = part.mapping.faults.len() + part.mapping.faults_left_out.len();
-            assert_eq!(faults, whole.faults.len(), "{payload}");
-            assert_eq!(part.mapping.faults.len(), part.scenario.faults.len(), "{payload}");
-            let requests = part.scenario.requests.len() + part.mapping.requests_left_out.len();
-            assert_eq!(requests, whole.requests.len(), "{payload}");
-        }
-        for position in 0..whole.requests.len() {
-            let everywhere = parts.iter().all(|p| p.mapping.requests_left_out.contains(&position));
-            assert!(!everywhere, "request {position} of {payload}");
-        }
-        let mut again = catalog::open(&whole).expect(&payload);
-        while !again.advance(1 << 16).finished {}
-        assert_eq!(again.trace_hash(), together[0].player.trace_hash(), "{payload}");
     }
 }
 
@@ -249,4 +181,81 @@ fn one_crash_has_another_end_on_every_side() {
     set(&mut whole, "coop", "on");
     let sides = finished_sides(&whole);
     assert_eq!(sides[0].player.timeline(), sides[1].player.timeline());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_damaged_link_of_sides_is_refused() {
+        // All that can be typed is tried on links without sides.
+        let others: Vec<char> = "aZ09-._~&=%? 中🙂".chars().collect();
+        let few = generated(40).filter(|whole| whole.faults.len() < 3);
+        for whole in few.take(3).chain([open("commit.doubt")]) {
+            let payload = link::encode(&valid(&whole), Some(0xfeed_beef_0000_0001), PROTOCOLS);
+            let payload = payload.expect("well-formed");
+            let id = payload.find('?').unwrap_or_default();
+            for len in id + 1..payload.len() {
+                let error = link::decode(&payload[..len], PROTOCOLS).expect_err(&payload[..len]);
+                assert!(error.to_string().starts_with("the link was truncated: "), "{error}");
+            }
+            for at in 0..payload.len() {
+                for other in others.iter().filter(|c| !payload[at..].starts_with(**c)) {
+                    let changed = format!("{}{other}{}", &payload[..at], &payload[at + 1..]);
+                    if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {
+                        assert_eq!(decoded.scenario, whole, "{changed}");
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_link_of_sides_by_hand_is_refused_or_well_formed() {
+        let others: Vec<char> = "a0-._~&=N%中".chars().collect();
+        for whole in generated(slow::cases(4)) {
+            let text = link::spell_out(&valid(&whole), PROTOCOLS);
+            for at in 0..text.len() {
+                for other in &others {
+                    let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
+                    if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {
+                        validate::well_formed(&decoded.scenario, PROTOCOLS).expect(&changed);
+                        catalog::open_sides(&decoded.scenario).map(|_| ()).expect(&changed);
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn every_side_runs_as_it_would_alone() {
+        for whole in generated(60) {
+            let payload = link_of(&whole);
+            let parts = comparison::parts(&whole, PROTOCOLS).expect(&payload);
+            assert_eq!(parts.len(), comparison::count(&whole));
+            let together = finished_sides(&whole);
+            for (part, played) in parts.iter().zip(&together) {
+                validate::well_formed(&part.scenario, PROTOCOLS).expect(&payload);
+                assert_eq!(
+                    finished(&part.scenario).timeline(),
+                    played.player.timeline(),
+                    "{payload}"
+                );
+                // The script is split, nothing is lost.
+                let faults = part.mapping.faults.len() + part.mapping.faults_left_out.len();
+                assert_eq!(faults, whole.faults.len(), "{payload}");
+                assert_eq!(part.mapping.faults.len(), part.scenario.faults.len(), "{payload}");
+                let requests = part.scenario.requests.len() + part.mapping.requests_left_out.len();
+                assert_eq!(requests, whole.requests.len(), "{payload}");
+            }
+            for position in 0..whole.requests.len() {
+                let everywhere =
+                    parts.iter().all(|p| p.mapping.requests_left_out.contains(&position));
+                assert!(!everywhere, "request {position} of {payload}");
+            }
+            let mut again = catalog::open(&whole).expect(&payload);
+            while !again.advance(1 << 16).finished {}
+            assert_eq!(again.trace_hash(), together[0].player.trace_hash(), "{payload}");
+        }
+    }
 }

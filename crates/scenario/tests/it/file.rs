@@ -11,19 +11,6 @@ use splitbrain_scenario_testkit::strategies::{scenario_or_entry, with_own_story}
 use splitbrain_testkit::property::check;
 
 #[test]
-fn what_is_written_is_read_back() {
-    let round_trip = |scenario: Scenario| {
-        let json = file::to_json(&valid(&scenario), None, &protocols()).expect("well-formed");
-        let read = file::from_json(&json, &protocols()).unwrap_or_else(|e| panic!("{e}: {json}"));
-        let read = read.scenario;
-        assert_eq!(read, scenario, "{json}");
-        assert_eq!(file::to_json(&read, None, &protocols()).as_deref(), Ok(json.as_str()));
-    };
-    from_gallery(0).into_iter().for_each(round_trip);
-    check(2_000, prop_oneof![scenario_or_entry(), with_own_story()], round_trip);
-}
-
-#[test]
 fn a_file_reads_like_this() {
     let json = r#"{
         "scenario": "beacon",
@@ -134,18 +121,36 @@ fn refusals_say_what_and_where() {
     assert!(file::from_json(&deep, &protocols()).is_err());
 }
 
-#[test]
-fn a_damaged_file_is_refused_or_well_formed() {
-    for scenario in generated(4) {
-        let json = file::to_json(&valid(&scenario), None, &protocols()).expect("well-formed");
-        for at in 0..json.len() {
-            for new in ['"', '{', '}', '9', 'x', '-', '.'] {
-                let mutant = format!("{}{new}{}", &json[..at], &json[at + 1..]);
-                if let Ok(read) = file::from_json(&mutant, &protocols()) {
-                    validate::well_formed(&read.scenario, &protocols()).expect(&mutant);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn what_is_written_is_read_back() {
+        let round_trip = |scenario: Scenario| {
+            let json = file::to_json(&valid(&scenario), None, &protocols()).expect("well-formed");
+            let read =
+                file::from_json(&json, &protocols()).unwrap_or_else(|e| panic!("{e}: {json}"));
+            let read = read.scenario;
+            assert_eq!(read, scenario, "{json}");
+            assert_eq!(file::to_json(&read, None, &protocols()).as_deref(), Ok(json.as_str()));
+        };
+        from_gallery(0).into_iter().for_each(round_trip);
+        check(2_000, prop_oneof![scenario_or_entry(), with_own_story()], round_trip);
+    }
+
+    #[test]
+    fn a_damaged_file_is_refused_or_well_formed() {
+        for scenario in generated(4) {
+            let json = file::to_json(&valid(&scenario), None, &protocols()).expect("well-formed");
+            for at in 0..json.len() {
+                for new in ['"', '{', '}', '9', 'x', '-', '.'] {
+                    let mutant = format!("{}{new}{}", &json[..at], &json[at + 1..]);
+                    if let Ok(read) = file::from_json(&mutant, &protocols()) {
+                        validate::well_formed(&read.scenario, &protocols()).expect(&mutant);
+                    }
                 }
+                assert!(file::from_json(&json[..at], &protocols()).is_err(), "{at}");
             }
-            assert!(file::from_json(&json[..at], &protocols()).is_err(), "{at}");
         }
     }
 }

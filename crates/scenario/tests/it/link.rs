@@ -36,46 +36,10 @@ fn scenarios_that_come_with_the_program_are_well_formed() {
     }
 }
 
-#[test]
-fn what_is_printed_is_read_back() {
-    let round_trip = |scenario: Scenario| {
-        let payload = encode(&scenario, Some(0x0123_4567_89ab_cdef));
-        let decoded = decode(&payload).unwrap_or_else(|error| panic!("{payload}: {error}"));
-        assert_eq!(decoded.scenario, scenario, "{payload}");
-        assert_eq!(
-            decoded.provenance,
-            Some(Provenance { hash: Some(0x0123_4567), ..Provenance::of(&decoded.scenario, None) })
-        );
-        assert_eq!(encode(&decoded.scenario, Some(0x0123_4567_89ab_cdef)), payload);
-
-        let spelled = link::spell_out(&valid(&scenario), &protocols());
-        let alone = Scenario { base: None, story: plain_story(&scenario), ..scenario };
-        assert_eq!(
-            decode(&spelled).map(|decoded| decoded.scenario),
-            Ok(valid(&alone)),
-            "{spelled}"
-        );
-    };
-    from_gallery(4).into_iter().for_each(round_trip);
-    check(6_000, scenario_or_entry(), round_trip);
-}
-
 fn plain_story(scenario: &Scenario) -> Story {
     let protocols = protocols();
     let info = protocols.iter().find(|info| info.id == scenario.protocol);
     info.map(|info| (info.plain)().story).unwrap_or_default()
-}
-
-#[test]
-fn links_hold_only_what_every_program_leaves_alone() {
-    let is_plain = |scenario: Scenario| {
-        let payload = encode(&scenario, None);
-        assert!(payload.ends_with(|c: char| c.is_ascii_alphanumeric()), "{payload}");
-        let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
-        assert!(payload.chars().all(belongs), "{payload}");
-    };
-    from_gallery(0).into_iter().for_each(is_plain);
-    check(1_000, scenario_or_entry(), is_plain);
 }
 
 /// The scenarios whose links are damaged in every way.
@@ -111,46 +75,6 @@ fn every_prefix_of_a_sealed_link_is_refused() {
     }
 }
 
-#[test]
-fn every_changed_character_of_a_sealed_link_is_refused() {
-    let others = characters();
-    for scenario in victims() {
-        let payload = encode(&scenario, Some(0xfeed_beef_0000_0001));
-        for (mutant, position) in changed(&payload, &others) {
-            match decode(&mutant) {
-                Ok(decoded) => assert_eq!(decoded.scenario, scenario, "{mutant}"),
-                Err(error) => {
-                    says_something(&error, &mutant);
-                    let in_seal = payload[..position].contains("?c=");
-                    let after_seal = payload[..position].contains('&');
-                    let is_byte = mutant.len() == payload.len() && !mutant.contains(' ');
-                    if is_byte && in_seal && after_seal && error.position.is_some() {
-                        assert_eq!(error.position, Some(position + 1), "{mutant}: {error}");
-                    }
-                }
-            }
-        }
-    }
-}
-
-#[test]
-fn a_damaged_link_by_hand_is_refused_or_well_formed() {
-    let others = characters();
-    for scenario in victims() {
-        let text = link::spell_out(&valid(&scenario), &protocols());
-        let prefixes = (0..text.len()).map(|len| text[..len].to_string());
-        let changed = changed(&text, &others).map(|(mutant, _)| mutant);
-        for mutant in prefixes.chain(changed) {
-            match decode(&mutant) {
-                Ok(decoded) => {
-                    validate::well_formed(&decoded.scenario, &protocols()).expect(&mutant);
-                }
-                Err(error) => says_something(&error, &mutant),
-            }
-        }
-    }
-}
-
 /// What one may type instead of a character: some of each kind, or all with slow tests.
 pub fn characters() -> Vec<char> {
     let others = ['é', '中', '\u{0}', '\u{a0}', '🙂'];
@@ -175,20 +99,6 @@ fn says_something(error: &LinkError, link: &str) {
     for said in [said.en, said.zh] {
         assert!((1..400).contains(&said.chars().count()) && !said.contains('\n'), "{link}: {said}");
     }
-}
-
-#[test]
-fn garbage_is_refused() {
-    check(20_000, text_of("beacon?&=.-cnrfq0123456789u#%/ 中", 0..41), |tail| {
-        for link in [tail.clone(), format!("beacon?{tail}"), format!("beacon?f={tail}")] {
-            match decode(&link) {
-                Ok(decoded) => {
-                    validate::well_formed(&decoded.scenario, &protocols()).expect(&link);
-                }
-                Err(error) => says_something(&error, &link),
-            }
-        }
-    });
 }
 
 #[test]
@@ -328,5 +238,102 @@ fn the_maker_of_a_link_is_compared_with_this_engine() {
     ];
     for (made, comparison) in cases {
         assert_eq!(made.compare(hash), comparison, "{made:?}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn what_is_printed_is_read_back() {
+        let round_trip = |scenario: Scenario| {
+            let payload = encode(&scenario, Some(0x0123_4567_89ab_cdef));
+            let decoded = decode(&payload).unwrap_or_else(|error| panic!("{payload}: {error}"));
+            assert_eq!(decoded.scenario, scenario, "{payload}");
+            assert_eq!(
+                decoded.provenance,
+                Some(Provenance {
+                    hash: Some(0x0123_4567),
+                    ..Provenance::of(&decoded.scenario, None)
+                })
+            );
+            assert_eq!(encode(&decoded.scenario, Some(0x0123_4567_89ab_cdef)), payload);
+
+            let spelled = link::spell_out(&valid(&scenario), &protocols());
+            let alone = Scenario { base: None, story: plain_story(&scenario), ..scenario };
+            assert_eq!(
+                decode(&spelled).map(|decoded| decoded.scenario),
+                Ok(valid(&alone)),
+                "{spelled}"
+            );
+        };
+        from_gallery(4).into_iter().for_each(round_trip);
+        check(6_000, scenario_or_entry(), round_trip);
+    }
+
+    #[test]
+    fn links_hold_only_what_every_program_leaves_alone() {
+        let is_plain = |scenario: Scenario| {
+            let payload = encode(&scenario, None);
+            assert!(payload.ends_with(|c: char| c.is_ascii_alphanumeric()), "{payload}");
+            let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
+            assert!(payload.chars().all(belongs), "{payload}");
+        };
+        from_gallery(0).into_iter().for_each(is_plain);
+        check(1_000, scenario_or_entry(), is_plain);
+    }
+
+    #[test]
+    fn every_changed_character_of_a_sealed_link_is_refused() {
+        let others = characters();
+        for scenario in victims() {
+            let payload = encode(&scenario, Some(0xfeed_beef_0000_0001));
+            for (mutant, position) in changed(&payload, &others) {
+                match decode(&mutant) {
+                    Ok(decoded) => assert_eq!(decoded.scenario, scenario, "{mutant}"),
+                    Err(error) => {
+                        says_something(&error, &mutant);
+                        let in_seal = payload[..position].contains("?c=");
+                        let after_seal = payload[..position].contains('&');
+                        let is_byte = mutant.len() == payload.len() && !mutant.contains(' ');
+                        if is_byte && in_seal && after_seal && error.position.is_some() {
+                            assert_eq!(error.position, Some(position + 1), "{mutant}: {error}");
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_damaged_link_by_hand_is_refused_or_well_formed() {
+        let others = characters();
+        for scenario in victims() {
+            let text = link::spell_out(&valid(&scenario), &protocols());
+            let prefixes = (0..text.len()).map(|len| text[..len].to_string());
+            let changed = changed(&text, &others).map(|(mutant, _)| mutant);
+            for mutant in prefixes.chain(changed) {
+                match decode(&mutant) {
+                    Ok(decoded) => {
+                        validate::well_formed(&decoded.scenario, &protocols()).expect(&mutant);
+                    }
+                    Err(error) => says_something(&error, &mutant),
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn garbage_is_refused() {
+        check(20_000, text_of("beacon?&=.-cnrfq0123456789u#%/ 中", 0..41), |tail| {
+            for link in [tail.clone(), format!("beacon?{tail}"), format!("beacon?f={tail}")] {
+                match decode(&link) {
+                    Ok(decoded) => {
+                        validate::well_formed(&decoded.scenario, &protocols()).expect(&link);
+                    }
+                    Err(error) => says_something(&error, &link),
+                }
+            }
+        });
     }
 }

@@ -33,25 +33,6 @@ fn told(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-#[test]
-fn what_is_packed_is_unpacked() {
-    let round_trip = |scenario: Scenario| {
-        let payload = pack(&scenario);
-        assert!(payload.starts_with("1."), "{payload}");
-        let is_unreserved = |c: char| c.is_ascii_alphanumeric() || "-._~".contains(c);
-        assert!(payload.chars().all(is_unreserved), "{payload}");
-        assert!(payload.ends_with(|c: char| c.is_ascii_alphanumeric()), "{payload}");
-        let provenance =
-            Some(Provenance { hash: Some(0xfeed_beef), ..Provenance::of(&scenario, None) });
-        let decoded = Decoded { scenario: valid(&scenario), provenance };
-        assert_eq!(decode(&payload), Ok(decoded.clone()), "{payload}");
-        let address = format!("https://example.org/splitbrain/?lang=en#{payload}");
-        assert_eq!(decode(&address), Ok(decoded), "{address}");
-    };
-    from_gallery(0).into_iter().map(told).for_each(round_trip);
-    check(2_000, with_own_story(), round_trip);
-}
-
 /// A third client makes S3 node 5. The entry's faults name S3 too, as node 4.
 #[test]
 fn faults_stay_with_their_nodes_when_parameters_renumber_them() {
@@ -62,16 +43,6 @@ fn faults_stay_with_their_nodes_when_parameters_renumber_them() {
     let scenario = file::from_json(json, &protocols()).expect("a scenario").scenario;
     let opened = decode(&pack(&scenario)).expect("a link").scenario;
     assert_eq!(opened.faults, scenario.faults);
-}
-
-#[test]
-fn only_prose_is_worth_packing() {
-    let is_readable = |scenario: Scenario| {
-        let payload = pack(&scenario);
-        assert!(payload.starts_with(|c: char| c.is_ascii_lowercase()), "{payload}");
-    };
-    from_gallery(0).into_iter().for_each(is_readable);
-    check(800, scenario_or_entry(), is_readable);
 }
 
 #[test]
@@ -88,30 +59,6 @@ fn every_prefix_of_a_packed_link_is_refused() {
                 error.to_string(),
                 format!("the link was truncated: {len} of {whole} characters arrived")
             );
-        }
-    }
-}
-
-#[test]
-fn every_changed_character_of_a_packed_link_is_refused() {
-    let others = crate::link::characters();
-    for scenario in generated(3).map(told) {
-        let payload = pack(&scenario);
-        let body_at = payload.match_indices('.').nth(1).expect("two dots").0 + 1;
-        let body = body_at..payload.rfind('.').expect("a checksum");
-        for (mutant, position) in crate::link::changed(&payload, &others) {
-            match decode(&mutant) {
-                // An escape that says the same, or a blank at the end.
-                Ok(decoded) => assert_eq!(decoded.scenario, scenario, "{mutant}"),
-                Err(error) => {
-                    assert!(!error.to_string().is_empty());
-                    let is_byte =
-                        mutant.len() == payload.len() && !mutant.contains(['%', '&', '.']);
-                    if is_byte && body.contains(&position) && error.position.is_some() {
-                        assert_eq!(error.position, Some(position + 1), "{mutant}: {error}");
-                    }
-                }
-            }
         }
     }
 }
@@ -164,20 +111,6 @@ fn what_is_packed_wrongly_is_refused() {
     }
 }
 
-#[test]
-fn garbage_is_refused() {
-    check(20_000, prop::collection::vec(any::<u8>(), 0..=60), |bytes| {
-        let text: String = bytes.iter().map(|byte| char::from(b' ' + byte % 95)).collect();
-        for link in [packed(&bytes), format!("1.{text}"), format!("7{text}")] {
-            let Err(error) = decode(&link) else { continue };
-            assert!(error.to_string().len() < 300, "{error}");
-        }
-        if let Ok(decoded) = decode(&packed(&bytes)) {
-            validate::well_formed(&decoded.scenario, &protocols()).expect("well-formed");
-        }
-    });
-}
-
 /// It was once given out.
 const LECTURE: &str = "1.BG.jZDBSsNAFEX3_YrHLFyFkhalNDs_wC8QkTF9pYE0U2Ym1loCVYvUlbgt2XSnICjqQoLox5iMfoYviUarLppFZua-O_dcZlwDYPvMgYaV75SLAZeeIIEN-IFQ9QFyF1kx1J72kSZjOtARg9y1NQIfXR1KdEAECK7kqlf4yXLYyy1mdvE2n77fPDvp48RcL7KHK5OcMLJEJTTs97kc_U7ebIKnoCOGAXSFBA7DnucjrEEg9kRnRIv2XFT1ZRjdyo7iNDklVvo0z6YvlrlbmPgsTRJzf2mm59ns9nVy_I2nHFR0dbuIKSuQzPVumMtNmz7rS_1TLRBDVk1_VjBxwgo9ov9OQery0Ncro8qXdCpbUbWDJYF9ilGJsP4PbC8FSlSaS71iZNW6z0tHo96211v2ht1itegD.2465e0a8";
 
@@ -192,4 +125,75 @@ fn an_old_packed_link_tells_its_story() {
     assert_eq!(story.notes, [StoryNote { at: Time::from_ms(20), text }]);
     assert_eq!(decoded.scenario.base, Some("paxos.peace"));
     assert_eq!(decoded.scenario.faults.len(), 2);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn what_is_packed_is_unpacked() {
+        let round_trip = |scenario: Scenario| {
+            let payload = pack(&scenario);
+            assert!(payload.starts_with("1."), "{payload}");
+            let is_unreserved = |c: char| c.is_ascii_alphanumeric() || "-._~".contains(c);
+            assert!(payload.chars().all(is_unreserved), "{payload}");
+            assert!(payload.ends_with(|c: char| c.is_ascii_alphanumeric()), "{payload}");
+            let provenance =
+                Some(Provenance { hash: Some(0xfeed_beef), ..Provenance::of(&scenario, None) });
+            let decoded = Decoded { scenario: valid(&scenario), provenance };
+            assert_eq!(decode(&payload), Ok(decoded.clone()), "{payload}");
+            let address = format!("https://example.org/splitbrain/?lang=en#{payload}");
+            assert_eq!(decode(&address), Ok(decoded), "{address}");
+        };
+        from_gallery(0).into_iter().map(told).for_each(round_trip);
+        check(2_000, with_own_story(), round_trip);
+    }
+
+    #[test]
+    fn only_prose_is_worth_packing() {
+        let is_readable = |scenario: Scenario| {
+            let payload = pack(&scenario);
+            assert!(payload.starts_with(|c: char| c.is_ascii_lowercase()), "{payload}");
+        };
+        from_gallery(0).into_iter().for_each(is_readable);
+        check(800, scenario_or_entry(), is_readable);
+    }
+
+    #[test]
+    fn every_changed_character_of_a_packed_link_is_refused() {
+        let others = crate::link::characters();
+        for scenario in generated(3).map(told) {
+            let payload = pack(&scenario);
+            let body_at = payload.match_indices('.').nth(1).expect("two dots").0 + 1;
+            let body = body_at..payload.rfind('.').expect("a checksum");
+            for (mutant, position) in crate::link::changed(&payload, &others) {
+                match decode(&mutant) {
+                    // An escape that says the same, or a blank at the end.
+                    Ok(decoded) => assert_eq!(decoded.scenario, scenario, "{mutant}"),
+                    Err(error) => {
+                        assert!(!error.to_string().is_empty());
+                        let is_byte =
+                            mutant.len() == payload.len() && !mutant.contains(['%', '&', '.']);
+                        if is_byte && body.contains(&position) && error.position.is_some() {
+                            assert_eq!(error.position, Some(position + 1), "{mutant}: {error}");
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn garbage_is_refused() {
+        check(20_000, prop::collection::vec(any::<u8>(), 0..=60), |bytes| {
+            let text: String = bytes.iter().map(|byte| char::from(b' ' + byte % 95)).collect();
+            for link in [packed(&bytes), format!("1.{text}"), format!("7{text}")] {
+                let Err(error) = decode(&link) else { continue };
+                assert!(error.to_string().len() < 300, "{error}");
+            }
+            if let Ok(decoded) = decode(&packed(&bytes)) {
+                validate::well_formed(&decoded.scenario, &protocols()).expect("well-formed");
+            }
+        });
+    }
 }

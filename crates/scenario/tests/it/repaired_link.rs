@@ -115,30 +115,6 @@ const CHANGES: [Change; 41] = [
     ("text behind", |link| format!("{link}, and it breaks! n=5 & more=1")),
 ];
 
-#[test]
-fn a_link_that_lost_nothing_opens_its_run() {
-    let mut wrong = Vec::new();
-    for (link, run) in sent() {
-        for (name, change) in CHANGES {
-            if opened(&change(&link)).as_ref() != Some(&run) {
-                wrong.push(format!("{name}: {}", change(&link)));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-/// Readable links are in one case but for the checksum. In packed ones the case tells letters apart.
-#[test]
-fn a_readable_link_in_another_case_opens_its_run() {
-    // A script is packed, and packed text needs its capitals.
-    let is_readable = |link: &str| link.contains("?c=") && !link.contains("text=");
-    for (link, run) in sent().into_iter().filter(|(link, _)| is_readable(link)) {
-        assert_eq!(opened(&link.to_lowercase()).as_ref(), Some(&run), "{link}");
-        assert_eq!(opened(&link.to_uppercase()).as_ref(), Some(&run), "{link}");
-    }
-}
-
 /// The forms in which links arrive where people paste text. Filters' addresses are in the form that
 /// their documentation gives.
 const TEXTS: [Change; 17] = [
@@ -184,19 +160,6 @@ const TEXTS: [Change; 17] = [
     }),
     ("two links", |link| format!("Not https://example.org/#top but\n{link}\n")),
 ];
-
-#[test]
-fn a_link_is_found_in_what_is_pasted() {
-    let mut wrong = Vec::new();
-    for (link, run) in sent() {
-        for (name, text) in TEXTS {
-            if opened(&text(&link)).as_ref() != Some(&run) {
-                wrong.push(format!("{name}: {}", text(&link)));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
 
 /// Links by hand have no checksum. They are found where it is clear what belongs to them.
 #[test]
@@ -267,24 +230,65 @@ fn edited(link: &str, edits: &[(Index, Edit)]) -> String {
     letters.into_iter().collect()
 }
 
-/// What has lost its checksum can't be told from a link that a person typed.
-#[test]
-fn no_damage_opens_another_run() {
-    let (mut repaired, mut refused) = (0, 0);
-    for (link, run) in sent() {
-        check(400, (edits(), 0..4, any::<Index>()), |(edits, carrier, which)| {
-            let damaged = edited(&link, &edits);
-            let text = match carrier {
-                0 | 1 => damaged.clone(),
-                2 => (which.get(&TEXTS).1)(&damaged),
-                _ => (which.get(&CHANGES).1)(&damaged),
-            };
-            match opened(&text) {
-                Some(other) if other == run => repaired += 1,
-                Some(other) => assert!(!damaged.contains("c="), "{text} opened {other:?}"),
-                None => refused += 1,
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_link_that_lost_nothing_opens_its_run() {
+        let mut wrong = Vec::new();
+        for (link, run) in sent() {
+            for (name, change) in CHANGES {
+                if opened(&change(&link)).as_ref() != Some(&run) {
+                    wrong.push(format!("{name}: {}", change(&link)));
+                }
             }
-        });
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
     }
-    assert!(repaired > 500 && refused > 500, "{repaired} repaired, {refused} refused");
+
+    /// Readable links are in one case but for the checksum. In packed ones the case tells letters apart.
+    #[test]
+    fn a_readable_link_in_another_case_opens_its_run() {
+        // A script is packed, and packed text needs its capitals.
+        let is_readable = |link: &str| link.contains("?c=") && !link.contains("text=");
+        for (link, run) in sent().into_iter().filter(|(link, _)| is_readable(link)) {
+            assert_eq!(opened(&link.to_lowercase()).as_ref(), Some(&run), "{link}");
+            assert_eq!(opened(&link.to_uppercase()).as_ref(), Some(&run), "{link}");
+        }
+    }
+
+    #[test]
+    fn a_link_is_found_in_what_is_pasted() {
+        let mut wrong = Vec::new();
+        for (link, run) in sent() {
+            for (name, text) in TEXTS {
+                if opened(&text(&link)).as_ref() != Some(&run) {
+                    wrong.push(format!("{name}: {}", text(&link)));
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    /// What has lost its checksum can't be told from a link that a person typed.
+    #[test]
+    fn no_damage_opens_another_run() {
+        let (mut repaired, mut refused) = (0, 0);
+        for (link, run) in sent() {
+            check(400, (edits(), 0..4, any::<Index>()), |(edits, carrier, which)| {
+                let damaged = edited(&link, &edits);
+                let text = match carrier {
+                    0 | 1 => damaged.clone(),
+                    2 => (which.get(&TEXTS).1)(&damaged),
+                    _ => (which.get(&CHANGES).1)(&damaged),
+                };
+                match opened(&text) {
+                    Some(other) if other == run => repaired += 1,
+                    Some(other) => assert!(!damaged.contains("c="), "{text} opened {other:?}"),
+                    None => refused += 1,
+                }
+            });
+        }
+        assert!(repaired > 500 && refused > 500, "{repaired} repaired, {refused} refused");
+    }
 }

@@ -56,23 +56,6 @@ fn each_hit_is_in_one_list_and_a_strong_story_does_not_displace_the_sections() {
 }
 
 #[test]
-fn every_story_is_found_by_its_title() {
-    let mut misses = Vec::new();
-    for story in entries().iter().filter(|entry| matches!(entry.target, Target::Page(_))) {
-        let finds = |query: &str| ids(&search(query)).iter().take(5).any(|id| *id == story.id);
-        for (title, context) in
-            [(story.title.en, story.context.en), (story.title.zh, story.context.zh)]
-        {
-            // Several protocols have a rule of the same name.
-            if !(finds(title) || story.kind == Kind::Run && finds(&format!("{context} {title}"))) {
-                misses.push(title);
-            }
-        }
-    }
-    assert!(misses.is_empty(), "{misses:#?}");
-}
-
-#[test]
 fn what_is_not_covered_is_said_and_has_only_related_hits() {
     for query in
         ["tendermint consensus", "HotStuff", "blockchain consensus", "raft vs zab", "区块链共识"]
@@ -126,4 +109,27 @@ fn any_text_can_be_searched_for() {
     }
     assert!(search("?!").hits.is_empty());
     assert_eq!(ids(&search(&"livelock ".repeat(100_000)))[0], "paxos.duel");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_story_is_found_by_its_title() {
+        let mut misses = Vec::new();
+        for story in entries().iter().filter(|entry| matches!(entry.target, Target::Page(_))) {
+            let finds = |query: &str| ids(&search(query)).iter().take(5).any(|id| *id == story.id);
+            for (title, context) in
+                [(story.title.en, story.context.en), (story.title.zh, story.context.zh)]
+            {
+                // Several protocols have a rule of the same name.
+                if !(finds(title)
+                    || story.kind == Kind::Run && finds(&format!("{context} {title}")))
+                {
+                    misses.push(title);
+                }
+            }
+        }
+        assert!(misses.is_empty(), "{misses:#?}");
+    }
 }

@@ -60,21 +60,27 @@ fn a_linked_run_is_described_by_the_whole_sentence_around_its_link() {
     assert_eq!(sections(page)[0].runs, [["raft?n=5", "the leader", sentence]]);
 }
 
-#[test]
-fn every_section_leads_to_its_heading_in_both_languages() {
-    let mut count = 0;
-    for entry in entries() {
-        let Target::Docs(address) = entry.target else { continue };
-        let places = [("", address.en, entry.title.en), ("zh/", address.zh, entry.title.zh)];
-        for (folder, address, title) in places {
-            let (page, anchor) = address.split_once('#').unwrap_or((address, ""));
-            let path = format!("{}/../../docs/{folder}{page}.md", env!("CARGO_MANIFEST_DIR"));
-            let mut found = sections(&fs::read_to_string(&path).expect("a page"));
-            found.retain(|it| if anchor.is_empty() { it.level == 1 } else { it.anchor == anchor });
-            let titles: Vec<&str> = found.iter().map(|it| it.title.as_str()).collect();
-            assert_eq!(titles, [title], "{folder}{address}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_section_leads_to_its_heading_in_both_languages() {
+        let mut count = 0;
+        for entry in entries() {
+            let Target::Docs(address) = entry.target else { continue };
+            let places = [("", address.en, entry.title.en), ("zh/", address.zh, entry.title.zh)];
+            for (folder, address, title) in places {
+                let (page, anchor) = address.split_once('#').unwrap_or((address, ""));
+                let path = format!("{}/../../docs/{folder}{page}.md", env!("CARGO_MANIFEST_DIR"));
+                let mut found = sections(&fs::read_to_string(&path).expect("a page"));
+                found.retain(
+                    |it| if anchor.is_empty() { it.level == 1 } else { it.anchor == anchor },
+                );
+                let titles: Vec<&str> = found.iter().map(|it| it.title.as_str()).collect();
+                assert_eq!(titles, [title], "{folder}{address}");
+            }
+            count += 1;
         }
-        count += 1;
+        assert!(count > 200, "only {count} sections");
     }
-    assert!(count > 200, "only {count} sections");
 }

@@ -18,19 +18,23 @@ fn tops_of_lists(answer: &Answer) -> Vec<&'static str> {
     hits.filter(|_| answer.not_covered.is_none()).map(|hit| hit.entry.id).collect()
 }
 
-#[test]
-fn queries_find_their_answers() {
-    let lines = QUERIES.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    let mut misses = Vec::new();
-    for line in lines {
-        let (wanted, found) = match (line.split_once(" => "), line.split_once(" ~> ")) {
-            (Some((query, wanted)), _) => (wanted, best(&search(query))),
-            (_, Some((query, wanted))) => (wanted, tops_of_lists(&search(query))),
-            _ => panic!("no arrow in {line}"),
-        };
-        if !wanted.split(' ').any(|id| found.contains(&id)) {
-            misses.push(format!("{line}\n    found {found:?}"));
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn queries_find_their_answers() {
+        let lines = QUERIES.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let mut misses = Vec::new();
+        for line in lines {
+            let (wanted, found) = match (line.split_once(" => "), line.split_once(" ~> ")) {
+                (Some((query, wanted)), _) => (wanted, best(&search(query))),
+                (_, Some((query, wanted))) => (wanted, tops_of_lists(&search(query))),
+                _ => panic!("no arrow in {line}"),
+            };
+            if !wanted.split(' ').any(|id| found.contains(&id)) {
+                misses.push(format!("{line}\n    found {found:?}"));
+            }
         }
+        assert!(misses.is_empty(), "{} queries miss:\n{}", misses.len(), misses.join("\n"));
     }
-    assert!(misses.is_empty(), "{} queries miss:\n{}", misses.len(), misses.join("\n"));
 }

@@ -18,28 +18,6 @@ fn describe(disk: &Disk) -> String {
 }
 
 #[test]
-fn a_crash_keeps_what_was_synced() {
-    let old = "open a wc; write old 1; sync";
-    let new = "open b wc; write new 1";
-    let sync_directory = "open . r; sync";
-    for (commands, expected) in [
-        ("open a wc; write old 1".to_string(), ""),
-        (old.to_string(), "a=old"),
-        (format!("{old}; write er 1"), "a=old"),
-        (format!("{old}; write er 1; sync"), "a=older"),
-        (format!("{old}; open a wt; {new}; sync"), "a=old b=new"),
-        (format!("{old}; rm a"), "a=old"),
-        (format!("{old}; rm a; {sync_directory}"), ""),
-        (format!("{old}; {new}; sync; mv b a"), "a=old b=new"),
-        (format!("{old}; {new}; sync; mv b a; {sync_directory}"), "a=new"),
-        (format!("{old}; {new}; mv b a; {sync_directory}"), "a="),
-        (format!("mkdir d; {old}; mv a d/a; mv d e; sync"), "e/a=old"),
-    ] {
-        assert_eq!(describe(&run(&mut rust("files"), &commands)), expected, "{commands}");
-    }
-}
-
-#[test]
 fn a_restarted_program_continues_from_its_disk() {
     let first = run(&mut rust("files"), "mkdir d; mkdir empty; open d/a wc; write x 5000; sync");
     let mut node = RUST.start(Launch { disk: first.clone(), ..launch("files") });
@@ -76,17 +54,6 @@ fn no_path_leads_to_the_host() {
         assert_eq!(node.send(&format!("cat {path}")).stdout(), NOT_FOUND);
     }
     assert_eq!(node.send("ls ../..").stdout(), node.send("ls /").stdout());
-}
-
-#[test]
-fn a_directory_can_be_emptied_while_it_is_listed() {
-    let mut node = rust("files");
-    node.send("mkdir d");
-    for number in (0..300).rev() {
-        node.send(&format!("open d/a-file-with-a-rather-long-name-{number} wc"));
-    }
-    assert_eq!(node.send("rmtree d").stdout(), "Ok(\"\")\n");
-    assert_eq!(node.send("stat d").stdout(), NOT_FOUND);
 }
 
 #[cfg(target_os = "linux")]
@@ -130,5 +97,42 @@ fn random_command(chance: &mut splitbrain_testkit::chance::Chance) -> String {
         10 | 11 => format!("mkdir {path}"),
         12 | 13 => format!("{} {path}", chance.pick(&["rm", "rmdir"])),
         _ => format!("{} {path}", chance.pick(&["cat", "cat", "ls", "stat"])),
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_crash_keeps_what_was_synced() {
+        let old = "open a wc; write old 1; sync";
+        let new = "open b wc; write new 1";
+        let sync_directory = "open . r; sync";
+        for (commands, expected) in [
+            ("open a wc; write old 1".to_string(), ""),
+            (old.to_string(), "a=old"),
+            (format!("{old}; write er 1"), "a=old"),
+            (format!("{old}; write er 1; sync"), "a=older"),
+            (format!("{old}; open a wt; {new}; sync"), "a=old b=new"),
+            (format!("{old}; rm a"), "a=old"),
+            (format!("{old}; rm a; {sync_directory}"), ""),
+            (format!("{old}; {new}; sync; mv b a"), "a=old b=new"),
+            (format!("{old}; {new}; sync; mv b a; {sync_directory}"), "a=new"),
+            (format!("{old}; {new}; mv b a; {sync_directory}"), "a="),
+            (format!("mkdir d; {old}; mv a d/a; mv d e; sync"), "e/a=old"),
+        ] {
+            assert_eq!(describe(&run(&mut rust("files"), &commands)), expected, "{commands}");
+        }
+    }
+
+    #[test]
+    fn a_directory_can_be_emptied_while_it_is_listed() {
+        let mut node = rust("files");
+        node.send("mkdir d");
+        for number in (0..300).rev() {
+            node.send(&format!("open d/a-file-with-a-rather-long-name-{number} wc"));
+        }
+        assert_eq!(node.send("rmtree d").stdout(), "Ok(\"\")\n");
+        assert_eq!(node.send("stat d").stdout(), NOT_FOUND);
     }
 }

@@ -42,43 +42,52 @@ fn memory_and_tables_are_limited() {
     assert_eq!(start(&wat("(table 1 funcref)", &grow)).numbers(), [1, u32::MAX.into()]);
 }
 
-#[test]
-fn output_and_input_are_limited() {
-    let put = |len| format!("(drop (call $put (i32.const 2) (i32.const 0) (i32.const {len})))");
-    let newlines = "(memory.fill (i32.const 0) (i32.const 10) (i32.const 100))";
-    assert_eq!(forever("", &format!("{newlines} {}", put(100))), End::Limit(Limit::Lines));
-    assert_eq!(forever("", &put(60_000)), End::Limit(Limit::Output));
-    assert_eq!(forever("", &put(1)), End::Limit(Limit::SystemCalls));
+mod thorough {
+    use super::*;
 
-    let wait = "(drop (call $poll (i32.const 0) (i32.const 0) (i32.const 0) (i32.const 0)))";
-    let (mut node, line) = (start(&wat("", wait)), "x".repeat(limits::INPUT_BYTES as usize / 2));
-    assert_eq!(node.send(&line).last.end, None);
-    assert_eq!(node.send(&line).end(), End::Limit(Limit::Input));
-}
+    #[test]
+    fn output_and_input_are_limited() {
+        let put = |len| format!("(drop (call $put (i32.const 2) (i32.const 0) (i32.const {len})))");
+        let newlines = "(memory.fill (i32.const 0) (i32.const 10) (i32.const 100))";
+        assert_eq!(forever("", &format!("{newlines} {}", put(100))), End::Limit(Limit::Lines));
+        assert_eq!(forever("", &put(60_000)), End::Limit(Limit::Output));
+        assert_eq!(forever("", &put(1)), End::Limit(Limit::SystemCalls));
 
-#[test]
-fn files_are_limited() {
-    let definitions = [
-        import("path_open", "i32 i32 i32 i32 i32 i64 i64 i32 i32"),
-        import("fd_close", "i32"),
-        import("fd_sync", "i32"),
-        import("fd_filestat_set_size", "i32 i64"),
-        r#"(data (i32.const 0) "aaa")"#.to_string(),
-    ];
-    let open = "(drop (call $path_open (i32.const 3) (i32.const 0) (i32.const 0) (i32.const 3)
+        let wait = "(drop (call $poll (i32.const 0) (i32.const 0) (i32.const 0) (i32.const 0)))";
+        let (mut node, line) =
+            (start(&wat("", wait)), "x".repeat(limits::INPUT_BYTES as usize / 2));
+        assert_eq!(node.send(&line).last.end, None);
+        assert_eq!(node.send(&line).end(), End::Limit(Limit::Input));
+    }
+
+    #[test]
+    fn files_are_limited() {
+        let definitions = [
+            import("path_open", "i32 i32 i32 i32 i32 i64 i64 i32 i32"),
+            import("fd_close", "i32"),
+            import("fd_sync", "i32"),
+            import("fd_filestat_set_size", "i32 i64"),
+            r#"(data (i32.const 0) "aaa")"#.to_string(),
+        ];
+        let open = "(drop (call $path_open (i32.const 3) (i32.const 0) (i32.const 0) (i32.const 3)
         (i32.const 1) (i64.const -1) (i64.const 0) (i32.const 0) (i32.const 8)))";
-    let next_name = "(i32.store (i32.const 0) (i32.add (i32.load (i32.const 0)) (i32.const 1)))";
-    let close = "(drop (call $fd_close (i32.const 4)))";
-    let resize =
-        |len| format!("(drop (call $fd_filestat_set_size (i32.const 4) (i64.const {len})))");
-    let sync = "(drop (call $fd_sync (i32.const 4)))";
-    for (body, limit) in [
-        (open.to_string(), Limit::OpenFiles),
-        (format!("{next_name} {open} {close}"), Limit::Files),
-        (format!("{next_name} {open} {} {close}", resize(40 << 20)), Limit::DiskSpace),
-        (format!("{open} {}", resize(-1)), Limit::DiskSpace),
-        (format!("{open} {} {sync} {} {close}", resize(60 << 20), resize(0)), Limit::DiskWrites),
-    ] {
-        assert_eq!(forever(&definitions.concat(), &body), End::Limit(limit));
+        let next_name =
+            "(i32.store (i32.const 0) (i32.add (i32.load (i32.const 0)) (i32.const 1)))";
+        let close = "(drop (call $fd_close (i32.const 4)))";
+        let resize =
+            |len| format!("(drop (call $fd_filestat_set_size (i32.const 4) (i64.const {len})))");
+        let sync = "(drop (call $fd_sync (i32.const 4)))";
+        for (body, limit) in [
+            (open.to_string(), Limit::OpenFiles),
+            (format!("{next_name} {open} {close}"), Limit::Files),
+            (format!("{next_name} {open} {} {close}", resize(40 << 20)), Limit::DiskSpace),
+            (format!("{open} {}", resize(-1)), Limit::DiskSpace),
+            (
+                format!("{open} {} {sync} {} {close}", resize(60 << 20), resize(0)),
+                Limit::DiskWrites,
+            ),
+        ] {
+            assert_eq!(forever(&definitions.concat(), &body), End::Limit(limit));
+        }
     }
 }

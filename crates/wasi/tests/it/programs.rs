@@ -124,16 +124,6 @@ fn go_answers_while_it_waits_for_signals() {
 }
 
 #[test]
-fn a_goroutine_that_starves_the_input_is_a_limit() {
-    let mut node = GO.start(launch("busy"));
-    node.send("x");
-    while node.wake().last.end.is_none() {
-        assert!(node.now_ms() < 2 * limits::STARVATION_MS);
-    }
-    assert_eq!(node.end(), End::Limit(Limit::Starvation));
-}
-
-#[test]
 fn with_interleaving_a_sync_takes_time_and_lines_keep_their_order() {
     let mut node = GO.start(Launch { interleaves: true, ..Launch::default() });
     let lines: Vec<String> = (0..40).map(|number| number.to_string()).collect();
@@ -165,5 +155,19 @@ fn the_seed_decides_which_updates_interleaved_handlers_lose() {
         assert!(runs.iter().any(loses) && runs[0] != runs[1], "{runs:?}");
         assert_eq!(runs[0], run(0, true));
         assert!(!loses(&run(0, false)));
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_goroutine_that_starves_the_input_is_a_limit() {
+        let mut node = GO.start(launch("busy"));
+        node.send("x");
+        while node.wake().last.end.is_none() {
+            assert!(node.now_ms() < 2 * limits::STARVATION_MS);
+        }
+        assert_eq!(node.end(), End::Limit(Limit::Starvation));
     }
 }

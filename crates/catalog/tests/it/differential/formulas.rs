@@ -67,96 +67,105 @@ fn for_each_design(compare: impl Fn(&Design, &mut Chance) -> Result<bool, String
     assert!(telling >= 2, "only {telling} designs could have shown a fault");
 }
 
-#[test]
-fn a_limit_that_is_always_true_prunes_nothing() {
-    for_each_design(|design, chance| {
-        let mut limited = design.clone();
-        let limit = chance.pick(&TRUE_LIMITS);
-        limited.lines.push(limit.to_string());
-        let check = check(&limited, STATES_MAX, true);
-        let plain = verdicts(design);
-        let contradicts = check.report().properties.iter().any(|it| {
-            matches!((plain[&it.name], it.verdict), (Holds, Violated) | (Violated, Holds))
-        });
-        if check.extent().pruned > 0 || contradicts {
-            return Err(format!("{limit} prunes {} states", check.extent().pruned));
-        }
-        Ok(plain.values().any(|verdict| *verdict == Violated))
-    });
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn a_property_that_is_unknown_in_place_of_false_is_not_checked() {
-    for_each_design(|design, chance| {
-        let mut forms = BTreeMap::new();
-        let changed = rewritten(design, |line| match line.split_once("\": ") {
-            Some((head, condition)) => {
-                // An error in a goal that reads a crashed node only misses the goal.
-                let form = chance.between(head.starts_with("eventually").into(), 5) as usize;
-                forms.insert(head.split('"').nth(1).unwrap().to_string(), form);
-                format!("{head}\": {}", NEVER_FALSE[form].replace('C', condition))
+    #[test]
+    fn a_limit_that_is_always_true_prunes_nothing() {
+        for_each_design(|design, chance| {
+            let mut limited = design.clone();
+            let limit = chance.pick(&TRUE_LIMITS);
+            limited.lines.push(limit.to_string());
+            let check = check(&limited, STATES_MAX, true);
+            let plain = verdicts(design);
+            let contradicts = check.report().properties.iter().any(|it| {
+                matches!((plain[&it.name], it.verdict), (Holds, Violated) | (Violated, Holds))
+            });
+            if check.extent().pruned > 0 || contradicts {
+                return Err(format!("{limit} prunes {} states", check.extent().pruned));
             }
-            None => line.clone(),
+            Ok(plain.values().any(|verdict| *verdict == Violated))
         });
-        let (plain, unknown) = (verdicts(design), verdicts(&changed));
-        for (name, form) in &forms {
-            let may_hold = *form < 2 && plain[name] != Violated;
-            if unknown[name] == Violated || unknown[name] == Holds && !may_hold {
-                return Err(format!("{name} as {} is {:?}", NEVER_FALSE[*form], unknown[name]));
-            }
-        }
-        Ok(forms.keys().any(|name| plain[name] == Violated))
-    });
-}
+    }
 
-#[test]
-fn nothing_holds_if_a_node_can_halt() {
-    for_each_design(|design, _| {
-        let halting =
-            rewritten(design, |line| line.replace("on N(v) {", "on N(v) { let z = 1 / 0"));
-        let verdicts = verdicts(&halting);
-        let halts = verdicts[SCRIPT_RUNS] == Violated;
-        match verdicts.iter().find(|(_, verdict)| halts && **verdict == Holds) {
-            Some((name, _)) => Err(format!("{name} holds although a node halts")),
-            None => Ok(halts),
-        }
-    });
-}
-
-#[test]
-fn a_lasting_goal_is_no_easier_and_agrees_with_the_simulator() {
-    for_each_design(|design, chance| {
-        let design =
-            &Design { faults: [0; 5], delay_ms: Some((2, 4)), until_ms: None, ..design.clone() };
-        // The goal comes and goes, unless `x` ends up as 2.
-        let flips = chance.one_in(2);
-        let design = &rewritten(design, |line| match line {
-            _ if line.starts_with("eventually") => "eventually \"goal\": B[0].one == 1".into(),
-            _ if line.starts_with("node B") && flips => {
-                format!("{line} every flip(30) {{ one = x == 2 ? 1 : 1 - one }}")
+    #[test]
+    fn a_property_that_is_unknown_in_place_of_false_is_not_checked() {
+        for_each_design(|design, chance| {
+            let mut forms = BTreeMap::new();
+            let changed = rewritten(design, |line| match line.split_once("\": ") {
+                Some((head, condition)) => {
+                    // An error in a goal that reads a crashed node only misses the goal.
+                    let form = chance.between(head.starts_with("eventually").into(), 5) as usize;
+                    forms.insert(head.split('"').nth(1).unwrap().to_string(), form);
+                    format!("{head}\": {}", NEVER_FALSE[form].replace('C', condition))
+                }
+                None => line.clone(),
+            });
+            let (plain, unknown) = (verdicts(design), verdicts(&changed));
+            for (name, form) in &forms {
+                let may_hold = *form < 2 && plain[name] != Violated;
+                if unknown[name] == Violated || unknown[name] == Holds && !may_hold {
+                    return Err(format!("{name} as {} is {:?}", NEVER_FALSE[*form], unknown[name]));
+                }
             }
-            _ => line.clone(),
+            Ok(forms.keys().any(|name| plain[name] == Violated))
         });
-        let lasting = rewritten(design, |line| line.replace("eventually", "eventually always"));
-        let check = check(&lasting, STATES_MAX, true);
-        let position = check.report().properties.iter().position(|it| it.name == "goal").unwrap();
-        let verdict = check.report().properties[position].verdict;
-        if verdict == Holds {
-            let mut scenario = lasting.scenario().unwrap();
-            scenario.until = splitbrain_sim::Time::from_ms(3_000);
-            let run = Run::new(catalog::setup_of(&scenario).unwrap()).finish();
-            if run.flapping().is_some() || verdicts(design)["goal"] == Violated {
-                return Err("false pass".into());
+    }
+
+    #[test]
+    fn nothing_holds_if_a_node_can_halt() {
+        for_each_design(|design, _| {
+            let halting =
+                rewritten(design, |line| line.replace("on N(v) {", "on N(v) { let z = 1 / 0"));
+            let verdicts = verdicts(&halting);
+            let halts = verdicts[SCRIPT_RUNS] == Violated;
+            match verdicts.iter().find(|(_, verdict)| halts && **verdict == Holds) {
+                Some((name, _)) => Err(format!("{name} holds although a node halts")),
+                None => Ok(halts),
             }
-        }
-        for (_, found) in check.runs().iter().filter(|(at, _)| *at == position) {
-            let sides = runs::finished_sides(&catalog::validate(found.clone()).unwrap());
-            let (player, lang) = (&sides[0].player, splitbrain_base::lang::Lang::En);
-            let goal = player.cluster().properties.len() - 1;
-            if player.violations(lang).iter().all(|violation| violation.property != goal) {
-                return Err("the counterexample shows no violation".into());
+        });
+    }
+
+    #[test]
+    fn a_lasting_goal_is_no_easier_and_agrees_with_the_simulator() {
+        for_each_design(|design, chance| {
+            let design = &Design {
+                faults: [0; 5],
+                delay_ms: Some((2, 4)),
+                until_ms: None,
+                ..design.clone()
+            };
+            // The goal comes and goes, unless `x` ends up as 2.
+            let flips = chance.one_in(2);
+            let design = &rewritten(design, |line| match line {
+                _ if line.starts_with("eventually") => "eventually \"goal\": B[0].one == 1".into(),
+                _ if line.starts_with("node B") && flips => {
+                    format!("{line} every flip(30) {{ one = x == 2 ? 1 : 1 - one }}")
+                }
+                _ => line.clone(),
+            });
+            let lasting = rewritten(design, |line| line.replace("eventually", "eventually always"));
+            let check = check(&lasting, STATES_MAX, true);
+            let position =
+                check.report().properties.iter().position(|it| it.name == "goal").unwrap();
+            let verdict = check.report().properties[position].verdict;
+            if verdict == Holds {
+                let mut scenario = lasting.scenario().unwrap();
+                scenario.until = splitbrain_sim::Time::from_ms(3_000);
+                let run = Run::new(catalog::setup_of(&scenario).unwrap()).finish();
+                if run.flapping().is_some() || verdicts(design)["goal"] == Violated {
+                    return Err("false pass".into());
+                }
             }
-        }
-        Ok(verdict == Violated)
-    });
+            for (_, found) in check.runs().iter().filter(|(at, _)| *at == position) {
+                let sides = runs::finished_sides(&catalog::validate(found.clone()).unwrap());
+                let (player, lang) = (&sides[0].player, splitbrain_base::lang::Lang::En);
+                let goal = player.cluster().properties.len() - 1;
+                if player.violations(lang).iter().all(|violation| violation.property != goal) {
+                    return Err("the counterexample shows no violation".into());
+                }
+            }
+            Ok(verdict == Violated)
+        });
+    }
 }

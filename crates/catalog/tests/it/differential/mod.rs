@@ -165,28 +165,33 @@ fn shrunk(mut design: Design, seed: u64, mut error: String) -> String {
     format!("seed {seed}, {:?}: {error}\n{}", design.links, design.text())
 }
 
-#[test]
-fn the_checker_agrees_with_the_simulator_and_is_monotonic() {
-    let seeds = seeds();
-    let (mut verdicts, mut failed) = (Vec::new(), Vec::new());
-    let regressions = REGRESSIONS.into_iter().filter(|_| seeds.start == 0);
-    for seed in seeds.clone().chain(regressions) {
-        let design = Design::new(&mut Chance::new(seed));
-        assert!(design.scenario().is_some(), "{:?}", stories::errors(&design.text()));
-        match compare(&design, seed) {
-            Ok(more) => verdicts.extend(more),
-            Err(error) => {
-                println!("{}", shrunk(design, seed, error));
-                failed.push(seed);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_checker_agrees_with_the_simulator_and_is_monotonic() {
+        let seeds = seeds();
+        let (mut verdicts, mut failed) = (Vec::new(), Vec::new());
+        let regressions = REGRESSIONS.into_iter().filter(|_| seeds.start == 0);
+        for seed in seeds.clone().chain(regressions) {
+            let design = Design::new(&mut Chance::new(seed));
+            assert!(design.scenario().is_some(), "{:?}", stories::errors(&design.text()));
+            match compare(&design, seed) {
+                Ok(more) => verdicts.extend(more),
+                Err(error) => {
+                    println!("{}", shrunk(design, seed, error));
+                    failed.push(seed);
+                }
             }
         }
+        let counts =
+            [Verdict::Holds, Verdict::Violated, Verdict::NotChecked(Unchecked::NotReproduced)]
+                .map(|one| verdicts.iter().filter(|it| **it == one).count());
+        println!(
+            "of {} verdicts, {counts:?} hold, are violated and are not reproduced",
+            verdicts.len()
+        );
+        assert!(failed.is_empty(), "{failed:?}");
+        assert!(counts[..2].iter().all(|count| count * 8 > verdicts.len()));
     }
-    let counts = [Verdict::Holds, Verdict::Violated, Verdict::NotChecked(Unchecked::NotReproduced)]
-        .map(|one| verdicts.iter().filter(|it| **it == one).count());
-    println!(
-        "of {} verdicts, {counts:?} hold, are violated and are not reproduced",
-        verdicts.len()
-    );
-    assert!(failed.is_empty(), "{failed:?}");
-    assert!(counts[..2].iter().all(|count| count * 8 > verdicts.len()));
 }

@@ -91,60 +91,6 @@ fn searches(count: u64, drift: u32, write_us: u64) -> Vec<ZoneSearch<Toy>> {
     complete
 }
 
-#[test]
-fn zones_reach_the_same_states_as_whole_milliseconds() {
-    let (searches, mut compared) = (searches(100, 0, 1_000), 0);
-    for search in &searches {
-        let Some(expected) = ticks::reached(search.model(), 5_000) else { continue };
-        let reached: BTreeSet<u64> =
-            search.reached().map(|state| fingerprint::of(&state)).collect();
-        let (toy, budget) = (&search.model().protocol, search.model().budget.text());
-        assert!(reached == expected, "{} for {}: {toy:?}, {budget}", reached.len(), expected.len());
-        compared += 1;
-    }
-    assert!(compared > searches.len() / 2, "{compared}");
-}
-
-#[test]
-fn every_counterexample_shows_its_violation_in_the_simulator() {
-    let (mut violated, mut missed) = (0, Vec::new());
-    for search in searches(150, 0, 1_000) {
-        let Some(state) = search.reached().find(|state| state.broken != 0) else { continue };
-        let (model, steps) = (search.model(), search.run_to(&state).expect("a reached state"));
-        match replay::violation(model, &steps, 0) {
-            Some(run) => assert_shows_violation(&run),
-            None => missed.push(model.protocol.clone()),
-        }
-        violated += 1;
-    }
-    // Among the many protocols of the slow tests, a rare tie is beyond the simulator.
-    let missed_max = if slow::is_asked_for() { violated / 50 } else { 0 };
-    assert!(violated > 30 && missed.len() <= missed_max, "of {violated}: {missed:?}");
-}
-
-/// The simulator can't do quite everything. Above all, it can't give several writes of one run the
-/// exact and different durations that a chain of ties may need.
-#[test]
-fn nearly_every_state_has_a_schedule() {
-    for (drift, write_us, missed_percent) in [(0, 0, 5), (0, 1_000, 10), (100, 0, 5)] {
-        let (mut tried, mut missed) = (0, Vec::new());
-        for search in searches(60, drift, write_us) {
-            let (model, last) = (search.model(), search.reached().last().expect("the start"));
-            let steps = search.run_to(&last).expect("a reached state");
-            tried += 1;
-            let Some((run, times)) = replay::schedule(model, &steps) else {
-                let steps: Vec<String> = steps.iter().map(|step| model.describe(step)).collect();
-                missed.push(format!("{:?}: {steps:?}", model.protocol));
-                continue;
-            };
-            assert_eq!(times.len(), steps.len());
-            let until = times.into_iter().max().unwrap_or_default();
-            assert_within_assumptions(&SimulationConfig { until, ..run }, u32::MAX);
-        }
-        assert!(missed.len() * 100 <= tried * missed_percent, "of {tried}:\n{}", missed.join("\n"));
-    }
-}
-
 /// A scenario within the model's assumptions, with random faults of nodes and links.
 fn scenario(model: &ProtocolModel<Toy>, chance: &mut Chance) -> SimulationConfig<Toy> {
     let (toy, budget) = (model.protocol.clone(), model.budget.faults);
@@ -205,4 +151,72 @@ fn the_simulator_reaches_no_state_that_zones_miss() {
         }
     }
     assert!(steps > 5_000, "{steps}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn zones_reach_the_same_states_as_whole_milliseconds() {
+        let (searches, mut compared) = (searches(100, 0, 1_000), 0);
+        for search in &searches {
+            let Some(expected) = ticks::reached(search.model(), 5_000) else { continue };
+            let reached: BTreeSet<u64> =
+                search.reached().map(|state| fingerprint::of(&state)).collect();
+            let (toy, budget) = (&search.model().protocol, search.model().budget.text());
+            assert!(
+                reached == expected,
+                "{} for {}: {toy:?}, {budget}",
+                reached.len(),
+                expected.len()
+            );
+            compared += 1;
+        }
+        assert!(compared > searches.len() / 2, "{compared}");
+    }
+
+    #[test]
+    fn every_counterexample_shows_its_violation_in_the_simulator() {
+        let (mut violated, mut missed) = (0, Vec::new());
+        for search in searches(150, 0, 1_000) {
+            let Some(state) = search.reached().find(|state| state.broken != 0) else { continue };
+            let (model, steps) = (search.model(), search.run_to(&state).expect("a reached state"));
+            match replay::violation(model, &steps, 0) {
+                Some(run) => assert_shows_violation(&run),
+                None => missed.push(model.protocol.clone()),
+            }
+            violated += 1;
+        }
+        // Among the many protocols of the slow tests, a rare tie is beyond the simulator.
+        let missed_max = if slow::is_asked_for() { violated / 50 } else { 0 };
+        assert!(violated > 30 && missed.len() <= missed_max, "of {violated}: {missed:?}");
+    }
+
+    /// The simulator can't do quite everything. Above all, it can't give several writes of one run the
+    /// exact and different durations that a chain of ties may need.
+    #[test]
+    fn nearly_every_state_has_a_schedule() {
+        for (drift, write_us, missed_percent) in [(0, 0, 5), (0, 1_000, 10), (100, 0, 5)] {
+            let (mut tried, mut missed) = (0, Vec::new());
+            for search in searches(60, drift, write_us) {
+                let (model, last) = (search.model(), search.reached().last().expect("the start"));
+                let steps = search.run_to(&last).expect("a reached state");
+                tried += 1;
+                let Some((run, times)) = replay::schedule(model, &steps) else {
+                    let steps: Vec<String> =
+                        steps.iter().map(|step| model.describe(step)).collect();
+                    missed.push(format!("{:?}: {steps:?}", model.protocol));
+                    continue;
+                };
+                assert_eq!(times.len(), steps.len());
+                let until = times.into_iter().max().unwrap_or_default();
+                assert_within_assumptions(&SimulationConfig { until, ..run }, u32::MAX);
+            }
+            assert!(
+                missed.len() * 100 <= tried * missed_percent,
+                "of {tried}:\n{}",
+                missed.join("\n")
+            );
+        }
+    }
 }

@@ -153,35 +153,39 @@ fn a_read_of_a_later_write_violates_only_real_time() {
 }
 
 #[test]
-fn the_first_of_two_faults_is_found_in_a_long_history_with_timeouts() {
-    for is_list in [false, true] {
-        let mut run = long_run(2_500, is_list, |count| count as i64);
-        let budget = Budget::new(32 << 20, &|_| None);
-        let decide = |run: &[Transaction]| check_levels(run, &Options::default(), &budget);
-        assert!(decide(&run).values().all(|decision| *decision == Decision::Holds));
-        // A session that has just begun need not have seen anything.
-        let is_late_in_session = |at: &usize| {
-            let earlier = run[..*at].iter().filter(|it| it.session == run[*at].session);
-            earlier.count() > 10 && run[*at].response().is_some()
-        };
-        let faults = [1_500, 2_400].map(|from| (from..).find(is_late_in_session));
-        for at in faults.into_iter().flatten() {
-            run[at].accesses.push(if is_list {
-                Access::ReadList { key: 0, elements: Vec::new() }
-            } else {
-                read(None)
-            });
-        }
-        let levels = decide(&run);
-        assert_eq!(culprit(&levels[&Level::StrictSerializable]), faults[0]);
-        assert_eq!(culprit(&levels[&Level::Causal]), faults[0]);
-        assert_eq!(levels[&Level::ReadCommitted], Decision::Holds);
-    }
-}
-
-#[test]
 fn a_history_that_does_not_fit_is_undecided() {
     let run = long_run(200, true, |count| count as i64);
     let levels = check_levels(&run, &Options::default(), &Budget::new(10_000, &|_| None));
     assert!(levels.values().all(|it| it.open().is_some_and(|open| open.cause == Cause::Memory)));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_first_of_two_faults_is_found_in_a_long_history_with_timeouts() {
+        for is_list in [false, true] {
+            let mut run = long_run(2_500, is_list, |count| count as i64);
+            let budget = Budget::new(32 << 20, &|_| None);
+            let decide = |run: &[Transaction]| check_levels(run, &Options::default(), &budget);
+            assert!(decide(&run).values().all(|decision| *decision == Decision::Holds));
+            // A session that has just begun need not have seen anything.
+            let is_late_in_session = |at: &usize| {
+                let earlier = run[..*at].iter().filter(|it| it.session == run[*at].session);
+                earlier.count() > 10 && run[*at].response().is_some()
+            };
+            let faults = [1_500, 2_400].map(|from| (from..).find(is_late_in_session));
+            for at in faults.into_iter().flatten() {
+                run[at].accesses.push(if is_list {
+                    Access::ReadList { key: 0, elements: Vec::new() }
+                } else {
+                    read(None)
+                });
+            }
+            let levels = decide(&run);
+            assert_eq!(culprit(&levels[&Level::StrictSerializable]), faults[0]);
+            assert_eq!(culprit(&levels[&Level::Causal]), faults[0]);
+            assert_eq!(levels[&Level::ReadCommitted], Decision::Holds);
+        }
+    }
 }

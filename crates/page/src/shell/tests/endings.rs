@@ -113,27 +113,6 @@ fn a_rule_that_changes_nothing_leaves_the_story_and_is_switched_back() {
 }
 
 #[test]
-fn every_experiment_and_every_side_of_a_comparison_comes_to_an_end() {
-    let is_decided = |state: &EndState| matches!(state, EndState::Settled | EndState::Stuck);
-    let mut undecided = Vec::new();
-    for entry in catalog::entries().filter(|entry| entry.lesson.experiment.is_some()) {
-        let mut model = opened_at(entry.id, 0);
-        send(&mut model, EditMsg::ExperimentMade);
-        let note = last_note(&model);
-        let tells = |side: &Run| {
-            let ending = Ending::of(&**side.player.borrow());
-            ending.is_some_and(|ending| note.contains(&ending.text.en))
-        };
-        let is_told = model.runs.iter().any(tells) || !model.story.is_changed();
-        let states = states(&model);
-        if !is_told || states.len() != model.runs.len() || !states.iter().all(is_decided) {
-            undecided.push(format!("{}: {note}", entry.id));
-        }
-    }
-    assert!(undecided.is_empty(), "{undecided:?}");
-}
-
-#[test]
 fn keep_running_plays_past_the_end_of_a_story_until_it_is_undone() {
     let mut model = opened_at("raft.first", 0);
     send(&mut model, PlaybackMsg::WentToEnd);
@@ -189,4 +168,29 @@ fn an_endless_run_says_when_its_memory_is_full_and_does_not_rewind() {
     assert!(banner.en.contains("memory limit") && !model.is_endless());
     send(&mut model, PlaybackMsg::Played);
     assert_eq!(run(&model).playhead.time, run(&model).until());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_experiment_and_every_side_of_a_comparison_comes_to_an_end() {
+        let is_decided = |state: &EndState| matches!(state, EndState::Settled | EndState::Stuck);
+        let mut undecided = Vec::new();
+        for entry in catalog::entries().filter(|entry| entry.lesson.experiment.is_some()) {
+            let mut model = opened_at(entry.id, 0);
+            send(&mut model, EditMsg::ExperimentMade);
+            let note = last_note(&model);
+            let tells = |side: &Run| {
+                let ending = Ending::of(&**side.player.borrow());
+                ending.is_some_and(|ending| note.contains(&ending.text.en))
+            };
+            let is_told = model.runs.iter().any(tells) || !model.story.is_changed();
+            let states = states(&model);
+            if !is_told || states.len() != model.runs.len() || !states.iter().all(is_decided) {
+                undecided.push(format!("{}: {note}", entry.id));
+            }
+        }
+        assert!(undecided.is_empty(), "{undecided:?}");
+    }
 }

@@ -58,26 +58,6 @@ fn every_suggestion_shows_its_consequence_within_ten_seconds() {
     assert_consequences(PROTOCOLS.iter().map(|info| info.id));
 }
 
-#[test]
-fn every_suggestion_of_a_topic_shows_its_consequence_within_ten_seconds() {
-    assert_consequences(sandboxes().iter().map(|sandbox| sandbox.name));
-}
-
-#[test]
-fn a_topic_suggests_what_it_declares_and_its_link_holds_no_script() {
-    for declared in sandboxes() {
-        let mut model = sandbox(declared.name);
-        for suggestion in (declared.suggestions)() {
-            watch(&mut model, 500.0, |_| false);
-            assert_eq!(try_next(&mut model), suggestion.label.en, "{}", declared.name);
-            assert_eq!(model.notices.problem, None, "{}", declared.name);
-        }
-        assert!(declared.untried(&run(&model).scenario).is_empty(), "{}", declared.name);
-        let link = current_link(&model).expect("a link");
-        assert!(link.starts_with(&format!("{}?", declared.name)) && link.len() < 400, "{link}");
-    }
-}
-
 /// The consequence is the first outcome or answer after the fault, or else how the run ends.
 fn assert_consequences(names: impl Iterator<Item = &'static str>) {
     let mut late = Vec::new();
@@ -203,4 +183,28 @@ fn an_ending_leads_with_the_violation() {
     send(&mut model, EditMsg::KeptRunning);
     let ending = &model.story.notes().last().expect("an ending").text.en;
     assert!(ending.starts_with("This run violated Agreement."), "{ending}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_suggestion_of_a_topic_shows_its_consequence_within_ten_seconds() {
+        assert_consequences(sandboxes().iter().map(|sandbox| sandbox.name));
+    }
+
+    #[test]
+    fn a_topic_suggests_what_it_declares_and_its_link_holds_no_script() {
+        for declared in sandboxes() {
+            let mut model = sandbox(declared.name);
+            for suggestion in (declared.suggestions)() {
+                watch(&mut model, 500.0, |_| false);
+                assert_eq!(try_next(&mut model), suggestion.label.en, "{}", declared.name);
+                assert_eq!(model.notices.problem, None, "{}", declared.name);
+            }
+            assert!(declared.untried(&run(&model).scenario).is_empty(), "{}", declared.name);
+            let link = current_link(&model).expect("a link");
+            assert!(link.starts_with(&format!("{}?", declared.name)) && link.len() < 400, "{link}");
+        }
+    }
 }
