@@ -77,8 +77,6 @@ fn drawn_traces_look_like_this() {
 }
 
 mod thorough {
-    use super::*;
-
     #[test]
     #[cfg(target_os = "linux")]
     fn a_trace_that_does_not_fit_in_memory_is_refused() {
