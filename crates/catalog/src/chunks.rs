@@ -4,6 +4,11 @@ use splitbrain_base::chunk::File;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::Gallery;
 
+/// The id of each protocol, in the order of [`crate::PROTOCOLS`]. It needs no chunk.
+pub fn protocol_ids() -> impl Iterator<Item = &'static str> {
+    crate::PARTS.iter().map(|(id, _)| *id)
+}
+
 /// The file of each protocol's chunk, in the order of [`crate::PROTOCOLS`].
 pub fn protocol_files() -> impl Iterator<Item = &'static File> {
     crate::PARTS.iter().map(|(_, chunk)| chunk.file)

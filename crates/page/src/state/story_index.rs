@@ -1,7 +1,8 @@
-//! All stories in the order of the gallery, from tables that the protocols' build script writes.
+//! All stories, from tables that the protocols' build script writes.
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_catalog::internal::listing::{EXPERIMENT_PATH, FRONT_DOOR, SEQUELS, STORY_INDEX};
+use splitbrain_catalog::internal::protocol_ids;
 
 use crate::state::editor::OWN;
 use crate::state::gallery::has_seen;
@@ -37,8 +38,15 @@ pub enum Kind {
     Challenge,
 }
 
+/// All topics, in the order of the catalog.
 pub fn topics() -> Vec<Topic> {
-    read(STORY_INDEX)
+    let mut unordered = read(STORY_INDEX);
+    let mut topics = Vec::new();
+    for protocol in protocol_ids() {
+        topics
+            .extend(unordered.extract_if(.., |topic| topic.id.split('.').next() == Some(protocol)));
+    }
+    topics
 }
 
 /// The paths and challenges without any text, for the progress that the front page shows. They are

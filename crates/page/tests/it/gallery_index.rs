@@ -18,8 +18,7 @@ const BETWEEN_NOTES: f64 = 1.2;
 fn the_index_has_every_story_with_its_title_and_duration() {
     let rows = STORY_INDEX.lines().map(|line| Vec::from_iter(line.split('\t')));
     let (topics, stories): (Vec<_>, Vec<_>) = rows.partition(|row| row[1] == "topic");
-    let protocols = topics.iter().map(|row| row[0]).filter(|id| !id.contains('.'));
-    assert!(protocols.eq(PROTOCOLS.iter().map(|info| info.id)));
+    assert_eq!(topics.len(), PROTOCOLS.len() + catalog::own_scripts::TOPICS.len());
     assert_eq!(stories.len(), PROTOCOLS.iter().flat_map(|info| info.entries()).count());
     for row in stories {
         let scenario = (catalog::entry(row[0]).expect(row[0]).make)();

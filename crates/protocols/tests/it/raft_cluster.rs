@@ -84,7 +84,16 @@ impl Cluster {
     }
 
     pub fn request(&mut self, server: u16, request: Request) {
-        self.act(Action::Request { node: self.node(server), request });
+        let node = self.node(server);
+        self.finish_write(node);
+        self.act(Action::Request { node, request });
+    }
+
+    /// A node takes nothing while it waits for its disk.
+    fn finish_write(&mut self, node: NodeId) {
+        while self.watched.world.node(node).writing {
+            self.act(Action::Sync { node });
+        }
     }
 
     /// A server that hears a leader sends the client there.
@@ -102,6 +111,7 @@ impl Cluster {
             access: Access { key: b'x', action },
         };
         let message = Message::Client(ask);
+        self.finish_write(to);
         self.act(Action::Deliver(Envelope { from: CLIENT, to, message }));
     }
 
