@@ -5,6 +5,10 @@ const chunks = {};
 const links = () => globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
 const needed = (name) => links().filter((link) => needs[name]?.includes(link.dataset.chunk));
 
+/** A frame that is removed or reloaded aborts its downloads, which is no failure to warn of. */
+let isLeaving = false;
+globalThis.addEventListener?.("pagehide", ({ persisted }) => (isLeaving = !persisted));
+
 /** Fetches a chunk once; after a failure it may be asked for again. */
 function chunk(link) {
     const name = link.dataset.chunk;
@@ -28,7 +32,7 @@ function loaders() {
         chunk(link).then(
             () => done(true),
             (error) => {
-                console.warn(`${link.dataset.chunk}: ${error.message}`);
+                if (!isLeaving) console.warn(`${link.dataset.chunk}: ${error.message}`);
                 done(false);
             },
         );

@@ -37,7 +37,7 @@ const POLICY = {
 
 /**
  * What has one of the words in `refused` in its name does not come. `answers` has functions that may give
- * a path another content, or a status in its place.
+ * a path another content, a promise of one, or a status in its place.
  * @returns {Promise<{origin: string, missing: string[], refused: string[], answers: Function[], close: () => Promise<void>}>}
  */
 export async function serve() {
@@ -65,7 +65,7 @@ export async function serve() {
       return;
     }
     try {
-      const body = answer ?? (await readFile(file));
+      const body = await (answer ?? readFile(file));
       response.writeHead(200, {
         "content-type": TYPES[extname(file)] ?? "application/octet-stream",
         "cache-control": HASHED.test(path) ? "max-age=3600, immutable" : "no-store",

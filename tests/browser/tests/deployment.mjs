@@ -58,6 +58,20 @@ export default [
     },
   },
   {
+    name: "deployment: a figure that is removed or reloads says nothing of the downloads that this aborts",
+    async run(tab, { server }) {
+      for (const leave of [(figure) => figure.remove(), (figure) => figure.shadowRoot.querySelector("iframe").contentWindow.location.reload()]) {
+        server.answers.length = 0;
+        server.answers.push((path) => path.includes("/viewing-") && new Promise(() => {}));
+        await tab.goto("/elements.html");
+        const frame = await tab.frame((url) => url.includes("paxos.duel"), "of the figure");
+        await tab.until("the first picture", () => window.splitbrain?.getState().finished, null, frame);
+        await (await tab.page.$("#one")).evaluate(leave);
+        await tab.frames(20);
+      }
+    },
+  },
+  {
     name: "deployment: an edited run comes back at the same time",
     async run(tab, { server }) {
       await open(tab, "paxos.crash");
@@ -125,6 +139,8 @@ export default [
         return document.getElementById("one").seek(44_000);
       });
       const frame = await tab.frame((url) => url.includes("paxos.duel"), "of the figure");
+      // Until then it is still fetching what it needs, and would reload for that.
+      await tab.until("the whole figure", () => window.splitbrain.getState().link && window.splitbrain.getState().drawn, null, frame);
       deploy(server);
       await tab.point("#one").then(({ x, y }) => tab.page.mouse.move(x, y, { steps: 3 }));
       await tab.until("the failure", () => document.querySelector("link[data-gone=true]") && window.splitbrain.getState().drawn, null, frame);
