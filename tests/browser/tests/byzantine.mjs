@@ -17,12 +17,6 @@ async function seek(tab, ms) {
 const faults = (tab, text) =>
   reach(tab, text, (now, text) => now.drawn && now.link?.match(/f=([^&]*)/)?.[1] === text, text);
 
-/** Clicks a node once it has settled: each edit may resize the picture, and so move the nodes. */
-async function clickNode(tab, name) {
-  await tab.steady(name, (selector) => window.__find(selector)?.getBoundingClientRect().toJSON(), node(name));
-  await tab.click(node(name));
-}
-
 export default [
   {
     name: "byzantine: clicks make a twin and pick its side",
@@ -32,9 +26,9 @@ export default [
       await pickTool(tab, "Byzantine twin");
       await tab.click(node("S1"));
       await faults(tab, "100y2");
-      await clickNode(tab, "S2");
+      await tab.click(node("S2"));
       await faults(tab, "100y2-3");
-      await clickNode(tab, "C2");
+      await tab.click(node("C2"));
       await faults(tab, "100y2-1-3");
       await tab.find(".cluster .byzantine");
       assert.equal(await tab.count(".cluster .byzantine"), 1);

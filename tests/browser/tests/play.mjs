@@ -28,6 +28,29 @@ async function work(tab) {
 
 export default [
   {
+    name: "play: `drawn` is false until the document shows a change",
+    async run(tab) {
+      await open(tab, "paxos?f=100c0");
+      await tab.evaluate(() => window.splitbrain.seek(0));
+      await reach(tab, "the start", (now) => now.time === 0 && now.drawn);
+      const looks = await tab.evaluate(async () => {
+        // Yew yields to the browser once it has worked for 16 ms, as it soon has on a busy machine.
+        const now = Date.now;
+        let ahead = 0;
+        Date.now = () => now() + (ahead += 20);
+        window.splitbrain.seek(150_000);
+        const looks = [];
+        do {
+          looks.push([window.splitbrain.getState().drawn, Boolean(document.querySelector(".node.crashed"))]);
+          await new Promise((resume) => setTimeout(resume));
+        } while (!looks.at(-1)[0]);
+        Date.now = now;
+        return looks;
+      });
+      assert.deepEqual([looks[0], looks.at(-1)], [[false, false], [true, true]]);
+    },
+  },
+  {
     name: "the page opens on a crash, paused at the start",
     everywhere: true,
     async run(tab) {

@@ -70,6 +70,7 @@ impl Component for App {
 
     fn view(&self, ctx: &Context<App>) -> Html {
         let store = &ctx.props().store.0;
+        store.views_drawn();
         let (Some(platform), Some(surface)) = (store.platform(), store.surface()) else {
             return Html::default();
         };

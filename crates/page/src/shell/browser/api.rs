@@ -207,7 +207,7 @@ fn state(store: &Store) -> JsValue {
         ("banner", text_or_null(banner)),
         ("lang", Json::text(if is_english { "en" } else { "zh" })),
         ("playing", Json::Bool(model.playback.playing)),
-        ("drawn", Json::Bool(store.is_drawn() && !store.is_fetching())),
+        ("drawn", Json::Bool(store.is_shown())),
         ("branches", number(model.edits.branches.len())),
         ("undo", number(model.edits.undo.len())),
         ("link", text_or_null(payload(store))),

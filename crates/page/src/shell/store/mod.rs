@@ -46,6 +46,9 @@ pub struct Store {
     has_intent: Cell<bool>,
     /// Whether a prefetch has failed. No more chunks are prefetched then.
     has_failed_ahead: Cell<bool>,
+    /// Whether the views have yet to show the latest change. After 16 ms of work, Yew leaves them to
+    /// a later task.
+    is_view_due: Cell<bool>,
     /// Chunks that are being loaded.
     loading: RefCell<Vec<&'static File>>,
     link: RefCell<Option<(LinkKey, Link)>>,
@@ -77,6 +80,7 @@ impl StoreHandle {
             unfinished: Cell::new(false),
             has_intent: Cell::new(false),
             has_failed_ahead: Cell::new(false),
+            is_view_due: Cell::new(false),
             loading: RefCell::default(),
             link: RefCell::default(),
             tasks: Tasks::default(),
@@ -198,6 +202,7 @@ impl Store {
     fn show(&self) {
         self.fetch_missing();
         self.ask_frames();
+        self.is_view_due.set(true);
         let refresh = self.refresh.borrow().clone();
         refresh.emit(());
         let watch = self.watch.borrow().clone();
@@ -224,9 +229,13 @@ impl Store {
         }
     }
 
-    /// Whether a chunk that the page needs is on its way.
-    pub fn is_fetching(&self) -> bool {
-        !self.loading.borrow().is_empty()
+    /// Whether the document shows the model whole: no work, chunk or view is outstanding.
+    pub fn is_shown(&self) -> bool {
+        self.is_drawn() && self.loading.borrow().is_empty() && !self.is_view_due.get()
+    }
+
+    pub fn views_drawn(&self) {
+        self.is_view_due.set(false);
     }
 
     /// Runs `work` within this frame's time budget. `work` returns whether it has finished; if not,
