@@ -521,7 +521,11 @@ mod thorough {
     fn no_text_keeps_its_languages_apart() {
         let mut wrong = Vec::new();
         for source in sources() {
-            if !is_deprecated(&module_of(&source)) && !source.path.starts_with("crates/base") {
+            // One defines these, and the other writes code that uses them.
+            let is_below = ["crates/base", "crates/protocol-files"]
+                .iter()
+                .any(|it| source.path.starts_with(it));
+            if !is_deprecated(&module_of(&source)) && !is_below {
                 let lines = languages_apart(&source.text).into_iter();
                 wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
             }

@@ -42,6 +42,9 @@ pub mod pace {
 pub mod requests {
     pub use crate::script::requests::*;
 }
+pub mod script_words {
+    pub use crate::script::words::*;
+}
 pub mod script_view {
     pub use crate::script::run::*;
     pub use crate::script::unknown::*;

@@ -24,8 +24,8 @@ impl Files {
     pub fn read_and_watch(src: &Path) -> Result<Files> {
         let mut paths = stories::paths_below(src)?;
         paths.sort();
-        // Not all of `src`, or an edit of a protocol's code would rebuild the search. A new protocol
-        // comes with a change to the catalog.
+        // Not all of `src`, or an edit of a protocol's code would rebuild the search. A new
+        // protocol comes with a change to the catalog.
         watch(&src.join("../../catalog/src/lib.rs"));
         let is_read = |path: &&PathBuf| path.ends_with("stories") || facts::is_file(path);
         paths.iter().filter(is_read).for_each(|path| watch(path));

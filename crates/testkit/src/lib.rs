@@ -1,5 +1,5 @@
-//! What the tests of several crates share: seeded generators, toy protocols and test data. It depends
-//! on no real protocol, so that editing one does not rebuild the tests of the lower crates.
+//! What the tests of several crates share: seeded generators, toy protocols and test data. It
+//! depends on no real protocol, so that editing one does not rebuild the tests of the lower crates.
 
 pub mod chance;
 pub mod corpus;

@@ -19,6 +19,7 @@ use splitbrain_layout::ring_slices::sliced;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::grid::{GridChoice, has_grid};
+use splitbrain_presentation::internal::script_words::worded_picture;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
@@ -177,11 +178,8 @@ impl Figure<'_> {
     fn cluster(&self, height: f64) -> (Html, Size) {
         let picture = self.player.picture(self.at);
         let mut view = ClusterView::new(self.player, &picture, self.at);
-        let picture = self
-            .player
-            .script()
-            .and_then(|script| script.worded_picture(&picture, &mut view, self.lang))
-            .unwrap_or(picture);
+        let picture =
+            worded_picture(self.player, &picture, &mut view, self.lang).unwrap_or(picture);
         let translated = self.player.with_chinese_labels(&picture, self.at);
         let translated = translated.filter(|_| self.lang == Lang::Zh);
         let labels = Rc::new(self.player.labels(&picture, self.at, self.lang));

@@ -83,8 +83,8 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
     let at = if is_narrated { model.story.revealed(run.playhead) } else { run.playhead };
     let player = run.player.borrow();
     let mut view = ClusterView::new(&**player, picture, at);
-    let worded =
-        player.script().and_then(|script| script.worded_picture(picture, &mut view, ui.lang));
+    let translate = context.loaded.viewing.map(|viewing| viewing.worded_picture);
+    let worded = translate.and_then(|worded| worded(&**player, picture, &mut view, ui.lang));
     let worded = worded.map(Rc::new);
     let picture = worded.as_ref().unwrap_or(picture);
     let label_lang = if in_chinese.is_some() { Lang::Zh } else { Lang::En };

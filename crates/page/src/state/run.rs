@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use splitbrain_presentation::grid::{GridChoice, has_grid};
 use splitbrain_presentation::internal::requests::FormsByNode;
+use splitbrain_presentation::internal::script_words;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_scenario::comparison;
@@ -73,7 +74,7 @@ impl Run {
     }
 
     pub fn forms_by_node(&self) -> FormsByNode {
-        FormsByNode::of_run(&**self.player.borrow())
+        script_words::forms_by_node(&**self.player.borrow())
     }
 
     /// Whether a stall is shown as a dead end. The stories of built-in protocols explain their own.
@@ -143,8 +144,8 @@ impl Model {
         !self.edits.undo.is_empty() || self.is_sandbox()
     }
 
-    /// Whether the work on the runs is spread over the browser's tasks. Any event of a script may be
-    /// slow, and looking at one runs it again.
+    /// Whether the work on the runs is spread over the browser's tasks. Any event of a script may
+    /// be slow, and looking at one runs it again.
     pub fn is_time_sliced(&self) -> bool {
         self.runs.iter().any(|run| run.script().is_some())
     }

@@ -17,9 +17,10 @@ use splitbrain_draw::spacetime::gliding::DrawMarks;
 use splitbrain_draw::spacetime::lane_layer::LaneDrawing;
 use splitbrain_draw::surface::SurfaceHandle;
 use splitbrain_layout::drag_preview::Plan;
+use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::content::Content;
 use splitbrain_presentation::player::{
-    ClusterInfo, EventView, LocalizedText, Picture, ViolationView,
+    ClusterInfo, EventView, LocalizedText, Picture, Player, ViolationView,
 };
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::Fault;
@@ -150,6 +151,8 @@ pub struct ViewingViews {
     pub gliding_messages: DrawMessages,
     pub gliding_playhead: DrawMarks,
     pub gliding_handle: DrawHandle,
+    /// Translates the messages of a script in a picture and its view.
+    pub worded_picture: fn(&dyn Player, &Picture, &mut ClusterView, Lang) -> Option<Picture>,
     pub violation: DrawSide,
     /// The violated properties under a figure.
     pub violations: DrawSide,

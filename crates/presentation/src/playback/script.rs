@@ -5,16 +5,13 @@ use splitbrain_base::localized;
 use splitbrain_sim::world::World;
 
 use crate::allowance::Allowance;
-use crate::cluster_view::ClusterView;
 use crate::lanes::At;
-use crate::picture::CROWD;
 use crate::playback::Playback;
-use crate::player::{Moment, Picture};
+use crate::player::Moment;
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::{MarkedNote, Marks};
 use crate::script::requests::FormsByNode;
-use crate::script::run::{ScriptRun, Transactions};
-use crate::script::view::MessageWords;
+use crate::script::run::{MessageWords, ScriptRun, Transactions};
 
 /// The most marks, and the most messages with words, that the diagram of a run has.
 const MARKS_MAX: usize = 2_000;
@@ -22,7 +19,6 @@ const MARKS_MAX: usize = 2_000;
 /// The methods of [`ScriptRun`] that the first picture does not need.
 pub(super) struct ScriptMethods<P: ProtocolView> {
     marks: fn(&Playback<P>) -> Option<Marks>,
-    in_chinese: fn(&Playback<P>, &Picture, &mut ClusterView) -> Option<Picture>,
     fault_remark: fn(&Playback<P>, u32) -> Option<LocalizedText>,
     conclusion: fn(&Playback<P>, Moment) -> Option<LocalizedText>,
     transactions: fn(&Playback<P>, u32) -> Option<Transactions<'_>>,
@@ -31,7 +27,6 @@ pub(super) struct ScriptMethods<P: ProtocolView> {
 impl<P: ProtocolView> ScriptMethods<P> {
     pub(super) const ALL: ScriptMethods<P> = ScriptMethods {
         marks: Playback::script_marks,
-        in_chinese: Playback::script_picture_in_chinese,
         fault_remark: Playback::remark_on_fault,
         conclusion: Playback::script_ending_at,
         transactions: Playback::recorded_transactions,
@@ -47,13 +42,9 @@ impl<P: ProtocolView> ScriptRun for Playback<P> {
         (self.analysis()?.script.marks)(self)
     }
 
-    fn worded_picture(
-        &self,
-        picture: &Picture,
-        view: &mut ClusterView,
-        lang: Lang,
-    ) -> Option<Picture> {
-        (self.analysis().filter(|_| lang == Lang::Zh)?.script.in_chinese)(self, picture, view)
+    fn message_words(&self, id: u32, lang: Lang) -> Option<MessageWords> {
+        let record = self.run.trace().messages.get(id as usize)?;
+        self.protocol().script()?.message_words(&record.message, lang)
     }
 
     fn fault_remark(&self, event: u32) -> Option<LocalizedText> {
@@ -76,11 +67,6 @@ impl<P: ProtocolView> Playback<P> {
             Some(words) => words.label,
             None => message.to_string(),
         }
-    }
-
-    fn message_words(&self, id: u32, lang: Lang) -> Option<MessageWords> {
-        let record = self.run.trace().messages.get(id as usize)?;
-        self.protocol().script()?.message_words(&record.message, lang)
     }
 
     /// The words on a message's arrow, if they are not just its label.
@@ -126,24 +112,6 @@ impl<P: ProtocolView> Playback<P> {
             notes: notes.take(MARKS_MAX).collect(),
             words: words.take(MARKS_MAX).collect(),
         })
-    }
-
-    fn script_picture_in_chinese(
-        &self,
-        picture: &Picture,
-        view: &mut ClusterView,
-    ) -> Option<Picture> {
-        if picture.flying.len() > CROWD {
-            return None;
-        }
-        let mut picture = picture.clone();
-        for (flying, look) in picture.flying.iter_mut().zip(&mut view.messages) {
-            if let Some(words) = self.message_words(flying.message, Lang::Zh) {
-                flying.label = words.label;
-                look.payload = Some(words.payload);
-            }
-        }
-        Some(picture)
     }
 
     fn remark_on_fault(&self, event: u32) -> Option<LocalizedText> {

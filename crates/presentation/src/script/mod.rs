@@ -6,3 +6,4 @@ pub(crate) mod requests;
 pub(crate) mod run;
 pub(crate) mod unknown;
 pub(crate) mod view;
+pub(crate) mod words;

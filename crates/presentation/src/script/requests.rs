@@ -7,7 +7,6 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::cluster_info::ClusterInfo;
-use crate::player::Player;
 use crate::request_form::{self, RequestForm};
 
 /// The forms that each node takes. By default, every node takes all forms of its cluster.
@@ -15,10 +14,6 @@ use crate::request_form::{self, RequestForm};
 pub struct FormsByNode(pub Option<Arc<Vec<Vec<RequestForm>>>>);
 
 impl FormsByNode {
-    pub fn of_run(player: &dyn Player) -> FormsByNode {
-        player.script().map(|script| script.forms_by_node()).unwrap_or_default()
-    }
-
     /// The node's forms, if they are not those of the cluster.
     pub fn own(&self, node: NodeId) -> Option<&[RequestForm]> {
         Some(self.0.as_ref()?.get(node.index())?.as_slice()).filter(|forms| !forms.is_empty())
@@ -38,9 +33,4 @@ impl FormsByNode {
     ) -> String {
         request_form::told_by(self.of(cluster, node), cluster, node, request, lang)
     }
-}
-
-/// [`FormsByNode::told`] for the forms of a player.
-pub fn told(player: &dyn Player, node: NodeId, request: RequestText, lang: Lang) -> String {
-    FormsByNode::of_run(player).told(player.cluster(), node, request, lang)
 }

@@ -1,13 +1,30 @@
 //! What the page, figures and exports ask about the run of a script.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::cluster_view::ClusterView;
-use crate::player::{Moment, Picture};
+use crate::history::{Edn, Outcome};
+use crate::player::Moment;
 use crate::script::marks::Marks;
 use crate::script::requests::FormsByNode;
-use crate::script::view::RecordedTransaction;
+
+/// A transaction that a script has recorded with `history`.
+pub struct RecordedTransaction {
+    pub client: NodeId,
+    /// Its reads and writes as micro-operations of Elle, such as `[:w "x" 3]`.
+    pub steps: Vec<[Edn; 3]>,
+    /// `Unknown` until it ends.
+    pub outcome: Outcome,
+}
+
+/// A message in the words of its script.
+pub struct MessageWords {
+    /// The words after the name of the message.
+    pub label: String,
+    /// The words alone.
+    pub payload: String,
+}
 
 /// The time of each event, with the transactions that are recorded by then.
 pub type Transactions<'a> = Box<dyn Iterator<Item = (Time, Vec<RecordedTransaction>)> + 'a>;
@@ -17,14 +34,8 @@ pub trait ScriptRun {
     fn forms_by_node(&self) -> FormsByNode;
     /// The marks of the run so far.
     fn marks(&self) -> Option<Marks>;
-    /// Returns a copy of the picture with its messages in Chinese, and translates them in its
-    /// `view`. `None` if there is nothing to translate.
-    fn worded_picture(
-        &self,
-        picture: &Picture,
-        view: &mut ClusterView,
-        lang: Lang,
-    ) -> Option<Picture>;
+    /// `None` if the script has no words for this kind of message.
+    fn message_words(&self, id: u32, lang: Lang) -> Option<MessageWords>;
     /// What the fault of an event means for the script, without a full stop.
     fn fault_remark(&self, event: u32) -> Option<LocalizedText>;
     /// What the script says of its run, which has settled by this moment.

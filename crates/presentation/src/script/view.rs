@@ -9,9 +9,9 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::history::{Edn, Outcome};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
+use crate::script::run::{MessageWords, RecordedTransaction};
 
 /// The reasons why a single run can leave a script's property unchecked.
 pub const NEITHER_TRUE_NOR_FALSE: StaticText =
@@ -56,23 +56,6 @@ pub struct GoalState {
     pub is_true: Option<bool>,
     /// Why it is false.
     pub evidence: LocalizedText,
-}
-
-/// A transaction that a script has recorded with `history`.
-pub struct RecordedTransaction {
-    pub client: NodeId,
-    /// Its reads and writes as micro-operations of Elle, such as `[:w "x" 3]`.
-    pub steps: Vec<[Edn; 3]>,
-    /// `Unknown` until it ends.
-    pub outcome: Outcome,
-}
-
-/// A message in the words of its script.
-pub struct MessageWords {
-    /// The words after the name of the message.
-    pub label: String,
-    /// The words alone.
-    pub payload: String,
 }
 
 pub trait ScriptView<P: Protocol = Self> {

@@ -162,8 +162,8 @@ mod tests {
     mod thorough {
         use super::*;
 
-        /// Every past of four nodes up to four changes: what is left out places nothing elsewhere, and
-        /// from any earlier one only keys of the nodes move that came or went.
+        /// Every past of four nodes up to four changes: what is left out places nothing elsewhere,
+        /// and from any earlier one only keys of the nodes move that came or went.
         #[test]
         fn the_shortest_past_places_as_the_whole_one() {
             let ring = anchored();
@@ -185,7 +185,8 @@ mod tests {
                     let goes_on = after.past.goes_on_from(&before.past, &changed);
                     let moved = moved_parts(&before, &after);
                     assert!(!goes_on || moved.iter().all(is_its), "{length} of {past:?}");
-                    // The last change alone is no other order; the last member's going is no change.
+                    // The last change alone is no other order; the last member's going is no
+                    // change.
                     let is_one = length + 1 == past.0.len() && !changed.is_empty();
                     assert!(goes_on || !is_one, "{length} of {past:?}");
                 }

@@ -200,8 +200,8 @@ impl Server {
         let found = leader.followers.iter_mut().find(|follower| follower.id == from);
         let Some(follower) = found.filter(|_| term == self.term) else { return };
         follower.is_heard = raft.checks_quorum;
-        // An answer to an earlier round does not show that this server still leads. Counting it gave
-        // the stale reads of etcd issue 20418 (`raft.etcd`).
+        // An answer to an earlier round does not show that this server still leads. Counting it
+        // gave the stale reads of etcd issue 20418 (`raft.etcd`).
         let round = if raft.reads == Reads::OldAnswers { leader.round } else { round };
         follower.confirmed = follower.confirmed.max(Some(round));
         let is_behind = match result {

@@ -4,6 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::internal::marks::NoteMark;
+use splitbrain_presentation::internal::script_words::worded_picture;
 use splitbrain_presentation::internal::table::Tone;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
@@ -112,8 +113,7 @@ fn messages_are_worded_in_the_picture_the_diagram_and_the_details() {
     let mut view = ClusterView::new(&*player, &picture, now);
     assert_eq!(picture.flying[0].label, "pay 10");
     assert_eq!(view.messages[0].payload.as_deref(), Some("pay 10"));
-    let translated =
-        player.script().unwrap().worded_picture(&picture, &mut view, Lang::Zh).unwrap();
+    let translated = worded_picture(&*player, &picture, &mut view, Lang::Zh).unwrap();
     assert_eq!(translated.flying[0].label, "支付 10");
     assert_eq!(view.messages[0].payload.as_deref(), Some("支付 10"));
     assert_eq!(player.script().unwrap().marks().unwrap().words[0].1.zh, "支付 10");

@@ -70,6 +70,7 @@ chunk! {
             gliding_messages: splitbrain_draw::cluster::gliding::messages,
             gliding_playhead: splitbrain_draw::spacetime::gliding::marks,
             gliding_handle: splitbrain_draw::scrubber::gliding_handle,
+            worded_picture: splitbrain_presentation::internal::script_words::worded_picture,
             above_note: story::around_note::above,
             after_end: story::around_note::ended,
             title_menu: story::menu::menu,

@@ -9,7 +9,7 @@ use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::grid::has_grid;
 use splitbrain_presentation::history::ClientAct;
-use splitbrain_presentation::internal::requests;
+use splitbrain_presentation::internal::script_words;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::player::{EventView, FaultOutcome, Moment, Player};
 use splitbrain_scenario::fault_table::FaultParts;
@@ -166,7 +166,7 @@ fn listed(player: &dyn Player, index: u32, lang: Lang) -> Option<EventView> {
     if let Some((node, word)) = event.node.zip(player.request_word(index)) {
         let acts = player.client_acts(index);
         if !acts.iter().any(|act| matches!(act, ClientAct::Refused(_))) {
-            event.text = requests::told(player, node, word, lang);
+            event.text = script_words::told(player, node, word, lang);
         }
     }
     if !event.notes.is_empty() {

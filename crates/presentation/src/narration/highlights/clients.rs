@@ -14,12 +14,12 @@ use crate::narration::words::{ms, name};
 use crate::player::Player;
 use crate::remark::{Remark, RemarkKind};
 use crate::request_form::{self, Requester};
-use crate::script::requests;
+use crate::script;
 
 /// The request that a node takes in an event, as a sentence without its full stop.
 pub fn request_sentence(player: &dyn Player, node: NodeId, event: u32) -> Option<LocalizedText> {
     let word = player.request_word(event)?;
-    let text = |lang| requests::told(player, node, word, lang);
+    let text = |lang| script::words::told(player, node, word, lang);
     Some(LocalizedText::new(text(Lang::En), text(Lang::Zh)))
 }
 

@@ -1,0 +1,38 @@
+//! Messages and requests in the words of a script.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
+
+use crate::cluster_view::ClusterView;
+use crate::picture::CROWD;
+use crate::player::{Picture, Player};
+use crate::script::requests::FormsByNode;
+
+/// Returns a copy of the picture with a script's messages in Chinese, and translates them in its
+/// `view`. `None` if there is nothing to translate.
+pub fn worded_picture(
+    player: &dyn Player,
+    picture: &Picture,
+    view: &mut ClusterView,
+    lang: Lang,
+) -> Option<Picture> {
+    let script = player.script().filter(|_| lang == Lang::Zh && picture.flying.len() <= CROWD)?;
+    let mut picture = picture.clone();
+    for (flying, look) in picture.flying.iter_mut().zip(&mut view.messages) {
+        if let Some(words) = script.message_words(flying.message, lang) {
+            flying.label = words.label;
+            look.payload = Some(words.payload);
+        }
+    }
+    Some(picture)
+}
+
+pub fn forms_by_node(player: &dyn Player) -> FormsByNode {
+    player.script().map(|script| script.forms_by_node()).unwrap_or_default()
+}
+
+/// [`FormsByNode::told`] for the forms of a player.
+pub fn told(player: &dyn Player, node: NodeId, request: RequestText, lang: Lang) -> String {
+    forms_by_node(player).told(player.cluster(), node, request, lang)
+}
