@@ -30,7 +30,7 @@ pub(crate) mod bisect;
 mod collection;
 mod counter;
 mod decision;
-mod levels;
+pub(crate) mod levels;
 mod lock;
 mod queue;
 mod register;

@@ -10,8 +10,10 @@ use crate::history::read::error::{Location, Problem};
 use crate::history::read::fields::{function_or_transaction, no_argument, no_result};
 use crate::history::read::form::Form;
 use crate::history::read::operations::UNNAMED;
+use crate::history::read::options::Order;
 use crate::history::read::recorded::{End, Fault, History, Operation, Place};
 use crate::history::read::source::{Omitted, Source};
+use crate::history::read::ties::{self, Timed};
 use crate::history::read::time::{Clock, Time};
 use crate::history::read::{functions, order};
 
@@ -81,25 +83,47 @@ pub fn history(
     if source.lacks_invocations {
         events = with_invocations(events, source)?;
     }
+    let numbers = match source.order {
+        Some(Order::Time) => ties::numbers(&timed(&events), source),
+        _ => (0..events.len() as u32).collect(),
+    };
     if shares_lines {
-        let indices: Option<Vec<i64>> = events.iter().map(|event| event.index).collect();
-        match indices {
-            Some(indices) => source.places.number(StaticText::same("index"), indices),
-            None => {
-                let numbers = events.iter().map(|event| event.location.number.into()).collect();
-                source.places.number(StaticText::new("event", "事件"), numbers);
-            }
+        let has_indices = events.iter().all(|event| event.index.is_some());
+        let mut names = vec![0; events.len()];
+        for (event, number) in events.iter().zip(&numbers) {
+            let index = event.index.filter(|_| has_indices);
+            names[*number as usize] = index.unwrap_or(event.location.number.into());
         }
+        let what = if has_indices {
+            StaticText::same("index")
+        } else {
+            StaticText::new("event", "事件")
+        };
+        source.places.number(what, names);
     }
     let mut state = PairingState::default();
     let mut pairing = Pairing { source, state: &mut state };
-    for (event, number) in events.into_iter().zip(0..) {
+    for (event, number) in events.into_iter().zip(numbers) {
         let time_ns = event.time.and_then(|time| clock.nanoseconds(time));
         let location = event.location;
         let at = Place { event: number, line: event.location.line, time_ns };
         pairing.add(event, at).map_err(|problem| (location, problem))?;
     }
-    state.finish(source)
+    let mut history = state.finish(source)?;
+    history.operations.sort_unstable_by_key(|operation| operation.asked.event);
+    Ok(history)
+}
+
+/// Describes events that are sorted by time for [`ties::numbers`].
+fn timed(events: &[Event]) -> Vec<Timed<Option<&str>>> {
+    let mut time = None;
+    let timed = events.iter().map(|event| {
+        // An event without a reliable time, such as a fault, must not divide a tick.
+        time = time.max(event.time);
+        let is_response = event.is_ordered() && event.kind != Kind::Invoke;
+        Timed { time, session: event.process.as_deref(), is_response, line: event.location.line }
+    });
+    timed.collect()
 }
 
 /// Fails if only some client events name their process. If none does, notes that sessions are

@@ -5,6 +5,8 @@
 //! It gives up on anything else, also on errors. The caller then reads the whole text with a
 //! [`FileReader`](crate::history::read::FileReader), whose result this one otherwise equals.
 
+use std::sync::Arc;
+
 use crate::encoding::decode_text;
 use crate::history::read::entries::Entries;
 use crate::history::read::events::{Event, Kind, Pairing, PairingState};
@@ -40,12 +42,16 @@ struct Sequence {
     index: Option<i64>,
     lacks_index: bool,
     time: Option<Time>,
+    /// The process of the latest event.
+    process: Option<Arc<str>>,
+    /// Whether adjacent events of different processes have had equal times.
+    has_ties: bool,
     has_invocation: bool,
 }
 
 impl Sequence {
-    /// Returns the event's number; `None` if it is out of order, has no process, or is a response
-    /// before any invocation.
+    /// Returns the event's number; `None` if it is out of order, has no process, is a response
+    /// before any invocation, or if only lines order events with equal times.
     fn add(&mut self, event: &Event) -> Option<u32> {
         if event.index.is_some() && event.index <= self.index {
             return None;
@@ -58,7 +64,13 @@ impl Sequence {
             if is_late || !self.has_invocation || event.process.is_none() {
                 return None;
             }
+            let is_equal = event.time.is_some() && event.time == self.time;
+            self.has_ties |= is_equal && event.process != self.process;
+            self.process.clone_from(&event.process);
             self.time = event.time.or(self.time);
+        }
+        if self.has_ties && self.lacks_index {
+            return None;
         }
         self.count += 1;
         Some(self.count - 1)

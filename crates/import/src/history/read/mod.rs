@@ -28,6 +28,7 @@ mod reader;
 mod reading;
 mod recorded;
 mod source;
+mod ties;
 mod time;
 
 pub use crate::history::read::error::HistoryError;

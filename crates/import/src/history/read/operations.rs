@@ -10,6 +10,7 @@ use crate::history::read::form::Form;
 use crate::history::read::options::{Format, Order};
 use crate::history::read::recorded::{End, History, Operation, Place};
 use crate::history::read::source::Source;
+use crate::history::read::ties::{self, Timed};
 use crate::history::read::time::{Clock, Time};
 
 #[derive(Debug)]
@@ -56,47 +57,90 @@ pub fn history(
     source.order = Some(Order::Time);
     all.sort_by_key(|one| (one.call, one.ending.time().unwrap_or(Time::MAX)));
     check_sessions(&all, source);
-    // At equal times an invocation comes before a response, as in Porcupine: the two overlap.
-    let mut times = Vec::new();
+    let lanes = lanes(&all);
+    let sessions = sessions(&all, &lanes, source);
+    let mut events = Vec::new();
     for (at, one) in all.iter().enumerate() {
-        times.push((one.call, false, at));
-        times.extend(one.ending.time().map(|time| (time, true, at)));
+        events.push((one.call, at, false));
+        events.extend(one.ending.time().map(|time| (time, at, true)));
     }
-    times.sort_unstable();
-    if shares_lines {
-        let numbers = times.iter().map(|(.., at)| all[*at].location.number.into()).collect();
-        source.places.number(StaticText::new("operation", "操作"), numbers);
-    }
+    events.sort_unstable();
+    let timed = events.iter().map(|&(time, at, is_response)| Timed {
+        time: Some(time),
+        session: sessions[at],
+        is_response,
+        line: all[at].location.line,
+    });
+    let numbers = ties::numbers(&timed.collect::<Vec<_>>(), source);
     // The numbers in `call` and `ret` may be mere positions.
     let has_times = source.format != Some(Format::Operations);
     let mut places = vec![[Place::default(); 2]; all.len()];
-    for ((time, is_response, at), event) in times.into_iter().zip(0..) {
+    let mut names = vec![0; events.len()];
+    for ((time, at, is_response), event) in events.into_iter().zip(numbers) {
+        let Location { line, number, .. } = all[at].location;
         let time_ns = clock.nanoseconds(time).filter(|_| has_times);
-        places[at][usize::from(is_response)] =
-            Place { event, line: all[at].location.line, time_ns };
+        places[at][usize::from(is_response)] = Place { event, line, time_ns };
+        names[event as usize] = number.into();
     }
-    let mut lanes: BTreeMap<Option<String>, u32> =
-        all.iter().map(|one| (one.process.clone(), 0)).collect();
-    lanes.values_mut().zip(0..).for_each(|(lane, number)| *lane = number);
-    let operations = all.into_iter().zip(places).zip(0..).map(|((one, [asked, answered]), at)| {
-        let lane = lanes[&one.process];
+    if shares_lines {
+        source.places.number(StaticText::new("operation", "操作"), names);
+    }
+    let operations = all.into_iter().zip(places).enumerate().map(|(at, (one, [asked, end]))| {
+        // A lock's owner is its session, which must not change between acquire and release.
+        let is_of_lock = matches!(one.function.as_str(), "acquire" | "release");
         Operation {
             process: one.process.unwrap_or_else(|| UNNAMED.to_string()),
-            session: if source.lacks_sessions { at } else { lane },
-            lane,
+            session: if is_of_lock && !source.lacks_sessions { lanes[at] } else { sessions[at] },
+            lane: lanes[at],
             function: one.function,
             key: one.key,
             input: one.input,
             output: one.output,
             asked,
             end: match one.ending {
-                Ending::Ok(_) => End::Ok(answered),
-                Ending::Failed(_) => End::Failed(answered),
+                Ending::Ok(_) => End::Ok(end),
+                Ending::Failed(_) => End::Failed(end),
                 Ending::Unknown => End::Unknown,
             },
         }
     });
-    Ok(History { operations: operations.collect(), ..History::default() })
+    let mut operations: Vec<Operation> = operations.collect();
+    operations.sort_unstable_by_key(|operation| operation.asked.event);
+    Ok(History { operations, ..History::default() })
+}
+
+/// Numbers the processes in the order of their names, and returns each operation's number.
+fn lanes(all: &[CompleteOperation]) -> Vec<u32> {
+    let mut lanes: BTreeMap<&Option<String>, u32> =
+        all.iter().map(|one| (&one.process, 0)).collect();
+    lanes.values_mut().zip(0..).for_each(|(lane, number)| *lane = number);
+    all.iter().map(|one| lanes[&one.process]).collect()
+}
+
+/// Returns each operation's session, which is usually its lane. If a process runs several within
+/// one tick, nothing tells their order, so each is a session of its own.
+fn sessions(all: &[CompleteOperation], lanes: &[u32], source: &mut Source) -> Vec<u32> {
+    if source.lacks_sessions {
+        return (0..all.len() as u32).collect();
+    }
+    let is_instant = |at: &usize| all[*at].ending.time().is_none_or(|end| end == all[*at].call);
+    let mut instant: Vec<usize> = (0..all.len()).filter(is_instant).collect();
+    let tick = |at: &usize| (all[*at].call, lanes[*at]);
+    instant.sort_by_key(tick);
+    let groups = instant.chunk_by(|one, next| tick(one) == tick(next));
+    let unordered: Vec<usize> = groups.filter(|group| group.len() > 1).flatten().copied().collect();
+    let mut sessions = lanes.to_vec();
+    let unused = lanes.iter().max().map_or(0, |last| last + 1);
+    unordered.iter().zip(unused..).for_each(|(at, session)| sessions[*at] = session);
+    if let Some(first) = unordered.first() {
+        let count = unordered.len();
+        source.note(localized!(
+            "The order within a process is unknown for {count} operations with the same times, first on {}.",
+            "有 {count} 个操作的时间相同，它们在进程内的顺序未知，首次出现于{}。",
+            source.places.line(all[*first].location.line)
+        ));
+    }
+    sessions
 }
 
 /// The name of the process if the file has none.

@@ -12,7 +12,8 @@ use crate::history::read::source::Source;
 use crate::history::read::time::Time;
 
 /// Sorts events into real-time order. Unless the user has chosen, that is by time if the times
-/// contradict the other orders, else by index, else by line.
+/// contradict the other orders, else by index, else by line. Lines with equal times may have been
+/// merged in any order, so then the times decide too.
 pub fn sort(events: &mut Vec<Event>, source: &mut Source) -> Result<(), Problem> {
     let chosen = source.options.order;
     let by_index = match chosen {
@@ -30,6 +31,7 @@ pub fn sort(events: &mut Vec<Event>, source: &mut Source) -> Result<(), Problem>
             return Err((location, localized!("the event has no time", "这个事件没有时间")));
         }
         (Some(Order::Time), None, _) => Order::Time,
+        (None, None, None) if written == Order::Lines && has_ties(events) => Order::Time,
         (None, ..) if is_one_log && !is_concatenated(events) => Order::Lines,
         (None, Some(location), _) if needs_merging => return Err(cannot_merge(location, source)),
         (None, Some(location), Some(late)) => {
@@ -98,6 +100,13 @@ fn late_events(events: &[Event]) -> Vec<usize> {
         event.time.is_some_and(|time| time < latest)
     });
     late.map(|(at, _)| at).collect()
+}
+
+/// Whether adjacent events of different processes have equal times.
+fn has_ties(events: &[Event]) -> bool {
+    let ordered = || events.iter().filter(|event| event.is_ordered());
+    let mut pairs = ordered().zip(ordered().skip(1));
+    pairs.any(|(one, next)| one.time == next.time && one.process != next.process)
 }
 
 /// Whether a log looks like those of several clients, one after another: its time goes back, but
@@ -209,30 +218,23 @@ fn check_monotonic_times(events: &[Event], source: &Source) -> Result<(), Proble
     Ok(())
 }
 
-/// Sorts events by time. At equal times, invocations come first and responses last, as far as the
-/// order within each process allows. Operations then overlap, so a tie does not impose a real-time
-/// order that may be false.
+/// Sorts events by time. Those with equal times stay in the order of their lines, and of their
+/// files by the times that these span, because a process may continue in another file.
 fn sort_by_time(events: &mut Vec<Event>) {
-    let mut latest: BTreeMap<&Option<Arc<str>>, (u32, usize)> = BTreeMap::new();
-    let mut keys: Vec<(Time, u8, u32)> = Vec::with_capacity(events.len());
-    for (at, event) in events.iter().enumerate() {
-        let next = latest.len() as u32;
-        let (process, previous) = latest.entry(&event.process).or_insert((next, at));
-        let before =
-            keys.get(*previous).filter(|_| events[*previous].location.file == event.location.file);
-        let before = before.map(|(time, ..)| *time);
+    let mut latest: BTreeMap<(u32, &Option<Arc<str>>), Time> = BTreeMap::new();
+    let mut spans: BTreeMap<u32, (Time, Time)> = BTreeMap::new();
+    let mut times: Vec<Time> = Vec::with_capacity(events.len());
+    for event in events.iter() {
+        let file = event.location.file;
+        let before = latest.get(&(file, &event.process)).copied();
         // The end of an operation with an unknown outcome only has to follow its invocation.
         let time = if event.is_ordered() { event.time } else { event.time.max(before) };
-        let time = time.or(keys.last().map(|(time, ..)| *time)).unwrap_or(Time::MIN);
-        let follows = before == Some(time);
-        if follows && keys[*previous].1 == 2 {
-            keys[*previous].1 = 1;
-        }
-        let rank = if event.kind == Kind::Invoke { u8::from(follows) } else { 2 };
-        keys.push((time, rank, *process));
-        *previous = at;
+        let time = time.or(times.last().copied()).unwrap_or(Time::MIN);
+        latest.insert((file, &event.process), time);
+        spans.entry(file).or_insert((time, time)).1 = time;
+        times.push(time);
     }
-    let mut keyed: Vec<_> = keys.into_iter().zip(events.drain(..)).collect();
-    keyed.sort_by_key(|(key, _)| *key);
-    events.extend(keyed.into_iter().map(|(_, event)| event));
+    let mut timed: Vec<_> = times.into_iter().zip(events.drain(..)).collect();
+    timed.sort_by_key(|(time, event)| (*time, spans[&event.location.file]));
+    events.extend(timed.into_iter().map(|(_, event)| event));
 }

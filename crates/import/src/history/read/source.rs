@@ -36,6 +36,8 @@ pub struct Source {
     pub(crate) final_reads: BTreeSet<u32>,
     /// The keys were taken out of the values while the file was read.
     pub(crate) has_split_keys: bool,
+    /// Equal times made consecutive operations of some session overlap.
+    pub(crate) has_overlapping_sessions: bool,
 }
 
 /// Parts of a file that the verdict does not cover.

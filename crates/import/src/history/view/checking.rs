@@ -86,9 +86,20 @@ impl Check<'_> {
         let levels: Vec<Checked> = levels.map(|level| self.with_evidence(level)).collect();
         let keys = match (self.model, levels.first()) {
             (Model::Transactions, Some(strongest)) => vec![strongest.clone(); keys.len()],
+            (Model::Register, Some(strongest)) => self.with_violation(keys, strongest),
             _ => keys,
         };
         Verdicts { percent: 100, stage: Stage::Done, keys, levels }
+    }
+
+    /// Gives a key the violation that only the order within sessions showed, if there is one.
+    fn with_violation(&self, mut keys: Vec<Checked>, strongest: &Checked) -> Vec<Checked> {
+        if let Some(proof) = strongest.status.proof()
+            && let Some(key) = self.keys.iter().position(|(_, all)| all.contains(&proof.operation))
+        {
+            keys[key] = strongest.clone();
+        }
+        keys
     }
 
     /// Checks the keys in rounds with growing step limits, so that an easy violation is found

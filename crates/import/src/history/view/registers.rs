@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use splitbrain_judge::bounded::{Decision, Undecided, register_levels};
 use splitbrain_judge::budget::{Budget, Cause};
+use splitbrain_judge::internal::session_violations;
 use splitbrain_judge::object::CasRegister;
 use splitbrain_judge::operation::Action;
 use splitbrain_presentation::lanes::verdict::SHOWN;
@@ -22,7 +23,7 @@ pub(super) fn levels(
     budget: &Budget,
 ) -> Vec<Checked> {
     let (strongest, linearizable) = of_all_keys(history, checked);
-    if linearizable == Decision::Holds {
+    if linearizable == Decision::Holds && !setup.source.has_overlapping_sessions {
         return vec![strongest; SHOWN.len()];
     }
     let mut keys: BTreeMap<String, u32> = BTreeMap::new();
@@ -43,15 +44,22 @@ pub(super) fn levels(
         };
         operations.push(actions::judged(operation, key, action));
     }
-    let decisions = register_levels(&operations, &initial, &linearizable, budget);
+    let mut decisions = register_levels(&operations, &initial, &linearizable, budget);
+    if linearizable == Decision::Holds {
+        let violations = session_violations(&operations, &initial, budget).into_iter();
+        decisions.extend(violations.map(|(level, it)| (level, Decision::Violated(it))));
+    }
     let chosen: Vec<usize> = (0..operations.len()).collect();
     let places = &setup.source.places;
     let proof_writer = ProofWriter { operations: &history.operations, chosen: &chosen, places };
     let proof =
         |violated: &_| anomalies::proof(&proof_writer, violated, &|id| values.text(Some(id)), None);
-    let weaker =
-        SHOWN[1..].iter().map(|level| Checked::new(&decisions[level], &proof_writer, proof));
-    [strongest].into_iter().chain(weaker).collect()
+    let checked = SHOWN.iter().map(|level| Checked::new(&decisions[level], &proof_writer, proof));
+    let mut checked: Vec<Checked> = checked.collect();
+    if linearizable != Decision::Holds {
+        checked[0] = strongest;
+    }
+    checked
 }
 
 /// Combines the verdicts on all keys. Also returns what the check of the weaker levels may assume:
