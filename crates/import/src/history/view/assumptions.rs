@@ -132,16 +132,23 @@ impl ImportedHistory {
                 _ => None,
             }
         });
-        of_values.or_else(|| self.hint_at_final_reads())
+        of_values.or_else(|| self.hint_at_eventual_consistency())
     }
 
-    fn hint_at_final_reads(&self) -> Option<LocalizedText> {
-        let is_wrong =
-            self.verdict(Level::FinalReads).is_some_and(|(status, _)| status.proof().is_some());
-        (self.required() == Level::CounterBounds && !is_wrong).then(|| {
+    /// Suggests the level for an eventually consistent counter or set, unless that is violated too.
+    fn hint_at_eventual_consistency(&self) -> Option<LocalizedText> {
+        let (level, object) = match self.required() {
+            Level::CounterBounds => (Level::FinalReads, StaticText::new("counter", "计数器")),
+            Level::NoStaleReads => (Level::NoLostElements, StaticText::new("set", "集合")),
+            _ => return None,
+        };
+        let is_wrong = self.verdict(level).is_some_and(|(status, _)| status.proof().is_some());
+        let level = level.names()[0];
+        (!is_wrong).then(|| {
             localized!(
-                "If the counter is only eventually consistent, as in Maelstrom, pass --level final-reads.",
-                "如果计数器只保证最终一致（如 Maelstrom），请使用 --level final-reads。"
+                "If the {} is only eventually consistent, as in Maelstrom, pass --level {level}.",
+                "如果{}只保证最终一致（如 Maelstrom），请使用 --level {level}。",
+                object
             )
         })
     }

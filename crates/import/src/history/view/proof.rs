@@ -111,26 +111,40 @@ impl ProofWriter<'_> {
         operations.sort_unstable();
         operations.dedup();
         let answers = answers.filter(|answers| !answers.some.is_empty());
+        // Across keys, a value alone does not say which write or read is meant.
+        let mut keys = self.chosen.iter().map(|at| &self.operations[*at].key);
+        let has_keys = keys.any(|key| *key != self.operation(broken.operation).key);
+        let text = |at| self.text(at, has_keys);
         let sentences = match (&broken.reason, answers) {
             // Arrows are numbered like the sentences, and the initial value has no arrow.
             (Reason::BothBefore([first, second]), _) if first.answered.is_none() => {
                 let reason = Reason::BothBefore([*second, *first]);
-                explain(broken.operation, &reason, &|at| self.text(at))
+                explain(broken.operation, &reason, &text)
             }
             (Reason::NoOrder, Some(answers)) => {
                 vec![self.contrast_with_legal(broken.operation, answers)]
             }
-            _ => explain(broken.operation, &broken.reason, &|at| self.text(at)),
+            (Reason::NoOrder, None) if has_keys => vec![localized!(
+                "{}, which fits no valid order of the operations.",
+                "{}，这不符合任何合法的操作顺序。",
+                access(text(broken.operation))
+            )],
+            (Reason::Circle(circle), _) => cycle(circle.iter().map(|at| access(text(*at)))),
+            _ => explain(broken.operation, &broken.reason, &text),
         };
         Proof { operation: self.chosen[broken.operation], steps, operations, sentences }
     }
 
-    fn text(&self, at: usize) -> OperationText {
+    fn text(&self, at: usize, names_key: bool) -> OperationText {
         let operation = self.operation(at);
+        let value = shorten(&value_of(operation).to_string(), 0);
         let when = |place| when_in(self.places, place);
         OperationText {
             who: who(operation),
-            value: shorten(&value_of(operation).to_string(), 0),
+            value: match operation.key.as_ref().filter(|_| names_key) {
+                Some(key) => format!("{} = {value}", shorten(&key.to_string(), 0)),
+                None => value,
+            },
             is_read: is_read(&operation.function),
             asked: when(operation.asked),
             answered: answer(operation).map(when).unwrap_or_default(),
@@ -140,7 +154,7 @@ impl ProofWriter<'_> {
     /// Returns the sentence that contrasts an operation's response with the legal ones.
     fn contrast_with_legal(&self, at: usize, answers: Responses<String>) -> LocalizedText {
         let operation = self.operation(at);
-        let when = self.text(at).answered;
+        let when = self.text(at, false).answered;
         let observed = match (operation.function.as_str(), &operation.input) {
             ("cas", Form::List(pair)) if pair.len() == 2 => pair[0].to_string(),
             _ => operation.output.to_string(),
@@ -177,6 +191,24 @@ impl ProofWriter<'_> {
             list
         )
     }
+}
+
+/// Describes a read with the place of its response, or a write with that of its invocation.
+fn access(OperationText { who, value, is_read, asked, answered }: OperationText) -> LocalizedText {
+    if is_read {
+        localized!("{who} read {value} ({answered})", "{who} 读到 {value}（{answered}）")
+    } else {
+        localized!("{who} wrote {value} ({asked})", "{who} 写入 {value}（{asked}）")
+    }
+}
+
+/// A sentence that announces a cycle, and one for each of its operations.
+fn cycle(accesses: impl Iterator<Item = LocalizedText>) -> Vec<LocalizedText> {
+    let first = localized!(
+        "These operations form a cycle, in which each must precede the next:",
+        "这些操作构成一个环，每一个都必须先于下一个："
+    );
+    [first].into_iter().chain(accesses.map(|access| localized!("{}.", "{}。", access))).collect()
 }
 
 /// Formats the value that an operation wrote or read, cut to fit its bar in a picture.

@@ -101,12 +101,13 @@ fn expected_argument(operation: &Operation, model: Model) -> Option<StaticText> 
 }
 
 /// Returns the expected shape if a read's result does not have it. Nil counts as an empty string,
-/// list or set.
+/// list or set, and as a counter's 0.
 fn expected_result(operation: &Operation, model: Model) -> Option<StaticText> {
     let result = &operation.output;
     let is_nil = *result == Form::Nil;
     let (fits, expected) = match (operation.function.as_str(), model) {
-        ("len", _) | (_, Model::Counter) => (result.whole().is_some(), INTEGER),
+        ("len", _) => (result.whole().is_some(), INTEGER),
+        (_, Model::Counter) => (is_nil || result.whole().is_some(), INTEGER),
         (_, Model::Text) => (is_nil || matches!(result, Form::Text(_)), STRING),
         (_, Model::List) => (is_nil || result.list().is_some(), LIST),
         (_, Model::Set) => (is_nil || result.is_collection(), ELEMENTS),
