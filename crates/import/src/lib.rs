@@ -12,6 +12,7 @@ pub mod history;
 #[doc(hidden)]
 pub mod internal;
 mod quoted;
+mod scanner;
 mod stamp;
 pub mod trace;
 

@@ -1,4 +1,4 @@
-//! Strings in double quotes with backslash escapes, as JSON, EDN and TLA+ write them.
+//! Strings in quotes with backslash escapes, as JSON, EDN, TLA+ and Node.js write them.
 //!
 //! Loggers often build such strings by concatenation, so nothing is refused: a control character
 //! stands for itself, and an unknown escape keeps its backslash, as in `C:\Users`.
@@ -17,12 +17,29 @@ pub enum Invalid {
 /// Reads the string whose opening quote is at `at`. Returns it and the position after its closing
 /// quote, or `None` if it has none. Only a string with escapes is copied.
 pub fn read(text: &str, at: usize, invalid: Invalid) -> Option<(Cow<'_, str>, usize)> {
+    read_before(None, text, at, invalid)
+}
+
+/// Like [`read`], for a string that must end in its line.
+pub fn read_in_line(text: &str, at: usize, invalid: Invalid) -> Option<(Cow<'_, str>, usize)> {
+    read_before(Some(b'\n'), text, at, invalid)
+}
+
+#[inline]
+fn read_before(
+    stop: Option<u8>,
+    text: &str,
+    at: usize,
+    invalid: Invalid,
+) -> Option<(Cow<'_, str>, usize)> {
+    let quote = *text.as_bytes().get(at)?;
     let start = at + 1;
     let mut end = start;
     let mut has_escapes = false;
     loop {
-        match text.as_bytes().get(end)? {
-            b'"' => break,
+        match *text.as_bytes().get(end)? {
+            byte if byte == quote => break,
+            byte if Some(byte) == stop => return None,
             b'\\' => {
                 has_escapes = true;
                 end += 2;

@@ -5,10 +5,8 @@ use splitbrain_base::lang::StaticText;
 
 use crate::history::read::form::{Form, Map};
 use crate::history::read::number;
-use crate::quoted::{self, Invalid};
-
-/// The deepest nesting of values, which bounds the recursion.
-const DEPTH_MAX: usize = 64;
+use crate::quoted::Invalid;
+use crate::scanner::Scanner;
 
 /// The initial capacity of a map: about the number of fields of an event.
 const FIELDS_USUAL: usize = 8;
@@ -23,11 +21,9 @@ pub struct SyntaxError {
     pub problem: StaticText,
 }
 
+#[derive(Clone)]
 pub struct Reader<'a> {
-    text: &'a str,
-    at: usize,
-    /// The current depth of nesting.
-    depth: usize,
+    scanner: Scanner<'a>,
     /// Whether the text is known to be JSON, because a colon has followed a field name. In JSON,
     /// unlike EDN, 1.0 equals 1.
     is_json: bool,
@@ -35,11 +31,11 @@ pub struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub fn new(text: &'a str, at: usize) -> Reader<'a> {
-        Reader { text, at, depth: 0, is_json: false }
+        Reader { scanner: Scanner::new(text, at), is_json: false }
     }
 
     pub fn at(&self) -> usize {
-        self.at
+        self.scanner.at()
     }
 
     /// Skips spaces, commas, comments and discarded values, and returns the next character without
@@ -47,14 +43,13 @@ impl<'a> Reader<'a> {
     #[inline]
     pub fn peek(&mut self) -> Result<Option<char>, SyntaxError> {
         // Fast path: most tokens begin with an ASCII character after ASCII spaces.
-        let bytes = self.text.as_bytes();
-        while matches!(bytes.get(self.at), Some(b' ' | b',' | b'\n')) {
-            self.at += 1;
+        while matches!(self.scanner.peek(), Some(b' ' | b',' | b'\n')) {
+            self.scanner.advance(1);
         }
-        if let Some(plain @ b'!'..=b'~') = bytes.get(self.at)
+        if let Some(plain @ b'!'..=b'~') = self.scanner.peek()
             && !matches!(plain, b';' | b'#' | b'/')
         {
-            return Ok(Some(char::from(*plain)));
+            return Ok(Some(char::from(plain)));
         }
         self.peek_slowly()
     }
@@ -62,40 +57,36 @@ impl<'a> Reader<'a> {
     #[cold]
     fn peek_slowly(&mut self) -> Result<Option<char>, SyntaxError> {
         loop {
-            let rest = &self.text[self.at..];
-            let is_space = |c: char| c.is_whitespace() || matches!(c, ',' | '\u{feff}');
-            let trimmed = rest.trim_start_matches(is_space);
-            self.at += rest.len() - trimmed.len();
-            if [";", "# ", "## ", "//"].iter().any(|comment| trimmed.starts_with(comment)) {
-                self.at += trimmed.find('\n').unwrap_or(trimmed.len());
-            } else if trimmed.starts_with("#_") {
-                self.at += 2;
+            self.scanner.take_while(|c| c.is_whitespace() || matches!(c, ',' | '\u{feff}'));
+            let rest = self.scanner.rest();
+            if [";", "# ", "## ", "//"].iter().any(|comment| rest.starts_with(comment)) {
+                self.scanner.take_while(|c| c != '\n');
+            } else if self.scanner.eat("#_") {
                 self.form()?;
             } else {
-                return Ok(trimmed.chars().next());
+                return Ok(rest.chars().next());
             }
         }
     }
 
     /// Passes over the character that was peeked at.
     pub fn skip(&mut self) {
-        self.at += self.text[self.at..].chars().next().map_or(0, char::len_utf8);
+        self.scanner.advance(self.scanner.rest().chars().next().map_or(0, char::len_utf8));
     }
 
     #[inline]
     pub fn form(&mut self) -> Result<Form, SyntaxError> {
-        if self.depth == DEPTH_MAX {
-            return Err(self.error("values are nested too deeply", "嵌套过深"));
-        }
         if let Some(number) = self.small_number() {
             return Ok(Form::Whole(number));
         }
-        if matches!(self.text.as_bytes().get(self.at), Some(b'0'..=b':')) {
+        if matches!(self.scanner.peek(), Some(b'0'..=b':')) {
             return Ok(atom(self.token(), self.is_json));
         }
-        self.depth += 1;
+        self.scanner
+            .enter()
+            .ok_or_else(|| self.error("values are nested too deeply", "嵌套过深"))?;
         let form = self.tagged();
-        self.depth -= 1;
+        self.scanner.leave();
         form
     }
 
@@ -104,11 +95,11 @@ impl<'a> Reader<'a> {
     fn small_number(&mut self) -> Option<i64> {
         const DIGITS_MAX: usize = 18;
         let mut number = 0;
-        for (length, byte) in self.text.as_bytes()[self.at..].iter().enumerate() {
+        for (length, byte) in self.scanner.bytes().iter().enumerate() {
             match byte {
                 b'0'..=b'9' if length < DIGITS_MAX => number = number * 10 + i64::from(byte - b'0'),
                 b' ' | b',' | b']' | b'}' if length > 0 => {
-                    self.at += length;
+                    self.scanner.advance(length);
                     return Some(number);
                 }
                 _ => break,
@@ -120,7 +111,9 @@ impl<'a> Reader<'a> {
     /// Fast path: reads the map that was peeked at without building it, if it has only the fields
     /// of an event. Otherwise, and after an error, consumes nothing.
     pub fn event_fields(&mut self) -> Option<EventFields> {
-        let mut inner = Reader { at: self.at + 1, depth: self.depth + 1, ..*self };
+        let mut inner = self.clone();
+        inner.scanner.enter()?;
+        inner.scanner.advance(1);
         let mut fields = [const { None }; 7];
         while inner.peek().ok()?? != '}' {
             let field: &mut Option<Form> = &mut fields[inner.event_field()?];
@@ -130,19 +123,21 @@ impl<'a> Reader<'a> {
             }
             *field = Some(inner.form().ok()?);
         }
-        *self = Reader { at: inner.at + 1, depth: self.depth, ..inner };
+        inner.scanner.advance(1);
+        inner.scanner.leave();
+        *self = inner;
         Some(fields)
     }
 
     /// Consumes the name of a field, and returns its index in [`EventFields`].
     #[inline]
     fn event_field(&mut self) -> Option<usize> {
-        let (quote, rest) = self.text.as_bytes()[self.at..].split_first()?;
+        let (quote, rest) = self.scanner.bytes().split_first()?;
         let (name, rest) = rest.split_at(rest.iter().position(|byte| !byte.is_ascii_lowercase())?);
         match (quote, rest) {
-            (b':', [b' ', ..]) => self.at += name.len() + 2,
+            (b':', [b' ', ..]) => self.scanner.advance(name.len() + 2),
             (b'"', [b'"', b':', ..]) => {
-                self.at += name.len() + 3;
+                self.scanner.advance(name.len() + 3);
                 self.is_json = true;
             }
             _ => return None,
@@ -155,12 +150,12 @@ impl<'a> Reader<'a> {
     fn tagged(&mut self) -> Result<Form, SyntaxError> {
         loop {
             match self.peek()? {
-                Some('#') if self.text[self.at..].starts_with("#{") => {
+                Some('#') if self.scanner.rest().starts_with("#{") => {
                     self.skip();
                     return self.list('}').map(|elements| Form::set(&elements));
                 }
                 // Symbolic values such as ##Inf, and Clojure's #'var.
-                Some('#') if self.text[self.at + 1..].starts_with(['#', '\'']) => {
+                Some('#') if self.scanner.rest()[1..].starts_with(['#', '\'']) => {
                     return Ok(Form::Other(self.token().to_string()));
                 }
                 Some('\\') => {
@@ -192,7 +187,7 @@ impl<'a> Reader<'a> {
 
     /// Reads the values between the bracket that was peeked at and `close`.
     pub fn list(&mut self, close: char) -> Result<Vec<Form>, SyntaxError> {
-        let begin = self.at;
+        let begin = self.scanner.at();
         self.skip();
         // Most lists are pairs.
         let mut forms = Vec::with_capacity(2);
@@ -208,7 +203,7 @@ impl<'a> Reader<'a> {
     }
 
     fn map(&mut self) -> Result<Form, SyntaxError> {
-        let at = self.at;
+        let at = self.scanner.at();
         self.skip();
         let mut fields = Vec::with_capacity(FIELDS_USUAL);
         loop {
@@ -233,9 +228,9 @@ impl<'a> Reader<'a> {
     /// Skips the colon after a field name in JSON. In EDN, a colon before a word begins a keyword
     /// and stays.
     fn skip_colon(&mut self) -> Result<(), SyntaxError> {
-        let is_next = self.is_json || self.text[self.at..].starts_with(':');
+        let is_next = self.is_json || self.scanner.rest().starts_with(':');
         if self.peek()? == Some(':') {
-            let after = self.text[self.at + 1..].chars().next();
+            let after = self.scanner.rest()[1..].chars().next();
             if is_next || after.is_none_or(|c| c.is_whitespace() || "\"[{-0123456789".contains(c)) {
                 self.is_json = true;
                 self.skip();
@@ -246,15 +241,13 @@ impl<'a> Reader<'a> {
 
     fn text(&mut self) -> Result<String, SyntaxError> {
         let unclosed = self.error("unterminated string", "字符串缺少结束引号");
-        let (text, end) = quoted::read(self.text, self.at, Invalid::Keep).ok_or(unclosed)?;
-        self.at = end;
-        Ok(text.into_owned())
+        Ok(self.scanner.string(Invalid::Keep).ok_or(unclosed)?.into_owned())
     }
 
     /// Consumes the text up to the next space or delimiter, at least one character.
     #[inline]
     fn token(&mut self) -> &'a str {
-        let rest = &self.text[self.at..];
+        let rest = self.scanner.rest();
         let is_end = |c: char| {
             matches!(c, ',' | ';' | '"' | '[' | ']' | '(' | ')' | '{' | '}') || c.is_whitespace()
         };
@@ -265,12 +258,11 @@ impl<'a> Reader<'a> {
             Some(b' ' | b',') => plain,
             _ => rest[plain..].find(is_end).map_or(rest.len(), |end| plain + end),
         };
-        self.at += end;
-        &rest[..end]
+        self.scanner.take(end)
     }
 
     fn error(&self, en: &'static str, zh: &'static str) -> SyntaxError {
-        SyntaxError { at: self.at, problem: StaticText::new(en, zh) }
+        SyntaxError { at: self.scanner.at(), problem: StaticText::new(en, zh) }
     }
 }
 

@@ -7,11 +7,9 @@
 
 use std::borrow::Cow;
 
-use crate::quoted::{self, Invalid};
+use crate::quoted::Invalid;
+use crate::scanner::Scanner;
 use crate::trace::read::names::Names;
-
-/// The largest depth of nested lists and objects.
-const DEPTH_MAX: u32 = 100;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TextJson<'a> {
@@ -148,144 +146,93 @@ impl<'a> TextJson<'a> {
 
 /// Reads a text that is one value.
 pub fn parse(text: &str) -> Result<TextJson<'_>, JsonFault> {
-    let mut at = 0;
-    let json = next(text, &mut at)?;
-    match json {
-        Some(json) if is_blank(&text[at..]) => Ok(json),
-        Some(_) => Err(JsonFault { at: at + blanks(&text[at..]), wanted: Wanted::End }),
-        None => Err(JsonFault { at, wanted: Wanted::Value }),
+    let mut reader = Reader(Scanner::new(text, 0));
+    let json = reader.value()?;
+    match reader.peek() {
+        Some(_) => Err(reader.fault(Wanted::End)),
+        None => Ok(json),
     }
 }
 
 /// Parses the next of several values in a text, and advances `at` past it; `None` at the end.
 pub fn next<'a>(text: &'a str, at: &mut usize) -> Result<Option<TextJson<'a>>, JsonFault> {
-    let mut reader = Reader { text, at: *at };
-    reader.skip_blanks();
-    if reader.at >= text.len() {
-        *at = text.len();
-        return Ok(None);
-    }
-    let json = reader.value(0)?;
-    *at = reader.at;
-    Ok(Some(json))
+    let mut reader = Reader(Scanner::new(text, *at));
+    let json = reader.peek().map(|_| reader.value()).transpose()?;
+    *at = reader.0.at();
+    Ok(json)
 }
 
-fn blanks(text: &str) -> usize {
-    text.bytes().take_while(u8::is_ascii_whitespace).count()
-}
-
-fn is_blank(text: &str) -> bool {
-    blanks(text) == text.len()
-}
-
-struct Reader<'a> {
-    text: &'a str,
-    at: usize,
-}
+struct Reader<'a>(Scanner<'a>);
 
 impl<'a> Reader<'a> {
-    fn skip_blanks(&mut self) {
-        self.at += blanks(&self.text[self.at..]);
+    /// Skips blanks, and returns the next byte.
+    fn peek(&mut self) -> Option<u8> {
+        self.0.advance(self.0.bytes().iter().take_while(|byte| byte.is_ascii_whitespace()).count());
+        self.0.peek()
     }
 
-    fn peek(&self) -> Option<u8> {
-        self.text.as_bytes().get(self.at).copied()
+    fn eat(&mut self, sign: u8) -> bool {
+        let is_next = self.peek() == Some(sign);
+        self.0.advance(usize::from(is_next));
+        is_next
     }
 
-    fn fault<T>(&self, wanted: Wanted) -> Result<T, JsonFault> {
-        Err(JsonFault { at: self.at, wanted })
+    fn fault(&self, wanted: Wanted) -> JsonFault {
+        JsonFault { at: self.0.at(), wanted }
     }
 
-    fn value(&mut self, depth: u32) -> Result<TextJson<'a>, JsonFault> {
-        if depth > DEPTH_MAX {
-            return self.fault(Wanted::Less);
-        }
-        self.skip_blanks();
-        let rest = &self.text[self.at..];
-        for (word, value) in [
-            ("null", TextJson::Null),
-            ("true", TextJson::Bool(true)),
-            ("false", TextJson::Bool(false)),
-        ] {
-            if rest.starts_with(word) {
-                self.at += word.len();
-                return Ok(value);
-            }
-        }
-        match self.peek() {
-            Some(b'"') => Ok(TextJson::Text(self.quoted()?)),
-            Some(b'{') => self.object(depth),
-            Some(b'[') => self.list(depth),
+    fn expect(&mut self, sign: u8, wanted: Wanted) -> Result<(), JsonFault> {
+        if self.eat(sign) { Ok(()) } else { Err(self.fault(wanted)) }
+    }
+
+    fn value(&mut self) -> Result<TextJson<'a>, JsonFault> {
+        self.0.enter().ok_or(self.fault(Wanted::Less))?;
+        let value = match self.peek() {
+            Some(b'"') => TextJson::Text(self.string()?),
+            Some(b'{') => TextJson::Object(without_repeats(self.items(b'}', Self::field)?)),
+            Some(b'[') => TextJson::List(self.items(b']', Self::value)?),
             Some(b'-' | b'0'..=b'9') => {
-                let is_part = |c: &u8| matches!(c, b'+' | b'-' | b'.' | b'e' | b'E' | b'0'..=b'9');
-                let length = rest.bytes().take_while(is_part).count();
-                self.at += length;
-                Ok(TextJson::Number(&rest[..length]))
+                let is_part = |c| matches!(c, '+' | '-' | '.' | 'e' | 'E' | '0'..='9');
+                TextJson::Number(self.0.take_while(is_part))
             }
-            _ => self.fault(Wanted::Value),
-        }
+            _ if self.0.eat("null") => TextJson::Null,
+            _ if self.0.eat("true") => TextJson::Bool(true),
+            _ if self.0.eat("false") => TextJson::Bool(false),
+            _ => return Err(self.fault(Wanted::Value)),
+        };
+        self.0.leave();
+        Ok(value)
     }
 
-    fn list(&mut self, depth: u32) -> Result<TextJson<'a>, JsonFault> {
-        self.at += 1;
-        let mut values = Vec::new();
-        if self.ends(b']') {
-            return Ok(TextJson::List(values));
-        }
-        loop {
-            values.push(self.value(depth + 1)?);
-            if self.ends(b']') {
-                return Ok(TextJson::List(values));
+    /// Reads the items between the bracket that is next and `close`.
+    fn items<T>(
+        &mut self,
+        close: u8,
+        item: impl Fn(&mut Self) -> Result<T, JsonFault>,
+    ) -> Result<Vec<T>, JsonFault> {
+        self.0.advance(1);
+        let mut items = Vec::new();
+        while !self.eat(close) {
+            if !items.is_empty() {
+                self.expect(b',', Wanted::CommaOr(close.into()))?;
             }
-            self.comma(']')?;
+            items.push(item(self)?);
         }
+        Ok(items)
     }
 
-    fn object(&mut self, depth: u32) -> Result<TextJson<'a>, JsonFault> {
-        self.at += 1;
-        let mut fields = Vec::new();
-        if self.ends(b'}') {
-            return Ok(TextJson::Object(fields));
+    fn field(&mut self) -> Result<Field<'a>, JsonFault> {
+        if self.peek() != Some(b'"') {
+            return Err(self.fault(Wanted::Name));
         }
-        loop {
-            self.skip_blanks();
-            if self.peek() != Some(b'"') {
-                return self.fault(Wanted::Name);
-            }
-            let name = self.quoted()?;
-            self.skip_blanks();
-            if self.peek() != Some(b':') {
-                return self.fault(Wanted::Colon);
-            }
-            self.at += 1;
-            fields.push((name, self.value(depth + 1)?));
-            if self.ends(b'}') {
-                return Ok(TextJson::Object(without_repeats(fields)));
-            }
-            self.comma('}')?;
-        }
+        let name = self.string()?;
+        self.expect(b':', Wanted::Colon)?;
+        Ok((name, self.value()?))
     }
 
-    fn ends(&mut self, close: u8) -> bool {
-        self.skip_blanks();
-        let is_end = self.peek() == Some(close);
-        self.at += usize::from(is_end);
-        is_end
-    }
-
-    fn comma(&mut self, close: char) -> Result<(), JsonFault> {
-        if self.peek() != Some(b',') {
-            return self.fault(Wanted::CommaOr(close));
-        }
-        self.at += 1;
-        Ok(())
-    }
-
-    fn quoted(&mut self) -> Result<Cow<'a, str>, JsonFault> {
-        let unclosed = JsonFault { at: self.text.len(), wanted: Wanted::Quote };
-        let (text, end) = quoted::read(self.text, self.at, Invalid::Replace).ok_or(unclosed)?;
-        self.at = end;
-        Ok(text)
+    fn string(&mut self) -> Result<Cow<'a, str>, JsonFault> {
+        let end = self.0.at() + self.0.bytes().len();
+        self.0.string(Invalid::Replace).ok_or(JsonFault { at: end, wanted: Wanted::Quote })
     }
 }
 

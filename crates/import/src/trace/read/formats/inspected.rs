@@ -3,93 +3,69 @@
 
 use std::borrow::Cow;
 
-use crate::quoted::{Invalid, unescaped};
+use crate::quoted::Invalid;
+use crate::scanner::Scanner;
 use crate::trace::read::text_json::TextJson;
-
-const DEPTH_MAX: u32 = 20;
-const QUOTES: [char; 3] = ['\'', '"', '`'];
 
 /// Parses the value at byte `at` and advances `at` past it; `None` if there is none.
 pub fn next<'a>(text: &'a str, at: &mut usize) -> Option<TextJson<'a>> {
-    let mut reader = Reader { rest: &text[*at..] };
-    let json = reader.value(0)?;
-    *at = text.len() - reader.rest.len();
+    let mut scanner = Scanner::new(text, *at);
+    let json = value(&mut scanner)?;
+    *at = scanner.at();
     Some(json)
 }
 
-struct Reader<'a> {
-    rest: &'a str,
-}
-
-impl<'a> Reader<'a> {
-    fn eat(&mut self, sign: char) -> bool {
-        let rest = self.rest.trim_start().strip_prefix(sign);
-        self.rest = rest.unwrap_or(self.rest);
-        rest.is_some()
-    }
-
-    fn value(&mut self, depth: u32) -> Option<TextJson<'a>> {
-        if depth > DEPTH_MAX {
-            return None;
-        }
-        if let Some(mut text) = self.quoted() {
-            while self.eat('+') {
-                text.to_mut().push_str(&self.quoted()?);
+fn value<'a>(scanner: &mut Scanner<'a>) -> Option<TextJson<'a>> {
+    scanner.enter()?;
+    let json = match string(scanner) {
+        Some(mut text) => {
+            while scanner.eat_spaced("+") {
+                text.to_mut().push_str(&string(scanner)?);
             }
-            return Some(TextJson::Text(text));
+            TextJson::Text(text)
         }
         // Before a bracket, the word is the name of a class.
-        let word = self.word(&[',', '{', '}', '[', ']', '\n']);
-        if self.eat('[') {
-            return self.items(']', |reader| reader.value(depth + 1)).map(TextJson::List);
-        }
-        if self.eat('{') {
-            return self.items('}', |reader| reader.field(depth + 1)).map(TextJson::Object);
-        }
-        match word {
-            "" => None,
-            "undefined" | "null" => Some(TextJson::Null),
-            word => Some(TextJson::Text(word.into())),
-        }
-    }
+        None => match word(scanner, ",{}[]\n") {
+            _ if scanner.eat_spaced("[") => TextJson::List(items(scanner, "]", value)?),
+            _ if scanner.eat_spaced("{") => TextJson::Object(items(scanner, "}", field)?),
+            "" => return None,
+            "undefined" | "null" => TextJson::Null,
+            word => TextJson::Text(word.into()),
+        },
+    };
+    scanner.leave();
+    Some(json)
+}
 
-    fn field(&mut self, depth: u32) -> Option<(Cow<'a, str>, TextJson<'a>)> {
-        // Quotes around a plain name mean JSON, whose own reader tells best what is wrong with it.
-        let is_json = self.rest.trim_start().starts_with('"');
-        let name = self.quoted().unwrap_or_else(|| self.word(&[':', '{', '\n']).into());
-        (self.eat(':') && (!is_json || name.contains('\''))).then_some(())?;
-        Some((name, self.value(depth)?))
-    }
+fn field<'a>(scanner: &mut Scanner<'a>) -> Option<(Cow<'a, str>, TextJson<'a>)> {
+    // Quotes around a plain name mean JSON, whose own reader tells best what is wrong with it.
+    let is_json = scanner.rest().trim_start().starts_with('"');
+    let name = string(scanner).unwrap_or_else(|| word(scanner, ":{\n").into());
+    (scanner.eat_spaced(":") && (!is_json || name.contains('\''))).then_some(())?;
+    Some((name, value(scanner)?))
+}
 
-    fn items<T>(&mut self, close: char, item: impl Fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
-        let mut items = Vec::new();
-        while !self.eat(close) {
-            (items.is_empty() || self.eat(',')).then_some(())?;
-            items.push(item(self)?);
-        }
-        Some(items)
+fn items<'a, T>(
+    scanner: &mut Scanner<'a>,
+    close: &str,
+    item: fn(&mut Scanner<'a>) -> Option<T>,
+) -> Option<Vec<T>> {
+    let mut items = Vec::new();
+    while !scanner.eat_spaced(close) {
+        (items.is_empty() || scanner.eat(",")).then_some(())?;
+        items.push(item(scanner)?);
     }
+    Some(items)
+}
 
-    fn word(&mut self, ends: &[char]) -> &'a str {
-        let rest = self.rest.trim_start();
-        let (word, rest) = rest.split_at(rest.find(ends).unwrap_or(rest.len()));
-        self.rest = rest;
-        word.trim_end()
-    }
+/// The text up to one of the characters in `ends`, without the whitespace around it.
+fn word<'a>(scanner: &mut Scanner<'a>, ends: &str) -> &'a str {
+    scanner.take_while(char::is_whitespace);
+    scanner.take_while(|c| !ends.contains(c)).trim_end()
+}
 
-    /// A string, which never spans lines.
-    fn quoted(&mut self) -> Option<Cow<'a, str>> {
-        let rest = self.rest.trim_start();
-        let quote = rest.chars().next().filter(|c| QUOTES.contains(c))?;
-        let mut is_escaped = false;
-        let end = rest[1..].find(|c| {
-            let is_end = c == '\n' || (c == quote && !is_escaped);
-            is_escaped = c == '\\' && !is_escaped;
-            is_end
-        })?;
-        let (inside, rest) = rest[1..].split_at(end);
-        self.rest = rest.strip_prefix(quote)?;
-        let has_escapes = inside.contains('\\');
-        Some(if has_escapes { unescaped(inside, Invalid::Replace).into() } else { inside.into() })
-    }
+fn string<'a>(scanner: &mut Scanner<'a>) -> Option<Cow<'a, str>> {
+    scanner.take_while(char::is_whitespace);
+    scanner.peek().filter(|quote| b"'\"`".contains(quote))?;
+    scanner.string_in_line(Invalid::Replace)
 }
