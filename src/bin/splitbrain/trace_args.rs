@@ -35,7 +35,8 @@ pub struct TraceArgs {
     #[arg(long, value_name = "NAME", help_heading = HEADING)]
     execution: Option<String>,
     /// The fields that name the lane, separated by commas; @file for the file's name; @message for
-    /// the sender or receiver; or none
+    /// the sender or receiver; or none. In a counterexample, the variable whose keys are the
+    /// processes, or @variable for a lane per variable
     #[arg(long, value_name = "FIELD", help_heading = HEADING)]
     host: Option<String>,
     /// The field with the event's text; in a log with vector clocks, above or below

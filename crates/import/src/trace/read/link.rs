@@ -15,6 +15,7 @@ use splitbrain_scenario::link::error::{LinkError, LinkErrorKind};
 use crate::trace::read::formats::Rule;
 use crate::trace::read::options::{Options, Setting};
 use crate::trace::read::origin::Origin;
+use crate::trace::read::problem::{Problem, TraceError};
 use crate::trace::read::source::Source;
 use crate::trace::read::trace::FileStart;
 
@@ -161,7 +162,24 @@ pub fn decode_with(link: &str) -> Result<(TraceLink, Options), LinkError> {
         return Err(LinkError::of_whole(LinkErrorKind::TooLong { bytes, max }));
     }
     let text = compressed::unpack_as(compressed::TRACE, payload)?;
-    read(&text).map_err(|error| LinkError::of_whole(LinkErrorKind::File(error)))
+    let (linked, options) =
+        read(&text).map_err(|error| LinkError::of_whole(LinkErrorKind::File(error)))?;
+    let options = without_ignored_host(&linked.source, options);
+    Ok((linked, options))
+}
+
+/// Drops a `host` that is no variable of a counterexample. Older versions ignored that setting for
+/// states, so their links may hold any value.
+fn without_ignored_host(source: &Source, options: Options) -> Options {
+    let is_unknown = |error: TraceError| {
+        matches!(error.problem, Problem::UnknownValue { setting: Setting::Host, .. })
+    };
+    if options.get(Setting::Host).is_none() || !source.read_with(&options).is_err_and(is_unknown) {
+        return options;
+    }
+    let without = options.clone().with(Setting::Host, "");
+    let has_states = source.read_with(&without).is_ok_and(|read| read.trace.origin.has_states());
+    if has_states { without } else { options }
 }
 
 fn read(text: &str) -> Result<(TraceLink, Options), FileError> {

@@ -29,6 +29,7 @@ mod report;
 pub mod search;
 mod source;
 mod spans;
+mod state_lanes;
 mod state_messages;
 mod state_network;
 mod states;
@@ -46,7 +47,9 @@ pub use crate::trace::read::limits::{
 pub use crate::trace::read::link::{
     EncodeError, TraceLink, decode, decode_with, encode, encode_with, is_linked,
 };
-pub use crate::trace::read::options::{FROM_FILE, FROM_MESSAGE, FROM_TEXT, NONE, Options, Setting};
+pub use crate::trace::read::options::{
+    FROM_FILE, FROM_MESSAGE, FROM_TEXT, FROM_VARIABLE, NONE, Options, Setting,
+};
 pub use crate::trace::read::origin::Origin;
 pub use crate::trace::read::problem::{Problem, TraceError};
 pub use crate::trace::read::report::{Assumption, Note, Reading, Report};

@@ -9,6 +9,8 @@ pub const FROM_FILE: &str = "@file";
 /// The value of `host` that takes the sender of the event's message, or its receiver if the event
 /// is a receive.
 pub const FROM_MESSAGE: &str = "@message";
+/// The value of `host` that gives each variable of a counterexample a lane.
+pub const FROM_VARIABLE: &str = "@variable";
 /// The value of `time`, `sender` or `receiver` that searches the event's text.
 pub const FROM_TEXT: &str = "@text";
 

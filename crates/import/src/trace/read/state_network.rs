@@ -174,8 +174,14 @@ impl<'a> Search<'a, '_> {
         ((self.is_process)(from) || (self.is_process)(to)).then_some(Packet { value, from, to })
     }
 
-    /// The fields that the user chose, or the first usual ones that a record has both of.
-    fn ends<'r>(&self, reporter: &Reporter<'r>) -> Result<Option<Ends<'r>>, TraceError> {
+    /// Whether some message is from or to a process.
+    pub fn has_messages(&self, reporter: &Reporter) -> bool {
+        self.find_ends(reporter).0.is_some()
+    }
+
+    /// The fields that the user chose, or the first usual ones that a record has both of. Also
+    /// returns the fields to choose from.
+    fn find_ends<'r>(&self, reporter: &Reporter<'r>) -> (Option<Ends<'r>>, Vec<&'a str>) {
         let mut names = BTreeSet::from([NONE]);
         let mut usual = None;
         let mut look_at = |record: &'a Value, _| {
@@ -196,7 +202,12 @@ impl<'a> Search<'a, '_> {
             self.changed_variables(step)
                 .for_each(|var| self.visit_members(step, var, &mut look_at));
         }
-        let names: Vec<&str> = names.into_iter().collect();
+        (usual, names.into_iter().collect())
+    }
+
+    /// Finds the fields of sender and receiver, and reports them.
+    fn ends<'r>(&self, reporter: &Reporter<'r>) -> Result<Option<Ends<'r>>, TraceError> {
+        let (usual, names) = self.find_ends(reporter);
         for (setting, found) in [
             (Setting::Sender, usual.map(|ends| ends.from)),
             (Setting::Receiver, usual.map(|ends| ends.to)),

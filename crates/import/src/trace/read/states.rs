@@ -1,15 +1,16 @@
 //! Makes a trace of a sequence of states, as model checkers write them. States have no processes.
-//! If several variables map from the same names, each name becomes a lane, with an event wherever
-//! its values change.
+//! If variables map from their names, each name becomes a lane, and otherwise each variable. A lane
+//! has an event wherever its values change.
 
 use std::collections::{BTreeMap, BTreeSet};
-
-use litemap::LiteMap;
 
 use crate::trace::read::axis;
 use crate::trace::read::formats::Input;
 use crate::trace::read::limits::{EACH, EVENTS_MAX, HOSTS_MAX};
+use crate::trace::read::options::{FROM_VARIABLE, NONE, Setting};
 use crate::trace::read::problem::{Problem, TraceError};
+use crate::trace::read::report::{Reporter, listed, unknown_value};
+use crate::trace::read::state_lanes::{self, Keyed};
 use crate::trace::read::state_messages::{self, Behavior, Fate, Sent};
 use crate::trace::read::state_network::{Packet, Search};
 use crate::trace::read::trace::{Event, Fact, Message, Order, Trace};
@@ -17,6 +18,8 @@ use crate::trace::read::value::{State, Value};
 
 /// The lane of variables that belong to no name.
 const OTHER: &str = "other";
+/// The lane of all variables, if there is only one.
+const ONLY: &str = "state";
 /// Names of variables that usually hold the last action, the most telling first.
 const ACTIONS: [&str; 7] = [
     "mbt::actionTaken",
@@ -50,32 +53,92 @@ pub struct States {
     pub has_clocks: bool,
 }
 
-/// Makes a trace. `part` is the variable whose keys become lanes, or [`EACH`].
+/// What the lanes are.
+#[derive(Clone, Copy)]
+enum Lanes<'a> {
+    /// The keys of a variable.
+    Keys(&'a Keyed<'a>),
+    Variables,
+    One,
+}
+
+/// Makes a trace. `part` is the variable whose keys become lanes, or [`EACH`]; older links have it
+/// in place of the setting `host`.
 pub fn trace(mut read: States, part: Option<&str>, input: &Input) -> Result<Trace, TraceError> {
     read.vars = without_shared_path(&read.vars);
     let read = &read;
-    let with_lanes = (0..read.vars.len()).filter(|var| lanes_of(read, *var).is_some());
-    let mut parts: Vec<String> = with_lanes.map(|var| read.vars[var].clone()).collect();
-    parts.push(EACH.to_string());
-    let usual = usual_part(read).unwrap_or_else(|| EACH.to_string());
-    let part = part.unwrap_or(&usual);
-    // Older links name variables with their whole path.
-    let is_part = |known: &String| {
-        known == part || part.strip_suffix(known.as_str()).is_some_and(|path| path.ends_with("::"))
+    let keyed = state_lanes::keyed(&read.vars, &read.states, read.has_indexed_lists);
+    let lanes = match read.has_clocks {
+        // The clocks give the lanes. These only divide the variables among them.
+        true => usual_lanes(read, &keyed, input.report),
+        false => choose_lanes(read, &keyed, part, input.report)?,
     };
-    let position = parts.iter().position(is_part);
-    let no_part = || TraceError::whole(Problem::NoSuchPart { part: part.to_string() });
-    let position = position.ok_or_else(no_part)?;
-    let mut plan = plan(read, &parts[position]);
+    let mut plan = plan(read, &keyed, lanes);
     let messages = messages(read, &mut plan, input)?;
-    let mut trace = build_trace(read, &plan, &parts[position], &messages)?;
-    trace.parts = parts;
-    trace.part = position;
+    let mut trace = build_trace(read, &plan, lanes, &messages)?;
+    trace.parts = keyed.iter().map(|keyed| keyed.name).chain([EACH]).map(String::from).collect();
+    let is_chosen = |keyed: &Keyed| matches!(lanes, Lanes::Keys(chosen) if chosen.var == keyed.var);
+    trace.part = keyed.iter().position(is_chosen).unwrap_or(keyed.len());
     trace.loops_to = read.loops_to;
     trace.order = Order::Steps;
     set_places(read, &mut trace, input.placing.by_time);
     add_messages(&mut trace, &messages);
     Ok(trace)
+}
+
+fn usual_lanes<'a>(read: &States, keyed: &'a [Keyed<'a>], report: &Reporter) -> Lanes<'a> {
+    let otherwise = if read.vars.len() > HOSTS_MAX { Lanes::One } else { Lanes::Variables };
+    state_lanes::of_processes(keyed, report).map_or(otherwise, Lanes::Keys)
+}
+
+/// Returns the lanes that the user asks for, or else the usual ones, and reports the choice.
+fn choose_lanes<'a>(
+    read: &States,
+    keyed: &'a [Keyed<'a>],
+    part: Option<&str>,
+    report: &Reporter,
+) -> Result<Lanes<'a>, TraceError> {
+    let names: Vec<&str> = keyed.iter().map(|keyed| keyed.name).collect();
+    let choices = [&[FROM_VARIABLE, NONE], &names[..]].concat();
+    let named = |name: &str| {
+        // Older links name variables with their whole path.
+        let is_named = |keyed: &&Keyed| {
+            name.strip_suffix(keyed.name)
+                .is_some_and(|path| path.is_empty() || path.ends_with("::"))
+        };
+        keyed.iter().find(is_named).map(Lanes::Keys).or(match name {
+            FROM_VARIABLE | EACH => Some(Lanes::Variables),
+            NONE => Some(Lanes::One),
+            _ => None,
+        })
+    };
+    let no_part = |part: &str| TraceError::whole(Problem::NoSuchPart { part: part.to_string() });
+    let of_part = part.map(|part| named(part).ok_or_else(|| no_part(part))).transpose()?;
+    let of_host = report
+        .given(Setting::Host)
+        .map(|host| named(host).ok_or_else(|| unknown_value(Setting::Host, host, &choices)));
+    let given = of_host.transpose()?.or(of_part);
+    let lanes = given.unwrap_or_else(|| usual_lanes(read, keyed, report));
+    let value = match lanes {
+        Lanes::Keys(keyed) => keyed.name,
+        Lanes::Variables => FROM_VARIABLE,
+        Lanes::One => NONE,
+    };
+    report.assume(Setting::Host, value, &choices);
+    if given.is_none() && matches!(lanes, Lanes::Variables) {
+        let count = names.len();
+        let names = listed(&names);
+        report.note(
+            "lanes_by_variable",
+            count,
+            format!(
+                "Each variable is a lane. If the keys of one are processes, name it with --host: \
+                 {names}."
+            ),
+            format!("每个变量是一条泳道。如果某个变量的键是进程，请用 --host 指定它：{names}。"),
+        );
+    }
+    Ok(lanes)
 }
 
 /// The messages that are delivered or removed. A process without variables gets a lane.
@@ -176,51 +239,6 @@ fn set_places(read: &States, trace: &mut Trace, by_time: bool) {
     trace.events.iter_mut().for_each(|event| event.at = places[event.step as usize]);
 }
 
-/// All keys of a variable that is a map in every state; `None` for other variables.
-fn lanes_of(read: &States, var: usize) -> Option<Vec<String>> {
-    let Some(Value::List(first)) = read.states.first().map(|state| &*state[var]) else {
-        return keys_of(read, var);
-    };
-    // A list that grows or shrinks is a queue.
-    let is_as_long =
-        |state: &State| matches!(&*state[var], Value::List(now) if now.len() == first.len());
-    let is_function = read.has_indexed_lists && (2..=HOSTS_MAX).contains(&first.len());
-    let is_function = is_function && read.states.iter().all(is_as_long);
-    is_function.then(|| (1..=first.len()).map(|index| index.to_string()).collect())
-}
-
-fn keys_of(read: &States, var: usize) -> Option<Vec<String>> {
-    let mut lanes: Vec<String> = Vec::new();
-    for state in &read.states {
-        for key in state[var].keys()? {
-            if !lanes.contains(&key) {
-                lanes.push(key);
-            }
-            if lanes.len() > HOSTS_MAX {
-                return None;
-            }
-        }
-    }
-    (!lanes.is_empty()).then_some(lanes)
-}
-
-/// The variable whose keys should become lanes: the first with those keys that most variables
-/// share. Maps count double, because the fields of a record are often no processes.
-fn usual_part(read: &States) -> Option<String> {
-    let mut counted: LiteMap<Vec<String>, (usize, usize)> = LiteMap::new();
-    for var in 0..read.vars.len() {
-        let Some(mut lanes) = lanes_of(read, var) else { continue };
-        lanes.sort();
-        let is_map = matches!(*read.states[0][var], Value::Map(_));
-        let (count, _) = counted.entry(lanes).or_insert_with(|| (0, var));
-        *count += 1 + usize::from(is_map);
-    }
-    let best = counted
-        .iter()
-        .max_by_key(|(lanes, (count, var))| (*count, lanes.len(), std::cmp::Reverse(*var)))?;
-    Some(read.vars[best.1.1].clone())
-}
-
 /// The state of a lane, as names and values.
 type Lane<'a> = Vec<(String, &'a Value)>;
 
@@ -247,25 +265,19 @@ struct Plan {
     other: Vec<usize>,
 }
 
-fn plan(read: &States, part: &str) -> Plan {
+fn plan(read: &States, keyed: &[Keyed], lanes: Lanes) -> Plan {
     let vars = 0..read.vars.len();
     let is_plain =
         |var: usize| read.states.iter().all(|state| matches!(*state[var], Value::Plain(_)));
     let named = |name: &str| read.vars.iter().position(|var| var == name);
     let action = ACTIONS.iter().find_map(|name| named(name).filter(|var| is_plain(*var)));
     let action = action.filter(|_| read.actions.is_empty());
-    let lanes = named(part).and_then(|var| lanes_of(read, var)).unwrap_or_default();
-    let mut sorted = lanes.clone();
-    sorted.sort();
-    let is_mapped = |var: &usize| {
-        lanes_of(read, *var).is_some_and(|mut own| {
-            own.sort();
-            own == sorted
-        })
-    };
-    let mapped: Vec<usize> = match part {
-        EACH => Vec::new(),
-        _ => vars.clone().filter(is_mapped).collect(),
+    let (lanes, mapped) = match lanes {
+        Lanes::Keys(chosen) => {
+            let mapped = keyed.iter().filter(|other| chosen.shares_lanes(other));
+            (chosen.keys.clone(), mapped.map(|other| other.var).collect())
+        }
+        Lanes::Variables | Lanes::One => (Vec::new(), Vec::new()),
     };
     let always = |var: &usize| {
         let mut pairs = read.states.windows(2);
@@ -280,7 +292,7 @@ fn plan(read: &States, part: &str) -> Plan {
 fn build_trace(
     read: &States,
     plan: &Plan,
-    part: &str,
+    lanes: Lanes,
     messages: &[Sent],
 ) -> Result<Trace, TraceError> {
     let mut active: BTreeSet<(usize, &str)> = BTreeSet::new();
@@ -289,8 +301,8 @@ fn build_trace(
             active.extend([(*sent, packet.from), (*step, packet.to)]);
         }
     }
-    let (mut hosts, each) = match part {
-        EACH => {
+    let (mut hosts, each) = match lanes {
+        Lanes::Variables => {
             let of = plan.other.iter().chain(&plan.counters).copied();
             (Vec::new(), of.collect::<Vec<usize>>())
         }
@@ -304,13 +316,13 @@ fn build_trace(
     let mut trace = Trace::default();
     let mut last: Vec<Lane> = vec![Vec::new(); lane_count + 1];
     for (step, state) in read.states.iter().enumerate() {
-        let lane = |host: usize| match part {
-            EACH => rows_of(&read.vars[each[host]], &state[each[host]]),
+        let lane = |host: usize| match lanes {
+            Lanes::Variables => rows_of(&read.vars[each[host]], &state[each[host]]),
             _ => lane_state(read, plan, state, &hosts[host]),
         };
         let mut now: Vec<Lane> = (0..lane_count).map(lane).collect();
-        let of_other = match part {
-            EACH => Lane::new(),
+        let of_other = match lanes {
+            Lanes::Variables => Lane::new(),
             _ => {
                 plan.other.iter().flat_map(|var| rows_of(&read.vars[*var], &state[*var])).collect()
             }
@@ -338,7 +350,7 @@ fn build_trace(
         last = now;
     }
     if trace.events.iter().any(|event| usize::from(event.host) == lane_count) {
-        hosts.push(OTHER.to_string());
+        hosts.push(if matches!(lanes, Lanes::One) { ONLY } else { OTHER }.to_string());
     }
     trace.hosts = hosts;
     Ok(trace)
@@ -348,13 +360,7 @@ fn build_trace(
 fn lane_state<'a>(read: &States, plan: &Plan, state: &'a State, name: &str) -> Lane<'a> {
     let mut lane = Lane::new();
     for var in &plan.mapped {
-        let value = match &*state[*var] {
-            Value::List(values) => {
-                name.parse::<usize>().ok().and_then(|index| values.get(index.checked_sub(1)?))
-            }
-            other => other.get(name),
-        };
-        let Some(value) = value else { continue };
+        let Some(value) = state[*var].member(name) else { continue };
         match (value.parts(), plan.mapped.len()) {
             // The name of the only variable is left out.
             (Some(parts), 1) => {

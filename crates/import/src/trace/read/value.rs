@@ -191,6 +191,27 @@ impl Value {
         }
     }
 
+    /// Like [`Value::get`], but a list has the keys 1, 2, 3 …, as in TLA+.
+    pub fn member(&self, key: &str) -> Option<&Value> {
+        match self {
+            Value::List(values) => values.get(key.parse::<usize>().ok()?.checked_sub(1)?),
+            other => other.get(key),
+        }
+    }
+
+    /// Whether this text is the value or one within it. Keys don't count.
+    pub fn contains(&self, text: &str) -> bool {
+        match self {
+            Value::Plain(own) => own == text,
+            Value::Tuple(values) | Value::List(values) | Value::Set(values) => {
+                values.iter().any(|value| value.contains(text))
+            }
+            Value::Map(pairs) => pairs.iter().any(|(_, value)| value.contains(text)),
+            Value::Record(fields) => fields.iter().any(|(_, value)| value.contains(text)),
+            Value::Variant(_, value) => value.contains(text),
+        }
+    }
+
     /// The parts of a value whose parts have names: a record, or a list of pairs that begin with a
     /// text.
     pub fn parts(&self) -> Option<Vec<(String, &Value)>> {

@@ -10,6 +10,7 @@ use crate::trace::read::formats::executions::{Execution, Executions, line_number
 use crate::trace::read::formats::tlc_output::{Line, STUTTERING, as_error, classify};
 use crate::trace::read::formats::{Input, tla_value};
 use crate::trace::read::names::Names;
+use crate::trace::read::options::{FROM_VARIABLE, NONE, Setting};
 use crate::trace::read::problem::TraceError;
 use crate::trace::read::states::{self, States};
 use crate::trace::read::trace::{Event, Trace};
@@ -42,7 +43,8 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
     let (position, execution) = executions.choose(input.part.filter(|_| !is_one))?;
     let states = states(input.text, execution);
     note_gaps(&input.text[execution.from..execution.to], input);
-    let host = position_of(&states, HOST);
+    let is_wanted = input.report.given(Setting::Host).is_none_or(|given| given == HOST);
+    let host = position_of(&states, HOST).filter(|_| is_wanted);
     let clock = position_of(&states, CLOCK);
     let trace = match (host, clock) {
         (Some(host), Some(clock)) => with_clocks(states, (host, clock), input)?,
@@ -207,6 +209,7 @@ fn with_clocks(
         states.states.iter().map(|state| (text(&state[host]), text(&state[clock]))).collect();
     let loop_line = states.loops_to.map(|state| states.lines[state as usize]);
     let drawn = states::trace(States { has_clocks: true, ..states }, None, input)?;
+    input.report.assume(Setting::Host, HOST, &[HOST, FROM_VARIABLE, NONE]);
     let mut log = Log::default();
     for (step, (host, clock)) in hosts_and_clocks.iter().enumerate() {
         let Some(start) = clock.find('{') else { continue };
