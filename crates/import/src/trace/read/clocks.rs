@@ -24,6 +24,8 @@ pub(crate) struct LogEvent {
     pub facts: Vec<Fact>,
     /// The log's own time, in ns.
     pub time: Option<u64>,
+    /// The line has no timestamp, although one above it does. See `log::untimed`.
+    pub is_untimed: bool,
 }
 
 #[derive(Clone, Debug, Default)]

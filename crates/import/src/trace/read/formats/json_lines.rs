@@ -5,7 +5,7 @@ use crate::trace::read::clocks::{Log, LogEvent};
 use crate::trace::read::formats::{Input, is_list, json_error};
 use crate::trace::read::limits::EVENTS_MAX;
 use crate::trace::read::log::columns::is_named;
-use crate::trace::read::log::{self, Layout, header, lanes, times};
+use crate::trace::read::log::{self, Layout, header, lanes, times, untimed};
 use crate::trace::read::problem::{Problem, TraceError};
 use crate::trace::read::text_json::{self, JsonFault, Lines, TextJson};
 use crate::trace::read::trace::Trace;
@@ -84,6 +84,7 @@ fn events_in<'a, 'b>(json: &'b TextJson<'a>) -> &'b [TextJson<'a>] {
 pub fn read(input: &Input) -> Result<Trace, TraceError> {
     input.refuse_part()?;
     let text = input.text;
+    let files = &input.report.files;
     let lines = Lines::of(input.text);
     let mut log = Log::default();
     for Entry { at, prefix, json } in entries(text) {
@@ -93,7 +94,7 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
             Err(fault) if is_list(text) && log.events.is_empty() => {
                 return Err(json_error(text, fault));
             }
-            Err(_) if times::continues(input.above(&mut log, line), line_at(text, at)) => continue,
+            Err(_) if untimed::add(&mut log.events, files, line, line_at(text, at)) => continue,
             Err(fault) => {
                 log.left_out.add(TraceError::at(line as usize, Problem::Json(fault)));
                 continue;

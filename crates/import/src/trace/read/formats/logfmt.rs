@@ -4,7 +4,7 @@ use crate::quoted::{self, Invalid};
 use crate::trace::read::clocks::{Log, LogEvent};
 use crate::trace::read::formats::Input;
 use crate::trace::read::limits::EVENTS_MAX;
-use crate::trace::read::log::{self, Layout, header, times};
+use crate::trace::read::log::{self, Layout, header, untimed};
 use crate::trace::read::problem::{Problem, TraceError};
 use crate::trace::read::trace::Trace;
 
@@ -18,10 +18,10 @@ pub fn recognizes(text: &str) -> bool {
     for line in lines {
         match fields(line) {
             Some(fields) => events.push(LogEvent { fields, ..LogEvent::default() }),
-            None => others += usize::from(!times::continues(events.last_mut(), line)),
+            None => others += usize::from(!untimed::add(&mut events, &[], 0, line)),
         }
     }
-    events.len() > others
+    events.iter().filter(|event| !event.is_untimed).count() > others
 }
 
 pub fn read(input: &Input) -> Result<Trace, TraceError> {
@@ -35,7 +35,7 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
             Some(fields) => {
                 log.events.push(LogEvent { line: line as u32, fields, ..LogEvent::default() })
             }
-            None if times::continues(input.above(&mut log, line as u32), text) => {}
+            None if untimed::add(&mut log.events, &input.report.files, line as u32, text) => {}
             None => log.left_out.add_lines(line, 1),
         }
     }

@@ -24,14 +24,13 @@ mod tlc_output;
 mod tlc_toolbox;
 mod zipkin;
 
-use crate::trace::read::clocks::{Log, LogEvent};
 use crate::trace::read::options::Setting;
 use crate::trace::read::order::Placing;
 use crate::trace::read::origin::Origin;
 use crate::trace::read::problem::{Problem, TraceError, is_of_clients};
 use crate::trace::read::report::Reporter;
 use crate::trace::read::text_json::{self, JsonFault, TextJson, Wanted};
-use crate::trace::read::trace::{Trace, place};
+use crate::trace::read::trace::Trace;
 
 /// The expressions by which a log is read, as ShiViz has them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,12 +61,6 @@ pub struct Input<'a> {
 }
 
 impl Input<'_> {
-    /// Returns the log's latest event, if it comes from the same file as `line`.
-    fn above<'a>(&self, log: &'a mut Log, line: u32) -> Option<&'a mut LogEvent> {
-        let file = |line| place(&self.report.files, line).0;
-        log.events.last_mut().filter(|event| file(event.line) == file(line))
-    }
-
     /// Fails if a part was asked for, because the format has a single execution.
     fn refuse_part(&self) -> Result<(), TraceError> {
         let missing =

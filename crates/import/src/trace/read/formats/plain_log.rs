@@ -12,6 +12,7 @@ use crate::trace::read::log::lanes::{NODE, names_files};
 use crate::trace::read::log::{self, Layout, header, prose, times};
 use crate::trace::read::options::{FROM_FILE, NONE, Setting};
 use crate::trace::read::problem::{Problem, TraceError};
+use crate::trace::read::report::Reporter;
 use crate::trace::read::trace::{FileStart, Trace, place};
 
 const CONTAINER: &str = "container";
@@ -26,7 +27,7 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
     let report = input.report;
     let mut lines = lines(&text)?;
     let time_unit = take_counters(&mut lines);
-    let mut log = Log { events: joined(lines, &report.files), ..Log::default() };
+    let mut log = Log { events: joined(lines, report), ..Log::default() };
     let has_messages = maelstrom::add_fields(&mut log.events, NODE);
     let has_nodes = has_messages || add_nodes(&mut log.events, time_unit.is_some());
     let host = Some(host(&log.events, has_nodes, has_messages, &report.files));
@@ -56,23 +57,54 @@ fn lines(text: &str) -> Result<Vec<LogEvent>, TraceError> {
     Ok(events.collect())
 }
 
-/// Appends each line without a timestamp to the latest timestamped event of its file and container.
-fn joined(lines: Vec<LogEvent>, files: &[FileStart]) -> Vec<LogEvent> {
+/// What the next line of one file and container follows.
+#[derive(Default)]
+struct Above {
+    /// The index of the latest event, and the indentation of its line.
+    event: Option<(usize, usize)>,
+    /// The indentation of the latest event with a timestamp.
+    timed_indent: Option<usize>,
+}
+
+/// Appends each line to the event above, of its file and container, if it is indented further.
+fn joined(lines: Vec<LogEvent>, report: &Reporter) -> Vec<LogEvent> {
     let mut events = Vec::<LogEvent>::new();
-    let mut latest = BTreeMap::<_, usize>::new();
+    let mut streams = BTreeMap::<_, Above>::new();
+    let mut indented = Vec::new();
     for line in lines {
-        let stream = (place(files, line.line).0, field(&line, CONTAINER).map(str::to_string));
+        let container = field(&line, CONTAINER).map(str::to_string);
+        let above = streams.entry((place(&report.files, line.line).0, container)).or_default();
+        let text = line.text.trim_start();
+        let indent = line.text.len() - text.len();
         let is_timed = field(&line, "time").is_some() || header::written_time(&line.text).is_some();
-        if let Some(above) = latest.get(&stream).filter(|_| !is_timed) {
-            events[*above].text.extend(["\n", &line.text]);
+        // A test runner indents a whole log under its own heading.
+        let is_at_margin = is_timed && above.timed_indent.is_none_or(|timed| indent <= timed);
+        if let Some((event, _)) = above.event.filter(|(_, own)| indent > *own && !is_at_margin) {
+            events[event].text.extend(["\n", &line.text]);
+            indented.push(line.line);
             continue;
         }
-        if is_timed && !times::starts_like_duration(&line.text) {
-            latest.insert(stream, events.len());
+        let is_untimed = !is_timed && above.timed_indent.is_some();
+        above.event = Some((events.len(), indent));
+        if is_timed && !times::starts_like_duration(text) {
+            above.timed_indent = Some(indent);
         }
-        events.push(LogEvent { text: line.text.trim_start().to_string(), ..line });
+        events.push(LogEvent { text: text.to_string(), is_untimed, ..line });
     }
+    note_indented(&indented, report);
     events
+}
+
+fn note_indented(lines: &[u32], report: &Reporter) {
+    let Some(first) = lines.first() else { return };
+    let count = lines.len();
+    let line = report.line(*first);
+    report.note(
+        "indented_lines",
+        count,
+        format!("Indented lines that continue the event above: {count} (first: {}).", line.en),
+        format!("{count} 个缩进的行并入了上一个事件（首个：{}）。", line.zh),
+    );
 }
 
 /// If most lines start with a rising number, moves it to the field `time`. Returns the unit if the
@@ -117,7 +149,10 @@ fn add_nodes(events: &mut [LogEvent], has_topics: bool) -> bool {
     let names: Vec<Option<String>> = events.iter().map(|event| name(&event.text)).collect();
     let lanes: BTreeMap<_, _> =
         names.iter().flatten().rev().map(|name| (name.to_lowercase(), name)).collect();
-    if names.iter().flatten().count() * 2 < events.len() || lanes.len() > HOSTS_MAX {
+    // An untimed line without a name is of the node above it.
+    let unnamed =
+        events.iter().zip(&names).filter(|(event, name)| name.is_none() && !event.is_untimed);
+    if names.iter().flatten().count() < unnamed.count() || lanes.len() > HOSTS_MAX {
         return false;
     }
     for (event, name) in events.iter_mut().zip(&names) {

@@ -85,7 +85,9 @@ fn is_list(events: &[LogEvent], ends: &[Endpoint], peers: &Peers, report: &Repor
     if !may_be_list || report.given(Setting::Host) == Some(FROM_MESSAGE) {
         return may_be_list;
     }
-    let (lines, others): (Vec<_>, Vec<_>) = events.iter().partition(|event| peers.has_both(event));
+    let (lines, mut others): (Vec<_>, Vec<_>) =
+        events.iter().partition(|event| peers.has_both(event));
+    others.retain(|event| !event.is_untimed);
     let says = |event: &&LogEvent| peers.direction(event).or_else(|| prose::direction(&event.text));
     // Among other lines, `from` and `to` may be about something else, such as a change of leader.
     let are_messages =

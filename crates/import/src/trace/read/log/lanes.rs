@@ -96,7 +96,8 @@ pub fn assign(
                 others.iter().find_map(|column| take_name(event, &[&column.path], peers))
             }),
         };
-        hosts.push(name.map(|name| log.names.number(&name)));
+        let above = hosts.last().copied().flatten().filter(|_| event.is_untimed);
+        hosts.push(name.map(|name| log.names.number(&name)).or(above));
     }
     // In a file with a single host, events that name none are its events too.
     let mut of_files: BTreeMap<usize, BTreeSet<u32>> = BTreeMap::new();

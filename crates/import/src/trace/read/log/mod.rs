@@ -14,10 +14,12 @@ mod matching;
 pub mod prose;
 mod texts;
 pub mod times;
+pub mod untimed;
 
 use crate::trace::read::clocks::{self, Log};
 use crate::trace::read::log::columns::Columns;
 use crate::trace::read::log::endpoints::Peers;
+use crate::trace::read::log::untimed::Aside;
 use crate::trace::read::order::Placing;
 use crate::trace::read::problem::TraceError;
 use crate::trace::read::trace::Trace;
@@ -42,6 +44,7 @@ pub fn trace(mut log: Log, layout: Layout, placing: Placing) -> Result<Trace, Tr
     if log.events.is_empty() {
         return clocks::trace(log, placing);
     }
+    let aside = if layout.is_structured { Aside::take(&mut log) } else { Aside::default() };
     let found = clock_fields::take(&mut log, layout.is_structured, report)?;
     let member = etcd::add_members(&mut log.events, layout.host, report);
     let columns = Columns::of(&log.events);
@@ -50,6 +53,7 @@ pub fn trace(mut log: Log, layout: Layout, placing: Placing) -> Result<Trace, Tr
     let host = (member.or(layout.host), member.is_some() || !layout.is_structured);
     lanes::assign(&mut log, &columns, &peers, host, report)?;
     let unread = found.check(&mut log, &columns, report);
+    aside.restore(&mut log);
     let times = times::assign(&mut log, &columns, layout, placing)?;
     if layout.is_structured {
         texts::complete(&mut log.events, &times);

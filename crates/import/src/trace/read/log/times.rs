@@ -8,7 +8,7 @@ use crate::stamp::{self, Stamp};
 use crate::trace::read::clocks::{Log, LogEvent};
 use crate::trace::read::log::calendar;
 use crate::trace::read::log::columns::{Columns, field, is_named};
-use crate::trace::read::log::{Layout, header};
+use crate::trace::read::log::{Layout, header, untimed};
 use crate::trace::read::midnight::{DAY_NS, dated_times};
 use crate::trace::read::options::{FROM_TEXT, NONE, Setting};
 use crate::trace::read::order::Placing;
@@ -79,10 +79,11 @@ pub fn assign(
     }
     let unit = layout.time_unit.or_else(|| unit_hint(&log.events, paths.first()?));
     let times = calendar::times(&stamps, unit, report)?;
-    let missing = times.iter().filter(|time| time.is_none()).count();
+    let timed = || log.events.iter().zip(&times).filter(|(event, _)| !event.is_untimed);
+    let missing = timed().filter(|(_, time)| time.is_none()).count();
     // With clocks, an event without a time can only stand right after its causes.
-    let is_enough = missing * if log.is_without_clocks { 2 } else { 10 } <= times.len();
-    if let Some(first) = times.iter().position(Option::is_none).map(|at| &log.events[at]) {
+    let is_enough = missing * if log.is_without_clocks { 2 } else { 10 } <= timed().count();
+    if let Some((first, _)) = timed().find(|(_, time)| time.is_none()) {
         note_missing(missing, first.line, written(first), is_enough, report);
     }
     if !is_enough {
@@ -107,19 +108,8 @@ pub fn assign(
             move_to_field(event);
         }
     }
+    untimed::inherit_times(&mut log.events, report);
     Ok(paths)
-}
-
-/// Appends a line without a timestamp, as of a stack trace, to the structured event `above` if that
-/// has one. Returns whether it did.
-pub fn continues(above: Option<&mut LogEvent>, line: &str) -> bool {
-    let is_own =
-        line.contains("{\"") || line.starts_with('{') || header::written_time(line).is_some();
-    let (container, line) = header::container(line);
-    let above = above
-        .filter(|event| !is_own && (container.is_none() || field(event, "container") == container));
-    let above = above.filter(|event| event.fields.iter().any(|(path, _)| is_named(path, TIMES)));
-    above.map(|above| above.text.extend(["\n", line.trim_end()])).is_some()
 }
 
 /// Chooses the fields that make up an event's time: the first common one with a readable timestamp,
@@ -127,7 +117,8 @@ pub fn continues(above: Option<&mut LogEvent>, line: &str) -> bool {
 fn time_fields(events: &[LogEvent], columns: &Columns) -> Vec<String> {
     let named = columns.named(TIMES);
     let first = |path: &str| events.iter().find_map(|event| stamp::parse(field(event, path)?));
-    let is_common = |count: usize| count * 2 >= events.len();
+    let timed = events.iter().filter(|event| !event.is_untimed).count();
+    let is_common = |count: usize| count * 2 >= timed;
     let mut common = named.iter().filter(|column| is_common(column.count));
     let readable = common.clone().find(|column| first(&column.path).is_some());
     let is_enough = is_common(named.iter().map(|column| column.count).sum());
@@ -264,6 +255,8 @@ pub fn sort(events: &mut [LogEvent], placing: Placing) {
         let falls = times.windows(2).filter(|two| is_earlier(two[1], two[0])).count();
         let rises = times.windows(2).filter(|two| is_earlier(two[0], two[1])).count();
         if falls > 1 && falls > 4 * rises {
+            // Untimed lines stay after the line above them.
+            events.chunk_by_mut(|_, next| next.is_untimed).for_each(<[_]>::reverse);
             events.reverse();
             reversed += events.len();
         }
