@@ -23,7 +23,7 @@ Options:
       --height <PIXELS>        The height of the player
       --theme <THEME>          light, dark or contrast; both writes FILE.svg and FILE-dark.svg
       --lang <LANG>            en or zh
-  -o, --output <FILE>          Write to this file instead of standard output
+  -o, --output <FILE>          Write the SVG to this file; - is standard output, the default
   -h, --help                   Print help
   -V, --version                Print version
 
@@ -70,7 +70,9 @@ function read(argument) {
  * @param {string | undefined} output
  */
 function targets(theme, output) {
-  if (theme !== "both") return [{ theme, file: output }];
+  const format = output?.match(/\.(a?png|jpe?g|gif|webp|avif|bmp|tiff?|pdf|eps|mp4)$/i)?.[1];
+  if (format) throw new Error(`render writes only SVG, not ${format.toUpperCase()}; name a .svg file and convert it`);
+  if (theme !== "both") return [{ theme, file: output === "-" ? undefined : output }];
   if (!output?.endsWith(".svg")) throw new Error("--theme both needs -o with a file name that ends in .svg");
   return [{ theme: "light", file: output }, { theme: "dark", file: output.replace(/\.svg$/, "-dark.svg") }];
 }

@@ -17,7 +17,9 @@ fn meant(name: &str) -> Option<&'static str> {
     let (topic, story) = name.split_once('.').unwrap_or(("", name));
     let of_script = crate::entry(&format!("{}.{story}", OwnProtocol::ID));
     let of_script = of_script.filter(|_| topic.is_empty() || is_sandbox_name(topic));
-    of_script.map(|entry| entry.id).or_else(|| similar(name, &Vec::from_iter(ids)))
+    let ids = Vec::from_iter(ids);
+    let completed = || ids.iter().copied().find(|id| !name.is_empty() && id.starts_with(name));
+    of_script.map(|entry| entry.id).or_else(|| similar(name, &ids)).or_else(completed)
 }
 
 /// The message of an error, and for an unknown name the one that was probably meant.

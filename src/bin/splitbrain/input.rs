@@ -11,6 +11,7 @@ use splitbrain::experiment::link::is_experiment;
 use splitbrain::experiment::valid::ValidExperiment;
 use splitbrain::scenario::file;
 use splitbrain::scenario::imported_trace::{self, TRACE_BYTES_MAX};
+use splitbrain::scenario::link::error::LinkErrorKind;
 use splitbrain::scenario::link::{self, Decoded};
 use splitbrain_code::link::is_test;
 use splitbrain_import::{Detected, SCRIPT_EXTENSION, binary_kind, decode_text, detect, is_latin1};
@@ -126,7 +127,11 @@ impl<'a> RawInput<'a> {
             Detected::Link(text) if is_experiment(&text) => {
                 return catalog::read_experiment(&text).map(Input::Experiment).map_err(invalid);
             }
-            Detected::Link(text) => link::decode(&text, PROTOCOLS).map_err(|error| {
+            Detected::Link(text) => link::decode(&text, PROTOCOLS).map_err(|mut error| {
+                // A typed name that only begins like a scenario's is misspelt, and not cut off.
+                if matches!(error.kind, LinkErrorKind::Cut { .. }) && error.text == self.argument {
+                    error.kind = LinkErrorKind::UnknownScenario;
+                }
                 if self.looks_like_missing_file() {
                     invalid(format!("{}: no such file, and not a valid link", self.argument))
                 } else {

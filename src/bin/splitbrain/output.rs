@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, StdoutLock, Write};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 
@@ -42,6 +42,11 @@ impl Write for Output {
         let result = self.stdout.flush();
         self.or_dropped(result, ())
     }
+}
+
+/// Whether the name of an output file stands for standard output.
+pub fn is_stdout(path: &Path) -> bool {
+    path == Path::new("-")
 }
 
 /// Prints a value as one line of JSON.

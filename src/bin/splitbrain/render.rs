@@ -24,7 +24,7 @@ use splitbrain_render::trace::Trace;
 use crate::choice::one_of;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{self, Input};
-use crate::output::warn;
+use crate::output::{is_stdout, warn};
 use crate::progress::Progress;
 use crate::simulation::Simulation;
 use crate::sweep::{self, threads};
@@ -33,6 +33,11 @@ use crate::trace_args::TraceArgs;
 
 /// The value of `--theme` that draws the two images of a figure.
 const BOTH: &str = "both";
+
+/// The extensions of picture formats that `render` can't write.
+const OTHER_FORMATS: [&str; 13] = [
+    "png", "apng", "jpg", "jpeg", "gif", "webp", "avif", "bmp", "tif", "tiff", "pdf", "eps", "mp4",
+];
 
 const EXAMPLES: &str = "\
 Examples:
@@ -89,7 +94,7 @@ pub struct RenderArgs {
     /// The language of the labels
     #[arg(long, default_value = "en", value_parser = one_of(LANGS, lang_tag))]
     lang: Lang,
-    /// Write to this file instead of standard output
+    /// Write the SVG to this file; - is standard output, the default
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     #[command(flatten)]
@@ -132,8 +137,16 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
 }
 
 fn targets(args: &RenderArgs) -> Result<Vec<Target>, CliError> {
+    let extension = args.output.as_deref().and_then(Path::extension).unwrap_or_default();
+    if let Some(format) = OTHER_FORMATS.iter().find(|it| extension.eq_ignore_ascii_case(it)) {
+        return Err(invalid(format!(
+            "render writes only SVG, not {}; name a .svg file and convert it, or save a PNG with \
+             Share in the page",
+            format.to_uppercase()
+        )));
+    }
     if let Some(theme) = THEMES.into_iter().find(|theme| *theme == args.theme) {
-        return Ok(vec![(theme, args.output.clone())]);
+        return Ok(vec![(theme, args.output.clone().filter(|path| !is_stdout(path)))]);
     }
     let stem = args.output.as_deref().and_then(Path::to_str).and_then(|it| it.strip_suffix(".svg"));
     let stem =

@@ -20,7 +20,7 @@ use self::report::{Suite, SuiteJson, annotation, junit, warning_line};
 use crate::constants::Constants;
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::input::read_text;
-use crate::output::json_line;
+use crate::output::{is_stdout, json_line};
 
 const FILE_BYTES_MAX: usize = 256 << 20;
 
@@ -54,7 +54,7 @@ pub struct CheckArgs {
     /// Lists of runs, scenario files or scripts (.sb)
     #[arg(value_name = "FILE", required = true)]
     files: Vec<String>,
-    /// Write a JUnit report to this file
+    /// Write a JUnit report to this file; - prints it instead of the results
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
     /// Print GitHub annotations; automatic in GitHub Actions
@@ -80,6 +80,12 @@ pub struct CheckArgs {
 pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     args.budget.as_deref().map(str::parse::<SearchBudget>).transpose().map_err(invalid)?;
     let annotates = args.github || std::env::var("GITHUB_ACTIONS").is_ok_and(|on| on == "true");
+    let prints_junit = args.junit.as_deref().is_some_and(is_stdout);
+    if prints_junit && args.json {
+        return Err(invalid(
+            "--json and --junit can't both use standard output; give --junit a file",
+        ));
+    }
     let mut suites = Vec::new();
     for file in &args.files {
         let text = read_text(file, FILE_BYTES_MAX)?;
@@ -88,16 +94,19 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
             false => list::check(file, &text, args)?,
         };
         match args.json {
+            _ if prints_junit => {}
             true => json_line(&SuiteJson::from(&suite), out)?,
             false => print_suite(&suite, annotates, out)?,
         }
         out.flush()?;
         suites.push(suite);
     }
-    if let Some(file) = &args.junit {
-        fs::write(file, junit(&suites)).map_err(file_error(file))?;
+    match &args.junit {
+        Some(_) if prints_junit => out.write_all(junit(&suites).as_bytes())?,
+        Some(file) => fs::write(file, junit(&suites)).map_err(file_error(file))?,
+        None => {}
     }
-    if !args.json {
+    if !args.json && !prints_junit {
         print_summary(&suites, out)?;
     }
     let fails = |suite: &Suite| {

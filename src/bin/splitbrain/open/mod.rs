@@ -19,7 +19,7 @@ use splitbrain_runner::Recording;
 use self::page::Content;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{RawInput, check_length, label, read_bytes};
-use crate::output::{note, write_temporary};
+use crate::output::{is_stdout, note, write_temporary};
 use crate::test::links;
 use crate::trace;
 use crate::trace_args::TraceArgs;
@@ -55,7 +55,7 @@ pub struct OpenArgs {
     /// The WASI module to run, if the link is that of a test
     #[arg(long, value_name = "FILE", requires = "input", conflicts_with = "TraceArgs")]
     bin: Option<String>,
-    /// Write the HTML file here instead of the temporary directory
+    /// Write the HTML file here instead of the temporary directory; - prints it and opens nothing
     #[arg(short, long, value_name = "FILE")]
     output: Option<PathBuf>,
     /// Only print the address
@@ -80,6 +80,7 @@ pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
     };
     let html = page::with_content(&page::load()?, &content)?;
     let path = match &args.output {
+        Some(path) if is_stdout(path) => return Ok(out.write_all(html.as_bytes())?),
         Some(path) => fs::write(path, html).map(|()| path.clone()).map_err(file_error(path))?,
         // It is kept, because there is no telling when the browser has read it.
         None => {

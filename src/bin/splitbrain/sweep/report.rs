@@ -2,7 +2,7 @@
 
 use std::fs::File;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::{Args, value_parser};
 use splitbrain::experiment::csv;
@@ -14,7 +14,7 @@ use splitbrain::experiment::valid::ValidExperiment;
 
 use super::{json, text, threads};
 use crate::error::{CliError, file_error, invalid};
-use crate::output::json_line;
+use crate::output::{is_stdout, json_line};
 use crate::progress::Progress;
 
 #[derive(Args)]
@@ -36,7 +36,7 @@ impl ReportArgs {
     }
 
     pub fn prints_csv(&self) -> bool {
-        self.csv.as_deref() == Some(Path::new("-"))
+        self.csv.as_deref().is_some_and(is_stdout)
     }
 
     /// Fails before a long sweep if its results could not be written. An existing file stays as it

@@ -3,6 +3,7 @@
 use std::ops::Range;
 use std::path::PathBuf;
 
+use clap::builder::{PathBufValueParser, TypedValueParser};
 use clap::{Args, value_parser};
 use splitbrain::experiment::shard::Shard;
 use splitbrain_maelstrom::Epoch;
@@ -11,6 +12,7 @@ use splitbrain_runner::intended_option;
 use super::options::WorkloadArgs;
 use super::output::OutputArgs;
 use crate::error::{CliError, invalid};
+use crate::output::is_stdout;
 
 const EXAMPLES: &str = "\
 Build a WASI module:
@@ -67,7 +69,7 @@ pub struct TestArgs {
     #[arg(long, value_name = "N", default_value_t = Epoch::LATEST)]
     pub epoch: Epoch,
     /// Save the reported run, so that --replay can show it without the program
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", value_parser = PathBufValueParser::new().try_map(not_stdout))]
     pub record: Option<PathBuf>,
     /// Replay a recording, and check it again
     #[arg(long, value_name = "FILE", conflicts_with_all = [
@@ -106,4 +108,11 @@ impl TestArgs {
 fn variable(text: &str) -> Result<(String, String), &'static str> {
     let pair = text.split_once('=').filter(|(name, _)| !name.is_empty());
     pair.map(|(name, value)| (name.into(), value.into())).ok_or("expected NAME=VALUE")
+}
+
+fn not_stdout(path: PathBuf) -> Result<PathBuf, &'static str> {
+    if is_stdout(&path) {
+        return Err("a recording is binary and can't share standard output; name a file");
+    }
+    Ok(path)
 }
