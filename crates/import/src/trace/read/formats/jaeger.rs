@@ -32,7 +32,7 @@ pub fn spans(json: &TextJson, line_of: &LineOf) -> Option<Vec<Span>> {
 fn resource(process: &TextJson) -> Rc<Fields> {
     let service = process.get("serviceName").and_then(TextJson::text);
     let service = service.map(|name| (SERVICE.to_string(), name.to_string()));
-    Rc::new(service.into_iter().chain(pairs(process, "tags")).collect())
+    Rc::new(service.into_iter().chain(tags(process)).collect())
 }
 
 fn span(json: &TextJson, line_of: &LineOf) -> Span {
@@ -47,7 +47,7 @@ fn span(json: &TextJson, line_of: &LineOf) -> Span {
             _ => follows.push((of_trace.to_string(), id)),
         }
     }
-    let fields = pairs(json, "tags");
+    let fields = tags(json);
     let start = json.ns_at("startTime").filter(|start| *start > 0);
     Span {
         trace: trace.to_string(),
@@ -77,6 +77,13 @@ fn event(log: &TextJson) -> SpanEvent {
     let all = fields.iter().map(|(key, value)| format!("{key} {value}"));
     let name = if named.is_empty() { all.collect::<Vec<_>>().join(", ") } else { named.join(": ") };
     SpanEvent { time: log.ns_at("timestamp"), name, fields }
+}
+
+/// The tags of a span or a process. In Elasticsearch, some may be fields of `tag`, with `@` for dots.
+fn tags(json: &TextJson) -> Fields {
+    let fields = json.get("tag").map(TextJson::flat).unwrap_or_default().into_iter();
+    let fields = fields.map(|(key, value)| (key.replace('@', "."), value));
+    pairs(json, "tags").into_iter().chain(fields).collect()
 }
 
 fn pairs(json: &TextJson, name: &str) -> Fields {

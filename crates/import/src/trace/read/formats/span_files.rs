@@ -66,8 +66,8 @@ fn collect(json: &TextJson, line_of: &LineOf, spans: &mut Vec<Span>) -> u32 {
         spans.extend(found);
         return 0;
     }
-    // Servers wrap their answers.
-    match ["data", "result", "trace"].iter().find_map(|name| json.get(name)).unwrap_or(json) {
+    // Servers wrap their answers; the last two are Elasticsearch's.
+    match json.first_of(&["data", "result", "trace", "hits", "_source"]).unwrap_or(json) {
         TextJson::List(values) => values.iter().map(|json| collect(json, line_of, spans)).sum(),
         inner if !std::ptr::eq(inner, json) => collect(inner, line_of, spans),
         _ => 1,

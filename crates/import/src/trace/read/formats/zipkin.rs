@@ -19,6 +19,7 @@ pub fn spans(json: &TextJson, line_of: &LineOf) -> Option<Vec<Span>> {
         *name = SERVICE.to_string();
     }
     let fields = json.get("tags").map(TextJson::flat).unwrap_or_default();
+    let error = field(&fields, "error");
     let start = json.ns_at("timestamp").filter(|start| *start > 0);
     let event = |annotation: &TextJson| SpanEvent {
         time: annotation.ns_at("timestamp"),
@@ -35,7 +36,9 @@ pub fn spans(json: &TextJson, line_of: &LineOf) -> Option<Vec<Span>> {
         is_shared: json.get("shared") == Some(&TextJson::Bool(true)),
         start,
         end: start.zip(json.ns_at("duration")).map(|(start, ns)| start.saturating_add(ns)),
-        has_failed: field(&fields, "error").is_some(),
+        has_failed: error.is_some(),
+        // The tag is the failure's message, but some tracers only set it to true.
+        status: error.filter(|error| *error != "true").unwrap_or_default().to_string(),
         events: json.list_at("annotations").iter().map(event).collect(),
         line: line_of(id),
         fields,
