@@ -16,6 +16,13 @@ const LONG = Array.from({ length: 400 }, (_, index) => {
   return `step ${index}${index % 50 ? "" : " checkpoint"}\n${host} ${JSON.stringify(clock)}\n`;
 }).join("");
 
+/** Five servers that log 100 characters twice a second. The 24th event has a stack trace. */
+const SERVERS = Array.from({ length: 60 }, (_, index) => {
+  const time = new Date(Date.UTC(2026, 0, 2) + index * 500).toISOString();
+  const text = `appended entry ${index} `.padEnd(100, "x");
+  return `store-server-${index % 5} | ${time} ${text}\n${index === 23 ? "store-server-3 | \tat demo.Log.append(Log.java:41)\n" : ""}`;
+}).join("");
+
 /** Drops a file with this name, or pastes the text where there is none. */
 function hand(tab, text, name) {
   return tab.evaluate(
@@ -205,6 +212,58 @@ export default [
       });
       await tab.until("two lanes", () => document.querySelectorAll(".spacetime .lane-name").length === 2);
       assert.match(await tab.text(".assumptions summary"), /Host who/);
+    },
+  },
+  {
+    name: "foreign: each event has a row of 100 characters under the diagram, in step with it",
+    tab: { width: 1366, height: 800 },
+    async run(tab) {
+      await open(tab, "paxos.peace");
+      await hand(tab, SERVERS, "servers.log");
+      await reach(tab, "the log", (now) => now.events === 60);
+      await tab.find(".trace-events li.now");
+      assert.equal(await tab.count(".cluster, .side-panel"), 0);
+      const list = await tab.evaluate(() => {
+        const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+        const texts = [...document.querySelectorAll(".trace-events .what")];
+        return {
+          isUnder: box(".trace-events").top >= box(".lower").bottom,
+          isLarger: box(".trace-events").height > box(".lower").height,
+          shortest: Math.min(...texts.map((text) => text.textContent.length)),
+          cut: texts.filter((text) => text.scrollWidth > text.clientWidth).length,
+          wrapped: texts.filter((text) => text.clientHeight > 24).length,
+        };
+      });
+      assert.deepEqual(list, { isUnder: true, isLarger: true, shortest: 100, cut: 0, wrapped: 0 });
+      assert.equal(await tab.text(".trace-events li.now .at"), "11.500 s");
+      assert.equal(await tab.text(".spacetime .now-time"), "11.5 s");
+      assert.equal(await tab.text(".trace-events li.now .more"), "+1 line");
+      await tab.click(".trace-events li.now > button");
+      await reach(tab, "the selection", (now) => now.selection === "event 23");
+      assert.match(await tab.text(".trace-events li.sel"), /Log\.java:41/);
+      await tab.press("End");
+      await tab.until("the last row in view", () => {
+        const row = document.querySelector(".trace-events ol > li.now:last-child");
+        const list = document.querySelector(".trace-events .scroll").getBoundingClientRect();
+        return row && row.getBoundingClientRect().bottom <= list.bottom + 1;
+      });
+    },
+  },
+  {
+    name: "foreign: the lanes of a counterexample can be chosen, also among several",
+    async run(tab) {
+      await open(tab, "paxos.peace");
+      const record = readFileSync(new URL("../../readers/record.out", import.meta.url), "utf8");
+      await hand(tab, record + record.replace("InWindow", "InOrder"), "record.out");
+      await opened(tab);
+      assert.deepEqual(await lanes(tab), ["sender", "receiver"]);
+      await tab.find(".foreign select[name=part]");
+      await tab.evaluate(() => {
+        const host = document.querySelector(".foreign > .field select[name=host]");
+        host.value = "sender";
+        host.dispatchEvent(new Event("change", { bubbles: true }));
+      });
+      await tab.until("four lanes", () => document.querySelectorAll(".spacetime .lane-name").length === 4);
     },
   },
   {

@@ -4,6 +4,7 @@ use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::{Arrow, Detail, arrow_at};
 use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::{Point, Rect, text_width};
+use splitbrain_presentation::player::Unit;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
@@ -11,7 +12,7 @@ use crate::spacetime::laid_out::LaidOut;
 use crate::svg::{area, circle, hue_class, hue_of, line, moving_text, px, text};
 
 const PILL_HEIGHT: f64 = 20.0;
-/// In a longer view, the playhead's time is rounded to whole milliseconds.
+/// In a longer view, the playhead's time is rounded to whole units of the axis.
 const EXACT_SPAN_MAX_US: f64 = 20_000.0;
 
 /// The plot before and after the playhead.
@@ -80,7 +81,7 @@ pub fn playhead(axes: &Axes, time: Time, pill: &Label) -> Html {
 
 /// The pill at `time` that reads `clock`, if it is in view.
 pub fn pill(axes: &Axes, time: Time, clock: Time) -> Option<Label> {
-    let is_exact = axes.view.span <= EXACT_SPAN_MAX_US && axes.unit.worth() <= 1.0;
+    let is_exact = axes.view.span <= EXACT_SPAN_MAX_US && axes.unit != Unit::Steps;
     let shown =
         if is_exact { clock } else { Time::from_ms(clock.us().saturating_add(500) / 1_000) };
     let text = format!("{shown}{}", if axes.down { "" } else { axes.unit.suffix() });

@@ -177,8 +177,8 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
         _ if model.has_ring() => LowerPane::Comparison,
         _ => LowerPane::Log,
     };
-    // An imported run has no notes, so its events stand beside it from the start.
-    let shows_details = model.is_imported();
+    // A test has no notes, so its events stand beside it from the start.
+    let shows_details = model.has_test();
     let tab = if shows_details { Tab::Events } else { Tab::State };
     model.panels = PanelState { shows_details, tab, lower_pane, ..PanelState::default() };
     model.side = 0;

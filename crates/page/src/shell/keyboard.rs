@@ -138,7 +138,7 @@ fn escape_key(model: &Model) -> Option<Msg> {
         Some(Msg::Selection(SelectionMsg::Deselected))
     } else if model.panels.shows_timeline_options {
         Some(Msg::Panel(PanelMsg::TimelineOptionsShown { shown: false }))
-    } else if model.panels.shows_details && !model.is_imported() {
+    } else if model.panels.shows_details && !model.has_test() {
         Some(Msg::Panel(PanelMsg::DetailsShown { shown: false }))
     } else {
         None

@@ -52,7 +52,7 @@ pub enum ImportedTraceMsg {
         forward: bool,
     },
     OnlySwitched,
-    /// Show another execution of the log, or lanes by another variable.
+    /// Show another execution of the log.
     PartPicked {
         part: String,
     },

@@ -218,6 +218,12 @@ impl Model {
         self.run_source() != RunSource::Scenario
     }
 
+    /// Whether the events of an imported trace take the place of the cluster, which would show
+    /// nothing but the hosts' names.
+    pub fn lists_trace_events(&self) -> bool {
+        self.run_source() == RunSource::Trace && !self.options.hides("log")
+    }
+
     /// Whether the run is the test of a real program.
     pub fn has_test(&self) -> bool {
         self.run_source() == RunSource::Test

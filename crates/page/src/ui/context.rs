@@ -109,7 +109,7 @@ pub struct LoadedViews {
     /// The cluster on a phone, with a log beside each server.
     pub log_rows: Option<DrawPicture>,
     pub stripe: Option<&'static StripeViews>,
-    pub imported_trace: Option<DrawSide>,
+    pub imported_trace: Option<&'static TraceViews>,
     /// The front page.
     pub start: Option<&'static DrawSide>,
     pub gallery: Option<&'static DrawGallery>,
@@ -229,6 +229,13 @@ pub struct GridViews {
     pub bar: DrawSide,
     pub drawing: DrawPicture,
     pub curve: DrawSide,
+}
+
+/// Views of the chunk `trace_import`.
+pub struct TraceViews {
+    /// The summary, the search and the choices of what is shown.
+    pub panel: DrawSide,
+    pub events: DrawSide,
 }
 
 /// Views of the bits on disks.
@@ -405,9 +412,9 @@ impl RenderContext<'_> {
         views.map_or_else(Html::default, |views| view(views)(self))
     }
 
-    /// The panel beside an imported trace; nothing until its chunk has loaded.
-    pub fn imported_trace(&self) -> Html {
-        self.loaded.imported_trace.map_or_else(Html::default, |panel| panel(self))
+    /// A view of an imported trace; nothing until its chunk has loaded.
+    pub fn imported_trace(&self, view: fn(&TraceViews) -> DrawSide) -> Html {
+        self.loaded.imported_trace.map_or_else(Html::default, |views| view(views)(self))
     }
 }
 

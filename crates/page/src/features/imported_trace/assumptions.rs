@@ -1,5 +1,6 @@
 //! What the reader assumed about an imported trace, with a control to override each assumption.
 
+use splitbrain_base::lang::StaticText;
 use splitbrain_import::trace::read::{Assumption, Setting};
 use yew::prelude::*;
 
@@ -21,9 +22,10 @@ pub fn assumptions(ui: &UiContext, opened: &ImportedTrace) -> Html {
             </>
         }
     });
-    let controls = all.iter().map(|assumed| match assumed.setting {
+    let controls = all.iter().filter(|assumed| !is_lanes(opened, assumed));
+    let controls = controls.map(|assumed| match assumed.setting {
         Setting::ReceivedBy => checkboxes(ui, assumed),
-        setting => control(ui, assumed, opened.options.get(setting)),
+        setting => control(ui, setting.label(), assumed, opened.options.get(setting)),
     });
     html! {
         <details class="assumptions">
@@ -33,7 +35,18 @@ pub fn assumptions(ui: &UiContext, opened: &ImportedTrace) -> Html {
     }
 }
 
-fn control(ui: &UiContext, assumed: &Assumption, given: Option<&str>) -> Html {
+/// The choice of a counterexample's lanes. It is always in view, because states don't name them.
+pub fn lanes(ui: &UiContext, opened: &ImportedTrace) -> Html {
+    let host = opened.report.assumptions.iter().find(|assumed| is_lanes(opened, assumed));
+    let given = opened.options.get(Setting::Host);
+    host.map(|assumed| control(ui, words::LANES, assumed, given)).unwrap_or_default()
+}
+
+fn is_lanes(opened: &ImportedTrace, assumed: &Assumption) -> bool {
+    assumed.setting == Setting::Host && opened.whole.origin.has_states()
+}
+
+fn control(ui: &UiContext, label: StaticText, assumed: &Assumption, given: Option<&str>) -> Html {
     let setting = assumed.setting;
     let pick = ui.on_value(move |value| {
         Some(Msg::ImportedTrace(ImportedTraceMsg::SettingPicked { setting, value }))
@@ -56,7 +69,7 @@ fn control(ui: &UiContext, assumed: &Assumption, given: Option<&str>) -> Html {
     });
     html! {
         <label class="field" key={setting.name()}>
-            <span>{ ui.t(setting.label()) }</span>
+            <span>{ ui.t(label) }</span>
             <select name={setting.name()} onchange={pick}>
                 <option value="" selected={given.is_none()}>{ automatic }</option>
                 { for choices }

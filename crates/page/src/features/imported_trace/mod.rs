@@ -2,6 +2,7 @@
 
 mod assumptions;
 mod controls;
+pub(crate) mod events;
 pub mod intro;
 pub(crate) mod open;
 pub(crate) mod panel;

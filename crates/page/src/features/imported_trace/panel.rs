@@ -6,7 +6,7 @@ use splitbrain_import::trace::read::search::{QUERY_CHARS_MAX, fields};
 use splitbrain_import::trace::read::{EACH, Trace};
 use yew::prelude::*;
 
-use crate::features::imported_trace::assumptions::assumptions;
+use crate::features::imported_trace::assumptions::{assumptions, lanes};
 use crate::features::imported_trace::controls::{beside, hosts, rule, time, window};
 use crate::features::imported_trace::strings as words;
 use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg};
@@ -66,6 +66,7 @@ fn draw(props: &PanelProps) -> Html {
             { assumptions(ui, opened) }
             { window(ui, opened) }
             { parts(ui, trace) }
+            { lanes(ui, opened) }
             { beside(ui, opened) }
             { search(ui, opened) }
             { time(ui, opened) }
@@ -76,20 +77,17 @@ fn draw(props: &PanelProps) -> Html {
     }
 }
 
-/// A choice among the executions of a log or the variables of states, if there are several.
+/// A choice among the executions of a log or the traces of spans, if there are several.
 fn parts(ui: &UiContext, trace: &Trace) -> Html {
-    if trace.parts.len() < 2 {
+    // These parts are the variables that can make lanes, which are chosen as the host.
+    let are_lanes = trace.origin.has_states() && trace.parts.last().is_some_and(|it| it == EACH);
+    if trace.parts.len() < 2 || are_lanes {
         return Html::default();
     }
-    let has_lanes = trace.parts.last().is_some_and(|part| part == EACH);
-    let (label, each) = match trace.origin {
-        origin if origin.has_spans() => (words::SPANS_OF, words::ALL),
-        _ if has_lanes => (words::LANES, words::EACH),
-        _ => (words::EXECUTION, words::EACH),
-    };
+    let label = if trace.origin.has_spans() { words::SPANS_OF } else { words::EXECUTION };
     let pick = ui.on_value(|part| Some(Msg::ImportedTrace(ImportedTraceMsg::PartPicked { part })));
     let options = trace.parts.iter().enumerate().map(|(index, part)| {
-        let description = if part == EACH { ui.t(each).to_string() } else { part.clone() };
+        let description = if part == EACH { ui.t(words::ALL).to_string() } else { part.clone() };
         html! {
             <option value={part.clone()} selected={index == trace.part}>{ description }</option>
         }

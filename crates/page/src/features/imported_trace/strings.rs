@@ -4,7 +4,7 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_draw::ring_labels::grouped_by;
 use splitbrain_import::trace::read::{
-    Event, FROM_FILE, FROM_MESSAGE, FROM_TEXT, NONE, Order, Origin, Trace,
+    Event, FROM_FILE, FROM_MESSAGE, FROM_TEXT, FROM_VARIABLE, NONE, Order, Origin, Trace,
 };
 
 pub const TRACE: StaticText = StaticText::new("Imported trace", "导入的轨迹");
@@ -22,7 +22,6 @@ pub const SAME: StaticText =
     StaticText::new("Every host has the same events in both.", "各主机的事件完全相同。");
 pub const SPANS_OF: StaticText = StaticText::new("Trace", "所属轨迹");
 pub const LANES: StaticText = StaticText::new("Lanes from", "泳道所用变量");
-pub const EACH: StaticText = StaticText::new("each variable", "每个变量");
 pub const ALL: StaticText = StaticText::new("all traces", "全部轨迹");
 pub const HOW: StaticText = StaticText::new("Search syntax", "搜索语法");
 pub const SAVE: StaticText = StaticText::new("Save trace", "保存轨迹");
@@ -67,6 +66,7 @@ pub fn setting_value(value: &str, lang: Lang) -> &str {
         FROM_FILE => StaticText::new("file name", "文件名").get(lang),
         FROM_MESSAGE => StaticText::new("sender or receiver", "发送方或接收方").get(lang),
         FROM_TEXT => StaticText::new("found in the text", "从文本中提取").get(lang),
+        FROM_VARIABLE => StaticText::new("each variable", "每个变量").get(lang),
         other => other,
     }
 }
@@ -123,6 +123,12 @@ pub fn window(shown: &Trace, whole: &Trace) -> LocalizedText {
         "Showing events {first} to {last} of {all}",
         "显示 {all} 个事件中的第 {first} 至 {last} 个"
     )
+}
+
+/// Says how many lines of an event its row leaves out.
+pub fn more_lines(count: usize, lang: Lang) -> String {
+    let lines = counted(count, "line");
+    text!(lang, "+{lines}", "+{count} 行")
 }
 
 /// The label of a button that moves a host up.

@@ -32,7 +32,6 @@ pub struct LogProps {
 pub fn log(props: &LogProps) -> Html {
     let ui = &props.ui;
     let page = &props.page;
-    let last = page.first + page.rows.len() as u32;
     let rows = page.rows.iter().map(|event| {
         let index = event.index;
         let culprit = props.culprits.iter().any(|culprit| culprit.index == index);
@@ -51,11 +50,17 @@ pub fn log(props: &LogProps) -> Html {
             },
         ))
     });
+    list(ui, page, props.applied, rows.collect())
+}
+
+/// The heading, the rows of a page, and the buttons that lead to the pages around it.
+pub fn list(ui: &UiContext, page: &LogPage, applied: u32, rows: Html) -> Html {
+    let last = page.first + page.rows.len() as u32;
     html! {
         <section class="log" aria-labelledby="log-title">
             <h2 id="log-title">
                 { ui.t(strings::LOG) }
-                <span>{ format!("{} / {}", props.applied, page.total) }</span>
+                <span>{ format!("{applied} / {}", page.total) }</span>
             </h2>
             <div
                 class="scroll" data-scroll="y" tabindex="0" role="group"
@@ -64,7 +69,7 @@ pub fn log(props: &LogProps) -> Html {
                 if page.first > 0 {
                     { page_button(ui, words::LOG_EARLIER, page.first - 1) }
                 }
-                <ol start={(page.first + 1).to_string()}>{ for rows }</ol>
+                <ol start={(page.first + 1).to_string()}>{ rows }</ol>
                 if last < page.total {
                     { page_button(ui, words::LOG_LATER, last) }
                 }

@@ -7,6 +7,6 @@ pub(crate) mod header;
 pub(crate) mod inspector;
 pub(crate) mod log;
 pub(crate) mod properties;
-mod strings;
+pub(crate) mod strings;
 pub(crate) mod update;
 pub(crate) mod violations;

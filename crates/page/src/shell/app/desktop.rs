@@ -1,6 +1,7 @@
 //! The layout of the story and the workbench on a desktop or tablet: a row with tools, stage and
 //! card, then the note and the timeline. Sizes depend only on the window, so nothing moves while a
-//! run plays. A script, trace or test gets a column on the left.
+//! run plays. A script, trace or test gets a column on the left, and a trace has its events under
+//! the timeline in place of the stage.
 
 use yew::prelude::*;
 
@@ -16,9 +17,11 @@ use crate::ui::strings;
 
 pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
-    // An imported run is read mainly through its event list, which needs a full-height column.
-    let is_trace = model.run_source() == RunSource::Trace;
+    let lists_events = model.lists_trace_events();
+    // Details would cover the events of a trace, and holds those of a test.
     let has_details_column = model.is_imported() && model.panels.has_details_open();
+    let timeline = || lower_pane::timeline(context, contexts);
+    let events = || context.imported_trace(|views| views.events);
     html! {
         <>
             <main class="run">
@@ -26,11 +29,11 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                     <h1 class="hidden">{ title(model, run) }</h1>
                 }
                 { left_column(context) }
-                <div class={classes!("center", is_trace.then_some("of-trace"))}>
-                    { stage::challenge(context) }
+                <div class="center">
+                    { if lists_events { timeline() } else { stage::challenge(context) } }
                     <div class="upper">
                         { rail(context) }
-                        { stage::stages(context, contexts) }
+                        { if lists_events { events() } else { stage::stages(context, contexts) } }
                         if context.has_card_box() {
                             <div class="card-box">{ card::card(context) }</div>
                         }
@@ -40,7 +43,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
                         }
                     </div>
                     { stage::note(context) }
-                    { lower_pane::timeline(context, contexts) }
+                    { (!lists_events).then(timeline) }
                 </div>
                 if has_details_column {
                     { details::panel(context) }
@@ -63,7 +66,7 @@ fn left_column(context: &RenderContext) -> Html {
         _ if model.story.mode == Mode::Write => {
             (story::strings::WRITE, context.editing(|views| views.writing))
         }
-        RunSource::Trace => (strings::STORY, context.imported_trace()),
+        RunSource::Trace => (strings::STORY, context.imported_trace(|views| views.panel)),
         RunSource::Test => (words::TEST, context.code(|views| views.results)),
         RunSource::Scenario => {
             let Some(editor) = context.shown_editor() else { return Html::default() };

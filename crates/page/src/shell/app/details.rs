@@ -118,6 +118,7 @@ fn is_offered(context: &RenderContext, tab: Tab) -> bool {
     let is_simulated = !model.is_imported();
     match tab {
         Tab::State => !model.options.hides("state"),
+        Tab::Events if model.lists_trace_events() => false,
         Tab::Events => !model.options.hides("log") && model.panels.lower_pane != LowerPane::Log,
         Tab::Checks => is_simulated && !model.options.hides("properties"),
         Tab::Stderr => model.has_test(),

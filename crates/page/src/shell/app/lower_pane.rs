@@ -43,7 +43,7 @@ pub fn timeline(context: &RenderContext, contexts: &[RenderContext]) -> Html {
 fn options(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     html! {
         <>
-            if !context.model.story.is_story() {
+            if !context.model.story.is_story() && !context.model.lists_trace_events() {
                 { switch(context) }
             }
             if shown(context) == LowerPane::Diagram {

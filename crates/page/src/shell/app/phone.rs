@@ -78,8 +78,13 @@ fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
         RunSource::Scenario if model.story.mode == Mode::Write => Some(story::strings::WRITE),
         RunSource::Scenario => run.script().map(|_| editor::strings::SCRIPT),
     };
-    let picture =
-        if ring::views::is_shown(context) { ring::strings::RING } else { strings::PICTURE };
+    let picture = if model.lists_trace_events() {
+        strings::LOG
+    } else if ring::views::is_shown(context) {
+        ring::strings::RING
+    } else {
+        strings::PICTURE
+    };
     let sheets = [
         source.map(|label| (Sheet::Source, label)),
         Some((Sheet::Cluster, picture)),
@@ -93,6 +98,9 @@ fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
 fn content(context: &RenderContext, contexts: &[RenderContext], sheet: Sheet) -> Html {
     match sheet {
         Sheet::Source => source(context),
+        Sheet::Cluster if context.model.lists_trace_events() => {
+            context.imported_trace(|views| views.events)
+        }
         Sheet::Cluster => html! {
             <>
                 { stage::challenge(context) }
@@ -121,7 +129,7 @@ fn source(context: &RenderContext) -> Html {
     match context.editor() {
         Some(editor) if model.story.mode != Mode::Write => (editor.script)(context),
         _ if model.run_source() == RunSource::Trace => {
-            html! { <div class="padded">{ context.imported_trace() }</div> }
+            html! { <div class="padded">{ context.imported_trace(|views| views.panel) }</div> }
         }
         _ if model.has_test() => {
             html! { <div class="padded">{ context.code(|views| views.results) }</div> }

@@ -47,7 +47,8 @@ use crate::shell::{host_events, input};
 use crate::state::model::Model;
 use crate::ui::context::{
     CodeViews, DrawGallery, DrawSide, EditingViews, EditorViews, ExperimentViews, FullPageViews,
-    GridViews, LaneViews, LoadedViews, RingViews, SearchViews, StripeViews, ViewingViews,
+    GridViews, LaneViews, LoadedViews, RingViews, SearchViews, StripeViews, TraceViews,
+    ViewingViews,
 };
 use crate::ui::derived;
 use crate::ui::glossary::Glossary;
@@ -218,7 +219,10 @@ chunk! {
     };
 
     pub static TRACE_IMPORT: TraceImport = "trace_import" of TraceImport {
-        panel: imported_trace::panel::panel,
+        views: TraceViews {
+            panel: imported_trace::panel::panel,
+            events: imported_trace::events::events,
+        },
         open_link: imported_trace::open::link,
         open_source: imported_trace::open::source,
         open_files: imported_trace::update::open_files,
@@ -359,7 +363,7 @@ pub fn loaded_views() -> LoadedViews {
         logs: LOGS.get().map(|chunk| chunk.view),
         log_rows: LOGS.get().map(|chunk| chunk.rows),
         stripe: STRIPE.get().map(|(views, _)| views),
-        imported_trace: TRACE_IMPORT.get().map(|chunk| chunk.panel),
+        imported_trace: TRACE_IMPORT.get().map(|chunk| &chunk.views),
         imported_history: LANES.get().map(|chunk| &chunk.history_page),
         experiments: EXPERIMENT.get().map(|chunk| &chunk.views),
         code: CODE.get().map(|chunk| &chunk.views),

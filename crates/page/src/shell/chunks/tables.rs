@@ -24,7 +24,7 @@ use crate::state::{
 };
 use crate::ui::context::{
     CodeViews, DrawPage, DrawPicture, DrawSide, EditingViews, ExperimentViews, FullPageViews,
-    GridViews, LaneViews, RingViews, ViewingViews,
+    GridViews, LaneViews, RingViews, TraceViews, ViewingViews,
 };
 use crate::ui::derived::{self, DerivedState};
 
@@ -113,7 +113,7 @@ pub struct Experiment {
 }
 
 pub struct TraceImport {
-    pub panel: DrawSide,
+    pub views: TraceViews,
     pub open_link: fn(&mut Model, &str) -> Vec<Cmd>,
     pub open_source: Update<Source>,
     pub open_files: fn(&mut Model, &[NamedFile]) -> Vec<Cmd>,
