@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_import::trace::read::{Options, Reading, Setting, Source, Trace};
+use splitbrain_import::trace::read::{HOSTS_MAX, Options, Reading, Setting, Source, Trace};
 use splitbrain_import::trace::view::ImportedTracePlayer;
 use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::Player;
@@ -103,6 +103,71 @@ fn a_shortened_trace_says_how_many_states_it_lacks() {
     let shortened = behavior("Deadlock reached.", &COUNTING, "").replace("State 3", "State\u{a0}9");
     let notes = text(&shortened).read_with(&Options::default()).expect("a trace").report.notes;
     assert_eq!((notes[0].kind, notes[0].count), ("missing_states", 6));
+}
+
+/// The lanes of a behavior with these states, and the reported `host`.
+fn lanes(states: &[&str], host: &str) -> String {
+    let states: Vec<_> = states.iter().map(|vars| ("Next", *vars)).collect();
+    let source = text(&behavior("Deadlock reached.", &states, ""));
+    let read = source.read_with(&Options::default().with(Setting::Host, host)).expect("a trace");
+    format!("{} by {}", read.trace.hosts.join(" "), read.report.value(Setting::Host).expect(host))
+}
+
+#[test]
+fn fields_and_positions_are_no_processes() {
+    for states in [
+        ["s = [next |-> 0, acked |-> 0]; r = 0", "s = [next |-> 1, acked |-> 0]; r = 0"],
+        ["s = [a |-> 0, b |-> 0]; r = \"b\"", "s = [a |-> 1, b |-> 0]; r = \"b\""],
+        ["s = <<0, 0>>; r = 0", "s = <<1, 0>>; r = 2"],
+        ["s = <<d1, 0>>; r = <<d1, 0>>", "s = <<d1, 1>>; r = <<d1, 0>>"],
+        ["s = <<0, 0>>; r = <<0, 0>>", "s = <<7, 1>>; r = <<0, 0>>"],
+        ["s = [n |-> 0]; r = [n |-> 0]", "s = [n |-> 1]; r = [n |-> 0]"],
+        [
+            "s = [on |-> TRUE, n |-> 0]; r = [on |-> TRUE, n |-> 0]",
+            "s = [on |-> TRUE, n |-> 1]; r = [on |-> TRUE, n |-> 0]",
+        ],
+    ] {
+        assert_eq!(lanes(&states, ""), "s r by @variable", "{states:?}");
+    }
+}
+
+#[test]
+fn evidence_makes_keys_processes() {
+    for (state, expected) in [
+        ("s = (p :> # @@ q :> 0)", "p q by s"),
+        ("pc = <<l#, l0>>", "1 2 by pc"),
+        ("s = <<l#, l0>>; n = <<0, 0>>", "1 2 by s"),
+        ("s = [p |-> l#, q |-> l0]; n = [q |-> 0, p |-> 0]", "p q by s"),
+        ("s = [r1 |-> l#, r2 |-> l0]", "r1 r2 by s"),
+        ("s = [p |-> #, q |-> 0]; up = {\"p\", \"q\"}", "p q other by s"),
+        ("s = <<#, 0>>; net = {[from |-> 1, to |-> 2]}", "1 2 other by s"),
+        // A pair is not divided among two processes.
+        ("pc = <<l#, l0>>; m = <<d1, 0>>", "1 2 other by pc"),
+        // The larger record has no evidence.
+        ("c = [x |-> 0, y |-> 0, z |-> 0]; pc = <<l#, l0>>", "1 2 other by pc"),
+    ] {
+        assert_eq!(lanes(&[&state.replace('#', "0"), &state.replace('#', "1")], ""), expected);
+    }
+}
+
+#[test]
+fn the_host_overrides_the_lanes_of_any_counterexample_in_a_file() {
+    let states = ["s = <<d1, 0>>; r = <<d1, 0>>", "s = <<d2, 1>>; r = <<d1, 0>>"];
+    assert_eq!(lanes(&states, "r"), "1 2 by r");
+    assert_eq!(lanes(&states, "none"), "state by none");
+    assert_eq!(lanes(&["s = (p :> 0 @@ q :> 0)"], "@variable"), "s by @variable");
+    let two = ["A", "B"].map(|name| behavior(name, &states.map(|vars| ("Next", vars)), ""));
+    let second = Source { part: Some("B".to_string()), ..text(&two.concat()) };
+    let with = |host| second.read_with(&Options::default().with(Setting::Host, host));
+    let trace = with("s").expect("a trace").trace;
+    assert_eq!((trace.hosts.join(" "), trace.verdict), ("1 2".to_string(), "B".to_string()));
+    assert!(with("t").expect_err("no variable").to_string().contains("@variable, none, s, r"));
+}
+
+#[test]
+fn more_variables_than_hosts_share_one_lane() {
+    let vars: Vec<String> = (0..=HOSTS_MAX).map(|var| format!("v{var} = 0")).collect();
+    assert_eq!(lanes(&[&vars.join("; ")], ""), "state by none");
 }
 
 const PING: &str = "[type |-> \"Ping\", from |-> a, to |-> b]";

@@ -127,12 +127,23 @@ fn a_missing_parent_is_reported() {
 }
 
 #[test]
-fn a_stack_trace_belongs_to_the_event_above() {
-    let stacks = [
-        "java.io.IOException: full at 12:00:00\n\tat a.B.c(B.java:4)\nCaused by: x\n\t... 3 more",
-        "Traceback (most recent call last):\n  File \"a.py\", line 3, in f\n    g()\nKeyError: {'a': 1}",
-        "panic: nil map\n[signal SIGSEGV: code=0x1]\ngoroutine 1 [running]:\n\
-         main.f({0x4b, 0x5})\n\t/a/main.go:8 +0x1d\nexit status 2",
+fn a_stack_trace_hangs_under_the_line_of_its_exception() {
+    let stacks: [&[&str]; 3] = [
+        &[
+            "java.io.IOException: full at 12:00:00\n\tat a.B.c(B.java:4)",
+            "Caused by: x\n\t... 3 more",
+        ],
+        &[
+            "Traceback (most recent call last):\n  File \"a.py\", line 3, in f\n    g()",
+            "KeyError: {'a': 1}",
+        ],
+        &[
+            "panic: nil map",
+            "[signal SIGSEGV: code=0x1]",
+            "goroutine 1 [running]:",
+            "main.f({0x4b, 0x5})\n\t/a/main.go:8 +0x1d",
+            "exit status 2",
+        ],
     ];
     for form in [
         "2026-03-02 12:00:0# n# works",
@@ -142,10 +153,11 @@ fn a_stack_trace_belongs_to_the_event_above() {
     ] {
         for stack in stacks {
             let [first, second] = ["1", "2"].map(|number| form.replace('#', number));
-            let trace = read(&text(&format!("{first}\n{stack}\n{second}\n")));
-            assert_eq!((trace.events.len(), trace.has_time), (2, true), "{form}\n{stack}");
+            let trace = read(&text(&format!("{first}\n{}\n{second}\n", stack.join("\n"))));
+            assert_eq!((trace.events.len(), trace.has_time), (stack.len() + 2, true), "{form}");
             assert_eq!(trace.hosts, ["n1", "n2"]);
-            assert!(trace.events[0].text.ends_with(&format!("works\n{stack}")), "{trace:?}");
+            assert_eq!(texts(&trace)[1..=stack.len()], *stack, "{form}");
+            assert!(trace.events[..=stack.len()].iter().all(|event| event.host == 0), "{form}");
         }
     }
 }

@@ -209,10 +209,12 @@ fn times_in_any_spelling_order_joined_files() {
 fn an_order_that_the_files_do_not_give_is_not_guessed() {
     let (options, choices) = Default::default();
     let lines = Options { order: Some(Order::Lines), ..Options::default() };
-    // At equal times, operations of different files overlap.
+    // At equal times, operations overlap.
     let [write, read] = write_and_read(1, [1, 2, 2, 3].map(|time| json!(time)));
     check_with(&[&write, &read], &options, &choices, "holds");
-    check(&(write + &read), "violated on line 4");
+    let joined = write + &read;
+    check(&joined, "holds … equal times overlap");
+    check_with(&[&joined], &lines, &choices, "violated on line 4");
     let [write, read] = write_and_read(0, [1, 4, 2, 3].map(|time| json!(time)));
     check_with(&[&write, &read], &options, &choices, "holds … are different clients");
     check_with(&[&write, &write], &options, &choices, "refused: b: line 1 … same content as a");
@@ -291,6 +293,8 @@ fn options_override_what_is_inferred() {
         ("txn [[:append :x 2]]; txn [[:r :x [1 2]]]", default(), "[1]", "holds"),
         ("append 2; read [1 2]", default(), "[1]", "holds"),
         ("add 2; read 7", default(), "5", "holds"),
+        ("read nil; add 2; read 2", default(), "nil", "holds … counter"),
+        ("add 2; read 2; read nil", default(), "nil", "violated on line 6"),
         ("read {0 4 1 4}", default(), "10", "violated on line 2"),
         ("enqueue 1", default(), ":empty", "refused: the initial value is :empty … --empty"),
     ] {
