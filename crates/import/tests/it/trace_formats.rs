@@ -106,7 +106,7 @@ fn zipkin_s_spans_may_share_an_identifier() {
         [
             "billing: close month -> printer: render pdf",
             "billing: emit invoice -> ledger: book invoice",
-            "printer: ✗ render pdf ends -> billing: close month ends",
+            "printer: ✗ render pdf ends: no font -> billing: close month ends",
         ]
     );
     let shared = r#"[{"traceId":"1","id":"2","kind":"CLIENT","name":"ask","timestamp":1521186011000000,"duration":900,"localEndpoint":{"serviceName":"web"}},
