@@ -147,6 +147,21 @@ fn operations(calls: &[Call]) -> Vec<Line> {
     calls.iter().map(line).collect()
 }
 
+/// The calls on registers, as Porcupine's operations.
+fn porcupine(calls: &[Call]) -> Vec<Line> {
+    let line = |Call { process, effect: (f, argument, result), call, ret }: &Call| {
+        let operation = json!({
+            "ClientId": process,
+            "Input": {"Op": f, "Key": argument[0], "Value": argument[1]},
+            "Output": {"Value": ret.and(result.as_ref()).map(|result| &result[1])},
+            "Call": call,
+            "Return": ret.map_or(json!(-1), |ret| json!(ret)),
+        });
+        (*call, *process, format!("{operation}\n"))
+    };
+    calls.iter().map(line).collect()
+}
+
 /// The lines as one file per process, as these files concatenated, and as one file sorted by time.
 /// `order` is that of the processes, also within a tick.
 fn layouts(mut lines: Vec<Line>, order: &[usize]) -> [Vec<String>; 3] {
@@ -193,7 +208,8 @@ mod thorough {
                 let calls = rounded(exact, tick);
                 let backwards = operations(&calls).into_iter().rev().collect();
                 let forms = [events(&calls, false), events(&calls, true), operations(&calls)];
-                for lines in forms.into_iter().chain([backwards]) {
+                let of_registers = (model == Model::Register).then(|| porcupine(&calls));
+                for lines in forms.into_iter().chain([backwards]).chain(of_registers) {
                     for files in layouts(lines, &order) {
                         let judged = judged(&files, Some(model), &options);
                         let text = files.join("\n");

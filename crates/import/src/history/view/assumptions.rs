@@ -11,7 +11,7 @@ use crate::history::view::accesses::{access, transaction};
 use crate::history::view::judgement::bank_total;
 use crate::history::view::levels::Level;
 use crate::history::view::model::Model;
-use crate::history::view::proof::{Proof, shorten};
+use crate::history::view::proof::{Proof, answer, shorten};
 
 /// Something that the file does not state, and that an option overrides.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,6 +93,7 @@ impl ImportedHistory {
     pub fn hint(&self, proof: &Proof) -> Option<LocalizedText> {
         let operations = &self.history.operations;
         let culprit = &operations[proof.operation];
+        let responded = answer(culprit).unwrap_or(culprit.asked).event;
         let has_initial =
             self.setup.choices.initial != Form::Nil || !self.history.initial.is_empty();
         let mut found = found_values(culprit).into_iter().filter(|(_, value)| **value != Form::Nil);
@@ -105,9 +106,8 @@ impl ImportedHistory {
                     || found_values(one).iter().any(|access| is_here(access) && access.1 != value)
             });
             let is_written = |earlier_only: bool| {
-                let writers = operations
-                    .iter()
-                    .filter(|one| !earlier_only || one.asked.event <= culprit.asked.event);
+                let writers =
+                    operations.iter().filter(|one| !earlier_only || one.asked.event <= responded);
                 writers.flat_map(written_values).any(|access| is_here(&access) && access.1 == value)
             };
             let text = quoted(value);

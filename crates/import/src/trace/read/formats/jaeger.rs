@@ -79,7 +79,7 @@ fn event(log: &TextJson) -> SpanEvent {
     SpanEvent { time: log.ns_at("timestamp"), name, fields }
 }
 
-/// The tags of a span or a process. In Elasticsearch, some may be fields of `tag`, with `@` for dots.
+/// The tags of a span or a process. Elasticsearch may have some in `tag`, with `@` for dots.
 fn tags(json: &TextJson) -> Fields {
     let fields = json.get("tag").map(TextJson::flat).unwrap_or_default().into_iter();
     let fields = fields.map(|(key, value)| (key.replace('@', "."), value));

@@ -102,8 +102,15 @@ fn note_indented(lines: &[u32], report: &Reporter) {
     report.note(
         "indented_lines",
         count,
-        format!("Indented lines that continue the event above: {count} (first: {}).", line.en),
-        format!("{count} 个缩进的行并入了上一个事件（首个：{}）。", line.zh),
+        format!(
+            "Indented lines that continue the event above: {count} (first: {}). The expression \
+             (?<event>.+) makes each an event (--pattern).",
+            line.en
+        ),
+        format!(
+            "{count} 个缩进的行并入了上一个事件（首个：{}）。表达式 (?<event>.+) 可让每行各成一个事件（--pattern）。",
+            line.zh
+        ),
     );
 }
 
