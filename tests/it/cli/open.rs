@@ -63,6 +63,15 @@ fn a_link_is_in_the_file_with_its_view_options() {
 }
 
 #[test]
+fn a_dash_prints_the_file_and_opens_nothing() {
+    let folder = Folder::new();
+    let output = output_of(&mut folder.open(&["paxos", "-o", "-"]), b"");
+    assert_eq!(stderr(&output), "");
+    assert_eq!(output.stdout, folder.written("paxos", "").0.as_bytes());
+    assert!(!folder.path("-").exists());
+}
+
+#[test]
 fn a_file_of_any_length_arrives_whole_and_stays_text() {
     let folder = Folder::new();
     let markup = "</script><script>alert(1)</script><!--";
