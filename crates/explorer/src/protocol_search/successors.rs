@@ -112,7 +112,9 @@ impl Successors {
             nodes_sum = nodes_sum.wrapping_add(node.hash);
             kinds |= node.kinds;
         }
-        kinds &= next.affordable | if self.timers_are_free { StepKind::Fire.bit() } else { 0 };
+        let free =
+            if self.timers_are_free { tables.kinds_by_cost[Cost::Timer as usize] } else { 0 };
+        kinds &= tables.affordable_kinds(next) | free;
         let mut steps = Steps {
             tables,
             state,

@@ -55,20 +55,6 @@ pub enum StepKind {
 }
 
 impl StepKind {
-    /// Each kind with each cost that a step of that kind may have.
-    pub const COSTS: [(StepKind, Cost); 10] = [
-        (StepKind::Fire, Cost::Timer),
-        (StepKind::Sync, Cost::Nothing),
-        (StepKind::Choose, Cost::Nothing),
-        (StepKind::Crash, Cost::Crash),
-        (StepKind::Crash, Cost::TornWrite),
-        (StepKind::Restart, Cost::Restart),
-        (StepKind::Restart, Cost::LostDisk),
-        (StepKind::Pause, Cost::Pause),
-        (StepKind::Resume, Cost::Nothing),
-        (StepKind::Rot, Cost::Rot),
-    ];
-
     /// One bit for each kind.
     pub fn bit(self) -> u8 {
         1 << self as u8
@@ -116,8 +102,6 @@ pub struct SurroundingsRow {
 pub struct NextSurroundings {
     /// For each [`Cost`], the surroundings after paying it; [`NONE`] if the budget is used up.
     pub spent: [u32; COSTS.len()],
-    /// A [bit](StepKind::bit) for each kind of local step that the budget can still pay for.
-    pub affordable: u8,
     /// The requests still to come, in order.
     pub requests: Box<[RequestStep]>,
     /// The surroundings after each possible cut or heal.
@@ -168,6 +152,8 @@ pub struct Reaction {
 #[derive(Default)]
 pub struct Tables {
     pub nodes: Vec<NodeRow>,
+    /// For each [`Cost`], a [bit](StepKind::bit) for each kind of the nodes' steps with that cost.
+    pub kinds_by_cost: [u8; COSTS.len()],
     pub messages: Vec<MessageRow>,
     /// The rank of each message among all messages: numbers depend on when a message was first
     /// seen, the order of steps must not.
@@ -235,6 +221,13 @@ pub fn fingerprint_of(sum: u64) -> u64 {
 }
 
 impl Tables {
+    /// Returns a [bit](StepKind::bit) for each kind of local step that the budget can still pay for.
+    #[inline]
+    pub fn affordable_kinds(&self, next: &NextSurroundings) -> u8 {
+        let costs = next.spent.iter().zip(self.kinds_by_cost);
+        costs.fold(0, |all, (after, kinds)| all | if *after == NONE { 0 } else { kinds })
+    }
+
     /// Whether a message still matters to a node; `None` if that is not decided yet.
     #[inline]
     pub fn matters(&self, node: u32, message: u32) -> Option<bool> {

@@ -162,6 +162,9 @@ impl<P: Protocol> Values<P> {
                 Some(NodeStep { kind, cost, stimulus: self.stimulus(action) })
             })
             .collect();
+        for step in &steps {
+            tables.kinds_by_cost[step.cost as usize] |= step.kind.bit();
+        }
         let kinds = steps.iter().fold(0, |kinds, step| kinds | step.kind.bit());
         let is_up = node.is_up();
         let can_step = node.can_step();
@@ -269,9 +272,7 @@ impl<P: Protocol> Values<P> {
             .into_iter()
             .map(|action| self.surroundings(tables, now.after(&self.model.protocol, &action)));
         let links = links.collect();
-        let paid = StepKind::COSTS.iter().filter(|(_, cost)| spent[*cost as usize] != NONE);
-        let affordable = paid.fold(0, |kinds, (kind, _)| kinds | kind.bit());
-        let next = NextSurroundings { spent, affordable, requests, links };
+        let next = NextSurroundings { spent, requests, links };
         tables.surroundings[number as usize].next = Some(next);
     }
 
