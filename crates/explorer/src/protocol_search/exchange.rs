@@ -1,7 +1,8 @@
 //! Symmetry reduction with validation. A protocol only claims that some nodes differ by nothing but
 //! their names; this module checks the claim. Each reaction and observation is repeated under every
 //! permutation of the nodes, which also yields the images of nodes and messages under that
-//! permutation. At the first mismatch, [`Symmetry::holds`] becomes false.
+//! permutation. That is done once for each orbit. At the first mismatch, [`Symmetry::holds`] becomes
+//! false.
 //!
 //! While it holds, every permutation maps the explored transitions to transitions and preserves
 //! violations, so one state of each orbit is enough.
@@ -10,12 +11,12 @@ use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world::action::Action;
 
 use crate::protocol_model::State;
+use crate::protocol_search::canonical::{Canonicalizer, Parts};
 use crate::protocol_search::interner::{MESSAGE, NODE, OBSERVER, SURROUNDINGS, hash_of};
-use crate::protocol_search::permutations::{Permutations, Symmetry};
-use crate::protocol_search::successors::{add, least_fingerprint};
+use crate::protocol_search::permutations::{Images, Permutations, Symmetry};
 use crate::protocol_search::surroundings::Surroundings;
-use crate::protocol_search::tables::{ObserverRow, Tables, fingerprint_of};
-use crate::protocol_search::values::Values;
+use crate::protocol_search::tables::{Tables, fingerprint_of, mix};
+use crate::protocol_search::values::{Observation, Values};
 
 impl<P: Protocol> Values<P> {
     /// Turns on symmetry reduction for the nodes within each group, given the parts of the initial
@@ -43,7 +44,7 @@ impl<P: Protocol> Values<P> {
         let same = vec![observer; count];
         symmetry.holds &= symmetry.observers.relate(&symmetry.permutations, &same, hash);
         for (number, surroundings) in (0..).zip(&self.surroundings.values) {
-            symmetry.surroundings.set_hashes(number, surroundings.hashes(&symmetry.permutations));
+            symmetry.add_surroundings(number, surroundings);
         }
         if symmetry.holds {
             tables.symmetry = Some(symmetry);
@@ -79,38 +80,70 @@ impl<P: Protocol> Values<P> {
         relate_sent(tables, symmetry, sent);
     }
 
-    /// Repeats an observation under every permutation, and checks that the results are images of
-    /// `after`, the observer that results without a permutation.
-    pub fn relate_observation(
+    /// Like [`Values::observe`], with validation. The first observation of an orbit is repeated
+    /// under every permutation, and the results of the others follow from it.
+    pub fn observe_with_symmetry(
         &mut self,
         tables: &mut Tables,
         symmetry: &mut Symmetry,
-        (observer, surroundings, nodes): (u32, &Surroundings<P>, &[u32]),
-        after: u32,
-    ) {
-        let ObserverRow { broken, is_pruned, .. } = tables.observers[after as usize];
-        let mut images = vec![after];
-        for permutation in 1..symmetry.permutations.count() {
-            let mut there = nodes.to_vec();
-            for (place, node) in (0..).zip(nodes) {
-                let image = symmetry.nodes.of(*node).map(|images| images[permutation]);
-                symmetry.holds &= image.is_some();
-                let place = symmetry.permutations.place(permutation, place);
-                there[usize::from(place)] = image.unwrap_or(*node);
+        observation: Observation<'_>,
+    ) -> u32 {
+        if let Some(keys) = symmetry.observation_keys(observation) {
+            let least = (0..keys.len()).min_by_key(|at| keys[*at]).unwrap_or_default();
+            let orbit = mix(keys[least]).max(1);
+            let known = symmetry.observed_orbits.get(orbit);
+            if let Some(images) = known.and_then(|after| symmetry.observers.of(after as u32)) {
+                return images[symmetry.permutations.inverse(least)];
             }
-            let observer = symmetry.observers.of(observer).map(|images| images[permutation]);
-            let (Some(observer), true) = (observer, symmetry.holds) else {
-                symmetry.holds = false;
-                return;
+            let images = self.observe_images(tables, symmetry, observation, &keys);
+            let verdict = |observer: &u32| {
+                let row = &tables.observers[*observer as usize];
+                (row.broken, row.is_pruned)
             };
-            let permuted = surroundings.permuted(&symmetry.permutations, permutation);
-            let image = self.observe(tables, observer, &permuted, &there);
-            let seen = &tables.observers[image as usize];
-            symmetry.holds &= (seen.broken, seen.is_pruned) == (broken, is_pruned);
-            images.push(image);
+            let hash = |observer: u32| tables.observers[observer as usize].hash;
+            symmetry.holds = images.iter().all(|image| verdict(image) == verdict(&images[0]))
+                && symmetry.observers.relate(&symmetry.permutations, &images, hash);
+            symmetry.observed_orbits.insert(orbit, images[least].into());
+            return images[0];
         }
-        let hash = |observer: u32| tables.observers[observer as usize].hash;
-        symmetry.holds &= symmetry.observers.relate(&symmetry.permutations, &images, hash);
+        symmetry.holds = false;
+        self.observe(tables, observation)
+    }
+
+    /// Returns the observer after an observation's image under each permutation. Images with equal
+    /// `keys` are the same observation.
+    fn observe_images(
+        &mut self,
+        tables: &mut Tables,
+        symmetry: &Symmetry,
+        Observation { observer, surroundings, nodes }: Observation<'_>,
+        keys: &[u64],
+    ) -> Vec<u32> {
+        let own = self.surroundings.values[surroundings as usize].clone();
+        let seen = symmetry.seen.hashes(surroundings);
+        let (mut after, mut there) = (Vec::with_capacity(keys.len()), nodes.to_vec());
+        for (permutation, key) in keys.iter().enumerate() {
+            if let Some(same) = keys[..permutation].iter().position(|earlier| earlier == key) {
+                after.push(after[same]);
+                continue;
+            }
+            let image =
+                |images: &Images, part| images.of(part).map_or(part, |all| all[permutation]);
+            for (place, node) in (0..).zip(nodes) {
+                let place = symmetry.permutations.place(permutation, place);
+                there[usize::from(place)] = image(&symmetry.nodes, *node);
+            }
+            let permuted = (seen[permutation] != seen[0])
+                .then(|| own.permuted(&symmetry.permutations, permutation));
+            let observer = image(&symmetry.observers, observer);
+            after.push(self.observe_in(
+                tables,
+                observer,
+                permuted.as_ref().unwrap_or(&own),
+                &there,
+            ));
+        }
+        after
     }
 
     /// The fingerprint of a state; `None` if the search has never met a part of it.
@@ -118,22 +151,21 @@ impl<P: Protocol> Values<P> {
         let Some(symmetry) = &tables.symmetry else {
             return Some(fingerprint_of(Self::sum_of(state)));
         };
-        let mut sums = Surroundings::of(state).hashes(&symmetry.permutations);
+        let mut nodes = Vec::new();
         for (id, _) in state.world.nodes() {
             let node = (id, state.world.node_arc(id).clone());
-            let number = self.nodes.find(hash_of(NODE, &node), &node)?;
-            add(&mut sums, symmetry.nodes.hashes(number));
+            nodes.push(self.nodes.find(hash_of(NODE, &node), &node)?);
         }
         let mut messages = Vec::new();
         for (envelope, count) in state.world.in_flight() {
             let number = self.messages.find(hash_of(MESSAGE, envelope), envelope)?;
             messages.extend((0..count).map(|_| number));
         }
-        symmetry.add_messages(tables, &messages, &mut sums);
         let observer = (state.observer.clone(), state.broken);
-        let number = self.observers.find(hash_of(OBSERVER, &observer), &observer)?;
-        add(&mut sums, symmetry.observers.hashes(number));
-        Some(least_fingerprint(&sums))
+        let observer = self.observers.find(hash_of(OBSERVER, &observer), &observer)?;
+        let (surroundings, _) = &Surroundings::of(state).hashes(&symmetry.permutations);
+        let parts = Parts { surroundings, observer, nodes: &nodes, messages: &messages };
+        Some(Canonicalizer::default().fingerprint(tables, symmetry, &parts))
     }
 
     /// Records a node's image under every permutation, and checks that all images have
@@ -237,10 +269,34 @@ fn are_sent_in_one_order(tables: &Tables, symmetry: &Symmetry, sent: &[Vec<u32>]
     })
 }
 
+impl Symmetry {
+    /// Records the hashes of the images of interned surroundings.
+    pub fn add_surroundings<P: Protocol>(&mut self, number: u32, surroundings: &Surroundings<P>) {
+        let (whole, seen) = surroundings.hashes(&self.permutations);
+        self.surroundings.set_hashes(number, &whole);
+        self.seen.set_hashes(number, &seen);
+    }
+
+    /// Returns a key for an observation's image under each permutation; `None` if the symmetry is
+    /// refuted, or a part has no known images.
+    fn observation_keys(&self, observation: Observation<'_>) -> Option<Vec<u64>> {
+        let nodes = observation.nodes.iter().map(|node| (&self.nodes, *node));
+        let mut keys = self.seen.hashes(observation.surroundings).to_vec();
+        for (images, part) in nodes.chain([(&self.observers, observation.observer)]) {
+            images.of(part)?;
+            for (key, hash) in keys.iter_mut().zip(images.hashes(part)) {
+                *key = key.wrapping_add(*hash);
+            }
+        }
+        (self.holds && !keys.is_empty()).then_some(keys)
+    }
+}
+
 impl<P: Protocol> Surroundings<P> {
-    /// Returns the hash of these surroundings under each permutation.
-    pub fn hashes(&self, permutations: &Permutations) -> Vec<u64> {
-        let hash = |permutation| hash_of(SURROUNDINGS, &self.permuted(permutations, permutation));
-        (0..permutations.count()).map(hash).collect()
+    /// Returns the hashes of these surroundings under each permutation, and those of the part that
+    /// an observer sees.
+    fn hashes(&self, permutations: &Permutations) -> (Vec<u64>, Vec<u64>) {
+        let images = (0..permutations.count()).map(|at| self.permuted(permutations, at));
+        images.map(|image| (hash_of(SURROUNDINGS, &image), image.hash_of_seen())).unzip()
     }
 }

@@ -3,7 +3,7 @@
 use crate::property_check::Found;
 use crate::protocol_search::frontier::{Chunk, Frontier, PackedState};
 use crate::protocol_search::successors::{Successor, Successors};
-use crate::protocol_search::tables::{FillTables, NONE, Tables, fingerprint_of};
+use crate::protocol_search::tables::{FillTables, NONE, Tables};
 use crate::settings::{Counts, SearchStatus, Settings};
 use crate::visited::{NO_PARENT, Visited};
 
@@ -60,7 +60,7 @@ impl Levels {
             successors: Successors::default(),
             builder: Builder::default(),
         };
-        let fingerprint = fingerprint_of(first.sum);
+        let fingerprint = levels.successors.fingerprint(&levels.tables, &first);
         levels.visited.insert(fingerprint, NO_PARENT);
         let broken = levels.tables.observers[first.observer as usize].broken & checked;
         record(broken, Found { fingerprint, steps: 0 }, &mut levels.found);

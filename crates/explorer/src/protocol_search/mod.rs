@@ -10,9 +10,9 @@
 //! Links that keep their order take more work (`fifo`).
 //!
 //! There are two optional reductions: symmetry among the nodes that a protocol declares
-//! interchangeable (`exchange`), and dropping messages that no longer matter (`relevance`). Both
-//! are validated during the search, which restarts if the nodes turn out to differ or a dropped
-//! message to matter.
+//! interchangeable (`exchange`, `canonical`), and dropping messages that no longer matter
+//! (`relevance`). Both are validated during the search, which restarts if the nodes turn out to
+//! differ or a dropped message to matter.
 //!
 //! # Invariants
 //!
@@ -23,6 +23,7 @@
 //! 3. A level is explored whole before the next, and a state is queued only when it is first
 //!    visited. So following its parents gives a shortest run, which is replayed on the real model.
 
+mod canonical;
 pub mod escape;
 mod exchange;
 mod fifo;
@@ -31,6 +32,7 @@ pub(crate) mod interner;
 pub(crate) mod levels;
 mod permutations;
 pub(crate) mod relevance;
+mod sorter;
 pub(crate) mod successors;
 mod surroundings;
 pub(crate) mod tables;

@@ -2,8 +2,10 @@
 
 use splitbrain_sim::protocol::NodeId;
 
+use crate::protocol_search::sorter::Sorter;
 use crate::protocol_search::tables::NONE;
 use crate::symmetry::next_permutation;
+use crate::visited::Part;
 
 /// The most permutations to use. Nodes that would exceed it stay in their positions.
 const PERMUTATIONS_MAX: usize = 120;
@@ -14,6 +16,7 @@ pub struct Permutations {
     places: Vec<Vec<u16>>,
     /// `composition[a][b]` is the permutation that applies `b` and then `a`.
     composition: Vec<Vec<usize>>,
+    pub sorter: Sorter,
 }
 
 impl Permutations {
@@ -54,7 +57,7 @@ impl Permutations {
         };
         let composition = places.iter().map(|a| places.iter().map(|b| compose(a, b)).collect());
         let composition = composition.collect();
-        Permutations { places, composition }
+        Permutations { sorter: Sorter::new(&places), places, composition }
     }
 
     pub fn count(&self) -> usize {
@@ -69,6 +72,11 @@ impl Permutations {
     pub fn place(&self, permutation: usize, place: u16) -> u16 {
         self.places[permutation][usize::from(place)]
     }
+
+    /// Returns the permutation that undoes this one.
+    pub fn inverse(&self, permutation: usize) -> usize {
+        self.composition[permutation].iter().position(|both| *both == 0).unwrap_or_default()
+    }
 }
 
 /// For each interned part of one kind, its image under every permutation, and the image's hash.
@@ -76,11 +84,21 @@ pub struct Images {
     permutations: usize,
     numbers: Vec<u32>,
     hashes: Vec<u64>,
+    /// The number of nodes that the permutations move.
+    moved: usize,
+    /// What each part adds to the signature of each of those nodes.
+    signatures: Vec<u64>,
 }
 
 impl Images {
-    pub fn new(permutations: usize) -> Images {
-        Images { permutations, numbers: Vec::new(), hashes: Vec::new() }
+    pub fn new(permutations: &Permutations) -> Images {
+        Images {
+            permutations: permutations.count(),
+            numbers: Vec::new(),
+            hashes: Vec::new(),
+            moved: permutations.sorter.node_count(),
+            signatures: Vec::new(),
+        }
     }
 
     fn range(&self, part: u32) -> std::ops::Range<usize> {
@@ -95,6 +113,18 @@ impl Images {
 
     pub fn hashes(&self, part: u32) -> &[u64] {
         self.hashes.get(self.range(part)).unwrap_or_default()
+    }
+
+    /// Returns the hash of a part's image under one permutation; 0 while it is not known.
+    #[inline]
+    pub fn hash(&self, part: u32, permutation: usize) -> u64 {
+        self.hashes.get(self.range(part).start + permutation).copied().unwrap_or_default()
+    }
+
+    #[inline]
+    pub fn signatures(&self, part: u32) -> &[u64] {
+        let start = part as usize * self.moved;
+        self.signatures.get(start..start + self.moved).unwrap_or_default()
     }
 
     /// Records the images of the part `images[0]`, and by composition those of the rest of its
@@ -117,7 +147,11 @@ impl Images {
                 agrees &= known == row;
                 continue;
             }
-            self.set_hashes(*part, row.iter().map(|image| hash(*image)).collect());
+            let hashes: Vec<u64> = row.iter().map(|image| hash(*image)).collect();
+            self.set_hashes(*part, &hashes);
+            let start = *part as usize * self.moved;
+            self.signatures.resize(self.signatures.len().max(start + self.moved), 0);
+            permutations.sorter.write_signatures(&hashes, &mut self.signatures[start..]);
             let range = self.range(*part);
             self.numbers[range].copy_from_slice(&row);
         }
@@ -125,18 +159,19 @@ impl Images {
     }
 
     /// Records only the hashes of a part's images, for parts whose images are never looked up.
-    pub fn set_hashes(&mut self, part: u32, hashes: Vec<u64>) {
+    pub fn set_hashes(&mut self, part: u32, hashes: &[u64]) {
         let range = self.range(part);
         if self.numbers.len() < range.end {
             self.numbers.resize(range.end, NONE);
             self.hashes.resize(range.end, 0);
         }
-        self.hashes[range].copy_from_slice(&hashes);
+        self.hashes[range].copy_from_slice(hashes);
     }
 
     pub fn bytes(&self) -> u64 {
         let numbers = self.numbers.capacity() * size_of::<u32>();
-        (numbers + self.hashes.capacity() * size_of::<u64>()) as u64
+        let hashes = self.hashes.capacity() + self.signatures.capacity();
+        (numbers + hashes * size_of::<u64>()) as u64
     }
 }
 
@@ -146,27 +181,42 @@ pub struct Symmetry {
     pub nodes: Images,
     pub messages: Images,
     pub surroundings: Images,
+    /// The part of the surroundings that an observer sees.
+    pub seen: Images,
     pub observers: Images,
+    /// For each orbit of observations that has been validated, by the least key in it: the observer
+    /// after the observation with that key.
+    pub observed_orbits: Part,
     /// Whether every reaction and observation so far has been symmetric.
     pub holds: bool,
 }
 
 impl Symmetry {
     pub fn new(permutations: Permutations) -> Symmetry {
-        let images = || Images::new(permutations.count());
-        let [nodes, messages, surroundings, observers] = std::array::from_fn(|_| images());
-        Symmetry { permutations, nodes, messages, surroundings, observers, holds: true }
+        let [nodes, messages, surroundings, seen, observers] =
+            std::array::from_fn(|_| Images::new(&permutations));
+        Symmetry {
+            permutations,
+            nodes,
+            messages,
+            surroundings,
+            seen,
+            observers,
+            observed_orbits: Part::default(),
+            holds: true,
+        }
     }
 
     pub fn bytes(&self) -> u64 {
-        let images = [&self.nodes, &self.messages, &self.surroundings, &self.observers];
-        images.into_iter().map(Images::bytes).sum()
+        let images = [&self.nodes, &self.messages, &self.surroundings, &self.seen, &self.observers];
+        images.into_iter().map(Images::bytes).sum::<u64>() + self.observed_orbits.bytes()
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::protocol_search::tables::mix;
 
     #[test]
     fn orders_are_whole_and_follow_each_other() {
@@ -188,10 +238,46 @@ mod tests {
         assert_eq!(Permutations::new(&pairs, 4).count(), 4);
     }
 
+    /// Ties leave several permutations, and no more than those among the tied nodes.
+    #[test]
+    fn the_sorter_finds_exactly_the_permutations_that_sort() {
+        let groups = [vec![NodeId(4), NodeId(1), NodeId(2), NodeId(7)], vec![NodeId(3), NodeId(6)]];
+        let permutations = Permutations::new(&groups, 8);
+        let moved = [1, 2, 3, 4, 6, 7];
+        for number in 0..3_u64.pow(6) {
+            let signatures: Vec<u64> = (0..6).map(|digit| number / 3_u64.pow(digit) % 3).collect();
+            let sorts = |permutation: &usize| {
+                let mut after = [0; 8];
+                for (node, signature) in moved.into_iter().zip(&signatures) {
+                    after[usize::from(permutations.place(*permutation, node))] = *signature;
+                }
+                [after[1], after[2], after[4], after[7]].is_sorted() && after[3] <= after[6]
+            };
+            let mut found: Vec<usize> = permutations.sorter.sorting(&signatures).collect();
+            found.sort_unstable();
+            assert_eq!(found, (0..48).filter(sorts).collect::<Vec<_>>(), "{signatures:?}");
+        }
+    }
+
+    #[test]
+    fn a_signature_moves_with_its_node() {
+        let permutations = Permutations::new(&[(0..4).map(NodeId).collect()], 4);
+        let mut images = Images::new(&permutations);
+        // The part with the number of a permutation is the image of part 0 under it.
+        let orbit: Vec<u32> = (0..24).collect();
+        assert!(images.relate(&permutations, &orbit, |part| mix(u64::from(part) + 1)));
+        let first = images.signatures(0);
+        assert!((1..4).all(|node| !first[..node].contains(&first[node])));
+        for (permutation, node) in (0..24).flat_map(|a| (0..4).map(move |b| (a, b))) {
+            let place = usize::from(permutations.place(permutation, node));
+            assert_eq!(images.signatures(permutation as u32)[place], first[usize::from(node)]);
+        }
+    }
+
     #[test]
     fn images_that_disagree_are_noticed() {
         let permutations = Permutations::new(&[vec![NodeId(0), NodeId(1)]], 2);
-        let mut images = Images::new(2);
+        let mut images = Images::new(&permutations);
         let hash = |part: u32| u64::from(part) * 10;
         assert!(images.relate(&permutations, &[3, 5], hash));
         assert_eq!((images.of(5), images.hashes(5)), (Some(&[5, 3][..]), &[50, 30][..]));

@@ -6,9 +6,9 @@
 
 use std::ops::Range;
 
-use crate::protocol_search::fifo::{connections_key, sum_of_messages};
+use crate::protocol_search::canonical::{Canonicalizer, Parts};
+use crate::protocol_search::fifo::connections_key;
 use crate::protocol_search::frontier::PackedState;
-use crate::protocol_search::permutations::Symmetry;
 use crate::protocol_search::tables::{
     Cost, FillTables, Missing, NONE, NextSurroundings, NodeRow, Reaction, StepKind, Tables,
     fingerprint_of, observation_key, reaction_key,
@@ -46,10 +46,7 @@ pub struct Successors {
     inboxes: Vec<Vec<u32>>,
     /// The messages that the steps make irrelevant.
     left_out: Vec<u32>,
-    /// The parent's sum of hashes under each permutation of interchangeable nodes.
-    sums: Vec<u64>,
-    /// The successor's sum of hashes under each permutation.
-    sums_after: Vec<u64>,
+    canonicalizer: Canonicalizer,
     /// The messages after a step, where links keep their order.
     messages_after: Vec<u32>,
 }
@@ -85,8 +82,7 @@ impl Successors {
     /// The fingerprint of a state.
     pub fn fingerprint(&mut self, tables: &Tables, state: &PackedState<'_>) -> u64 {
         let Some(symmetry) = &tables.symmetry else { return fingerprint_of(state.sum) };
-        symmetry.add_up(tables, state, &mut self.sums);
-        least_fingerprint(&self.sums)
+        self.canonicalizer.fingerprint(tables, symmetry, &Parts::of(symmetry, state))
     }
 
     /// Finds the steps from a state as far as the tables know them.
@@ -428,7 +424,11 @@ impl<'a> Steps<'a> {
                 continue;
             }
             step.fingerprint = match &tables.symmetry {
-                Some(symmetry) => self.canonical_fingerprint(symmetry, &step, left_out),
+                Some(symmetry) => {
+                    let Successors { canonicalizer, left_out: all, .. } = &mut *self.found;
+                    let left_out = &all[left_out];
+                    canonicalizer.fingerprint_after(tables, symmetry, self.state, &step, left_out)
+                }
                 None => fingerprint_of(step.sum),
             };
             self.found.list.push(step);
@@ -461,8 +461,8 @@ impl<'a> Steps<'a> {
             let messages = &self.found.messages_after;
             let Successor { sum, surroundings, observer, .. } = step;
             let after = PackedState { sum, surroundings, observer, nodes: &nodes, messages };
-            symmetry.add_up(tables, &after, &mut self.found.sums_after);
-            step.fingerprint = least_fingerprint(&self.found.sums_after);
+            let parts = Parts::of(symmetry, &after);
+            step.fingerprint = self.found.canonicalizer.fingerprint(tables, symmetry, &parts);
         }
         self.found.list.push(step);
     }
@@ -495,85 +495,4 @@ impl<'a> Steps<'a> {
         }
         is_known.then_some(sum)
     }
-
-    /// Returns the successor's least fingerprint under any permutation, which all symmetric states
-    /// share. Updates the parent's sums incrementally.
-    fn canonical_fingerprint(
-        &mut self,
-        symmetry: &Symmetry,
-        to: &Successor,
-        left_out: Range<usize>,
-    ) -> u64 {
-        let state = self.state;
-        let tables = self.tables;
-        let sums = &mut self.found.sums_after;
-        sums.clone_from(&self.found.sums);
-        if to.surroundings != state.surroundings {
-            subtract(sums, symmetry.surroundings.hashes(state.surroundings));
-            add(sums, symmetry.surroundings.hashes(to.surroundings));
-        }
-        if to.observer != state.observer {
-            subtract(sums, symmetry.observers.hashes(state.observer));
-            add(sums, symmetry.observers.hashes(to.observer));
-        }
-        if to.removed != NONE {
-            let message = state.messages[to.removed as usize];
-            subtract(sums, symmetry.messages.hashes(message));
-        }
-        if to.added != NONE {
-            add(sums, symmetry.messages.hashes(to.added));
-        }
-        if to.reaction != NONE {
-            let reaction = &tables.reactions[to.reaction as usize];
-            subtract(sums, symmetry.nodes.hashes(state.nodes[to.place as usize]));
-            add(sums, symmetry.nodes.hashes(reaction.node));
-            for message in &reaction.sent {
-                add(sums, symmetry.messages.hashes(*message));
-            }
-            for message in &self.found.left_out[left_out] {
-                subtract(sums, symmetry.messages.hashes(*message));
-            }
-        }
-        least_fingerprint(sums)
-    }
-}
-
-impl Symmetry {
-    /// Sets `sums` to the sum of the hashes of a state's parts under each permutation.
-    pub fn add_up(&self, tables: &Tables, state: &PackedState<'_>, sums: &mut Vec<u64>) {
-        sums.clear();
-        sums.resize(self.permutations.count(), 0);
-        add(sums, self.surroundings.hashes(state.surroundings));
-        add(sums, self.observers.hashes(state.observer));
-        state.nodes.iter().for_each(|node| add(sums, self.nodes.hashes(*node)));
-        self.add_messages(tables, state.messages, sums);
-    }
-
-    /// Adds the hashes of a state's messages under each permutation to `sums`.
-    pub fn add_messages(&self, tables: &Tables, messages: &[u32], sums: &mut [u64]) {
-        if !tables.link_order.has_fifo() {
-            return messages.iter().for_each(|message| add(sums, self.messages.hashes(*message)));
-        }
-        // Exchanging nodes leaves each message at its position on its link.
-        for (permutation, sum) in sums.iter_mut().enumerate() {
-            let part = |message: &u32| {
-                Some((tables.link(*message), *self.messages.hashes(*message).get(permutation)?))
-            };
-            let parts = messages.iter().filter_map(part);
-            *sum = sum.wrapping_add(sum_of_messages(&tables.link_order, parts));
-        }
-    }
-}
-
-/// Returns a state's canonical fingerprint: the least, given its sum under each permutation.
-pub fn least_fingerprint(sums: &[u64]) -> u64 {
-    sums.iter().map(|sum| fingerprint_of(*sum)).min().unwrap_or_default()
-}
-
-pub fn add(sums: &mut [u64], hashes: &[u64]) {
-    sums.iter_mut().zip(hashes).for_each(|(sum, hash)| *sum = sum.wrapping_add(*hash));
-}
-
-fn subtract(sums: &mut [u64], hashes: &[u64]) {
-    sums.iter_mut().zip(hashes).for_each(|(sum, hash)| *sum = sum.wrapping_sub(*hash));
 }

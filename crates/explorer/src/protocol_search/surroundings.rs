@@ -1,12 +1,13 @@
 //! What surrounds the nodes of a state: cut links, requests, and what is left of the budget.
 
+use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world::World;
 use splitbrain_sim::world::action::{Action, consume};
 
 use crate::protocol_model::State;
 use crate::protocol_search::permutations::Permutations;
-use crate::protocol_search::tables::Cost;
+use crate::protocol_search::tables::{Cost, mix};
 
 /// The part of a state other than nodes, messages and observer: cuts, requests and budgets.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -25,6 +26,11 @@ impl<P: Protocol> Surroundings<P> {
         let mut after = self.clone();
         after.world.apply(protocol, action);
         after
+    }
+
+    /// Returns a hash of the part that an observer sees.
+    pub fn hash_of_seen(&self) -> u64 {
+        mix(fingerprint::of(&self.world.seen_beside_nodes()))
     }
 
     /// Returns the image of these surroundings under a permutation of the nodes.

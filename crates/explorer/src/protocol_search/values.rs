@@ -4,7 +4,6 @@
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world::action::{Action, Envelope};
 use splitbrain_sim::world::{Node, World};
@@ -20,14 +19,21 @@ use crate::protocol_search::relevance::Relevance;
 use crate::protocol_search::surroundings::Surroundings;
 use crate::protocol_search::tables::{
     COSTS, Cost, FillTables, MessageRow, Missing, NONE, NextSurroundings, NodeRow, NodeStep,
-    ObserverRow, Reaction, RequestStep, StepKind, SurroundingsRow, Tables, UNSETTLED, mix,
-    reaction_key,
+    ObserverRow, Reaction, RequestStep, StepKind, SurroundingsRow, Tables, UNSETTLED, reaction_key,
 };
 use crate::settings::Settings;
 use crate::visited::Part;
 
 /// The memory of one value of a script.
 const SCRIPT_VALUE_BYTES: u64 = 16;
+
+/// An observer and what it sees, as interned parts.
+#[derive(Clone, Copy)]
+pub struct Observation<'a> {
+    pub observer: u32,
+    pub surroundings: u32,
+    pub nodes: &'a [u32],
+}
 
 pub struct Values<P: Protocol> {
     pub model: ProtocolModel<P>,
@@ -211,7 +217,7 @@ impl<P: Protocol> Values<P> {
 
     pub fn surroundings(&mut self, tables: &mut Tables, value: Surroundings<P>) -> u32 {
         let hash = hash_of(SURROUNDINGS, &value);
-        let seen = mix(fingerprint::of(&value.world.seen_beside_nodes()));
+        let seen = value.hash_of_seen();
         let cuts = value.world.cuts().map(|(from, to)| (from.0, to.0)).collect();
         let may_heal = value.world.may_heal();
         let connections = value.world.connections().clone();
@@ -226,8 +232,7 @@ impl<P: Protocol> Values<P> {
                     next: None,
                 });
                 if let Some(symmetry) = &mut tables.symmetry {
-                    let value = &self.surroundings.values[number as usize];
-                    symmetry.surroundings.set_hashes(number, value.hashes(&symmetry.permutations));
+                    symmetry.add_surroundings(number, &self.surroundings.values[number as usize]);
                 }
                 number
             }
@@ -314,9 +319,14 @@ impl<P: Protocol> Values<P> {
         self.unlimited.with_nodes(vec![node.clone(); id.index() + 1])
     }
 
-    /// Runs the observer on these nodes in these surroundings, and returns the id of its next
-    /// state.
-    pub fn observe(
+    /// Runs the observer, and returns the id of its next state.
+    pub fn observe(&mut self, tables: &mut Tables, observation: Observation<'_>) -> u32 {
+        let surroundings = self.surroundings.values[observation.surroundings as usize].clone();
+        self.observe_in(tables, observation.observer, &surroundings, observation.nodes)
+    }
+
+    /// The same in surroundings that need not be interned.
+    pub fn observe_in(
         &mut self,
         tables: &mut Tables,
         observer: u32,
@@ -373,18 +383,18 @@ impl<P: Protocol> FillTables for Values<P> {
                 if tables.observations.get(*key).is_some() {
                     return;
                 }
-                let surroundings = self.surroundings.values[*surroundings as usize].clone();
-                let after = self.observe(tables, *observer, &surroundings, nodes);
+                let seen = Observation { observer: *observer, surroundings: *surroundings, nodes };
+                let mut symmetry = tables.symmetry.take();
+                let after = match &mut symmetry {
+                    Some(symmetry) => self.observe_with_symmetry(tables, symmetry, seen),
+                    None => self.observe(tables, seen),
+                };
+                tables.symmetry = symmetry;
                 tables.observations.insert(*key, after.into());
                 // An observer that has not changed would only repeat itself.
                 if tables.relevance.is_some() && after != *observer {
-                    let again = self.observe(tables, after, &surroundings, nodes);
+                    let again = self.observe(tables, Observation { observer: after, ..seen });
                     self.relevance.is_stutter_sensitive |= again != after;
-                }
-                if let Some(mut symmetry) = tables.symmetry.take() {
-                    let seen = (*observer, &surroundings, &nodes[..]);
-                    self.relate_observation(tables, &mut symmetry, seen, after);
-                    tables.symmetry = Some(symmetry);
                 }
             }
         }
