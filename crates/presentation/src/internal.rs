@@ -53,6 +53,9 @@ pub mod script_view {
 pub mod search {
     pub use crate::search_job::detailed::*;
 }
+pub mod snapshots {
+    pub use crate::playback::snapshots::*;
+}
 pub mod table {
     pub use crate::table::*;
 }

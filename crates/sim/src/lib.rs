@@ -13,6 +13,8 @@ pub mod event;
 pub mod fault;
 pub mod fingerprint;
 pub mod fixed_choices;
+#[doc(hidden)]
+pub mod internal;
 mod node_id;
 pub mod params;
 pub mod protocol;

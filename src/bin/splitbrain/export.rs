@@ -11,7 +11,7 @@ use crate::choice::one_of;
 use crate::error::{CliError, invalid};
 use crate::input::{self, Input};
 use crate::output::warn;
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Snapshots};
 use crate::trace;
 use crate::trace_args::TraceArgs;
 use splitbrain_render::options::{check_range, parse_time};
@@ -58,7 +58,8 @@ pub fn export(args: &ExportArgs, out: &mut impl Write) -> Result<(), CliError> {
     check_range(from, to).map_err(invalid)?;
     match args.trace.read(&args.scenario)? {
         Input::Scenario(decoded) => {
-            let Simulation { sides, warning, .. } = Simulation::run(*decoded, args.until)?;
+            let Simulation { sides, warning, .. } =
+                Simulation::run(*decoded, args.until, Snapshots::Many)?;
             if let Some(side) = sides.first() {
                 write(&*side.player, (from, to), args, out)?;
             }

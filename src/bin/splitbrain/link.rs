@@ -8,7 +8,7 @@ use splitbrain::scenario::{file, link};
 
 use crate::error::{CliError, invalid};
 use crate::input::{self, Input};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Snapshots};
 use crate::trace;
 use crate::trace_args::TraceArgs;
 
@@ -49,7 +49,8 @@ pub fn link(command: &LinkCommand, out: &mut impl Write) -> Result<(), CliError>
 fn encode(input: Input) -> Result<String, CliError> {
     match input {
         Input::Scenario(decoded) => {
-            let Simulation { scenario, trace_hash, .. } = Simulation::run(*decoded, None)?;
+            let Simulation { scenario, trace_hash, .. } =
+                Simulation::run(*decoded, None, Snapshots::Few)?;
             link::encode(&scenario, Some(trace_hash), PROTOCOLS).map_err(invalid)
         }
         Input::Trace(linked) => {
@@ -63,7 +64,8 @@ fn encode(input: Input) -> Result<String, CliError> {
 fn decode(input: Input) -> Result<String, CliError> {
     match input {
         Input::Scenario(decoded) => {
-            let Simulation { scenario, trace_hash, .. } = Simulation::run(*decoded, None)?;
+            let Simulation { scenario, trace_hash, .. } =
+                Simulation::run(*decoded, None, Snapshots::Few)?;
             Ok(file::to_json(&scenario, Some(trace_hash), PROTOCOLS).map_err(invalid)? + "\n")
         }
         Input::Trace(linked) => Ok(linked.link.source.text.to_string()),

@@ -26,7 +26,7 @@ use crate::error::{CliError, file_error, invalid};
 use crate::input::{self, Input};
 use crate::output::{is_stdout, warn};
 use crate::progress::Progress;
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Snapshots};
 use crate::sweep::{self, threads};
 use crate::trace;
 use crate::trace_args::TraceArgs;
@@ -163,7 +163,8 @@ fn subject(args: &RenderArgs, options: &Options) -> Result<(Subject, Vec<String>
     };
     Ok(match input {
         Input::Scenario(decoded) => {
-            let Simulation { scenario, sides, warning, .. } = Simulation::run(*decoded, None)?;
+            let Simulation { scenario, sides, warning, .. } =
+                Simulation::run(*decoded, None, Snapshots::Many)?;
             (Subject::Run(Run::new(scenario, sides).map_err(invalid)?), Vec::from_iter(warning))
         }
         Input::Trace(linked) => {

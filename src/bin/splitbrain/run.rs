@@ -19,7 +19,7 @@ use crate::constants::Constants;
 use crate::error::{CliError, Outcome, invalid};
 use crate::input::{self, Input, RawInput};
 use crate::output::{note, warn};
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Snapshots};
 use crate::sweep::roles;
 use crate::trace::TraceInput;
 use crate::trace_args::TraceArgs;
@@ -70,7 +70,7 @@ pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
         Input::Experiment(_) => return Err(input::not_one_run()),
         Input::Trace(linked) => return print_trace(&linked, args, out).map(|()| Outcome::Success),
     };
-    let Simulation { sides, warning, .. } = Simulation::run(decoded, args.until)?;
+    let Simulation { sides, warning, .. } = Simulation::run(decoded, args.until, Snapshots::Few)?;
     if args.json {
         json_lines::print_runs(&sides, out)?;
     } else {

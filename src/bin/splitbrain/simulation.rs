@@ -2,6 +2,7 @@
 
 use splitbrain::catalog;
 use splitbrain::presentation::comparison::{self, Played};
+use splitbrain::presentation::internal::snapshots::keep_few_snapshots;
 use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::scenario::validate::ValidScenario;
@@ -13,6 +14,15 @@ use crate::progress::Progress;
 
 /// The number of events simulated between two updates of the progress line.
 const EVENTS_AT_ONCE: u32 = 1 << 16;
+
+/// How many earlier states a run keeps.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Snapshots {
+    /// Enough to seek anywhere quickly.
+    Many,
+    /// Enough to read the run once, in order.
+    Few,
+}
 
 /// A scenario with its finished runs.
 pub struct Simulation {
@@ -26,13 +36,17 @@ pub struct Simulation {
 
 impl Simulation {
     /// Simulates up to `until` or to the scenario's own end, and shows the progress.
-    pub fn run(decoded: Decoded, until: Option<Time>) -> Result<Simulation, CliError> {
+    pub fn run(
+        decoded: Decoded,
+        until: Option<Time>,
+        snapshots: Snapshots,
+    ) -> Result<Simulation, CliError> {
         let Decoded { mut scenario, mut provenance } = decoded;
         if let Some(until) = until {
             let changed = Scenario { until, ..scenario.to_scenario() };
             (scenario, provenance) = (catalog::validate(changed).map_err(invalid)?, None);
         }
-        let sides = simulate(&scenario, &Progress::start("Simulating"))?;
+        let sides = simulate(&scenario, snapshots, &Progress::start("Simulating"))?;
         let trace_hash = comparison::trace_hash(&sides);
         let warning = provenance.and_then(|made| mismatch(made, &scenario, trace_hash));
         Ok(Simulation { scenario, sides, trace_hash, warning })
@@ -40,9 +54,16 @@ impl Simulation {
 }
 
 /// Returns the finished runs of a scenario.
-pub fn simulate(scenario: &ValidScenario, progress: &Progress) -> Result<Vec<Played>, CliError> {
+pub fn simulate(
+    scenario: &ValidScenario,
+    snapshots: Snapshots,
+    progress: &Progress,
+) -> Result<Vec<Played>, CliError> {
     let mut sides = catalog::open_sides(scenario).map_err(invalid)?;
     for side in &mut sides {
+        if snapshots == Snapshots::Few {
+            keep_few_snapshots(&mut *side.player);
+        }
         while !side.player.progress().finished {
             let now = side.player.advance(EVENTS_AT_ONCE).simulated;
             progress.set(|| format!("{now} of {} ms", scenario.until));

@@ -1,6 +1,7 @@
 //! Simulates a run and reduces it to a [`Row`].
 
 use splitbrain_sim::event::Event;
+use splitbrain_sim::internal::unhashed_run;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, PropertyKind};
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
@@ -126,7 +127,7 @@ impl<P: ProtocolView> Measurement<P> {
             let calm = SimulationConfig { faults: Vec::new(), ..setup.clone() };
             Box::new(Measurement { last_fault, ..Measurement::new(calm, &[Measure::Recovery]) })
         });
-        let run = Run::with_few_snapshots(setup);
+        let run = unhashed_run(setup);
         let watchers = Watchers::new(&run);
         let wanted = wanted.to_vec();
         Measurement {

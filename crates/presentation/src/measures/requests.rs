@@ -87,6 +87,8 @@ pub(super) struct RequestLog<P: Protocol> {
     received_in: BTreeMap<u32, usize>,
     answered: usize,
     operations: LaneLog,
+    /// Whether a request of a client outside of the cluster has read a key.
+    has_read: bool,
 }
 
 impl<P: ProtocolView> RequestLog<P> {
@@ -104,6 +106,7 @@ impl<P: ProtocolView> RequestLog<P> {
             received_in: BTreeMap::new(),
             answered: 0,
             operations: LaneLog::default(),
+            has_read: false,
         }
     }
 
@@ -116,8 +119,13 @@ impl<P: ProtocolView> RequestLog<P> {
         (node, index): (NodeId, u32),
     ) {
         match self.clients {
+            // A transaction's read lists all earlier writers. Measures ask only whether there is one.
+            Clients::Transactors if self.has_read && !concerns_client(event) => {}
             Clients::Readers | Clients::Transactors => {
+                let before = self.lanes().steps.len();
                 self.operations.watch_clients(protocol, event, sim, node, index);
+                let mut new = self.operations.lanes.steps[before..].iter();
+                self.has_read |= new.any(|it| matches!(it.step, RequestStep::Found { .. }));
                 let received = self.receive(node, event);
                 self.received_in.extend(received.map(|request| (index, request)));
             }
@@ -273,6 +281,13 @@ impl<P: ProtocolView> RequestLog<P> {
         }
         recovered.values().copied().max().filter(|_| recovered.len() == self.queues.len())
     }
+}
+
+/// Whether a request can begin or end in this event.
+fn concerns_client<P: Protocol>(event: &Event<P>) -> bool {
+    use EventKind::{Asked, Crashed, Refused};
+    matches!(event.kind, Asked { .. } | Refused { .. } | Crashed { .. })
+        || responses(event).next().is_some()
 }
 
 fn responses<P: Protocol>(event: &Event<P>) -> impl Iterator<Item = &P::Response> {

@@ -18,6 +18,7 @@ pub(crate) mod properties;
 mod remarks;
 mod role_log;
 mod script;
+pub(crate) mod snapshots;
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};

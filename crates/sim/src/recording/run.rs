@@ -7,7 +7,7 @@ use crate::fault::Fault;
 use crate::protocol::{GOAL_LOST, Goal, Protocol};
 use crate::recording::cursor::Cursor;
 use crate::recording::load::Load;
-use crate::recording::spaced::Spaced;
+use crate::recording::spaced::{Spaced, UNLIMITED};
 use crate::recording::trace::{EventRecord, Trace};
 use crate::scheduler::{Simulation, SimulationConfig};
 use crate::time::Time;
@@ -45,11 +45,14 @@ pub struct Run<P: Protocol> {
 impl<P: Protocol> Run<P> {
     /// Creates a run in which no event has been simulated yet.
     pub fn new(setup: SimulationConfig<P>) -> Run<P> {
-        Run::keeping(setup, SNAPSHOTS_MAX, OBSERVERS_MAX)
+        // A script keeps all of its snapshots, for which its load makes room.
+        let most = |count| setup.protocol.steps_taken().map_or(count, |_| UNLIMITED);
+        let (snapshots_max, observers_max) = (most(SNAPSHOTS_MAX), most(OBSERVERS_MAX));
+        Run::keeping(setup, snapshots_max, observers_max)
     }
 
     /// Like [`Run::new`], for a run whose earlier states nobody is likely to look at. It simulates
-    /// faster, but a seek may have to recompute half of it.
+    /// faster, but a seek may have to recompute most of it.
     pub fn with_few_snapshots(setup: SimulationConfig<P>) -> Run<P> {
         Run::keeping(setup, 2, 2)
     }
@@ -57,11 +60,9 @@ impl<P: Protocol> Run<P> {
     fn keeping(setup: SimulationConfig<P>, snapshots_max: usize, observers_max: usize) -> Run<P> {
         let latest = Simulation::new(&setup);
         let cursor = Cursor::at(&(0, latest.clone()));
-        // A script keeps all of its snapshots, for which its load makes room.
-        let most = |count| setup.protocol.steps_taken().map_or(count, |_| usize::MAX);
         Run {
-            snapshots: Spaced::new(latest.clone(), most(snapshots_max)),
-            observers: Spaced::new(Default::default(), most(observers_max)),
+            snapshots: Spaced::new(latest.clone(), snapshots_max),
+            observers: Spaced::new(Default::default(), observers_max),
             setup,
             load: Load::default(),
             limit: None,
@@ -296,13 +297,16 @@ impl<P: Protocol> Run<P> {
     }
 
     fn take_snapshot(&mut self, applied: u32, is_script: bool) {
+        // A snapshot counts even if it is not kept, so that a run always ends at the same event.
         if is_script {
             self.load.add_snapshot(&self.setup.protocol, &self.latest, &self.observer);
         }
-        self.snapshots.push(applied, self.latest.clone());
+        if self.snapshots.wants(applied) {
+            self.snapshots.push(applied, self.latest.clone());
+        }
         self.snapshots.thin_out(applied);
         self.observers.thin_out(applied);
-        if is_script || self.observers.wants(applied) {
+        if self.observers.wants(applied) {
             self.observers.push(applied, (self.observer.clone(), self.load));
         }
     }

@@ -2,6 +2,8 @@
 
 /// The distance at first, in events.
 const SPACING_FIRST: u32 = 32;
+/// The `count_max` that keeps every item, at any distance.
+pub(super) const UNLIMITED: usize = usize::MAX;
 
 /// Items kept after every so many events; when there would be more than `count_max`, every other
 /// one goes and the spacing doubles. Items that are wanted may be left out.
@@ -20,7 +22,7 @@ impl<T> Spaced<T> {
 
     /// Whether an item is wanted after so many events.
     pub(super) fn wants(&self, events: u32) -> bool {
-        events.is_multiple_of(self.spacing)
+        self.count_max == UNLIMITED || events.is_multiple_of(self.spacing)
     }
 
     pub(super) fn push(&mut self, events: u32, item: T) {

@@ -97,7 +97,8 @@ pub struct Simulation<P: Protocol> {
     link_layer: Option<LinkLayer<P>>,
     /// The latest instant at which messages were sent without latency, and their number.
     burst: (Time, u32),
-    hash: Fingerprint,
+    /// `None` if nobody will ask for it.
+    pub(crate) hash: Option<Fingerprint>,
     /// The actions applied so far, if they are recorded.
     actions: Option<Vec<Action<P>>>,
 }
@@ -126,7 +127,7 @@ impl<P: Protocol> Simulation<P> {
             connections: setup.protocol.assumptions().connections.then(Connections::default),
             link_layer: LinkLayer::of(&setup.protocol),
             burst: (Time::ZERO, 0),
-            hash: Fingerprint::default(),
+            hash: Some(Fingerprint::default()),
             actions: None,
         }
     }
@@ -207,7 +208,7 @@ impl<P: Protocol> Simulation<P> {
 
     /// The hash of all events so far.
     pub fn hash(&self) -> u64 {
-        self.hash.finish()
+        self.hash.map_or(0, |hash| hash.finish())
     }
 
     /// The time of the next event; `None` if nothing happens before the end of the run.
@@ -241,7 +242,9 @@ impl<P: Protocol> Simulation<P> {
                 if let Some(layer) = &self.link_layer {
                     (layer.track)(self, setup, &event);
                 }
-                self.hash.add(&event);
+                if let Some(hash) = &mut self.hash {
+                    hash.add(&event);
+                }
                 return Some(event);
             }
         }

@@ -38,7 +38,7 @@ use crate::model_check;
 use crate::progress::Progress;
 use crate::run::caveats;
 use crate::searched::Searched;
-use crate::simulation::simulate;
+use crate::simulation::{Snapshots, simulate};
 use crate::sweep;
 
 pub fn check(file: &str, text: &str, args: &CheckArgs) -> Result<Suite, CliError> {
@@ -112,7 +112,8 @@ fn check_line(
     if claim.explores {
         return explore(&scenario, &claim, args, warn);
     }
-    let difference = difference(&claim.expected, &simulate(&scenario, &Progress::hidden())?);
+    let difference =
+        difference(&claim.expected, &simulate(&scenario, Snapshots::Many, &Progress::hidden())?);
     let verdict = Some(if difference.is_some() { Verdict::Violated } else { Verdict::Holds });
     Ok(Checked { verdict, text: difference.unwrap_or_default(), ..Checked::default() })
 }

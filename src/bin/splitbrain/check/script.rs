@@ -27,7 +27,7 @@ use crate::error::{CliError, invalid};
 use crate::model_check::{self, Findings};
 use crate::progress::Progress;
 use crate::searched::Searched;
-use crate::simulation::simulate;
+use crate::simulation::{Snapshots, simulate};
 
 const NO_SEARCH: &str = "nothing was model-checked, because there is no \"search\" line: add one, \
      such as \"search crash=1, timer=2\", or pass --budget";
@@ -78,7 +78,7 @@ fn check_properties(text: &str, args: &CheckArgs, suite: &mut Suite) -> Result<(
         }
     }
     let lines = own_scripts::property_lines(text);
-    for side in simulate(&scenario, &Progress::start("Simulating"))? {
+    for side in simulate(&scenario, Snapshots::Many, &Progress::start("Simulating"))? {
         let player = &*side.player;
         let at = Moment { applied: player.event_count(), time: scenario.until };
         let views = player.properties(at, Lang::En);

@@ -21,7 +21,7 @@ use crate::check_links::finder::{Finder, Found, Text};
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::output::warn;
 use crate::progress::Progress;
-use crate::simulation::simulate;
+use crate::simulation::{Snapshots, simulate};
 
 type Reader = fn(&mut Finder, Text);
 
@@ -140,7 +140,11 @@ fn decode(bytes: &[u8]) -> String {
 fn check(payload: &str) -> Result<(), CliError> {
     match open_link(payload).map_err(invalid)? {
         Opened::Run(decoded) => {
-            let hash = comparison::trace_hash(&simulate(&decoded.scenario, &Progress::hidden())?);
+            let hash = comparison::trace_hash(&simulate(
+                &decoded.scenario,
+                Snapshots::Few,
+                &Progress::hidden(),
+            )?);
             let warning =
                 decoded.provenance.and_then(|made| mismatch(made, &decoded.scenario, hash));
             warning.map_or(Ok(()), |warning| Err(invalid(warning)))

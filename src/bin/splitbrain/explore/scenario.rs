@@ -26,7 +26,7 @@ use crate::input::read_scenario;
 use crate::model_check::{self, Findings};
 use crate::progress::Progress;
 use crate::searched::Searched;
-use crate::simulation::simulate;
+use crate::simulation::{Snapshots, simulate};
 
 /// The number of events simulated at a time.
 const EVENTS_AT_ONCE: u32 = 1 << 12;
@@ -205,7 +205,7 @@ fn print_result(
 /// Prints the links of a counterexample, without and with its story.
 fn print_links(found: &Scenario, out: &mut impl Write) -> Result<(), CliError> {
     let found = catalog::validate(found.clone()).map_err(invalid)?;
-    let hash = comparison::trace_hash(&simulate(&found, &Progress::hidden())?);
+    let hash = comparison::trace_hash(&simulate(&found, Snapshots::Few, &Progress::hidden())?);
     let base = catalog::internal::bare_base(&found);
     let bare = Scenario { base, story: Story::default(), ..found.to_scenario() };
     let bare = catalog::validate(bare).map_err(invalid)?;
