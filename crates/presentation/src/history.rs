@@ -3,7 +3,6 @@
 
 use std::fmt;
 
-use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -147,7 +146,7 @@ pub fn client_history(player: &dyn Player, events_max: u32) -> Vec<ClientEvent> 
 
 /// The time at which a history of the first `count` events ends.
 pub(crate) fn end_of(player: &dyn Player, count: u32) -> Time {
-    let later = player.event(count, Lang::En).map(|event| event.time);
+    let later = player.outline(count).map(|event| event.time);
     later.unwrap_or_else(|| player.progress().simulated)
 }
 
@@ -157,7 +156,7 @@ fn verbatim_history(player: &dyn Player, events_max: u32, end: Time) -> Vec<Clie
     let mut recorder = Recorder::default();
     for index in 0..events_max {
         let acts = player.client_acts(index);
-        let Some(event) = player.event(index, Lang::En).filter(|_| !acts.is_empty()) else {
+        let Some(event) = player.outline(index).filter(|_| !acts.is_empty()) else {
             continue;
         };
         if let Some(node) = event.node {

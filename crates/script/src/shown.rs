@@ -43,7 +43,8 @@ pub struct Shown {
     pub levels: Vec<(&'static str, TextRange)>,
     /// Whether a note has a mark.
     pub has_marks: bool,
-    pub(crate) has_history: bool,
+    /// Whether there is a `history` statement.
+    pub has_history: bool,
 }
 
 /// A text with expressions in braces, such as `"{n} lost {m.word}"`.

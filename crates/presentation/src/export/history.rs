@@ -5,9 +5,13 @@
 
 use std::fmt::Write;
 
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
 use crate::export::{violation_line, violations};
 use crate::history::{self, ClientEvent, Completion, Edn, Operation, Outcome, Recorder, end_of};
 use crate::player::Player;
+use crate::script::run::RecordedTransaction;
 
 pub fn write(player: &dyn Player, events_max: u32) -> String {
     let nodes = &player.cluster().nodes;
@@ -39,37 +43,69 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
     text
 }
 
+/// The beginning of a transaction, or with an outcome its end.
+struct Milestone {
+    time: Time,
+    client: NodeId,
+    /// The transaction's position among those of its client.
+    nth: usize,
+    outcome: Option<Outcome>,
+}
+
 /// The transactions that a script has recorded with `history`; `None` if there are none.
 fn recorded_history(player: &dyn Player, events_max: u32) -> Option<Vec<ClientEvent>> {
     let count = player.event_count().min(events_max);
-    let script = player.script()?;
-    let (_, all) = script.transactions(count)?.last()?;
+    let (mut all, mut milestones) = (Vec::new(), Vec::new());
+    for (time, so_far) in player.script()?.transactions(count)? {
+        add_milestones(&all, &so_far, time, &mut milestones);
+        all = so_far;
+    }
     if all.is_empty() {
         return None;
     }
     let mut recorder = Recorder::default();
     let mut processes: Vec<Option<u32>> = vec![None; all.len()];
-    let mut has_ended = vec![false; all.len()];
-    for (time, so_far) in script.transactions(count)? {
-        for of_client in so_far.chunk_by(|one, next| one.client == next.client) {
-            let first = all.partition_point(|known| known.client < of_client[0].client);
-            for (at, now) in (first..).zip(of_client) {
-                // An invocation lists the writes too, which matters if the outcome stays unknown.
-                let steps = &all[at].steps;
-                let process = *processes[at].get_or_insert_with(|| {
-                    let operation = Operation { f: "txn", value: listed_steps(steps, false) };
-                    recorder.begin(now.client, operation, time)
-                });
-                if now.outcome != Outcome::Unknown && !has_ended[at] {
-                    has_ended[at] = true;
-                    let value = Some(listed_steps(steps, true));
-                    let completion = Completion { outcome: now.outcome, value };
-                    recorder.answer(completion, now.client, Some(process), time);
-                }
-            }
+    for Milestone { time, client, nth, outcome } in milestones {
+        let at = first_of(client, &all) + nth;
+        // An invocation lists the writes too, which matters if the outcome stays unknown.
+        let steps = &all[at].steps;
+        if let Some(outcome) = outcome {
+            let completion = Completion { outcome, value: Some(listed_steps(steps, true)) };
+            recorder.answer(completion, client, processes[at], time);
+        } else {
+            let operation = Operation { f: "txn", value: listed_steps(steps, false) };
+            processes[at] = Some(recorder.begin(client, operation, time));
         }
     }
     Some(recorder.finish(end_of(player, count)))
+}
+
+/// Adds the beginnings and ends by which two lists of transactions differ.
+fn add_milestones(
+    before: &[RecordedTransaction],
+    after: &[RecordedTransaction],
+    time: Time,
+    milestones: &mut Vec<Milestone>,
+) {
+    for of_client in after.chunk_by(|one, next| one.client == next.client) {
+        let client = of_client[0].client;
+        let known = &before[first_of(client, before)..];
+        for (nth, now) in of_client.iter().enumerate() {
+            let earlier = known.get(nth).filter(|earlier| earlier.client == client);
+            if earlier.is_none() {
+                milestones.push(Milestone { time, client, nth, outcome: None });
+            }
+            let was_open = earlier.is_none_or(|earlier| earlier.outcome == Outcome::Unknown);
+            if was_open && now.outcome != Outcome::Unknown {
+                milestones.push(Milestone { time, client, nth, outcome: Some(now.outcome) });
+            }
+        }
+    }
+}
+
+/// The position of a client's first transaction.
+fn first_of(client: NodeId, transactions: &[RecordedTransaction]) -> usize {
+    transactions.partition_point(|known| known.client < client)
 }
 
 /// The steps of a transaction, with or without the versions that its reads found.

@@ -124,11 +124,12 @@ impl<P: ProtocolView> Playback<P> {
     fn recorded_transactions(&self, count: u32) -> Option<Transactions<'_>> {
         let script = self.protocol().script()?;
         let mut seen = Default::default();
-        Some(Box::new((0..count).map(move |index| {
+        let events = (0..count).map_while(move |index| {
             let so_far = self.run.with_state_at(index + 1, |sim, _| {
                 script.record_transactions(&mut seen, sim.world())
             });
-            (self.run.trace().time(index), so_far)
-        })))
+            Some((self.run.trace().time(index), so_far?))
+        });
+        Some(Box::new(events.filter(|(_, so_far)| !so_far.is_empty())))
     }
 }

@@ -82,13 +82,14 @@ pub trait ScriptView<P: Protocol = Self> {
         before: &dyn WorldView<P>,
     ) -> Option<LocalizedText>;
 
-    /// Adds the last step's `history` records to `seen` without judging them, and returns all its
-    /// transactions: sorted by client, and those of a client by their beginning.
+    /// Adds the last step's `history` records to `seen` without judging them. If there are any,
+    /// returns all its transactions: sorted by client, and those of a client by their beginning.
+    /// `None` if the script never records one.
     fn record_transactions(
         &self,
         seen: &mut P::Observer,
         world: &dyn WorldView<P>,
-    ) -> Vec<RecordedTransaction>;
+    ) -> Option<Vec<RecordedTransaction>>;
 
     /// `None` if the script has no words for this kind of message.
     fn message_words(&self, message: &P::Message, lang: Lang) -> Option<MessageWords>;

@@ -8,7 +8,7 @@ use splitbrain_presentation::internal::script_view::{
     Cause, Doubt, GoalState, MessageWords, RecordedTransaction, ScriptView, StatedFaultModel,
 };
 use splitbrain_script::error::{TextRange, position};
-use splitbrain_script::internal::{is_lasting_goal, tolerances, transactions_range};
+use splitbrain_script::internal::{Shown, is_lasting_goal, tolerances, transactions_range};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::Role;
 use splitbrain_sim::fault::TimedFault;
@@ -109,14 +109,15 @@ impl ScriptView for OwnProtocol {
         &self,
         seen: &mut Memory,
         world: &dyn WorldView<OwnProtocol>,
-    ) -> Vec<RecordedTransaction> {
-        // These scripts have a history of their own kind.
-        if self.has_transactions() || self.program.script.roles.iter().any(Role::is_client) {
-            return Vec::new();
+    ) -> Option<Vec<RecordedTransaction>> {
+        let script = &self.program.script;
+        let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
+        if has_own_history || !Shown::of(script).has_history {
+            return None;
         }
         // The run itself reports a mistake in a record.
-        let _ = take_records(&self.program, &mut seen.history, world);
-        recorded(&Checker::new(&seen.history))
+        let has_records = !matches!(take_records(&self.program, &mut seen.history, world), Ok(0));
+        Some(if has_records { recorded(&Checker::new(&seen.history)) } else { Vec::new() })
     }
 
     fn is_background(&self, node: NodeId, timer: &Timer) -> bool {
