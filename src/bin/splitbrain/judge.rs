@@ -25,6 +25,7 @@ use crate::choice::one_of;
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::judge_json::Report;
 use crate::judge_limits::{LimitArgs, is_exceeded};
+use crate::memory::refuse_beyond_limit;
 use crate::output::json_line;
 use crate::progress::Progress;
 use crate::{input, judge_text};
@@ -168,6 +169,8 @@ fn value(flag: &str, text: Option<&str>) -> Result<Option<Form>, CliError> {
 pub fn judge(args: &JudgeArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     let (choices, options) = (args.choices()?, args.options()?);
     let limits = args.limits.limits();
+    let exhausted = undecided("the process ran out of memory.", args.json);
+    refuse_beyond_limit(Outcome::Undecided as u8, exhausted);
     let mut progress = Progress::start("Checking");
     let judging = match read_in_order(&args.files, &options, &choices, limits, &progress) {
         Some(judging) => judging,
@@ -299,13 +302,18 @@ fn parse(
 /// The verdict on a history that could not be read within the memory limit.
 fn too_large(is_json: bool, out: &mut impl Write) -> Result<Outcome, CliError> {
     let text = "the memory limit was reached while reading the history (--memory raises it).";
+    out.write_all(undecided(text, is_json).as_bytes())?;
+    Ok(Outcome::Undecided)
+}
+
+/// The line that reports a lack of memory which leaves no verdict on any key.
+fn undecided(text: &str, is_json: bool) -> String {
     if is_json {
         let undecided = json!({ "cause": Cause::Memory.id(), "explained": null, "text": text });
-        json_line(&json!({ "verdict": "not decided", "undecided": undecided }), out)?;
+        format!("{}\n", json!({ "verdict": "not decided", "undecided": undecided }))
     } else {
-        writeln!(out, "Undecided: {text}")?;
+        format!("Undecided: {text}\n")
     }
-    Ok(Outcome::Undecided)
 }
 
 fn refusal(files: &Files, error: &HistoryError) -> CliError {

@@ -60,7 +60,7 @@ fn main() -> ExitCode {
     };
     let error_status = command.error_status();
     if matches!(command, Command::Run(_) | Command::Export(_) | Command::Render(_)) {
-        memory::refuse_beyond_limit(error_status);
+        memory::refuse_beyond_limit(error_status, String::new());
     }
     let mut out = Output::new(command.has_verdict());
     let result = dispatch(command, &mut out);

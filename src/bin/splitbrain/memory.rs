@@ -8,8 +8,17 @@ use std::fs;
 use std::io::{self, Write};
 use std::sync::OnceLock;
 
-/// The message and the exit status for an allocation that fails. Without them, Rust aborts.
-static REFUSAL: OnceLock<(String, u8)> = OnceLock::new();
+/// How the process ends when an allocation fails. Without it, Rust aborts.
+static REFUSAL: OnceLock<Refusal> = OnceLock::new();
+
+/// Its texts are prepared in advance, because nothing can be allocated when they are needed.
+struct Refusal {
+    /// For standard output.
+    result: String,
+    /// For standard error.
+    message: String,
+    status: u8,
+}
 
 #[global_allocator]
 static ALLOCATOR: Allocator = Allocator;
@@ -39,16 +48,19 @@ unsafe impl GlobalAlloc for Allocator {
 
 fn checked(block: *mut u8) -> *mut u8 {
     if block.is_null()
-        && let Some((message, status)) = REFUSAL.get()
+        && let Some(Refusal { result, message, status }) = REFUSAL.get()
     {
+        if !result.is_empty() {
+            let _ = io::stdout().write_all(result.as_bytes());
+        }
         let _ = io::stderr().write_all(message.as_bytes());
         std::process::exit((*status).into());
     }
     block
 }
 
-/// From now on, running out of memory is an error with this exit status.
-pub fn refuse_beyond_limit(status: u8) {
+/// From now on, running out of memory prints `result` and ends with this exit status.
+pub fn refuse_beyond_limit(status: u8, result: String) {
     let available = available_bytes();
     let limit =
         available.map_or("memory".to_string(), |bytes| format!("{} MB of memory", bytes >> 20));
@@ -56,7 +68,7 @@ pub fn refuse_beyond_limit(status: u8) {
         "splitbrain: the input does not fit in the {limit} that this process may use; open a part \
          of it, or allow more memory\n"
     );
-    let _ = REFUSAL.set((message, status));
+    let _ = REFUSAL.set(Refusal { result, message, status });
     // Beyond the memory of a machine or a container, Linux kills the process instead of failing.
     #[cfg(target_os = "linux")]
     if let Some(bytes) = physical_bytes() {

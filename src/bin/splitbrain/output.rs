@@ -1,7 +1,7 @@
 //! Standard output for results, standard error for messages, and temporary files.
 
 use std::fmt::Display;
-use std::io::{self, BufWriter, ErrorKind, StdoutLock, Write};
+use std::io::{self, BufWriter, ErrorKind, Stdout, Write};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
@@ -11,7 +11,8 @@ use crate::printable::{printable, printable_text};
 
 /// Buffered standard output, in which control characters are escaped.
 pub struct Output {
-    stdout: BufWriter<StdoutLock<'static>>,
+    /// Not locked, because any thread that runs out of memory may print a last result.
+    stdout: BufWriter<Stdout>,
     outlives_reader: bool,
 }
 
@@ -19,7 +20,7 @@ impl Output {
     /// With `outlives_reader`, writes to a closed pipe are dropped and succeed. A check piped into
     /// `head` then still ends with its verdict.
     pub fn new(outlives_reader: bool) -> Output {
-        Output { stdout: BufWriter::new(io::stdout().lock()), outlives_reader }
+        Output { stdout: BufWriter::new(io::stdout()), outlives_reader }
     }
 
     fn or_dropped<T>(&self, result: io::Result<T>, dropped: T) -> io::Result<T> {

@@ -221,3 +221,25 @@ fn a_history_that_needs_more_memory_is_undecided() {
     assert_eq!(judge(&["--memory", "100", "--time", "600"], &history).0, Some(0));
     assert_eq!(judge(&["--time", "0"], &history).0, Some(2));
 }
+
+/// The text alone is larger than the limit, so memory runs out before any limit is checked.
+#[test]
+#[cfg(target_os = "linux")]
+fn a_history_that_does_not_fit_in_memory_is_undecided() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let path = folder.path().join("history.txt");
+    let within_100_mb = |copies: usize, option: &str| {
+        fs::write(&path, FRESH.repeat(copies)).expect("a file");
+        let command = format!("ulimit -v 100000 && exec \"$0\" judge {option} - < \"$1\"");
+        let output = Command::new("sh").args(["-c", &command, PROGRAM]).arg(&path).output();
+        let output = output.expect("a shell");
+        (output.status.code(), String::from_utf8(output.stdout).expect("text"))
+    };
+    assert_eq!(within_100_mb(1, "").0, Some(0));
+    let copies = 110_000_000 / FRESH.len();
+    let told = String::from("Undecided: the process ran out of memory.\n");
+    assert_eq!(within_100_mb(copies, ""), (Some(3), told));
+    let (status, told) = within_100_mb(copies, "--json");
+    let report: Value = serde_json::from_str(&told).expect("JSON");
+    assert_eq!((status, &report["undecided"]["cause"]), (Some(3), &json!("memory")));
+}
