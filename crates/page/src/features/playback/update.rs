@@ -53,11 +53,8 @@ fn next_frame(model: &mut Model, now_ms: f64) -> Vec<Cmd> {
 fn advance_playhead(model: &mut Model, passed_ms: f64) {
     let Some(now) = model.run().map(|run| run.playhead.time) else { return };
     let simulated = model.simulated();
-    let (pace, due_ms) = due(model, now, passed_ms);
-    let mut reached = pace.time_at(due_ms).max(now).min(simulated);
-    let stop = next_note(model, now).filter(|note| *note <= reached);
-    reached = stop.unwrap_or(reached);
-    let is_held = stop.is_some() || reached == simulated;
+    let Reach { time: mut reached, is_note, pace, due_ms } = reach(model, now, passed_ms);
+    let is_held = is_note || reached == simulated;
     if model.reduced_motion() {
         // The playhead jumps from event to event.
         let last = model.runs.iter().map(|run| last_event_until(run, reached)).max();
@@ -71,17 +68,28 @@ fn advance_playhead(model: &mut Model, passed_ms: f64) {
     let over = model.finished() && reached >= simulated;
     if over && model.options.looped {
         model.rewind();
-    } else if over || stop.is_some() {
+    } else if over || is_note {
         pause(model);
     }
 }
 
-/// The pace in use, and the point on it that play reaches `passed_ms` after `now`.
-fn due(model: &Model, now: Time, passed_ms: f64) -> (Rc<Pace>, f64) {
+/// How far play gets in some real time.
+struct Reach {
+    time: Time,
+    /// Whether a note stops play there.
+    is_note: bool,
+    /// The pace in use, and the point on it that play would reach if nothing held it.
+    pace: Rc<Pace>,
+    due_ms: f64,
+}
+
+fn reach(model: &Model, now: Time, passed_ms: f64) -> Reach {
     let playback = &model.playback;
     let pace = if model.story.is_in_plain_time() { Rc::default() } else { playback.pace.clone() };
     let due_ms = pace.ms_at(now) + (passed_ms * SPEEDS[playback.speed] + playback.carry_ms);
-    (pace, due_ms)
+    let time = pace.time_at(due_ms).max(now).min(model.simulated());
+    let note = next_note(model, now).filter(|note| *note <= time);
+    Reach { time: note.unwrap_or(time), is_note: note.is_some(), pace, due_ms }
 }
 
 /// The time that the playhead reaches `passed_ms` after `now`, unless a story sets the pace.
@@ -89,9 +97,7 @@ pub fn time_after(model: &Model, now: Time, passed_ms: f64) -> Time {
     if demo::is_looping(model) {
         return demo::time_after(now, passed_ms);
     }
-    let (pace, due_ms) = due(model, now, passed_ms);
-    let reached = pace.time_at(due_ms).min(model.simulated());
-    next_note(model, now).map_or(reached, |note| note.min(reached))
+    reach(model, now, passed_ms).time
 }
 
 /// The note after `now`, if play is to stop there.

@@ -210,9 +210,10 @@ pub fn time_after(model: &Model, passed_ms: f64) -> Option<Time> {
     if story.reading.is_some() {
         return time_during_note(model, passed_ms);
     }
-    let now = model.run()?.playhead;
-    let reached = story.schedule.after(now.time, passed_ms);
-    Some(next_stop(model, now).map_or(reached, |(_, stop)| stop.time.min(reached)))
+    Some(match reach(model, model.run()?.playhead, passed_ms) {
+        Reach::Stop(_, moment) => moment.time,
+        Reach::End(time) | Reach::Between(time) => time,
+    })
 }
 
 /// The same while a note is read. Only a generated note lets the playhead go on, to just before the
@@ -251,23 +252,38 @@ enum Stop {
     Violation,
 }
 
-fn advance(model: &mut Model, passed_ms: f64) {
-    let Some(now) = model.run().map(|run| run.playhead) else { return };
+/// How far story playback gets in some real time.
+enum Reach {
+    Stop(Stop, Moment),
+    End(Time),
+    Between(Time),
+}
+
+fn reach(model: &Model, now: Moment, passed_ms: f64) -> Reach {
     let end = model.story.schedule.end;
     // With reduced motion each step shows the next stop.
     let jumps = model.reduced_motion();
     let reached = if jumps { end } else { model.story.schedule.after(now.time, passed_ms) };
     match next_stop(model, now).filter(|(_, moment)| moment.time <= reached) {
-        Some((Stop::Note(note), moment)) => read(model, note, moment),
-        Some((Stop::Violation, moment)) => show_violation(model, moment),
-        None if reached >= end && !model.is_endless() => {
-            move_to(model, end.max(now.time));
+        Some((stop, moment)) => Reach::Stop(stop, moment),
+        None if reached >= end && !model.is_endless() => Reach::End(end.max(now.time)),
+        None => Reach::Between(reached),
+    }
+}
+
+fn advance(model: &mut Model, passed_ms: f64) {
+    let Some(now) = model.run().map(|run| run.playhead) else { return };
+    match reach(model, now, passed_ms) {
+        Reach::Stop(Stop::Note(note), moment) => read(model, note, moment),
+        Reach::Stop(Stop::Violation, moment) => show_violation(model, moment),
+        Reach::End(time) => {
+            move_to(model, time);
             settle(model);
             if model.story.schedule.repeats {
                 model.notices.announcement = words::REPEATS.get(model.settings.lang).to_string();
             }
         }
-        None => move_to(model, reached),
+        Reach::Between(time) => move_to(model, time),
     }
 }
 
