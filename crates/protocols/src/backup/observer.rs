@@ -8,6 +8,7 @@ use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
 use splitbrain_sim::world_view::{WorldView, can_talk};
 
 use crate::backup::{Acknowledge, PrimaryBackup, Promote, Server, ServerId, State};
+use crate::incremental::Incremental;
 use crate::quorum::majority;
 use crate::register_clients::log::{Acknowledged, Entry};
 use crate::register_clients::{broken_answer, judge_answer, key_name, value_text};
@@ -30,6 +31,8 @@ pub struct Seen {
     answers: Vec<(u16, u16)>,
     /// The backups that have something else than their primary. Sorted.
     apart: Vec<ServerId>,
+    /// `newest`, if that primary was up and has been judged after the last event.
+    judged: Incremental<Option<(u16, ServerId)>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -71,23 +74,39 @@ impl Seen {
         world: &dyn WorldView<PrimaryBackup>,
         found: &mut Vec<Observation<Finding>>,
     ) {
-        let changed = world.changed();
+        let (changed, mut new) = (world.changed(), None);
         for node in backup.client_ids().filter(|node| changed.contains(&node.0)) {
             let workload = match world.node(node).state {
                 Some(State::Client(client)) => Some(&client.workload),
                 _ => None,
             };
             judge_answer(&mut self.clients, node, workload.map(|it| &it.session), found);
-            self.acknowledged.look(node, workload);
+            new = self.acknowledged.look(node, workload);
         }
         self.watch_answers(backup, world, found);
+        // A log changes only with a forced write, a crash or a restart.
+        let is_writing = changed.map(NodeId).any(|node| world.node(node).writing);
+        let judged = self.judged.update(world).and_then(|(judged, changes)| {
+            judged.take().filter(|_| !is_writing && !changes.connectivity)
+        });
         // A monitor that has lost its disk may give one term to two servers.
         for id in backup.server_ids() {
             let leads = |it: &&Server| it.primary.is_some() && it.term == self.newest.0;
             let Some(primary) = server(backup, world, id).filter(leads) else { continue };
-            self.judge_log(id, primary, found);
+            let is_judged = judged == Some((primary.term, id));
+            let lost = match is_judged {
+                true => self.acknowledged.lost_if_new(new, &primary.log),
+                false => self.acknowledged.newly_lost(&primary.log),
+            };
+            for Entry { key, value, .. } in lost {
+                let finding = Finding::Lost { key, value, primary: id };
+                found.push(Observation::violation(finding, DURABLE));
+            }
             if id == self.newest.1 {
-                self.judge_backups(backup, world, (id, primary), found);
+                if !is_judged {
+                    self.judge_backups(backup, world, (id, primary), found);
+                }
+                self.judged.0.iter_mut().for_each(|judged| **judged = Some(self.newest));
             }
         }
     }
@@ -114,12 +133,6 @@ impl Seen {
                 let finding = Finding::TwoPrimaries { old: id, new };
                 found.push(Observation::violation(finding, ONE_PRIMARY));
             }
-        }
-    }
-
-    fn judge_log(&mut self, id: ServerId, primary: &Server, found: &mut Vec<Observation<Finding>>) {
-        for Entry { key, value, .. } in self.acknowledged.newly_lost(&primary.log) {
-            found.push(Observation::violation(Finding::Lost { key, value, primary: id }, DURABLE));
         }
     }
 

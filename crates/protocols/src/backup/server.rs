@@ -208,7 +208,8 @@ impl Server {
         }
         let is_new = is_over || term > self.log_term || log.len() > self.log.len();
         if is_new {
-            for entry in self.log.iter().filter(|entry| !log.contains(entry)) {
+            let common = self.log.iter().zip(log).take_while(|(own, other)| own == other).count();
+            for entry in self.log[common..].iter().filter(|entry| !log.contains(entry)) {
                 fx.note(Note::Forgets { key: entry.key, value: entry.value });
             }
             self.log = log.to_vec();

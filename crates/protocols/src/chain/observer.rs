@@ -1,6 +1,7 @@
 //! The observer judges what clients were told, and whether the servers keep what they owe them.
 
 use std::fmt;
+use std::mem::replace;
 
 use splitbrain_judge::clients::{IllegalResponse, WatchedClients};
 use splitbrain_judge::operation::Value;
@@ -8,6 +9,7 @@ use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
 use splitbrain_sim::world_view::{ObservedNode, WorldView, can_talk};
 
 use crate::chain::{ChainReplication, Master, Record, Server, ServerId, State};
+use crate::incremental::Incremental;
 use crate::register_clients::log::{Acknowledged, Entry};
 use crate::register_clients::{broken_answer, judge_answer, key_name, value_text};
 
@@ -23,6 +25,8 @@ pub struct Seen {
     acknowledged: Acknowledged,
     /// The servers that have something else than the server before them.
     apart: Vec<ServerId>,
+    /// The members of the chain, each with the length of its history.
+    judged: Incremental<Vec<(ServerId, usize)>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -60,33 +64,54 @@ impl Seen {
         world: &dyn WorldView<ChainReplication>,
         found: &mut Vec<Observation<Finding>>,
     ) {
-        let changed = world.changed();
+        let (changed, mut new) = (world.changed(), None);
         for node in protocol.client_ids().filter(|node| changed.contains(&node.0)) {
             let workload = match world.node(node).state {
                 Some(State::Client(client)) => Some(&client.workload),
                 _ => None,
             };
             judge_answer(&mut self.clients, node, workload.map(|it| &it.session), found);
-            self.acknowledged.look(node, workload);
+            new = self.acknowledged.look(node, workload);
         }
         let members = members(protocol, world);
+        let lengths = members.iter().map(|(id, server)| (*id, server.history.len())).collect();
+        let judged = self.judged.update(world).map(|(judged, _)| replace(judged, lengths));
+        // A history only grows while its server stays a member.
+        let judged = judged.filter(|judged| {
+            let has_grown = |((known, length), (id, server)): (&(_, _), &(_, &Server))| {
+                known == id && *length <= server.history.len()
+            };
+            judged.len() == members.len() && judged.iter().zip(&members).all(has_grown)
+        });
         for (id, server) in &members {
-            for Entry { key, value, .. } in self.acknowledged.newly_lost(&server.history) {
+            let lost = match judged {
+                Some(_) => self.acknowledged.lost_if_new(new, &server.history),
+                None => self.acknowledged.newly_lost(&server.history),
+            };
+            for Entry { key, value, .. } in lost {
                 let finding = Finding::Lost { key, value, server: *id };
                 found.push(Observation::violation(finding, DURABLE));
             }
         }
-        self.compare_neighbours(&members, found);
+        self.compare_neighbours(&members, &judged.unwrap_or_default(), found);
     }
 
+    /// `judged` has the length of each member's history at the last comparison, or is empty.
     fn compare_neighbours(
         &mut self,
         members: &[(ServerId, &Server)],
+        judged: &[(ServerId, usize)],
         found: &mut Vec<Observation<Finding>>,
     ) {
-        let pairs = members.iter().zip(members.iter().skip(1));
-        let apart = pairs.filter(|((_, before), (_, it))| !before.history.starts_with(&it.history));
-        let apart: Vec<_> = apart.map(|((before, _), (server, _))| (*before, *server)).collect();
+        let mut apart = Vec::new();
+        for place in 1..members.len() {
+            let ((predecessor, before), (id, server)) = (members[place - 1], members[place]);
+            let agreed = judged.get(place).filter(|_| !self.apart.contains(&id));
+            let agreed = agreed.map_or(0, |(_, length)| *length);
+            if !before.history[agreed..].starts_with(&server.history[agreed..]) {
+                apart.push((predecessor, id));
+            }
+        }
         for (predecessor, server) in apart.iter().copied() {
             if !self.apart.contains(&server) {
                 let finding = Finding::Apart { server, predecessor };

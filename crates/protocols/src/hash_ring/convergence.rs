@@ -25,6 +25,9 @@ pub(super) struct Summary {
     unsynced: BTreeSet<NodeId>,
     /// The nodes that have a client's write on disk.
     pub(super) with_writes: BTreeSet<NodeId>,
+    pub(super) writing: NodeSet,
+    /// Whether a version has got other ancestors since all acknowledged writes were last judged.
+    pub(super) has_new_ancestors: bool,
     /// By node: its view, if it is up and has ever joined.
     views: Vec<Option<View>>,
     /// The number of nodes that have each of these views.
@@ -47,6 +50,7 @@ impl Summary {
             let node = world.node(id);
             let own = node.state.map(|state| state.own(ring, id));
             self.up.set(id, node.state.is_some());
+            self.writing.set(id, node.writing);
             self.paused.set(id, node.state.is_some() && node.paused);
             self.members.set(id, own.as_ref().is_some_and(|own| own.is_member()));
             self.unsettled.set(id, node.state.is_some_and(|state| !state.is_settled));

@@ -26,6 +26,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
+use std::ops::Range;
 
 use splitbrain_sim::protocol::{Goal, NodeId, Observation, Property};
 use splitbrain_sim::request_text::RequestText;
@@ -50,6 +51,9 @@ pub const FRESHNESS: Property = Property::safety("Freshness");
 /// The number of views that the observer remembers to have judged.
 const JUDGED_MAX: usize = 16;
 
+/// A key with one of its versions.
+type Write = (RequestText, Version);
+
 /// The latest state of one node that the observer has judged.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Known {
@@ -58,7 +62,7 @@ struct Known {
     answers: u32,
     asks: Vec<Watch>,
     held: ArcSet,
-    written: Vec<(RequestText, Version)>,
+    written: Vec<Write>,
 }
 
 /// A request without an answer yet, and what had been acknowledged when it was made.
@@ -200,12 +204,48 @@ impl Observer {
             self.missing = ArcSet::of(vec![(0, u32::MAX)]);
             self.nodes.resize(usize::from(ring.count()), Known::default());
         }
+        // Without a fault, a disk changes only at the end of a forced write.
+        let (mut is_routine, mut may_have_synced) = (false, true);
         if let Some((summary, changes)) = self.summary.update(world) {
+            is_routine = !changes.connectivity;
+            may_have_synced =
+                !is_routine || stepped.clone().any(|id| summary.writing.contains(NodeId(id)));
             summary.apply(ring, world, changes);
         }
-        let ids = || stepped.clone().map(NodeId);
+        self.look_at_views(ring, world, stepped.clone(), found);
+        let promises = self.acknowledged.len();
+        let (mut rewritten, mut replaced) = (false, Vec::new());
+        for id in stepped.map(NodeId) {
+            let node = world.node(id);
+            if let Some(state) = node.state {
+                if node.writing || !is_routine {
+                    self.look_at_numbers(id, state);
+                }
+                self.look_at_answers(ring, id, state, found);
+            }
+            if may_have_synced {
+                self.look_at_arcs(ring, world, id, found);
+                rewritten |= self.look_at_writes(id, &node.synced.written, &mut replaced);
+            }
+        }
+        if rewritten || self.acknowledged.len() > promises {
+            let new = self.acknowledged[promises..].iter().map(|it| (it.key, it.version));
+            if !self.all_survive(ring, world, new.chain(replaced)) {
+                self.look_for_promises(ring, world, found);
+            }
+        }
+    }
+
+    /// Judges the new views of these nodes, and notes their crashes and restarts.
+    fn look_at_views(
+        &mut self,
+        ring: &HashRing,
+        world: &dyn WorldView<HashRing>,
+        stepped: Range<u16>,
+        found: &mut Found,
+    ) {
         let mut changed = false;
-        for id in ids() {
+        for id in stepped.map(NodeId) {
             let state = world.node(id).state;
             let changes = state.map_or(0, |state| state.changes + 1);
             let known = &mut self.nodes[id.index()];
@@ -234,35 +274,32 @@ impl Observer {
         if changed {
             self.compare_rings(ring, world);
         }
-        let promises = self.acknowledged.len();
-        let mut rewritten = false;
-        for id in ids() {
-            if let Some(state) = world.node(id).state {
-                self.look_at_numbers(id, state);
-                self.look_at_answers(ring, id, state, found);
-            }
-            rewritten |= self.look_at_disk(ring, world, id, found);
-        }
-        if rewritten || self.acknowledged.len() > promises {
-            self.look_for_promises(ring, world, found);
-        }
     }
 
     /// Remembers the versions that this node knew when it numbered its writes.
     fn look_at_numbers(&mut self, id: NodeId, state: &State) {
         for one in state.written.iter().filter(|one| one.version.writer == id) {
             let numbered = (one.key, one.version);
-            if !one.over.is_empty() && self.over.get(&numbered) != Some(&one.over) {
-                self.over.insert(numbered, one.over.clone());
+            if !one.over.is_empty()
+                && self.over.get(&numbered) != Some(&one.over)
+                && self.over.insert(numbered, one.over.clone()).is_some()
+                && let Some(summary) = &mut self.summary.0
+            {
+                summary.has_new_ancestors = true;
             }
         }
     }
 
-    /// These versions and all their ancestors.
-    fn lineage(&self, key: RequestText, of: Vec<Version>) -> BTreeSet<Version> {
+    /// These versions and all their ancestors, as far back as `oldest`.
+    fn lineage(
+        &self,
+        key: RequestText,
+        of: Vec<Version>,
+        oldest: Option<Version>,
+    ) -> BTreeSet<Version> {
         let (mut open, mut seen) = (of, BTreeSet::new());
         while let Some(one) = open.pop() {
-            if seen.insert(one) {
+            if Some(one) >= oldest && seen.insert(one) {
                 open.extend(self.over.get(&(key, one)).into_iter().flatten());
             }
         }
@@ -442,7 +479,7 @@ impl Observer {
                 Finding::Older { key, version, latest, promised: false }
             }
             (Some(_), Some(version)) => {
-                let lineage = self.lineage(key, vec![version]);
+                let lineage = self.lineage(key, vec![version], None);
                 let Some(other) = before.filter(|other| !lineage.contains(other)).max() else {
                     return;
                 };
@@ -453,14 +490,14 @@ impl Observer {
         found.push(Observation::evidence(finding, &[FRESHNESS]));
     }
 
-    /// What a disk no longer holds must be on another one. Whether its writes have changed.
-    fn look_at_disk(
+    /// What a disk no longer holds must be on another one.
+    fn look_at_arcs(
         &mut self,
         ring: &HashRing,
         world: &dyn WorldView<HashRing>,
         id: NodeId,
         found: &mut Found,
-    ) -> bool {
+    ) {
         let disk = world.node(id).synced;
         let known = &mut self.nodes[id.index()];
         if known.held != disk.held {
@@ -484,28 +521,53 @@ impl Observer {
                 self.break_rule(DURABILITY, Finding::KeysLost { node: id, keys }, found);
             }
         }
-        let known = &mut self.nodes[id.index()];
-        let rewritten = known.written != disk.written;
-        if rewritten {
-            known.written = disk.written.clone();
-        }
-        rewritten
     }
 
-    /// The highest version of a key that is on a disk, and what all that are there descend from.
+    /// Returns whether the writes on a disk have changed, and adds those that are gone to `replaced`.
+    fn look_at_writes(&mut self, id: NodeId, writes: &[Write], replaced: &mut Vec<Write>) -> bool {
+        let known = &mut self.nodes[id.index()].written;
+        if known == writes {
+            return false;
+        }
+        let mut now = writes.iter().peekable();
+        for old in std::mem::replace(known, writes.to_vec()) {
+            while now.next_if(|write| **write < old).is_some() {}
+            replaced.extend((now.peek() != Some(&&old)).then_some(old));
+        }
+        true
+    }
+
+    /// The versions of a key that are on disks.
     fn on_disks(
         &self,
         ring: &HashRing,
         world: &dyn WorldView<HashRing>,
         key: RequestText,
-    ) -> (Option<Version>, BTreeSet<Version>) {
-        let nodes: Vec<NodeId> = match self.summary.get() {
-            Some(summary) => summary.with_writes.iter().copied().collect(),
-            None => (0..ring.count()).map(NodeId).collect(),
+    ) -> Vec<Version> {
+        let held = |id: NodeId| {
+            let writes = &world.node(id).synced.written;
+            Some(writes[writes.binary_search_by_key(&key, |(key, _)| *key).ok()?].1)
         };
-        let disks = nodes.iter().map(|id| &world.node(*id).synced.written);
-        let held = disks.flatten().filter(|(held, _)| *held == key).map(|(_, version)| *version);
-        (held.clone().max(), self.lineage(key, held.collect()))
+        match self.summary.get() {
+            Some(summary) => summary.with_writes.iter().copied().filter_map(held).collect(),
+            None => (0..ring.count()).map(NodeId).filter_map(held).collect(),
+        }
+    }
+
+    /// Whether each of these writes is on a disk, or has a descendant there. If they are all that
+    /// an event has acknowledged or replaced, [`Observer::look_for_promises`] would find nothing new.
+    fn all_survive(
+        &self,
+        ring: &HashRing,
+        world: &dyn WorldView<HashRing>,
+        mut writes: impl Iterator<Item = Write>,
+    ) -> bool {
+        let survives = |(key, version): Write| {
+            self.lineage(key, self.on_disks(ring, world, key), Some(version)).contains(&version)
+        };
+        self.summary.get().is_some_and(|summary| !summary.has_new_ancestors)
+            && !self.broken.contains(&DURABILITY)
+            && writes.all(survives)
     }
 
     /// Every acknowledged write is on some disk, or one with a higher number is.
@@ -515,11 +577,14 @@ impl Observer {
         world: &dyn WorldView<HashRing>,
         found: &mut Found,
     ) {
+        self.summary.0.iter_mut().for_each(|summary| summary.has_new_ancestors = false);
         let mut on_disks = BTreeMap::new();
         for index in 0..self.acknowledged.len() {
             let Promise { key, version, overwritten } = self.acknowledged[index];
-            let (highest, lineage) =
-                on_disks.entry(key).or_insert_with(|| self.on_disks(ring, world, key));
+            let (highest, lineage) = on_disks.entry(key).or_insert_with(|| {
+                let held = self.on_disks(ring, world, key);
+                (held.iter().copied().max(), self.lineage(key, held, None))
+            });
             let Some(by) = highest.filter(|highest| *highest >= version) else {
                 self.break_rule(DURABILITY, Finding::WriteLost { key, version }, found);
                 continue;

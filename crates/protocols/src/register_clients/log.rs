@@ -75,20 +75,30 @@ pub(crate) struct Acknowledged {
 }
 
 impl Acknowledged {
-    /// Adds the operation that the client completed last, if it is a write.
-    pub fn look(&mut self, client: NodeId, workload: Option<&Workload>) {
-        if let Some(workload) = workload
-            && let Some(Access { key, action: Action::Write(value) }) = workload.session.answered
-        {
-            let mut operation = workload.operation();
-            operation.number -= u16::from(workload.session.open.is_some());
-            self.writes.entry(Entry { client, operation, key, value }).or_insert(false);
-        }
+    /// Adds the operation that the client completed last, and returns it if it is a new write.
+    pub fn look(&mut self, client: NodeId, workload: Option<&Workload>) -> Option<Entry> {
+        let workload = workload?;
+        let Access { key, action: Action::Write(value) } = workload.session.answered? else {
+            return None;
+        };
+        let mut operation = workload.operation();
+        operation.number -= u16::from(workload.session.open.is_some());
+        let (write, count) = (Entry { client, operation, key, value }, self.writes.len());
+        self.writes.entry(write).or_insert(false);
+        (self.writes.len() > count).then_some(write)
+    }
+
+    /// Like [`Acknowledged::newly_lost`], for a log that has lost nothing since it was last checked.
+    /// Only the write that is `new` since then can be missing.
+    pub fn lost_if_new(&mut self, new: Option<Entry>, log: &[Entry]) -> Vec<Entry> {
+        let missing = new.filter(|write| !log.iter().rev().any(|entry| entry == write));
+        Vec::from_iter(
+            missing.filter(|write| !replace(self.writes.entry(*write).or_insert(false), true)),
+        )
     }
 
     /// Returns the writes that are missing from a log, each only once in a run.
     pub fn newly_lost(&mut self, log: &[Entry]) -> Vec<Entry> {
-        // This runs after every event, and a long run has thousands of writes.
         let mut is_logged = vec![false; self.writes.len()];
         for index in log.iter().filter_map(|entry| self.writes.find_index(entry).ok()) {
             is_logged[index] = true;

@@ -286,8 +286,8 @@ impl Protocol for PaxosCommit {
         self.memory_in(me, state, Phrases::ENGLISH)
     }
 
-    fn goal(&self, _: &Observer, world: &dyn WorldView<PaxosCommit>) -> Goal {
-        progress::goal(self, world)
+    fn goal(&self, seen: &Observer, world: &dyn WorldView<PaxosCommit>) -> Goal {
+        progress::goal(self, seen, world)
     }
 }
 

@@ -8,7 +8,7 @@ use splitbrain_sim::world_view::{WorldView, can_talk, is_running};
 use crate::atomic_commit::paxos_commit::{PaxosCommit, State};
 use crate::atomic_commit::shared::bank::Phase;
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::{Blocked, present};
+use crate::atomic_commit::shared::{Blocked, Observer, present};
 
 /// The participants that are down, or that no acceptor can help.
 pub fn blocked(config: &PaxosCommit, world: &dyn WorldView<PaxosCommit>) -> Vec<Blocked> {
@@ -58,13 +58,13 @@ fn can_lead(
 }
 
 /// The liveness goal. It does not wait for coordinators that are down.
-pub fn goal(config: &PaxosCommit, world: &dyn WorldView<PaxosCommit>) -> Goal {
+pub fn goal(config: &PaxosCommit, seen: &Observer, world: &dyn WorldView<PaxosCommit>) -> Goal {
     if !world.has_asked() {
         return Goal::Idle;
     }
     let (mut open, mut can) = (false, true);
     for node in config.roles.participant_ids() {
-        for part in present(config, world, node).parts.values() {
+        for part in seen.open_parts(config, world, node).iter() {
             can &= match part.phase {
                 Phase::Waiting => is_running(world, node),
                 Phase::Prepared | Phase::Precommitted => {

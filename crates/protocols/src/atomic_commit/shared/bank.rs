@@ -77,17 +77,31 @@ impl Phase {
     pub fn is_in_doubt(self) -> bool {
         matches!(self, Phase::Prepared | Phase::Precommitted)
     }
+
+    /// Whether the transaction has yet to end at the participant.
+    pub(super) fn is_open(self) -> bool {
+        self.is_in_doubt() || self == Phase::Waiting
+    }
 }
 
 impl Bank {
     /// Rebuilds the bank from the log alone; `at` is the participant's index.
     pub fn replay(accounts: u16, at: u16, disk: &Log) -> Bank {
         let balances = vec![OPENING_BALANCE; accounts as usize];
-        let mut bank = Bank { log: disk.clone(), balances, parts: LiteMap::new() };
-        for record in &disk.records {
+        let mut bank = Bank { log: Log::default(), balances, parts: LiteMap::new() };
+        bank.catch_up(at, disk);
+        bank
+    }
+
+    /// Replays the records that `disk` has beyond the bank's own log, with which it must begin.
+    pub(super) fn catch_up(&mut self, at: u16, disk: &Log) {
+        let new = disk.records.get(self.log.records.len()..).unwrap_or_default();
+        self.log.starts = disk.starts;
+        self.log.records.extend_from_slice(new);
+        for record in new {
             let phase = match record.kind {
                 Kind::Decision(Outcome::Commit) => {
-                    bank.apply(at, &record.transaction);
+                    self.apply(at, &record.transaction);
                     Phase::Committed
                 }
                 Kind::Decision(Outcome::Abort) => Phase::Aborted,
@@ -96,9 +110,8 @@ impl Bank {
                 Kind::Promised(_) | Kind::Accepted(_) => continue,
             };
             let part = Part { transaction: record.transaction, phase, asked: 0 };
-            bank.parts.insert(record.transaction.id, part);
+            self.parts.insert(record.transaction.id, part);
         }
-        bank
     }
 
     pub fn phase(&self, id: Id) -> Option<Phase> {

@@ -3,6 +3,7 @@
 
 use std::fmt;
 
+use litemap::LiteMap;
 use splitbrain_sim::protocol::{Effects, StateRows};
 
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
@@ -87,6 +88,26 @@ impl Log {
 
     pub fn of(&self, id: Id) -> impl Iterator<Item = &Record> {
         self.records.iter().filter(move |record| record.transaction.id == id)
+    }
+
+    /// The latest record of a transaction.
+    pub(crate) fn latest(&self, id: Id) -> Option<&Record> {
+        self.records.iter().rfind(|record| record.transaction.id == id)
+    }
+
+    /// The kinds of the transactions' latest records, each once.
+    pub(super) fn latest_kinds(&self) -> Vec<Kind> {
+        let mut latest = LiteMap::<Id, Kind>::new();
+        for record in &self.records {
+            latest.insert(record.transaction.id, record.kind);
+        }
+        let mut kinds = Vec::new();
+        for kind in latest.values() {
+            if !kinds.contains(kind) {
+                kinds.push(*kind);
+            }
+        }
+        kinds
     }
 
     pub(crate) fn rows_in(&self, phrases: Phrases) -> StateRows {

@@ -14,6 +14,7 @@
 //!
 //! Atomicity and no undo ignore Byzantine nodes. The other properties are not checked with them.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::ops::Deref;
 
@@ -23,8 +24,10 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Part, Phase};
 use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::summary::{BankSummary, Summary, insert};
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who};
+use crate::incremental::Incremental;
 
 pub const ATOMICITY: Property = Property::safety("Atomicity");
 pub const VALIDITY: Property = Property::safety("Validity");
@@ -42,6 +45,7 @@ pub struct Observer {
     does_not_add_up: bool,
     /// The dirty accesses reported so far, as pairs of reader and writer.
     dirty: LiteMap<(Id, Id), ()>,
+    summary: Incremental<Summary>,
 }
 
 /// The history of one transaction.
@@ -110,8 +114,7 @@ pub enum Finding {
 
 type Found = Vec<Observation<Finding>>;
 
-/// The bank by which a participant is judged: the one in memory, or the one on disk while the node
-/// is down or has not finished writing.
+/// A participant's bank: the one in memory, or the one that its disk gives.
 pub enum View<'a> {
     Memory(&'a Bank),
     Disk(Bank),
@@ -128,29 +131,16 @@ impl Deref for View<'_> {
     }
 }
 
-fn on_disk<P: CommitProtocol>(config: &P, node: NodeId, disk: &Log) -> Bank {
-    let roles = config.roles();
-    Bank::replay(roles.accounts, roles.index(node), disk)
-}
-
-fn view<'a, P: CommitProtocol>(config: &P, world: &'a dyn WorldView<P>, node: NodeId) -> View<'a> {
-    let at = world.node(node);
-    match at.state.and_then(P::bank) {
-        Some(bank) if !at.writing => View::Memory(bank),
-        _ => View::Disk(on_disk(config, node, at.synced)),
-    }
-}
-
 /// A participant's bank in memory, or on disk while it is down.
 pub fn present<'a, P: CommitProtocol>(
     config: &P,
     world: &'a dyn WorldView<P>,
     node: NodeId,
 ) -> View<'a> {
-    let at = world.node(node);
+    let (at, roles) = (world.node(node), config.roles());
     match at.state.and_then(P::bank) {
         Some(bank) => View::Memory(bank),
-        _ => View::Disk(on_disk(config, node, at.synced)),
+        _ => View::Disk(Bank::replay(roles.accounts, roles.index(node), at.synced)),
     }
 }
 
@@ -170,6 +160,11 @@ impl TransactionRecord {
         config: &P,
         world: &dyn WorldView<P>,
     ) -> Option<(Who, Who)> {
+        if self.committed.is_empty() && self.decided_commit.is_empty()
+            || self.aborted.is_empty() && self.decided_abort.is_empty()
+        {
+            return None;
+        }
         let names = |members: Members, leaders: &[NodeId]| -> Vec<Who> {
             let participants = members.iter().map(|at| config.roles().participant(at));
             let nodes = participants.chain(leaders.iter().copied());
@@ -189,19 +184,82 @@ impl Observer {
         world: &dyn WorldView<P>,
         found: &mut Found,
     ) {
-        for node in config.roles().participant_ids() {
-            self.look_at_memory(config, world, node, found);
+        let (roles, all) = (config.roles(), 0..world.node_count());
+        let kept = self.summary.0.take();
+        let kept = kept.filter(|_| world.changed() != all && !world.connectivity_changed());
+        let changed = if kept.is_some() { world.changed() } else { all.clone() };
+        let mut summary = kept.unwrap_or_else(|| Box::new(self.new_summary(config)));
+        let stepped = roles.participant_ids().filter(|node| changed.contains(&node.0));
+        let stepped: Vec<u16> = stepped.map(|node| roles.index(node)).collect();
+        for at in stepped.iter().copied() {
+            let bank = &mut summary.banks[usize::from(at)];
+            bank.update(config, world);
+            self.look_at_memory(config, world, at, bank, found);
         }
-        for node in config.leaders() {
-            self.look_at_leader(config, world, node, found);
+        for node in config.leaders().filter(|node| changed.contains(&node.0)) {
+            self.look_at_leader(config, world, node, &mut summary.judged[node.index()], found);
         }
-        let views: Vec<View> =
-            config.roles().participant_ids().map(|n| view(config, world, n)).collect();
-        for (index, bank) in views.iter().enumerate() {
-            self.look_at_participant(config, world, index as u16, bank, found);
+        for at in stepped.iter().copied() {
+            self.look_at_participant(config, world, at, &summary.banks[usize::from(at)], found);
         }
-        self.look_for_losses(config, world, &views, found);
-        self.add_up(config, world, &views, found);
+        let views: Vec<&Bank> = summary.banks.iter().map(|bank| bank.view(world)).collect();
+        let mut unsettled = Vec::new();
+        let ids = summary.banks.iter().flat_map(|bank| &bank.unsettled);
+        ids.for_each(|id| insert(&mut unsettled, *id));
+        self.look_for_losses(config, world, &views, &unsettled, found);
+        let mut parts = summary.banks.iter().zip(&views).flat_map(|(bank, view)| bank.parts(view));
+        if !parts.any(|part| part.phase.is_open()) {
+            self.add_up(config, world, &views, found);
+        }
+        drop(parts);
+        if world.changed() == all {
+            return;
+        }
+        for at in stepped {
+            let was_prepared = |id| self.fates.get(&id).is_some_and(|it| it.prepared.contains(at));
+            summary.banks[usize::from(at)].settle(world, was_prepared);
+        }
+        if changed == all {
+            let down = |node| Some(world.node(node)).filter(|at| at.state.is_none());
+            let kinds = |node| down(node).map_or_else(Vec::new, |at| at.synced.latest_kinds());
+            summary.latest_kinds = roles.coordinator_ids().map(kinds).collect();
+        }
+        self.summary.0 = Some(summary);
+    }
+
+    /// A summary for which all that was ever prepared is unsettled, because a crash may have lost it.
+    fn new_summary<P: CommitProtocol>(&self, config: &P) -> Summary {
+        let mut summary = Summary::new(config);
+        for (id, fate) in self.fates.iter() {
+            fate.prepared.iter().for_each(|at| summary.banks[usize::from(at)].unsettle(*id));
+        }
+        summary
+    }
+
+    /// The transactions that have yet to end at a participant, by its [`present`] bank.
+    pub(crate) fn open_parts<P: CommitProtocol>(
+        &self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        node: NodeId,
+    ) -> Cow<'_, [Part]> {
+        if let Some(summary) = self.summary.get() {
+            return Cow::from(&summary.banks[usize::from(config.roles().index(node))].open);
+        }
+        let bank = present(config, world, node);
+        bank.parts.values().filter(|part| part.phase.is_open()).cloned().collect()
+    }
+
+    /// The kinds of the transactions' latest records on the disk of a coordinator that is down.
+    pub(crate) fn latest_kinds<P: CommitProtocol>(
+        &self,
+        world: &dyn WorldView<P>,
+        node: NodeId,
+    ) -> Cow<'_, [Kind]> {
+        match self.summary.get() {
+            Some(summary) => Cow::from(&summary.latest_kinds[node.index()]),
+            None => Cow::from(world.node(node).synced.latest_kinds()),
+        }
     }
 
     fn fate(&mut self, transaction: &Transaction) -> &mut TransactionRecord {
@@ -213,13 +271,14 @@ impl Observer {
         &mut self,
         config: &P,
         world: &dyn WorldView<P>,
-        node: NodeId,
+        at: u16,
+        summary: &BankSummary,
         found: &mut Found,
     ) {
+        let node = config.roles().participant(at);
         let Some(bank) = world.node(node).state.and_then(P::bank) else { return };
-        let at = config.roles().index(node);
-        let holders: Vec<&Part> = bank.in_doubt().collect();
-        for part in bank.parts.values() {
+        let holders: Vec<&Part> = summary.parts(bank).filter(|it| it.phase.is_in_doubt()).collect();
+        for part in summary.parts(bank) {
             let fresh = match part.phase {
                 Phase::ReadOnly => {
                     let fate = self.fate(&part.transaction);
@@ -247,7 +306,10 @@ impl Observer {
                 }
             };
             let in_the_way = |holder: &&Part| {
-                fresh && holder.transaction.changes_what(&part.transaction, at) && first(holder)
+                fresh
+                    && holder.transaction.id != part.transaction.id
+                    && holder.transaction.changes_what(&part.transaction, at)
+                    && first(holder)
             };
             let others: Vec<&Part> = holders.iter().copied().filter(in_the_way).collect();
             for holder in others {
@@ -268,10 +330,13 @@ impl Observer {
         config: &P,
         world: &dyn WorldView<P>,
         node: NodeId,
+        judged: &mut usize,
         found: &mut Found,
     ) {
         let who = config.who(node);
-        for record in &told(world, node).records {
+        let new = told(world, node).records.get(*judged..).unwrap_or_default();
+        *judged += new.len();
+        for record in new {
             let Kind::Decision(outcome) = record.kind else { continue };
             let transaction = record.transaction;
             let fate = self.fate(&transaction);
@@ -303,12 +368,12 @@ impl Observer {
         config: &P,
         world: &dyn WorldView<P>,
         at: u16,
-        bank: &Bank,
+        summary: &BankSummary,
         found: &mut Found,
     ) {
         let node = config.roles().participant(at);
         let who = config.roles().who(node);
-        for part in bank.parts.values() {
+        for part in summary.parts(summary.view(world)) {
             let transaction = part.transaction;
             let fate = self.fate(&transaction);
             let outcome = match part.phase {
@@ -371,10 +436,12 @@ impl Observer {
         &mut self,
         config: &P,
         world: &dyn WorldView<P>,
-        views: &[View],
+        views: &[&Bank],
+        unsettled: &[Id],
         found: &mut Found,
     ) {
-        for (id, fate) in self.fates.iter_mut() {
+        for id in unsettled {
+            let Some(fate) = self.fates.get_mut(id) else { continue };
             let decided = match (fate.decided_commit.is_empty(), fate.decided_abort.is_empty()) {
                 (false, true) => Outcome::Commit,
                 (true, false) => Outcome::Abort,
@@ -410,16 +477,15 @@ impl Observer {
         }
     }
 
+    /// Judges conservation, when no transaction is open.
     fn add_up<P: CommitProtocol>(
         &mut self,
         config: &P,
         world: &dyn WorldView<P>,
-        views: &[View],
+        views: &[&Bank],
         found: &mut Found,
     ) {
-        let open = |part: &Part| part.phase.is_in_doubt() || part.phase == Phase::Waiting;
-        let in_doubt = views.iter().any(|view| view.parts.values().any(open));
-        if in_doubt || self.does_not_add_up {
+        if self.does_not_add_up {
             return;
         }
         let accounts = config.roles().participants as i64 * config.roles().accounts as i64;
@@ -439,7 +505,7 @@ impl Observer {
         &self,
         config: &P,
         world: &dyn WorldView<P>,
-        views: &[View],
+        views: &[&Bank],
     ) -> Option<Finding> {
         let is_honest = |at: &u16| !world.is_byzantine(config.roles().participant(*at));
         let who = |at: u16| config.roles().who(config.roles().participant(at));

@@ -48,7 +48,7 @@ impl Coordinator {
         let mut coordinator = Coordinator { log, issued: 0, open: LiteMap::new() };
         fx.write_forced(coordinator.log.clone());
         for transaction in coordinator.log.transactions() {
-            let latest = coordinator.log.of(transaction.id).last();
+            let latest = coordinator.log.latest(transaction.id);
             if latest.is_some_and(|record| record.kind == Kind::Precommit) {
                 fx.note(Note::FoundUndecided(transaction.id));
                 let stage = Stage::Recovering { asked: 0 };
@@ -151,7 +151,7 @@ impl Coordinator {
 
     /// Commits, and tells all participants that were told to precommit.
     fn commit(&mut self, config: &ThreePhase, id: Id, fx: &mut Effects<ThreePhase>) {
-        let Some(record) = self.log.of(id).last().copied() else { return };
+        let Some(record) = self.log.latest(id).copied() else { return };
         self.decide(config, record.transaction, Outcome::Commit, record.tell, fx);
     }
 
@@ -209,7 +209,7 @@ impl Coordinator {
             Some(Stage::Recovering { .. }) => return fx.send(from, Message::Unsure(id)),
             None => {}
         }
-        if self.log.of(id).next().is_none() {
+        if self.log.latest(id).is_none() {
             fx.note(Note::Presumes(id, Outcome::Abort));
         }
         if let Some(outcome) = self.outcome(id) {

@@ -210,8 +210,8 @@ impl Protocol for ThreePhase {
         self.memory_in(me, state, Phrases::ENGLISH)
     }
 
-    fn goal(&self, _: &Observer, world: &dyn WorldView<ThreePhase>) -> Goal {
-        progress::goal(self, world)
+    fn goal(&self, seen: &Observer, world: &dyn WorldView<ThreePhase>) -> Goal {
+        progress::goal(self, seen, world)
     }
 }
 

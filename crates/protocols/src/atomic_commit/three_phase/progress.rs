@@ -7,7 +7,7 @@ use splitbrain_sim::world_view::{WorldView, can_talk, is_running};
 
 use crate::atomic_commit::shared::bank::Phase;
 use crate::atomic_commit::shared::transaction::{Id, Transaction};
-use crate::atomic_commit::shared::{Blocked, present};
+use crate::atomic_commit::shared::{Blocked, Observer, present};
 use crate::atomic_commit::three_phase::coordinator::{Coordinator, Stage};
 use crate::atomic_commit::three_phase::{State, ThreePhase};
 
@@ -74,13 +74,13 @@ fn recovers(coordinator: &Coordinator, id: Id) -> bool {
 }
 
 /// The liveness goal. It does not wait for coordinators that are down.
-pub fn goal(config: &ThreePhase, world: &dyn WorldView<ThreePhase>) -> Goal {
+pub fn goal(config: &ThreePhase, seen: &Observer, world: &dyn WorldView<ThreePhase>) -> Goal {
     if !world.has_asked() {
         return Goal::Idle;
     }
     let (mut open, mut can) = (false, true);
     for node in config.roles.participant_ids() {
-        for part in present(config, world, node).parts.values() {
+        for part in seen.open_parts(config, world, node).iter() {
             can &= match part.phase {
                 Phase::Waiting => is_running(world, node),
                 Phase::Prepared | Phase::Precommitted => {

@@ -50,7 +50,7 @@ impl Coordinator {
         let mut coordinator = Coordinator { log, issued: 0, open: LiteMap::new() };
         fx.write_forced(coordinator.log.clone());
         for transaction in coordinator.log.transactions() {
-            let latest = coordinator.log.of(transaction.id).last().copied();
+            let latest = coordinator.log.latest(transaction.id).copied();
             match latest {
                 Some(Record { kind: Kind::Decision(outcome), tell, .. })
                     if config.acknowledged(outcome) =>
@@ -211,7 +211,7 @@ impl Coordinator {
         outcome: Outcome,
         fx: &mut Effects<TwoPhase>,
     ) {
-        let latest = self.log.of(transaction.id).last();
+        let latest = self.log.latest(transaction.id);
         if latest.is_some() && config.acknowledged(outcome) {
             let tell = Members::default();
             self.log.append(Record { kind: Kind::End, transaction, tell, forced: false }, fx);
@@ -233,7 +233,7 @@ impl Coordinator {
             None => {
                 let presumed = config.presumed();
                 // Its log is not looked at: recovery has read it, and what is there is forgotten.
-                let is_logged = self.log.of(transaction.id).next().is_some();
+                let is_logged = self.log.latest(transaction.id).is_some();
                 let note = if is_logged { Note::PresumesForgotten } else { Note::Presumes };
                 fx.note(note(transaction.id, presumed));
                 presumed

@@ -264,8 +264,8 @@ impl Protocol for TwoPhase {
         self.memory_in(me, state, Phrases::ENGLISH)
     }
 
-    fn goal(&self, _: &Observer, world: &dyn WorldView<TwoPhase>) -> Goal {
-        progress::goal(self, world)
+    fn goal(&self, seen: &Observer, world: &dyn WorldView<TwoPhase>) -> Goal {
+        progress::goal(self, seen, world)
     }
 }
 

@@ -7,7 +7,7 @@ use splitbrain_sim::world_view::{WorldView, can_talk, is_running};
 use crate::atomic_commit::shared::bank::Phase;
 use crate::atomic_commit::shared::log::Kind;
 use crate::atomic_commit::shared::transaction::Transaction;
-use crate::atomic_commit::shared::{Blocked, present};
+use crate::atomic_commit::shared::{Blocked, Observer, present};
 use crate::atomic_commit::two_phase::coordinator::Stage;
 use crate::atomic_commit::two_phase::{State, TwoPhase};
 
@@ -40,29 +40,29 @@ fn may_learn(
         return true;
     }
     let others = transaction.members().iter().map(|at| config.roles.participant(at));
-    let helps = |other: &NodeId| {
+    let knows = |other: &NodeId| {
         let phase =
             present(config, world, *other).parts.get(&transaction.id).map(|part| part.phase);
         let may_have_read =
             config.terms.read_only && transaction.only_reads_at(config.roles.index(*other));
-        let knows = match phase {
+        match phase {
             Some(Phase::Committed | Phase::Aborted | Phase::Waiting) => true,
             Some(Phase::Prepared | Phase::Precommitted | Phase::ReadOnly) => false,
             None => !may_have_read,
-        };
-        *other != node && knows && can_talk(world, node, *other)
+        }
     };
-    config.cooperative && others.into_iter().any(|other| helps(&other))
+    let mut reached = others.filter(|other| *other != node && can_talk(world, node, *other));
+    config.cooperative && reached.any(|other| knows(&other))
 }
 
 /// The liveness goal is possible when every open transaction can end now.
-pub fn goal(config: &TwoPhase, world: &dyn WorldView<TwoPhase>) -> Goal {
+pub fn goal(config: &TwoPhase, seen: &Observer, world: &dyn WorldView<TwoPhase>) -> Goal {
     if !world.has_asked() {
         return Goal::Idle;
     }
     let (mut open, mut can_end) = (false, true);
     for node in config.roles.participant_ids() {
-        for part in present(config, world, node).parts.values() {
+        for part in seen.open_parts(config, world, node).iter() {
             can_end &= match part.phase {
                 Phase::Waiting => is_running(world, node),
                 Phase::Prepared | Phase::Precommitted => {
@@ -86,17 +86,12 @@ pub fn goal(config: &TwoPhase, world: &dyn WorldView<TwoPhase>) -> Goal {
                 }
             }
             _ => {
-                let log = world.node(node).synced;
-                let ended = |transaction: &Transaction| match log
-                    .of(transaction.id)
-                    .last()
-                    .map(|record| record.kind)
-                {
-                    Some(Kind::Decision(outcome)) => !config.acknowledged(outcome),
-                    Some(Kind::Collecting) => false,
+                let has_ended = |latest: &Kind| match *latest {
+                    Kind::Decision(outcome) => !config.acknowledged(outcome),
+                    Kind::Collecting => false,
                     _ => true,
                 };
-                if !log.transactions().iter().all(ended) {
+                if !seen.latest_kinds(world, node).iter().all(has_ended) {
                     (open, can_end) = (true, false);
                 }
             }
