@@ -148,17 +148,18 @@ impl LogEntry for Signed<Proposal> {
 
 /// Lists proposals by sequence number: `1 x=1, 2 null`.
 pub(super) fn proposals_text(
-    proposals: impl Iterator<Item = Proposal>,
+    proposals: impl DoubleEndedIterator<Item = Proposal>,
     phrases: Phrases,
 ) -> String {
-    let proposals: Vec<Proposal> = proposals.collect();
-    let hidden = proposals.len().saturating_sub(SHOWN_MAX);
-    let shown = proposals[hidden..]
+    let mut newest_first = proposals.rev();
+    let shown: Vec<Proposal> = newest_first.by_ref().take(SHOWN_MAX).collect();
+    let shown = shown
         .iter()
+        .rev()
         .map(|proposal| format!("{} {}", proposal.sequence, proposal.digest.phrased(phrases)));
-    match (shown.collect::<Vec<_>>().join(", "), hidden) {
+    match (shown.collect::<Vec<_>>().join(", "), newest_first.next()) {
         (shown, _) if shown.is_empty() => phrases.word("nothing"),
-        (shown, 0) => shown,
+        (shown, None) => shown,
         (shown, _) => format!("…, {shown}"),
     }
 }

@@ -39,9 +39,11 @@ mod normal_case;
 mod notes;
 mod observer;
 mod params;
+mod recovered;
 mod replica;
 mod requests;
 mod retransmission;
+mod shared_map;
 pub mod stories;
 pub mod view;
 mod view_change;
@@ -52,6 +54,7 @@ use splitbrain_sim::protocol::{
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
+use crate::incremental::Uncompared;
 pub use crate::pbft::client::Client;
 pub use crate::pbft::messages::{
     Certificate, Digest, Message, NewView, Proposal, Shared, Timer, ViewChange,
@@ -59,6 +62,7 @@ pub use crate::pbft::messages::{
 pub use crate::pbft::notes::Note;
 pub use crate::pbft::observer::{Finding, Seen, VALIDITY};
 pub use crate::pbft::params::Rules;
+use crate::pbft::recovered::Recovered;
 pub use crate::pbft::replica::{Record, Replica};
 use crate::register_clients::{Answer, FRESH, LINEARIZABLE, PROGRESS};
 use crate::replicated_log::{EXACTLY_ONCE, Request, STATE_MACHINES, ServerId, commands};
@@ -78,6 +82,7 @@ pub struct Pbft {
     timeout_us: u64,
     /// How long a client waits for replies before it asks all replicas.
     retry_us: u64,
+    recovered: Uncompared<Recovered>,
 }
 
 /// The memory of a node.
@@ -286,7 +291,7 @@ impl PhrasedState for Pbft {
         } else if self.is_client(me) {
             vec![("starts", disk.starts.to_string())]
         } else {
-            Replica::recover(self, me, disk).durable_rows(phrases)
+            self.recovered.0.rows(self, me, disk, phrases)
         }
     }
 }

@@ -26,7 +26,7 @@ impl Replica {
             self.early.insert(signed);
             return;
         }
-        match self.slots.get(&(view, sequence)).and_then(Slot::proposal) {
+        match self.slots.get((view, sequence)).and_then(Slot::proposal) {
             Some(accepted) if accepted == signed.body => return,
             Some(_) if pbft.rules.accepts_once => {
                 return fx.note(Note::RejectsConflict { sequence });
@@ -44,7 +44,7 @@ impl Replica {
     /// Stores an accepted `PrePrepare`, and a backup's own `Prepare` for it.
     pub(super) fn log_pre_prepare(&mut self, pbft: &Pbft, signed: Signed<Proposal>) {
         let Proposal { view, sequence, .. } = signed.body;
-        let slot = self.slots.entry((view, sequence)).or_default();
+        let slot = self.slots.get_or_insert_with((view, sequence), Slot::default);
         (slot.pre_prepare, slot.is_prepared) = (Some(signed), false);
         if signed.by != self.id {
             count(pbft, &mut slot.prepares, Signed::new(self.id, signed.body));
@@ -63,7 +63,7 @@ impl Replica {
         if proposal.view < self.view() || !is_valid {
             return;
         }
-        let slot = self.slots.entry((proposal.view, proposal.sequence)).or_default();
+        let slot = self.slots.get_or_insert_with((proposal.view, proposal.sequence), Slot::default);
         if !slot.is_prepared || slot.proposal() != Some(proposal) {
             count(pbft, &mut slot.prepares, signed);
             self.advance(pbft, proposal, fx);
@@ -80,7 +80,7 @@ impl Replica {
         if proposal.view < self.view() || !signed.is_genuine {
             return;
         }
-        let slot = self.slots.entry((proposal.view, proposal.sequence)).or_default();
+        let slot = self.slots.get_or_insert_with((proposal.view, proposal.sequence), Slot::default);
         if !slot.is_committed(pbft) || slot.proposal() != Some(proposal) {
             count(pbft, &mut slot.commits, signed);
             self.advance(pbft, proposal, fx);
@@ -109,7 +109,7 @@ impl Replica {
     /// If the slot has just become prepared, stores its certificate and the replica's own
     /// `Commit`, and returns the certificate.
     pub(super) fn log_certificate(&mut self, pbft: &Pbft, key: (u32, u32)) -> Option<&Certificate> {
-        let slot = self.slots.get_mut(&key).filter(|slot| !slot.is_prepared)?;
+        let slot = self.slots.get_mut(key).filter(|slot| !slot.is_prepared)?;
         let (pre_prepare, needed) = (slot.pre_prepare?, pbft.quorum() - 1);
         let prepares: Vec<_> = slot.matching(&slot.prepares).take(needed).collect();
         if prepares.len() < needed {
@@ -118,7 +118,7 @@ impl Replica {
         slot.is_prepared = true;
         count(pbft, &mut slot.commits, Signed::new(self.id, pre_prepare.body));
         self.certificates.insert(key.1, Certificate { pre_prepare, prepares });
-        self.certificates.get(&key.1)
+        self.certificates.get(key.1)
     }
 }
 

@@ -77,6 +77,7 @@ impl Configured for Pbft {
             rules: Rules::of(values),
             timeout_us: u64::from(values.number("election")) * 1_000,
             retry_us: u64::from(values.number("retry")) * 1_000,
+            recovered: Default::default(),
         })
     }
 }

@@ -8,6 +8,7 @@ use splitbrain_sim::signed::Signed;
 
 use crate::pbft::messages::proposals_text;
 use crate::pbft::normal_case::count;
+use crate::pbft::shared_map::SharedMap;
 use crate::pbft::{Certificate, Digest, Message, NewView, Pbft, Proposal, Shared, ViewChange};
 use crate::register_clients::workload::OperationId;
 use crate::replicated_log::{Command, Log, Machine};
@@ -32,11 +33,11 @@ pub struct Replica {
     pub(super) id: NodeId,
     pub(super) record: Record,
     /// By view and sequence number, from the last view that it entered on.
-    pub(super) slots: BTreeMap<(u32, u32), Slot>,
+    pub(super) slots: SharedMap<(u32, u32), Slot>,
     /// The `PrePrepare`s of views that it has not entered yet.
     pub(super) early: BTreeSet<Signed<Proposal>>,
     /// The latest certificate for each sequence number.
-    pub(super) certificates: BTreeMap<u32, Certificate>,
+    pub(super) certificates: SharedMap<u32, Certificate>,
     /// The valid `ViewChange` with the highest view from each replica, itself included.
     pub(super) view_changes: BTreeMap<NodeId, Shared<ViewChange>>,
     pub(super) executed: Log<Digest>,
@@ -93,12 +94,18 @@ impl Replica {
 
     /// Rebuilds what follows from a disk.
     pub(super) fn recover(pbft: &Pbft, id: NodeId, disk: &Record) -> Replica {
-        let mut replica = Replica {
+        let mut replica = Replica::empty(id);
+        replica.catch_up(pbft, disk);
+        replica
+    }
+
+    pub(super) fn empty(id: NodeId) -> Replica {
+        Replica {
             id,
-            record: disk.clone(),
-            slots: BTreeMap::new(),
+            record: Record::default(),
+            slots: SharedMap::default(),
             early: BTreeSet::new(),
-            certificates: BTreeMap::new(),
+            certificates: SharedMap::default(),
             view_changes: BTreeMap::new(),
             executed: Log::default(),
             machine: Machine::default(),
@@ -106,18 +113,22 @@ impl Replica {
             pending: Vec::new(),
             is_timer_running: false,
             failed_views: 0,
-        };
-        for vote in disk.journal.after(0) {
+        }
+    }
+
+    /// Replays the votes that `disk` has beyond the replica's own journal, with which it must begin.
+    pub(super) fn catch_up(&mut self, pbft: &Pbft, disk: &Record) {
+        for vote in disk.journal.after(self.record.journal.length()) {
             let Proposal { view, sequence, .. } = vote.body;
             if vote.by == pbft.primary(view) {
-                replica.log_pre_prepare(pbft, vote);
-            } else if let Some(slot) = replica.slots.get_mut(&(view, sequence)) {
+                self.log_pre_prepare(pbft, vote);
+            } else if let Some(slot) = self.slots.get_mut((view, sequence)) {
                 count(pbft, &mut slot.prepares, vote);
-                replica.log_certificate(pbft, (view, sequence));
+                self.log_certificate(pbft, (view, sequence));
             }
         }
-        replica.forget_earlier_views();
-        replica
+        self.record = disk.clone();
+        self.forget_earlier_views();
     }
 
     /// Runs a reaction. Its messages wait until what it changed of the record is on disk.
@@ -176,7 +187,7 @@ impl Replica {
     /// The slots of the last view that it entered, with sequence numbers above `after`.
     pub(super) fn slots_after(&self, after: u32) -> impl DoubleEndedIterator<Item = (u32, &Slot)> {
         let view = self.entered();
-        let slots = self.slots.range((view, after.saturating_add(1))..=(view, u32::MAX));
+        let slots = self.slots.range((view, after.saturating_add(1)), (view, u32::MAX));
         slots.map(|((_, sequence), slot)| (*sequence, slot))
     }
 
@@ -186,7 +197,7 @@ impl Replica {
     }
 
     pub(super) fn forget_earlier_views(&mut self) {
-        self.slots = self.slots.split_off(&(self.entered(), 0));
+        self.slots.remove_before((self.entered(), 0));
     }
 
     pub(super) fn rows_in(&self, pbft: &Pbft, phrases: Phrases) -> StateRows {
