@@ -8,3 +8,4 @@ pub use crate::experiments::{resolve_roles, run_measurement, validate_with_extra
 pub use crate::hints::*;
 pub use crate::sandboxes::*;
 pub use crate::scripts::*;
+pub use crate::snapshots::*;

@@ -12,6 +12,7 @@ mod hints;
 pub mod internal;
 mod sandboxes;
 mod scripts;
+mod snapshots;
 
 use std::any::Any;
 

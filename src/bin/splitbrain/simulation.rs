@@ -2,7 +2,6 @@
 
 use splitbrain::catalog;
 use splitbrain::presentation::comparison::{self, Played};
-use splitbrain::presentation::internal::snapshots::keep_few_snapshots;
 use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::scenario::validate::ValidScenario;
@@ -16,7 +15,7 @@ use crate::progress::Progress;
 const EVENTS_AT_ONCE: u32 = 1 << 16;
 
 /// How many earlier states a run keeps.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy)]
 pub enum Snapshots {
     /// Enough to seek anywhere quickly.
     Many,
@@ -59,11 +58,12 @@ pub fn simulate(
     snapshots: Snapshots,
     progress: &Progress,
 ) -> Result<Vec<Played>, CliError> {
-    let mut sides = catalog::open_sides(scenario).map_err(invalid)?;
+    let sides = match snapshots {
+        Snapshots::Many => catalog::open_sides(scenario),
+        Snapshots::Few => catalog::internal::open_sides_with_few_snapshots(scenario),
+    };
+    let mut sides = sides.map_err(invalid)?;
     for side in &mut sides {
-        if snapshots == Snapshots::Few {
-            keep_few_snapshots(&mut *side.player);
-        }
         while !side.player.progress().finished {
             let now = side.player.advance(EVENTS_AT_ONCE).simulated;
             progress.set(|| format!("{now} of {} ms", scenario.until));

@@ -87,10 +87,16 @@ impl<P: ProtocolView> Playback<P> {
 
     /// A player that can show its first picture before the rest of its code has loaded.
     pub fn deferring(setup: SimulationConfig<P>, deferred: Deferred<P>) -> Playback<P> {
+        Playback::of_run(Run::new(setup), deferred)
+    }
+
+    /// `run` has no events yet.
+    fn of_run(run: Run<P>, deferred: Deferred<P>) -> Playback<P> {
+        let setup = run.setup();
         let cluster = setup.protocol.cluster().with_twins(&setup.twinned_nodes());
         Playback {
             cost_tracker: CostTracker::new(&setup.protocol, cluster.nodes.len()),
-            run: Run::new(setup),
+            run,
             cluster,
             requests: Vec::new(),
             appearances: RefCell::default(),

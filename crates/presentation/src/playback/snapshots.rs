@@ -1,20 +1,13 @@
-//! Players that are read once, from the first event to the last.
-
-use std::any::Any;
+//! Playbacks that are read once, from the first event to the last.
 
 use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::scheduler::SimulationConfig;
 
-use crate::dyn_protocol::DynProtocol;
 use crate::playback::Playback;
-use crate::player::Player;
+use crate::playback::deferred::Deferred;
+use crate::protocol_view::ProtocolView;
 
-/// Makes a player of the catalog record its run [with few snapshots](Run::with_few_snapshots),
-/// unless it has simulated events already.
-pub fn keep_few_snapshots(player: &mut dyn Player) {
-    let player: &mut dyn Any = player;
-    if let Some(Playback { run, .. }) = player.downcast_mut::<Playback<DynProtocol>>()
-        && run.event_count() == 0
-    {
-        *run = Run::with_few_snapshots(run.setup().clone());
-    }
+/// Like [`Playback::new`], with a run that has [few snapshots](Run::with_few_snapshots).
+pub fn playback_with_few_snapshots<P: ProtocolView>(setup: SimulationConfig<P>) -> Playback<P> {
+    Playback::of_run(Run::with_few_snapshots(setup), Deferred::NOTHING)
 }
