@@ -1,8 +1,8 @@
 //! Symmetry reduction with validation. A protocol only claims that some nodes differ by nothing but
 //! their names; this module checks the claim. Each reaction and observation is repeated under every
 //! permutation of the nodes, which also yields the images of nodes and messages under that
-//! permutation. That is done once for each orbit. At the first mismatch, [`Symmetry::holds`] becomes
-//! false.
+//! permutation. That is done once for each orbit. At the first mismatch, [`Symmetry::holds`]
+//! becomes false.
 //!
 //! While it holds, every permutation maps the explored transitions to transitions and preserves
 //! violations, so one state of each orbit is enough.

@@ -221,7 +221,7 @@ pub fn fingerprint_of(sum: u64) -> u64 {
 }
 
 impl Tables {
-    /// Returns a [bit](StepKind::bit) for each kind of local step that the budget can still pay for.
+    /// Returns a [bit](StepKind::bit) for each kind of local step that the budget can pay for.
     #[inline]
     pub fn affordable_kinds(&self, next: &NextSurroundings) -> u8 {
         let costs = next.spent.iter().zip(self.kinds_by_cost);

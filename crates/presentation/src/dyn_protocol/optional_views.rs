@@ -226,7 +226,11 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
         with(seen, |seen| self.typed_script().goal_states(seen, &TypedWorld::new(world)))
     }
 
-    fn record_transactions(&self, seen: &mut OrDefault, world: World) -> Option<Vec<RecordedTransaction>> {
+    fn record_transactions(
+        &self,
+        seen: &mut OrDefault,
+        world: World,
+    ) -> Option<Vec<RecordedTransaction>> {
         self.typed_script().record_transactions(seen.edit(), &TypedWorld::new(world))
     }
 

@@ -119,7 +119,7 @@ impl<P: ProtocolView> RequestLog<P> {
         (node, index): (NodeId, u32),
     ) {
         match self.clients {
-            // A transaction's read lists all earlier writers. Measures ask only whether there is one.
+            // A transaction's read lists all earlier writers. Measures need just the first read.
             Clients::Transactors if self.has_read && !concerns_client(event) => {}
             Clients::Readers | Clients::Transactors => {
                 let before = self.lanes().steps.len();

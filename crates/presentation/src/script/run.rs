@@ -26,7 +26,7 @@ pub struct MessageWords {
     pub payload: String,
 }
 
-/// The time of each event, with the transactions that are recorded by then.
+/// The time of each event that records something, with all transactions recorded by then.
 pub type Transactions<'a> = Box<dyn Iterator<Item = (Time, Vec<RecordedTransaction>)> + 'a>;
 
 /// Like those of a player, these methods return `None` while their code has not loaded.

@@ -523,7 +523,7 @@ impl Observer {
         }
     }
 
-    /// Returns whether the writes on a disk have changed, and adds those that are gone to `replaced`.
+    /// Returns whether the writes on a disk have changed, and adds those it lost to `replaced`.
     fn look_at_writes(&mut self, id: NodeId, writes: &[Write], replaced: &mut Vec<Write>) -> bool {
         let known = &mut self.nodes[id.index()].written;
         if known == writes {
@@ -555,7 +555,7 @@ impl Observer {
     }
 
     /// Whether each of these writes is on a disk, or has a descendant there. If they are all that
-    /// an event has acknowledged or replaced, [`Observer::look_for_promises`] would find nothing new.
+    /// an event has acknowledged or replaced, [`Observer::look_for_promises`] would find nothing.
     fn all_survive(
         &self,
         ring: &HashRing,

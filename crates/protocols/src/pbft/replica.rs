@@ -116,7 +116,7 @@ impl Replica {
         }
     }
 
-    /// Replays the votes that `disk` has beyond the replica's own journal, with which it must begin.
+    /// Replays the votes that `disk` has beyond the replica's journal, with which it must begin.
     pub(super) fn catch_up(&mut self, pbft: &Pbft, disk: &Record) {
         for vote in disk.journal.after(self.record.journal.length()) {
             let Proposal { view, sequence, .. } = vote.body;

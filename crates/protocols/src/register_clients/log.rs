@@ -88,13 +88,13 @@ impl Acknowledged {
         (self.writes.len() > count).then_some(write)
     }
 
-    /// Like [`Acknowledged::newly_lost`], for a log that has lost nothing since it was last checked.
+    /// Like [`Acknowledged::newly_lost`], for a log that has lost nothing since its last check.
     /// Only the write that is `new` since then can be missing.
     pub fn lost_if_new(&mut self, new: Option<Entry>, log: &[Entry]) -> Vec<Entry> {
         let missing = new.filter(|write| !log.iter().rev().any(|entry| entry == write));
-        Vec::from_iter(
-            missing.filter(|write| !replace(self.writes.entry(*write).or_insert(false), true)),
-        )
+        // It may have been reported as missing from another log.
+        let is_first = |write: &Entry| self.writes.insert(*write, true) != Some(true);
+        Vec::from_iter(missing.filter(is_first))
     }
 
     /// Returns the writes that are missing from a log, each only once in a run.

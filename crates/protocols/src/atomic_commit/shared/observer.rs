@@ -189,9 +189,9 @@ impl Observer {
         let kept = kept.filter(|_| world.changed() != all && !world.connectivity_changed());
         let changed = if kept.is_some() { world.changed() } else { all.clone() };
         let mut summary = kept.unwrap_or_else(|| Box::new(self.new_summary(config)));
-        let stepped = roles.participant_ids().filter(|node| changed.contains(&node.0));
-        let stepped: Vec<u16> = stepped.map(|node| roles.index(node)).collect();
-        for at in stepped.iter().copied() {
+        let stepped = roles.index(NodeId(changed.start))..roles.index(NodeId(changed.end));
+        let stepped = stepped.start..stepped.end.min(roles.participants);
+        for at in stepped.clone() {
             let bank = &mut summary.banks[usize::from(at)];
             bank.update(config, world);
             self.look_at_memory(config, world, at, bank, found);
@@ -199,19 +199,11 @@ impl Observer {
         for node in config.leaders().filter(|node| changed.contains(&node.0)) {
             self.look_at_leader(config, world, node, &mut summary.judged[node.index()], found);
         }
-        for at in stepped.iter().copied() {
+        for at in stepped.clone() {
             self.look_at_participant(config, world, at, &summary.banks[usize::from(at)], found);
         }
-        let views: Vec<&Bank> = summary.banks.iter().map(|bank| bank.view(world)).collect();
-        let mut unsettled = Vec::new();
-        let ids = summary.banks.iter().flat_map(|bank| &bank.unsettled);
-        ids.for_each(|id| insert(&mut unsettled, *id));
-        self.look_for_losses(config, world, &views, &unsettled, found);
-        let mut parts = summary.banks.iter().zip(&views).flat_map(|(bank, view)| bank.parts(view));
-        if !parts.any(|part| part.phase.is_open()) {
-            self.add_up(config, world, &views, found);
-        }
-        drop(parts);
+        self.look_across_participants(config, world, &summary.banks, found);
+        // The explorer does not say what has changed, so a summary would be of no use to it.
         if world.changed() == all {
             return;
         }
@@ -227,7 +219,27 @@ impl Observer {
         self.summary.0 = Some(summary);
     }
 
-    /// A summary for which all that was ever prepared is unsettled, because a crash may have lost it.
+    /// Judges durability and conservation.
+    fn look_across_participants<P: CommitProtocol>(
+        &mut self,
+        config: &P,
+        world: &dyn WorldView<P>,
+        banks: &[BankSummary],
+        found: &mut Found,
+    ) {
+        let views: Vec<&Bank> = banks.iter().map(|bank| bank.view(world)).collect();
+        let mut unsettled = Vec::new();
+        for id in banks.iter().flat_map(|bank| &bank.unsettled) {
+            insert(&mut unsettled, *id);
+        }
+        self.look_for_losses(config, world, &views, &unsettled, found);
+        let mut parts = banks.iter().zip(&views).flat_map(|(bank, view)| bank.parts(view));
+        if !parts.any(|part| part.phase.is_open()) {
+            self.add_up(config, world, &views, found);
+        }
+    }
+
+    /// A summary in which all that was ever prepared is unsettled: a crash may have lost it.
     fn new_summary<P: CommitProtocol>(&self, config: &P) -> Summary {
         let mut summary = Summary::new(config);
         for (id, fate) in self.fates.iter() {

@@ -24,7 +24,7 @@ pub(super) struct BankSummary {
     node: NodeId,
     /// The bank on disk. It is up to date while the node is down or writes.
     disk: Bank,
-    /// The transactions that have been in the bank, sorted.
+    /// The transactions that were in the bank after the last event, sorted.
     known: Vec<Id>,
     /// The transactions about which there may be more to find, sorted.
     pub(super) unsettled: Vec<Id>,
@@ -63,10 +63,8 @@ impl BankSummary {
         // A transaction that waits or only reads has no record. New ones are mostly the last.
         let ids = parts.iter().rev().map(|(id, _)| *id);
         let new = ids.filter(|id| self.known.binary_search(id).is_err());
-        let new: Vec<Id> = new.take(parts.len().saturating_sub(self.known.len())).collect();
-        for id in new.into_iter().rev() {
-            insert(&mut self.known, id);
-            self.unsettle(id);
+        for id in new.take(parts.len().saturating_sub(self.known.len())) {
+            insert(&mut self.unsettled, id);
         }
         unsynced(&at).iter().for_each(|record| self.unsettle(record.transaction.id));
     }
@@ -85,13 +83,11 @@ impl BankSummary {
         let at = world.node(self.node);
         let parts = &at.state.and_then(P::bank).unwrap_or(&self.disk).parts;
         self.open.clear();
-        self.unsettled.retain(|id| match parts.get(id) {
-            Some(part) if part.phase.is_open() => {
-                self.open.push(part.clone());
-                true
-            }
-            Some(_) => unsynced(&at).iter().any(|record| record.transaction.id == *id),
-            None => was_prepared(*id),
+        self.unsettled.retain(|id| {
+            let Some(part) = parts.get(id) else { return was_prepared(*id) };
+            insert(&mut self.known, *id);
+            self.open.extend(part.phase.is_open().then(|| part.clone()));
+            part.phase.is_open() || unsynced(&at).iter().any(|record| record.transaction.id == *id)
         });
     }
 

@@ -8,7 +8,7 @@ use splitbrain_presentation::internal::script_view::{
     Cause, Doubt, GoalState, MessageWords, RecordedTransaction, ScriptView, StatedFaultModel,
 };
 use splitbrain_script::error::{TextRange, position};
-use splitbrain_script::internal::{Shown, is_lasting_goal, tolerances, transactions_range};
+use splitbrain_script::internal::{is_lasting_goal, tolerances, transactions_range};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::Role;
 use splitbrain_sim::fault::TimedFault;
@@ -112,7 +112,7 @@ impl ScriptView for OwnProtocol {
     ) -> Option<Vec<RecordedTransaction>> {
         let script = &self.program.script;
         let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
-        if has_own_history || !Shown::of(script).has_history {
+        if has_own_history || !splitbrain_script::internal::shown(script).has_history {
             return None;
         }
         // The run itself reports a mistake in a record.
