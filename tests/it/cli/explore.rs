@@ -110,4 +110,20 @@ mod thorough {
             assert_eq!(splitbrain(&arguments, "").status.code(), Some(status), "{arguments:?}");
         }
     }
+
+    /// These are the counts of a search that tries all permutations for every state.
+    #[test]
+    fn symmetry_leaves_one_state_of_each_orbit() {
+        for (scenario, budget, counts) in [
+            ("paxos?n=5&p=1&q=0-0-blue", "lose=1", "distinct 1216 generated 6185 depth 26"),
+            (
+                "paxos?n=4&p=1&q=0-0-blue",
+                "crash=1,cut=1",
+                "distinct 18530 generated 114995 depth 29",
+            ),
+        ] {
+            let text = printed(&["explore", scenario, "--budget", budget, "--safety"], "");
+            assert_eq!(text.lines().last(), Some(counts), "{text}");
+        }
+    }
 }

@@ -7,6 +7,7 @@ mod disks_codes;
 mod dynamo;
 mod fault_schedules;
 mod golden;
+mod growth;
 mod hash_ring;
 mod lock;
 mod log_clients;

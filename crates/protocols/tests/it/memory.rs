@@ -39,11 +39,17 @@ unsafe impl GlobalAlloc for Counting {
     }
 }
 
-/// The result of `work`, and the megabytes that it holds.
-pub fn with_megabytes<T>(work: impl FnOnce() -> T) -> (T, isize) {
+/// The result of `work`, and the bytes that it holds.
+pub fn with_bytes<T>(work: impl FnOnce() -> T) -> (T, isize) {
     let before = BYTES.get();
     let result = work();
-    (result, (BYTES.get() - before) / 1_000_000)
+    (result, BYTES.get() - before)
+}
+
+/// The same in megabytes.
+pub fn with_megabytes<T>(work: impl FnOnce() -> T) -> (T, isize) {
+    let (result, bytes) = with_bytes(work);
+    (result, bytes / 1_000_000)
 }
 
 /// The bytes that `work` allocates, whether it frees them or not. Growing a block doesn't count.

@@ -222,3 +222,33 @@ fn any_seek_finds_the_worlds_that_a_copy_after_each_event_has() {
         }
     }
 }
+
+mod thorough {
+    use super::*;
+
+    /// A generated scenario in which each request is made four times, so that many overlap.
+    fn busy(seed: u64, plan: &Plan) -> SimulationConfig<DynProtocol> {
+        let mut setup = erased(&scenario(seed, plan));
+        for (at, node, request) in setup.requests.clone() {
+            let again = [7_000, 60_000, 300_000].map(|us| (at + us, node, request.clone()));
+            setup.requests.extend(again);
+        }
+        setup.requests.sort_by_key(|(at, ..)| *at);
+        setup
+    }
+
+    #[test]
+    fn observers_of_logs_agree_with_those_that_scan_the_world() {
+        let small_ring = [("gossip", 20, 60), ("keys", 0, 40), ("v", 1, 3)];
+        for id in ["commit", "threephase", "paxoscommit", "chain", "backup", "ring"] {
+            let ranges = if id == "ring" { &small_ring[..] } else { &[] };
+            let (plan, mut goals) = (Plan { ranges, ..anything(info(id)) }, Vec::new());
+            for seed in 0..slow::cases(50) {
+                assert_same_as_scanning(busy(seed, &plan), &mut goals, seed);
+            }
+            for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {
+                assert!(goals.contains(&goal), "{id} is never {goal:?}");
+            }
+        }
+    }
+}
