@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures speed, memory and size. Arguments choose some of the parts, in any order:
 #
-#     tools/bench.sh run place explore judge histories logs nodes wasm size frames scripts waits code
+#     tools/bench.sh run growth place explore judge histories logs nodes wasm size frames scripts waits code
 #
 # Peers come from crates.io, Debian (SPIN) and Go's module proxy (Porcupine). One that is not
 # available is reported as left out. These variables add comparisons:
@@ -12,7 +12,7 @@
 . "$(dirname "$0")/env.sh"
 . "$ROOT/tools/browsers.sh"
 
-PARTS="run place explore judge histories logs nodes wasm size frames scripts waits code"
+PARTS="run growth place explore judge histories logs nodes wasm size frames scripts waits code"
 PORCUPINE=github.com/anishathalye/porcupine@v1.3.0
 
 bench() {
@@ -28,6 +28,11 @@ need_peer() {
 }
 
 part_run() { bench run; }
+
+part_growth() {
+    cargo build --release --locked --quiet --bin splitbrain
+    python3 benches/growth/commands.py target/release/splitbrain
+}
 
 part_place() { bench place; }
 
