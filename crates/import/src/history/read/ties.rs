@@ -9,7 +9,7 @@ use crate::history::read::source::Source;
 use crate::history::read::time::Time;
 
 /// An event, as far as its position depends on it.
-pub struct Timed<S> {
+pub(super) struct Timed<S> {
     pub time: Option<Time>,
     /// Events of one session are known to have happened in the order in which they are listed.
     pub session: S,
@@ -23,7 +23,7 @@ pub struct Timed<S> {
 /// invokes again can keep that order between the two groups, where it orders no other operation.
 /// Two such sessions can't: either's order would put a response before the other's invocation. So
 /// then the operations within each overlap too.
-pub fn numbers<S: Ord>(events: &[Timed<S>], source: &mut Source) -> Vec<u32> {
+pub(super) fn numbers<S: Ord>(events: &[Timed<S>], source: &mut Source) -> Vec<u32> {
     let mut numbers = vec![0; events.len()];
     let mut first = 0;
     let mut ties = Vec::new();
