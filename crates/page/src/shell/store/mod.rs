@@ -46,8 +46,8 @@ pub struct Store {
     has_intent: Cell<bool>,
     /// Whether a prefetch has failed. No more chunks are prefetched then.
     has_failed_ahead: Cell<bool>,
-    /// Whether the views have yet to show the latest change. After 16 ms of work, Yew leaves them to
-    /// a later task.
+    /// Whether the views have yet to show the latest change. After 16 ms of work, Yew leaves them
+    /// to a later task.
     is_view_due: Cell<bool>,
     /// Chunks that are being loaded.
     loading: RefCell<Vec<&'static File>>,
