@@ -12,7 +12,7 @@ const ADDED: u64 = 1;
 const REMOVED: u64 = ADDED.wrapping_neg();
 
 /// The parts of a state. Its surroundings need not be interned.
-pub struct Parts<'a> {
+pub(crate) struct Parts<'a> {
     /// The hash of the surroundings under each permutation.
     pub surroundings: &'a [u64],
     pub observer: u32,

@@ -29,7 +29,7 @@ const SCRIPT_VALUE_BYTES: u64 = 16;
 
 /// An observer and what it sees, as interned parts.
 #[derive(Clone, Copy)]
-pub struct Observation<'a> {
+pub(crate) struct Observation<'a> {
     pub observer: u32,
     pub surroundings: u32,
     pub nodes: &'a [u32],
