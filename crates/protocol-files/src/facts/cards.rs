@@ -9,7 +9,9 @@ pub fn cards(protocols: &[&Facts]) -> Result<String> {
     let mut guests = Vec::new();
     for facts in protocols {
         match facts.file.get("card") {
-            Some(card) if card.table().is_ok() => owners.push((card, (facts.id.as_str(), card))),
+            Some(card) if card.table().is_ok() => {
+                owners.push((Some(card), (facts.id.as_str(), card)))
+            }
             Some(card) => guests.push((facts.id.as_str(), card.string()?, card)),
             None => {}
         }

@@ -96,14 +96,15 @@ fn incidents(protocols: &[&Facts], folders: &[Folder]) -> Result<String> {
     for facts in protocols {
         if let Some(table) = facts.file.get("incidents") {
             table.allow(&["order", "stories"])?;
-            lists.push((table, facts.story_ids(Some(table.require("stories")?), folders)?));
+            lists.push((Some(table), facts.story_ids(Some(table.require("stories")?), folders)?));
         }
     }
     Ok(quoted(&by_order(lists)?.concat()))
 }
 
 fn experiment_path(folders: &[Folder]) -> Result<String> {
-    let sweeps = with_ids(folders).filter_map(|(id, story)| Some((story.file.get("sweep")?, id)));
+    let sweeps =
+        with_ids(folders).filter_map(|(id, story)| Some((Some(story.file.get("sweep")?), id)));
     Ok(quoted(&by_order(sweeps)?))
 }
 

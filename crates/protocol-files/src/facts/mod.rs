@@ -94,7 +94,7 @@ pub fn modules(files: &[Facts], folders: &[Folder]) -> Result<String> {
 
 /// Returns the files of protocols, in the order of the gallery.
 pub(crate) fn protocols(files: &[Facts]) -> Result<Vec<&Facts>> {
-    by_order(files.iter().filter(|facts| !facts.is_shared).map(|facts| (&facts.file, facts)))
+    by_order(files.iter().filter(|facts| !facts.is_shared).map(|facts| (Some(&facts.file), facts)))
 }
 
 /// Returns the shared file with the id that is written at `from`.
@@ -120,10 +120,15 @@ pub(crate) fn written_out<'a>(
 }
 
 /// Sorts items by the `order` in their tables. Those without one come last.
-fn by_order<'a, T>(items: impl IntoIterator<Item = (&'a Value, T)>) -> Result<Vec<T>> {
+pub(crate) fn by_order<'a, T>(
+    items: impl IntoIterator<Item = (Option<&'a Value>, T)>,
+) -> Result<Vec<T>> {
     let mut numbered = Vec::new();
     for (table, item) in items {
-        numbered.push((table.get("order").map_or(Ok(u32::MAX), Value::number)?, item));
+        numbered.push((
+            table.and_then(|table| table.get("order")).map_or(Ok(u32::MAX), Value::number)?,
+            item,
+        ));
     }
     numbered.sort_by_key(|(order, _)| *order);
     Ok(numbered.into_iter().map(|(_, item)| item).collect())

@@ -5,6 +5,7 @@ mod words;
 use std::fs;
 
 pub use self::words::{keywords, synonyms};
+use crate::facts::{by_order, written_out};
 use crate::sections::{Listed, Section, Text, sections};
 use crate::stories::value::{Result, Value};
 use crate::stories::{note_texts, pair, question};
@@ -18,7 +19,9 @@ const SANDBOX: Text = (
 /// Returns rows in the format of `crates/search/src/entry.rs`.
 pub fn entries(files: &Files) -> Result<String> {
     let [mut of_stories, mut of_sandboxes, mut of_rules] = [const { String::new() }; 3];
-    for section in sections(files)? {
+    // Of two equal matches, the earlier entry comes first.
+    let sections = sections(files)?.into_iter();
+    for section in by_order(sections.map(|it| (it.protocol.file.get("search"), it)))? {
         for listed in &section.stories {
             of_stories += &story(listed, &section, files)?;
         }
@@ -112,7 +115,7 @@ fn rules(section: &Section, files: &Files) -> Result<String> {
 
 /// A text of a parameter or rule, which may be that of a shared file.
 fn text_of<'a>(entry: &'a Value, table: &str, key: &str, files: &'a Files) -> Result<Text<'a>> {
-    pair(crate::facts::written_out(entry, table, &files.facts)?.require(key)?)
+    pair(written_out(entry, table, &files.facts)?.require(key)?)
 }
 
 /// The columns that every entry has. `texts` are its context, title and summary.

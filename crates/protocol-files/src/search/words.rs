@@ -39,7 +39,7 @@ pub fn synonyms(files: &Files) -> Result<String> {
     let mut lines = String::from("[same]\n");
     for facts in facts::protocols(&files.facts)? {
         let Some(search) = facts.file.get("search") else { continue };
-        search.allow(&["names", "synonyms", "sandbox"])?;
+        search.allow(&["order", "names", "synonyms", "sandbox"])?;
         for term in search.entries("synonyms")? {
             let spellings = term.list()?.iter().map(Value::line).collect::<Result<Vec<_>>>()?;
             lines += &format!("{}: {}\n", term.key, spellings.join(", "));
