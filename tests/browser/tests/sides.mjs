@@ -121,7 +121,7 @@ export default [
       await reach(tab, "the first side", (now) => now.side === 0);
       await closeDetails(tab);
       await tab.click(`${of(2)} >> role=button|~Remove`);
-      const alone = await reach(tab, "one side", (now) => now.sides.length === 1);
+      const alone = await reach(tab, "one side", (now) => now.sides.length === 1 && now.drawn);
       assert.equal(alone.sides[0].hash, two.sides[0].hash);
       assert.equal(await tab.count(".sides"), 0);
       await tab.press("z");

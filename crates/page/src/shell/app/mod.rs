@@ -68,9 +68,12 @@ impl Component for App {
         true
     }
 
+    fn rendered(&mut self, ctx: &Context<App>, _is_first: bool) {
+        ctx.props().store.0.views_drawn();
+    }
+
     fn view(&self, ctx: &Context<App>) -> Html {
         let store = &ctx.props().store.0;
-        store.views_drawn();
         let (Some(platform), Some(surface)) = (store.platform(), store.surface()) else {
             return Html::default();
         };
