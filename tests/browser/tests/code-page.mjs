@@ -154,7 +154,7 @@ export default [
       await says(tab, "h1", "This link needs node.wasm");
       await axe(tab);
       await drop(tab, "node.wasm");
-      await reach(tab, "the same run", (now) => now.hash === hash && now.link === link);
+      await reach(tab, "the same run", (now) => now.hash === hash && now.link === link && now.drawn);
       assert.equal(await tab.count(NOTE), 0);
 
       await tab.goto(`${BASE}#${link.slice(0, -20)}`);

@@ -77,7 +77,7 @@ export default [
       await open(tab, "paxos.crash?adopt=ignore");
       assert.ok((await state(tab)).violations.length > 0);
       await tab.click(".stage .rule-chip");
-      await reach(tab, "a safe run", (now) => now.finished && now.violations.length === 0);
+      await reach(tab, "a safe run", (now) => now.finished && now.violations.length === 0 && now.drawn);
       assert.equal(await tab.count(".rule-chip"), 0);
     },
   },

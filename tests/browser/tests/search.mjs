@@ -137,7 +137,7 @@ export default [
       await tab.until("the focus", focused);
       await search(tab, "hinted handoff", "#dynamo.handoff");
       await tab.press("Enter");
-      await reach(tab, "the other run", (now) => now.link?.startsWith("dynamo.handoff"));
+      await reach(tab, "the other run", (now) => now.link?.startsWith("dynamo.handoff") && now.drawn);
       assert.equal(await tab.count("dialog[open]"), 0);
     },
   },

@@ -89,7 +89,7 @@ export default [
       await tab.press("Escape");
       await tab.until("no details", () => !document.querySelector(".inspector"));
       await tab.press(" ");
-      await reach(tab, "playing", (now) => now.playing);
+      await reach(tab, "playing", (now) => now.playing && now.drawn);
       assert.equal(await tab.count(".menu"), 0);
       await tab.press("k");
       await tab.evaluate(() => document.querySelector(".told-note button").focus());

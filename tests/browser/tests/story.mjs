@@ -70,7 +70,7 @@ export default [
       await tab.click(button("Break something"));
       await tab.find(".palette");
       await tab.press(" ");
-      await reach(tab, "plays", (now) => now.playing);
+      await reach(tab, "plays", (now) => now.playing && now.drawn);
       assert.equal(await tab.count(".palette"), 1, "the clicked button was not pressed again");
       await tab.press("Tab");
       await tab.evaluate(() => document.querySelector(".toolbar .break").focus());
