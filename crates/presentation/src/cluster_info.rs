@@ -230,6 +230,11 @@ impl ParamText {
             self.values.iter().any(|(known, text)| *known == value && markers::keeps_rule(*text));
         value != self.spec.default && !is_marked
     }
+
+    /// Whether the rule has two values, and so is on or off. Any other rule is told by its value.
+    pub fn is_switch(&self) -> bool {
+        self.values.len() == 2
+    }
 }
 
 /// The UI control for a parameter, which may depend on the values of the other parameters.

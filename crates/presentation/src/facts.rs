@@ -3,8 +3,6 @@
 pub struct Facts {
     /// The ids of the protocol's properties. Each begins with its property's name.
     pub property_ids: &'static [&'static str],
-    /// The keys of the rules that choose among alternatives instead of being on or off.
-    pub alternatives: &'static [&'static str],
     /// Whether the text of its first property says which value was chosen.
     pub chooses_one_value: bool,
 }

@@ -58,7 +58,6 @@ mod session_history;
 pub mod settling;
 pub mod side_row;
 pub mod stripe;
-mod switches;
 mod table;
 mod table_samples;
 pub mod views;

@@ -34,7 +34,7 @@ pub(crate) fn rules_off(scenario: &Scenario, player: &dyn Player, lang: Lang) ->
     let of_protocol = player.cluster().rules_off(&scenario.params).map(|rule| {
         let title = rule.title.get(lang);
         let value = value_words(lang, rule, scenario.params.get(&rule.spec));
-        if player.is_switch(rule) {
+        if rule.is_switch() {
             off(title)
         } else {
             text!(lang, "{title}: {value}", "{title}：{value}")

@@ -88,7 +88,7 @@ export default [
       await goOnUntil(tab, "a broken promise", () => Boolean(document.querySelector(".told-note.broken")));
       assert.match(await tab.text(BROKEN), /Two values are chosen, first “blue” and now “green”/);
       const { time } = await reach(tab, "stands", (now) => !now.playing);
-      assert.match(await tab.text(BROKEN), /With “Adopt the accepted value” on, P2 adopts the accepted value “blue”/);
+      assert.match(await tab.text(BROKEN), /With “Adopt the accepted value” set to “highest ballot”, P2 adopts the accepted value “blue”/);
       // Both acceptors hold the second value now, in its colour.
       assert.equal(await tab.count(".cluster .v-green"), 2);
       assert.equal(await tab.count(".spacetime .unseen"), 1);

@@ -153,7 +153,8 @@ fn an_animation_has_every_note_and_no_script() {
 
 #[test]
 fn a_player_names_the_rules_that_are_off_and_the_sides_of_a_comparison() {
-    assert!(words(&player(&["raft.stale"])).contains("ReadIndex off"));
+    assert!(words(&player(&["paxos.duel"])).contains("Randomized backoff off"));
+    assert!(words(&player(&["ring.racks"])).contains("Replica placement: in distinct racks"));
     let sides = words(&player(&["commit.blocked?beside=threephase"]));
     assert!(sides.contains("Two-phase commit") && sides.contains("Three-phase commit"), "{sides}");
 }

@@ -141,7 +141,7 @@ fn why_opens_at_the_step_that_the_rule_forbids() {
         (
             "backup.redis",
             204,
-            ["S1 sends Answer", "“Synchronous replication” on", "S1 may not do that yet"],
+            ["S1 sends Answer", "“Synchronous replication” set to", "S1 may not do that yet"],
         ),
         ("register.cart", 106, ["C1", "set to “a majority”", "C1 may not do that yet"]),
         ("lock.fencing", 188, ["D", "With “Fencing tokens” on", "rejects token 33"]),

@@ -3,9 +3,8 @@
 
 use splitbrain_scenario::json::Json;
 
-use crate::player::{ClusterInfo, ParamText, ViolationView};
+use crate::player::{ClusterInfo, ViolationView};
 use crate::property_id::{self, SCRIPT_RUNS, names};
-use crate::switches;
 
 impl ClusterInfo {
     /// The stable id of the property at `index`. For a property that a script declares, it is the
@@ -40,14 +39,6 @@ impl ViolationView {
     #[expect(deprecated)]
     pub fn to_json(&self, cluster: &ClusterInfo) -> Json {
         self.json(cluster, cluster.property_id(self.property))
-    }
-}
-
-impl ParamText {
-    /// Whether the rule is on or off, and not set to one of several alternatives.
-    #[deprecated(note = "use the player's `is_switch`")]
-    pub fn is_switch(&self) -> bool {
-        switches::is_switch(self, ALTERNATIVES.contains(&(self.spec.key, self.spec.default)))
     }
 }
 
@@ -220,12 +211,4 @@ const PROPERTY_IDS: &[(&str, &[&str])] = &[
             "Progress — every request gets a response",
         ],
     ),
-];
-
-/// The keys and defaults of the rules that choose among alternatives instead of being on or off.
-#[rustfmt::skip]
-const ALTERNATIVES: &[(&str, &str)] = &[
-    ("algo", "ring"),
-    ("hash", "md5"),
-    ("quorum", "safe"),
 ];

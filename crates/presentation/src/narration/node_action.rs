@@ -280,7 +280,7 @@ pub fn told_with_rule(
 ) -> Option<(LocalizedText, bool)> {
     let event = Event::of(player, difference.event)?;
     let other = Event::of(fixed_run, difference.other)?;
-    let with_rule = with_rule(player, rule);
+    let with_rule = with_rule(rule);
     if !is_same_place(&event, &other) && other.en.time < event.en.time {
         let mut earlier = at_time(other.en.time, &sentence(fixed_run, &other, &[]));
         earlier.en[..1].make_ascii_lowercase();
@@ -328,10 +328,10 @@ fn meaning(rule: &ParamText) -> LocalizedText {
 }
 
 /// The clause that introduces the run with the rule kept, such as `With “PreVote” on`.
-fn with_rule(player: &dyn Player, rule: &ParamText) -> LocalizedText {
+fn with_rule(rule: &ParamText) -> LocalizedText {
     let value = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
     let value = value.map_or(StaticText::same(rule.spec.default), |(_, words)| *words);
-    if player.is_switch(rule) {
+    if rule.is_switch() {
         localized!("With “{}” on", "如果启用“{}”", rule.title)
     } else {
         localized!("With “{}” set to “{}”", "如果把“{}”设为“{}”", rule.title, value)

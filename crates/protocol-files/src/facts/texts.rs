@@ -114,16 +114,10 @@ fn facts_constant(Facts { file, .. }: &Facts, files: &[Facts]) -> Result<String>
     }
     let id = |entry| written_out(entry, "properties", files)?.require("id")?.string();
     let ids = properties.into_iter().map(id).collect::<Result<Vec<_>>>()?;
-    let mut alternatives = Vec::new();
-    for rule in file.entries("rules")? {
-        if rule.get("alternatives").map_or(Ok(false), Value::boolean)? {
-            alternatives.push(&rule.key);
-        }
-    }
     let chooses_one_value = file.get("chooses_one_value").map_or(Ok(false), Value::boolean)?;
     Ok(format!(
         "pub static FACTS: Facts = Facts {{ property_ids: &{ids:?}, \
-         alternatives: &{alternatives:?}, chooses_one_value: {chooses_one_value} }};\n"
+         chooses_one_value: {chooses_one_value} }};\n"
     ))
 }
 
@@ -156,9 +150,7 @@ fn param(param: &Value) -> Result<String> {
 }
 
 fn rule(rule: &Value) -> Result<String> {
-    rule.allow(
-        &[&["title", "meaning", "values", "keeps", "alternatives"], RULES.own_keys].concat(),
-    )?;
+    rule.allow(&[&["title", "meaning", "values", "keeps"], RULES.own_keys].concat())?;
     param_words(rule)
 }
 

@@ -63,7 +63,7 @@ impl Change<'_> {
             .find(|param| before.params.get(&param.spec) != after.params.get(&param.spec));
         if let Some(param) = changed {
             let is_kept = after.params.get(&param.spec) == param.spec.default;
-            let sentence = match (param.spec.is_rule, is_kept) {
+            let sentence = match (param.spec.is_rule && param.is_switch(), is_kept) {
                 (false, _) => CHANGE,
                 (true, true) => SWITCH_ON,
                 (true, false) => SWITCH_OFF,

@@ -102,7 +102,7 @@ fn of_param(run: &Run, rule: &ParamText, lang: Lang) -> Option<Chip> {
     let is_on = !rule.is_off(value);
     let mut values = rule.values.iter().map(|(value, _)| *value);
     let wanted = if is_on { values.find(|value| rule.is_off(value))? } else { rule.spec.default };
-    let (state, action) = if run.player.borrow().is_switch(rule) {
+    let (state, action) = if rule.is_switch() {
         switch_words(title, is_on, lang)
     } else {
         let [now, wanted] = [value, wanted].map(|value| value_words(lang, rule, value));
@@ -141,5 +141,8 @@ fn switch_words(title: &str, is_on: bool, lang: Lang) -> (String, String) {
 
 /// The same for a rule with several values.
 fn choice_words(title: &str, now: &str, wanted: &str, lang: Lang) -> (String, String) {
-    (text!(lang, "{title}: {now}", "{title}：{now}"), text!(lang, "use {wanted}", "改为{wanted}"))
+    (
+        text!(lang, "{title}: {now}", "{title}：{now}"),
+        text!(lang, "set to “{wanted}”", "改为“{wanted}”"),
+    )
 }

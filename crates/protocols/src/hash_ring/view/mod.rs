@@ -175,7 +175,7 @@ impl ProtocolView for HashRing {
 
     fn param_control(&self, key: &str) -> ParamControl {
         match key {
-            "algo" | "hash" => ParamControl::List,
+            "algo" | "hash" | "apart" => ParamControl::List,
             _ => ParamControl::Usual,
         }
     }
