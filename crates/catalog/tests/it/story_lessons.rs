@@ -59,16 +59,14 @@ fn wrong_experiment(entry: &Entry) -> Option<String> {
 }
 
 #[test]
-fn experiments_are_asked_for_by_a_question_and_a_button() {
+fn experiments_are_asked_for_by_a_question_on_their_button() {
     for entry in catalog::entries() {
         let Some(experiment) = entry.lesson.experiment else { continue };
         let question = (entry.make)().story.try_this;
-        let button = experiment.button;
-        assert!(question.en.ends_with('?') && button.en.ends_with(" and play"), "{}", entry.id);
+        assert_eq!(question, experiment.button.into(), "{}", entry.id);
         // A text without a translation is shown in English.
         let is_question = question.zh.ends_with('？') || question.zh == question.en;
-        let is_button = button.zh.ends_with("播放") || button.zh == button.en;
-        assert!(is_question && is_button, "{}", entry.id);
+        assert!(question.en.ends_with('?') && is_question, "{}", entry.id);
     }
 }
 

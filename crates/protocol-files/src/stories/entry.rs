@@ -12,7 +12,7 @@ const KEYS: &[&str] = &[
 /// The ways in which a story asks its question.
 const TASKS: &[&str] = &["experiment", "challenge", "exercise"];
 const EXPERIMENT_KEYS: &[&str] =
-    &["question", "button", "off", "set", "replace", "shows", "violates", "answer"];
+    &["question", "off", "set", "replace", "shows", "violates", "answer"];
 /// The keys of a note besides its text.
 const NOTE_KEYS: &[&str] = &["messages", "only_recent", "needs_broken_rule"];
 /// The fields of `FaultBudget`.
@@ -196,13 +196,7 @@ fn lesson(Story { name, file, .. }: &Story) -> Result<String> {
 }
 
 fn experiment(name: &str, experiment: &Value) -> Result<String> {
-    const BUTTONS: &[&str] = &["switch_on", "switch_off"];
-    let button = experiment.require("button")?;
-    let button = match button.string() {
-        Ok(word) if BUTTONS.contains(&word) => format!("button: build::{}, ", word.to_uppercase()),
-        Ok(word) => return Err(button.unknown("button", word, BUTTONS)),
-        Err(_) => text_fields(experiment, &["button"])?,
-    };
+    let question = pair(experiment.require("question")?)?;
     let outcome = experiment.one_of(&["shows", "violates"])?;
     let outcome = outcome.ok_or(experiment.expected("`shows` or `violates`"))?;
     let shows = match (outcome.key.as_str(), outcome.string()?) {
@@ -211,7 +205,10 @@ fn experiment(name: &str, experiment: &Value) -> Result<String> {
         (_, "stalls") => "Stalls",
         (_, other) => return Err(outcome.unknown("outcome", other, &["succeeds", "stalls"])),
     };
-    Ok(format!("gallery::Experiment {{ {button}change: change_{name}, shows: Outcome::{shows} }}"))
+    Ok(format!(
+        "gallery::Experiment {{ button: StaticText::new{question:?}, change: change_{name}, \
+         shows: Outcome::{shows} }}"
+    ))
 }
 
 fn challenge(challenge: &Value) -> Result<String> {

@@ -1,6 +1,6 @@
 //! What gallery entries are put together from.
 
-use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::protocol::NodeId;
@@ -9,6 +9,10 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
+
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::deprecated::{SWITCH_OFF, SWITCH_ON};
 
 /// A scenario with the usual network and disks, no faults and no story.
 pub fn plain(protocol: &'static str, until_ms: u64, list: &[(u64, u16, &str)]) -> Scenario {
@@ -58,10 +62,6 @@ pub fn params(specs: &[ParamSpec], list: &[(&str, &str)]) -> Params {
     }
     params
 }
-
-/// Buttons of experiments that change a single rule.
-pub const SWITCH_OFF: StaticText = StaticText::new("Turn it off and play", "关闭该规则再播放");
-pub const SWITCH_ON: StaticText = StaticText::new("Turn it on and play", "启用该规则再播放");
 
 /// Gives a parameter another value. One that the table refuses is not taken; a test sees to it that
 /// every experiment changes its scenario.

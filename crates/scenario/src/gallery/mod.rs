@@ -95,7 +95,7 @@ impl Lesson {
 /// A change of the scenario that a button makes, and what the changed run shows.
 #[derive(Clone, Copy, Debug)]
 pub struct Experiment {
-    /// The text of the button, for instance "Turn it off and play".
+    /// The label of the button: the story's closing question.
     pub button: StaticText,
     pub change: fn(&mut Scenario),
     pub shows: Outcome,
