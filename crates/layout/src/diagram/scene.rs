@@ -140,14 +140,9 @@ impl Scene {
         let mut obstacles =
             Obstacles::new(Rect::new(0.0, 0.0, axes.size.width, axes.size.height), &[]);
         let breaks = breaks.into_iter().map(|(from, _, label)| (from, label));
-        // A tick behind a break means nothing while the break is still hidden.
-        let shown_from = |along: f64| {
-            self.breaks
-                .iter()
-                .map(|(from, _)| *from)
-                .rfind(|from| *from < along)
-                .unwrap_or(f64::MIN)
-        };
+        // Behind a break, a tick ahead of the playhead would give away how long the quiet lasts.
+        let first_break = self.breaks.first().map_or(f64::MAX, |(from, _)| *from);
+        let shown_from = |along: f64| if along > first_break { along } else { f64::MIN };
         let ticks = ticks.into_iter().map(|(along, label)| (shown_from(along), label));
         let labels = breaks.chain(ticks);
         let placed = labels.filter_map(|(from, label)| Some((from, obstacles.place(vec![label])?)));

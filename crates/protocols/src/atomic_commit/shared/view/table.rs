@@ -15,10 +15,8 @@ use crate::atomic_commit::shared::{CommitProtocol, Outcome};
 
 const COLUMNS: &[StaticText] = &[
     StaticText::new("Account", "账户"),
-    StaticText::new("Node", "节点"),
     StaticText::new("Lock", "锁"),
     StaticText::new("Balance", "余额"),
-    StaticText::new("If it commits", "提交之后"),
 ];
 /// Of more transactions, the latest are named.
 const NAMED_MAX: usize = 4;
@@ -156,19 +154,7 @@ fn holdings<P: CommitProtocol>(
         }
     });
     let balance = bank.balances[usize::from(account.letter)];
-    let prepared = bank.in_doubt().flat_map(|part| part.transaction.operations());
-    let change: i64 = prepared
-        .filter(|operation| operation.account == account)
-        .map(|operation| operation.change)
-        .sum();
-    let after =
-        if change == 0 { LocalizedText::default() } else { labels::money(balance + change) };
-    vec![
-        Cell(LocalizedText::same(config.name(id)), Tone::Plain),
-        Cell(lock, Tone::Pending),
-        Cell(labels::money(balance), Tone::Plain),
-        Cell(after, Tone::Plain),
-    ]
+    vec![Cell(lock, Tone::Pending), Cell(labels::money(balance), Tone::Plain)]
 }
 
 /// How transactions have ended at their participants, if any has.
