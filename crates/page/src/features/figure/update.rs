@@ -73,8 +73,7 @@ fn advance(model: &mut Model, passed_ms: f64) {
         model.figure.replays = false;
         return model.rewind();
     }
-    let reached = playback::time_after(model, now, passed_ms);
-    let stop = next_stop(model, now).filter(|stop| *stop <= reached);
+    let stop = next_stop(model, now).filter(|stop| *stop == time_after(model, now, passed_ms));
     match stop.and_then(|stop| Some(model.run()?.moment(stop))) {
         Some(stop) => {
             model.move_playhead(stop);
