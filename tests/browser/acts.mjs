@@ -99,6 +99,17 @@ export async function experiment(tab) {
   await tab.click(".ended .dare-it");
 }
 
+/** Goes to the point of the step of a lesson that was just taken, which is the `edits`th edit. */
+export async function toPoint(tab, edits) {
+  await tab.until(`the point of step ${edits}`, (edits) => {
+    const { undo, finished, drawn, until } = window.splitbrain.getState();
+    if (undo !== edits || !finished || !drawn) return false;
+    if (document.querySelector(".try-next .step:not([aria-disabled])")) return true;
+    window.splitbrain.pause();
+    window.splitbrain.seek(until);
+  }, edits);
+}
+
 /** Fails on whatever axe finds. */
 export async function axe(tab) {
   await tab.evaluate(AXE);

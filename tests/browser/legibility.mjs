@@ -1,4 +1,4 @@
-// Measures the size, contrast and overlap of all visible text. axe can't do that for SVG.
+// Measures the size, contrast, overlap and clipping of visible text. axe can't do that for SVG.
 
 /**
  * Runs in the page, and returns one line for each fault. Text in a disabled control is exempt from
@@ -108,4 +108,26 @@ export function illegible() {
     return found;
   });
   return lines.length ? [...new Set(faults)] : ["there is no text"];
+}
+
+/**
+ * Runs in the page, and returns one line for each part of the note or chip that is cut off, and for
+ * a note that has pushed the picture out of view.
+ */
+export function cutOff() {
+  const SLACK = 1.5;
+  const parts = document.querySelectorAll(".told-note :is(p, h2:not(.hidden), b, button, a), .rule-chip");
+  const isCut = (part) => {
+    const range = new Range();
+    range.selectNodeContents(part);
+    const text = range.getBoundingClientRect();
+    for (let outer = part; outer && text.width > 0; outer = outer.parentElement) {
+      if (!outer.matches("html, button, .button, .told-note") && getComputedStyle(outer).overflow === "visible") continue;
+      const box = outer.getBoundingClientRect();
+      if (Math.max(box.left - text.left, text.right - box.right, box.top - text.top, text.bottom - box.bottom) > SLACK) return true;
+    }
+    return false;
+  };
+  const isHigh = document.querySelector(".told-note").offsetHeight > 0.45 * innerHeight;
+  return [...[...parts].filter(isCut).map((part) => `cut off: "${part.textContent}"`), ...(isHigh ? ["the note is too high"] : [])];
 }

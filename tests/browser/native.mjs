@@ -16,11 +16,22 @@ export async function native(...args) {
   }
 }
 
+/** The first word of each line of the gallery: the id of an entry, or the name of a script's sandbox. */
+async function galleryNames() {
+  const lines = (await native("gallery")).split("
+");
+  assert.ok(lines.length >= 100, lines.join("
+"));
+  return lines.map((line) => line.split(" ")[0]);
+}
+
 /** The ids of all gallery entries. */
 export async function galleryIds() {
-  const gallery = await native("gallery");
-  const words = gallery.split("\n").map((line) => line.trim().split(/\s/)[0]);
-  const ids = words.filter((id) => /^[a-z]+\.[a-z0-9]+$/.test(id));
-  assert.ok(ids.length >= 100, gallery);
-  return ids;
+  return (await galleryNames()).filter((name) => name.includes("."));
+}
+
+/** The names of the sandboxes of all protocols and scripts. */
+export async function sandboxNames() {
+  const names = (await galleryNames()).map((name) => name.split(".")[0]);
+  return [...new Set(names)].filter((name) => name !== "own");
 }

@@ -5,7 +5,7 @@ import { BASE } from "../server.mjs";
 
 const NEW_LEADER = /S[23] is the leader in term 2/;
 const NOTE = ".told-note > p";
-const KEEP_RUNNING = `.told-note >> ${button("Keep running")}`;
+const OPTIONS = `.told-note >> ${button("Options")}`;
 const ended = (tab, wanted) => reach(tab, wanted, (now, wanted) => now.ending?.state === wanted, wanted);
 
 async function toLastNote(tab) {
@@ -13,7 +13,7 @@ async function toLastNote(tab) {
     window.splitbrain.pause();
     window.splitbrain.seek(window.splitbrain.getState().until);
   });
-  await tab.find(KEEP_RUNNING);
+  await tab.find(OPTIONS);
   return tab.text(NOTE);
 }
 
@@ -40,7 +40,8 @@ export default [
       await act(tab, "S1", "Restart");
       await ended(tab, "settled");
       await toLastNote(tab);
-      await tab.click(KEEP_RUNNING);
+      await tab.click(OPTIONS);
+      await tab.click(button("Keep running"));
       await reach(tab, "an endless run", (now) => now.endless && now.playing);
       for (let edit = 0; edit < 4; edit++) await tab.evaluate(() => window.splitbrain.undo());
       assert.equal((await state(tab)).until, before.until);

@@ -1,8 +1,9 @@
 // All text is at least 12 px and 4.5:1, and overlaps no other text: in every story, at two moments.
+// Nothing of an ending is cut off: in every story and every step of a lesson, in both languages.
 import assert from "node:assert/strict";
-import { open, reach, simulated, state } from "../acts.mjs";
-import { illegible } from "../legibility.mjs";
-import { galleryIds } from "../native.mjs";
+import { open, reach, simulated, state, toPoint } from "../acts.mjs";
+import { cutOff, illegible } from "../legibility.mjs";
+import { galleryIds, sandboxNames } from "../native.mjs";
 import { BASE } from "../server.mjs";
 
 /** The stories take turns. With SLOW_TESTS, each is measured in every look. */
@@ -15,6 +16,18 @@ const LOOKS = [
   { width: 360, height: 640, ui: "story", theme: "dark", lang: "en" },
 ];
 
+/** What `measures` find on the page in each language. The page keeps its own. */
+async function inBothLanguages(tab, what, measures) {
+  const { lang } = await state(tab);
+  const faults = [];
+  for (const next of [lang === "en" ? "zh" : "en", lang]) {
+    for (const measure of measures) faults.push(...(await tab.evaluate(measure)).map((fault) => `${what}: ${fault}`));
+    await tab.evaluate((lang) => window.splitbrain.setLang(lang), next);
+    await reach(tab, `${what} in ${next}`, (now) => now.lang === next && now.drawn);
+  }
+  return faults;
+}
+
 async function faultsOf(tab, id) {
   await tab.evaluate((id) => window.splitbrain.load(id), id);
   await simulated(tab);
@@ -26,7 +39,7 @@ async function faultsOf(tab, id) {
     await tab.steady("the layout", () => window.__work.changes);
     faults.push(...(await tab.evaluate(illegible)).map((fault) => `${id} at ${time / 1000} ms: ${fault}`));
   }
-  return faults;
+  return [...faults, ...(await inBothLanguages(tab, id, [cutOff]))];
 }
 
 // A test for each part of the stories, so that each ends within the limit of time.
@@ -44,6 +57,29 @@ const stories = parts.map(({ width, height, ui, theme, lang, turn }) => ({
   },
 }));
 
+const lessons = LOOKS.slice(1, 3).map(({ width, height }) => ({
+  name: `legible: the points of all lessons at ${width}×${height}`,
+  tab: { width, height, calm: true },
+  async run(tab) {
+    await open(tab);
+    const [faults, sections] = [[], new Set()];
+    for (const name of await sandboxNames()) {
+      await tab.evaluate((name) => window.splitbrain.load(name), `${name}.sandbox`);
+      await simulated(tab);
+      await tab.find(".try-next button");
+      for (let step = 1; await tab.count(".try-next button"); step++) {
+        await tab.click(".try-next button");
+        await toPoint(tab, step);
+        faults.push(...(await inBothLanguages(tab, `${name}, step ${step}`, [cutOff, illegible])));
+      }
+      sections.add(await tab.evaluate(() => document.querySelector(".try-next a").hash.slice(1)));
+    }
+    assert.equal(faults.length, 0, faults.join("\n"));
+    await tab.click(".try-next a");
+    for (const id of sections) await tab.find(`section[id="${id}"]`);
+  },
+}));
+
 const doors = LOOKS.slice(0, 3).map(({ width, height, theme, lang }) => ({
   name: `legible: front page and gallery at ${width}×${height}, ${theme}, ${lang}`,
   tab: { width, height, calm: true },
@@ -58,7 +94,7 @@ const doors = LOOKS.slice(0, 3).map(({ width, height, theme, lang }) => ({
 }));
 
 const measure = {
-  name: "legible: the measure finds small, faint and overlapping text",
+  name: "legible: the measure finds small, faint, overlapping and cut text",
   async run(tab) {
     await tab.goto("/blank.html");
     await tab.evaluate(() => {
@@ -74,7 +110,12 @@ const measure = {
     });
     const expected = ['8.0 px: "small" (.a)', '2.1:1: "faint" (.a)', '1.3:1: "dark" (.a)', '"two" (.a) overlaps "one" (.a)'];
     assert.deepEqual(await tab.evaluate(illegible), expected);
+    await tab.evaluate(() => {
+      document.body.innerHTML = `
+        <div class="told-note"><p>whole</p><p style="width: 40px; height: 20px; overflow: auto">more than one line</p></div>`;
+    });
+    assert.deepEqual(await tab.evaluate(cutOff), ['cut off: "more than one line"']);
   },
 };
 
-export default [measure, ...stories, ...doors];
+export default [measure, ...stories, ...lessons, ...doors];

@@ -1,6 +1,6 @@
 // A script with a table looks like a built-in protocol, and its text is one click away.
 import assert from "node:assert/strict";
-import { axe, button, open, openTab, simulated } from "../acts.mjs";
+import { axe, button, open, openTab, simulated, toPoint } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
 export default [
@@ -32,15 +32,33 @@ export default [
     },
   },
   {
-    name: "lesson: a step that ends in a violation offers the next step",
+    name: "lesson: a step that ends in a violation states its point there, and offers the next step",
     async run(tab) {
       await tab.goto(`${BASE}#spanner.sandbox`);
       await simulated(tab);
       await tab.click(button("Write to both shards"));
+      await toPoint(tab, 1);
       await tab.click(button("Skip the commit wait"));
-      await tab.find("#violation-band");
-      await tab.click(`#violation-band >> ${button("~Wait again")}`);
+      await toPoint(tab, 2);
+      assert.match(await tab.text(".told-note"), /The later write gets the earlier timestamp/);
+      await tab.click(button("~Wait again"));
       await tab.until("the rule to be on", () => !document.querySelector(".rule-chip:not(.on)"));
+    },
+  },
+  {
+    name: "lesson: a double click takes one step, and the last point leads on to the stories",
+    tab: { calm: true },
+    async run(tab) {
+      await open(tab, "dynamo.sandbox");
+      for (let step = 1; step <= 4; step++) {
+        const { x, y } = await tab.point(".try-next button");
+        await tab.page.mouse.dblclick(x, y);
+        await tab.find(".try-next .step[aria-disabled]");
+        await toPoint(tab, step);
+      }
+      assert.match(await tab.text(".told-note"), /One acknowledged write is silently lost/);
+      await tab.click("role=link|Watch the stories");
+      await tab.until("its stories", () => document.activeElement.id === "gallery.dynamo");
     },
   },
 ];

@@ -16,7 +16,7 @@ export default [
       await tab.find(`.crumb ${link}`);
       await tab.press("Escape");
       await tab.press("End");
-      await tab.click(`.told-note >> ${button("Source")}`);
+      await tab.click(`.told-note >> ${button("Options")}`);
       await tab.find(`.told-note ${link}`);
       assert.match(await tab.text(".told-note .story-source"), /five etcd nodes rather than three/);
     },

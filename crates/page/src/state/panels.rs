@@ -74,7 +74,7 @@ pub enum Dropdown {
     Tools,
     Failures,
     Notes,
-    Source,
+    Ending,
 }
 
 impl Dropdown {
@@ -85,7 +85,7 @@ impl Dropdown {
             Dropdown::Tools => "more-tools",
             Dropdown::Failures => "failures",
             Dropdown::Notes => "note-list",
-            Dropdown::Source => "story-source",
+            Dropdown::Ending => "ending-menu",
         }
     }
 }

@@ -69,7 +69,7 @@ fn is_rule_harmless(context: &RenderContext) -> bool {
         && run.cluster.rules_off(&run.scenario.params).next().is_some()
 }
 
-/// Draws the next steps after the last note: the suggested experiment, the next story, or a replay.
+/// Draws the next steps after the last note: the suggested experiment, the next story, and a menu.
 pub fn ended(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let question = run.scenario.story.try_this.get(ui.lang);
@@ -78,72 +78,58 @@ pub fn ended(context: &RenderContext) -> Html {
     let is_open = model.story.is_experiment_open && model.story.narration.violation.is_none();
     let is_changed = model.story.is_changed();
     let is_offered = ui.editable && (is_open || !is_changed);
-    let experiment = model.story.facts.lesson.experiment.filter(|_| is_offered);
     html! {
-        <>
-            <div class="ended">
+        <div class="ended">
+            if let Some(experiment) = model.story.facts.lesson.experiment.filter(|_| is_offered) {
+                <button
+                    type="button" class="dare-it" onclick={ui.on_click(EditMsg::ExperimentMade)}
+                >
+                    { ui.t(experiment.button) }
+                </button>
+            } else if is_story && !is_changed && !question.is_empty() {
                 // A question without an experiment is for the reader to try with the tools.
-                if is_story && !question.is_empty() && (experiment.is_some() || !is_changed) {
-                    <b title={question.to_string()}>{ question }</b>
-                }
-                if let Some(experiment) = experiment {
-                    <button
-                        type="button" class="dare-it" onclick={ui.on_click(EditMsg::ExperimentMade)}
-                    >
-                        { ui.t(experiment.button) }
-                    </button>
-                }
-                if let Some(many) = model.story.facts.experiment.filter(|_| !is_changed) {
-                    <button
-                        type="button" class="primary many-runs"
-                        onclick={ui.on_click(ExperimentMsg::Entered)}
-                    >
-                        { ui.t(many.button) }
-                    </button>
-                }
-                if is_rule_harmless(context) {
-                    <button
-                        type="button" class="dare-it"
-                        onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Explore })}
-                    >
-                        { ui.t(strings::EXPLORE) }
-                    </button>
-                }
-                { keep_running::button(context) }
-                <span class="grow" />
-                if let Some(next) = model.story.facts.next.filter(|_| is_story) {
-                    <a class="button" href={format!("#{}", next.id)}>
-                        { words::next_story(next.title, ui.lang) }{ " " }
-                        <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>
-                    </a>
-                }
-                if is_story {
-                    <button
-                        type="button" class="quiet"
-                        onclick={ui.on_click(StoryMsg::StartedAgain)}
-                    >
-                        { ui.t(words::AGAIN) }
-                    </button>
-                }
-            </div>
-            { source_button(context) }
-        </>
+                <b>{ question }</b>
+            }
+            if let Some(many) = model.story.facts.experiment.filter(|_| !is_changed) {
+                <button
+                    type="button" class="primary many-runs"
+                    onclick={ui.on_click(ExperimentMsg::Entered)}
+                >
+                    { ui.t(many.button) }
+                </button>
+            }
+            if is_rule_harmless(context) {
+                <button
+                    type="button" class="dare-it"
+                    onclick={ui.on_click(Msg::DialogOpened { dialog: Dialog::Explore })}
+                >
+                    { ui.t(strings::EXPLORE) }
+                </button>
+            }
+            if let Some(next) = model.story.facts.next.filter(|_| is_story) {
+                <a class="button" href={format!("#{}", next.id)}>
+                    { words::next_story(next.title, ui.lang) }{ " " }
+                    <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>
+                </a>
+            }
+            { options(context) }
+        </div>
     }
 }
 
-/// The sources of a story about a real system, on request.
-fn source_button(context: &RenderContext) -> Html {
+/// Draws the menu with Replay, Keep running and the sources of a story about a real system.
+fn options(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let Some(cited) = model.story.facts.source.filter(|_| !model.story.is_changed()) else {
-        return Html::default();
-    };
-    let is_open = model.panels.dropdown == Some(Dropdown::Source);
-    let label = html! { { ui.t(words::SOURCE).trim_end_matches([':', '：', ' ']) } };
-    dropdown(
-        ui,
-        Dropdown::Source,
-        classes!("quiet"),
-        label,
-        is_open.then(|| source(ui, Some(cited))),
-    )
+    let items = (model.panels.dropdown == Some(Dropdown::Ending)).then(|| {
+        html! {
+            <>
+                <button type="button" onclick={ui.on_click(StoryMsg::StartedAgain)}>
+                    { ui.t(words::AGAIN) }
+                </button>
+                { keep_running::button(context) }
+                { source(ui, model.story.facts.source.filter(|_| !model.story.is_changed())) }
+            </>
+        }
+    });
+    dropdown(ui, Dropdown::Ending, classes!("quiet"), html! { { ui.t(words::OPTIONS) } }, items)
 }

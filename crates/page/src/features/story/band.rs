@@ -1,7 +1,6 @@
 //! The band under the picture with the note that is being read.
 
 use splitbrain_draw::svg::px;
-use splitbrain_layout::text_width;
 use yew::prelude::*;
 
 use crate::features::story::note_text::{marked, with_lead};
@@ -25,7 +24,7 @@ pub fn band(context: &RenderContext) -> Html {
         return context.editing(|views| views.violation);
     }
     let summary = model.story.summary(&run.scenario.story.summary).get(ui.lang);
-    // The workbench's band has a fixed height, so it would stand empty before the first note.
+    // The workbench's band keeps its height, so it would stand empty before the first note.
     let is_bare = summary.is_empty() && model.has_tools();
     let summary = match &context.derived.ring.picture {
         _ if !model.is_sandbox() && !is_bare => summary,
@@ -33,17 +32,13 @@ pub fn band(context: &RenderContext) -> Html {
         _ => ui.t(words::SANDBOX_HINT),
     };
     let note = model.story.note_now();
-    let text = note.map_or(summary, |note| note.text.get(ui.lang));
     let is_over = model.is_story_over();
     let has_ended = !model.is_endless() && model.is_at_last_note() && !model.has_test();
     html! {
-        <section
-            class={classes!("told-note", fit(context, text))}
-            aria-label={ui.t(strings::STORY)}
-        >
+        <section class="told-note" aria-label={ui.t(strings::STORY)}>
             <p data-scroll="y">
                 { context.editing(|views| views.above_note) }
-                { note.map_or_else(|| marked(context, text), |note| with_lead(context, note)) }
+                { note.map_or_else(|| marked(context, summary), |note| with_lead(context, note)) }
                 if is_over && model.story.schedule.repeats {
                     { " " }{ ui.t(words::REPEATS) }
                 }
@@ -61,23 +56,6 @@ pub fn band(context: &RenderContext) -> Html {
             { reading_time(context) }
         </section>
     }
-}
-
-/// Returns the CSS class `long` if `text` needs a smaller font, because the band has a fixed
-/// height.
-pub fn fit(context: &RenderContext, text: &str) -> Option<&'static str> {
-    /// The font of the note, and the width that its buttons take beside it in the workbench.
-    const FONT_PX: f64 = 16.0;
-    const BUTTONS_PX: f64 = 400.0;
-    let model = context.model;
-    let column = context.shown_editor().map_or(0.0, |_| model.settings.width / 3.0);
-    let lines = match model.settings.layout {
-        Layout::Narrow if model.story.is_story() => 3.5,
-        Layout::Narrow => 2.0,
-        _ if model.story.is_story() => 1.6,
-        _ => 1.25 * (1.0 - BUTTONS_PX / (model.settings.width - column)),
-    };
-    (text_width(text, FONT_PX) > lines * (model.settings.width - column)).then_some("long")
 }
 
 /// Draws the position among the notes, with the buttons for the previous and the next one.

@@ -1,16 +1,24 @@
 //! "Try next": the button for the next step of a sandbox's lesson.
 
 use splitbrain_base::text;
-use splitbrain_catalog::internal::{LessonStep, lesson_steps};
+use splitbrain_catalog as catalog;
+use splitbrain_catalog::internal::{LessonStep, lesson_steps, sandbox_of};
 use splitbrain_draw::memo::memo;
+use splitbrain_presentation::narration::first_difference;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
 use yew::prelude::*;
 
 use crate::features::story::strings as words;
 use crate::state::edits::EditMsg;
+use crate::state::gallery::section_address;
 use crate::state::model::Model;
 use crate::ui::context::{RenderContext, UiContext};
+
+/// How far a step is compared with the one that it replays, and how many events at a time.
+const COMPARED_US: u64 = 10_000_000;
+const EVENTS_AT_ONCE: u32 = 64;
 
 /// The scenario that is open, followed by its earlier versions, the latest first.
 fn versions(model: &Model) -> impl Iterator<Item = &ValidScenario> {
@@ -18,57 +26,127 @@ fn versions(model: &Model) -> impl Iterator<Item = &ValidScenario> {
     model.run().and_then(|run| run.whole.as_ref()).into_iter().chain(earlier)
 }
 
-/// The step after the latest one that was taken, whatever the user has changed since.
-fn step_after<'a>(versions: impl Iterator<Item = &'a ValidScenario>) -> Option<LessonStep> {
-    let mut versions = versions.peekable();
-    let steps = lesson_steps(versions.peek()?);
-    let taken = |version: &Scenario| steps.iter().position(|step| step.is(version));
-    let next = versions.find_map(|version| taken(version)).map_or(0, |index| index + 1);
-    steps.into_iter().nth(next)
+/// The steps of a lesson, and how far the reader has come.
+struct Progress {
+    steps: Vec<LessonStep>,
+    /// The index after that of the latest step taken, whatever the reader has changed since.
+    next: usize,
+    /// Whether the open run is the step that was taken, unchanged.
+    is_at_step: bool,
 }
 
+fn progress<'a>(versions: impl Iterator<Item = &'a ValidScenario>) -> Progress {
+    let mut versions = versions.peekable();
+    let steps = versions.peek().map(|open| lesson_steps(open)).unwrap_or_default();
+    let index = |version: &Scenario| steps.iter().position(|step| step.is(version));
+    let taken = versions.enumerate().find_map(|(age, version)| Some((age, index(version)?)));
+    let (next, is_at_step) = taken.map_or((0, false), |(age, index)| (index + 1, age == 0));
+    Progress { steps, next, is_at_step }
+}
+
+/// Whether the playhead has been at the ending of the open run, which states a step's point.
+fn has_shown_ending(Model { story, playback, generation, .. }: &Model) -> bool {
+    let ending = story.notes().last().filter(|_| story.has_ending_note);
+    let was_passed = ending.is_some_and(|ending| ending.moment.time < playback.watched_until);
+    story.highlights_of == Some(*generation) && (story.is_at_ending() || was_passed)
+}
+
+/// The step that the button takes, with the time from which it plays. There is none after the last
+/// step, or before the open step has shown its point.
 pub fn next_step(model: &Model) -> Option<LessonStep> {
-    step_after(versions(model))
+    let Progress { steps, next, is_at_step } = progress(versions(model));
+    let step = steps.get(next).filter(|_| !is_at_step || has_shown_ending(model))?;
+    let before = steps[..next].last().filter(|before| is_replay(&before.scenario, &step.scenario));
+    let shared = before.and_then(|before| last_shared_time(&before.scenario, step));
+    Some(LessonStep { from: step.from.max(shared.unwrap_or_default()), ..step.clone() })
+}
+
+/// Whether two scenarios have the same requests and faults.
+fn is_replay(one: &Scenario, other: &Scenario) -> bool {
+    (one.protocol, &one.requests, &one.faults) == (other.protocol, &other.requests, &other.faults)
+}
+
+/// The time just before the last event that the run of `step` shares with that of `before`.
+fn last_shared_time(before: &Scenario, step: &LessonStep) -> Option<Time> {
+    let open = |scenario: &Scenario| {
+        let longer = Scenario { until: step.from + COMPARED_US, ..scenario.clone() };
+        Some(catalog::open_sides(&catalog::validate(longer).ok()?).ok()?.pop()?.player)
+    };
+    let (mut old, mut new) = (open(before)?, open(&step.scenario)?);
+    loop {
+        old.advance(EVENTS_AT_ONCE);
+        let is_finished = new.advance(EVENTS_AT_ONCE).finished;
+        match first_difference(&*new, &*old) {
+            Some(event) => {
+                let shared = new.outline(event.checked_sub(1)?)?;
+                return Some(Time(shared.time.us().saturating_sub(1)));
+            }
+            None if is_finished => return None,
+            None => {}
+        }
+    }
 }
 
 struct ButtonProps {
     ui: UiContext,
     generation: u32,
+    has_shown_ending: bool,
     versions: Vec<ValidScenario>,
 }
 
 impl PartialEq for ButtonProps {
     fn eq(&self, other: &ButtonProps) -> bool {
-        (&self.ui, self.generation) == (&other.ui, other.generation)
+        (&self.ui, self.generation, self.has_shown_ending)
+            == (&other.ui, other.generation, other.has_shown_ending)
     }
 }
 
-/// A sandbox offers its lesson at all times, and any other run without a story at its ending.
+/// Draws the way on in a lesson: in a sandbox at all times, and in any other run without a story at
+/// its ending.
 pub fn button(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     if !ui.editable || !(model.is_sandbox() || model.story.is_bare || model.story.is_at_ending()) {
         return Html::default();
     }
-    let versions = versions(model).cloned().collect();
-    memo(draw, ButtonProps { ui: ui.clone(), generation: model.generation, versions })
+    let props = ButtonProps {
+        ui: ui.clone(),
+        generation: model.generation,
+        has_shown_ending: has_shown_ending(model),
+        versions: versions(model).cloned().collect(),
+    };
+    memo(draw, props)
 }
 
-fn draw(ButtonProps { ui, versions, .. }: &ButtonProps) -> Html {
-    let Some(step) = step_after(versions.iter()) else { return Html::default() };
-    let (try_next, at) = (ui.t(words::TRY_NEXT), step.from);
+fn draw(ButtonProps { ui, versions, has_shown_ending, .. }: &ButtonProps) -> Html {
+    let Progress { steps, next, is_at_step } = progress(versions.iter());
+    let Some(open) = versions.first().filter(|_| !steps.is_empty()) else { return Html::default() };
+    let waits = is_at_step && !has_shown_ending;
+    // A button that is `disabled` would lose the keyboard's focus.
+    let disabled = waits.then_some("true");
+    let topic = open.base.and_then(sandbox_of).map_or(open.protocol, |sandbox| sandbox.topic);
     let title = text!(
         ui.lang,
-        "Plays the lesson’s run from {at} ms, without your own changes. Undo returns.",
-        "从 {at} ms 起播放课程的运行，不含你自己的改动。撤销即可返回。"
+        "Plays the lesson’s run, without your own changes. Undo returns.",
+        "播放课程的运行，不含你自己的改动。撤销即可返回。"
     );
     html! {
-        <div class="try-next" role="group" aria-label={try_next}>
-            <span aria-hidden="true">
-                { text!(ui.lang, "{try_next}, from {at} ms", "{try_next}（从 {at} ms 起）") }
-            </span>
-            <button type="button" class="step" {title} onclick={ui.on_click(EditMsg::StepTaken)}>
-                { ui.t(step.label) }
-            </button>
+        <div class="try-next" role="group" aria-label={ui.t(words::TRY_NEXT)}>
+            <span aria-hidden="true">{ ui.t(words::TRY_NEXT) }</span>
+            if let Some(step) = steps.get(next) {
+                <button
+                    type="button" class="step" {title} aria-disabled={disabled}
+                    onclick={ui.on_click(EditMsg::StepTaken)}
+                >
+                    { ui.t(step.label) }
+                </button>
+            } else {
+                <a
+                    class="button step" role="link" aria-disabled={disabled}
+                    href={(!waits).then(|| section_address(topic))}
+                >
+                    { ui.t(words::WATCH_STORIES) }
+                </a>
+            }
         </div>
     }
 }

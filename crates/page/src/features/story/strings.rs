@@ -21,7 +21,9 @@ words! {
         "注入故障或发送请求，看看会发生什么。";
     OPEN_SANDBOX: "Open the sandbox", "打开沙盒";
     TRY_NEXT: "Try next", "接下来试试";
+    WATCH_STORIES: "Watch the stories", "观看讲解";
     KEEP_RUNNING: "Keep running", "继续运行";
+    OPTIONS: "Options", "选项";
     AGAIN: "Replay", "重播";
     SOURCE: "Source: ", "来源：";
     READ_CHAPTER: "Read the chapter", "阅读对应章节";

@@ -3,13 +3,10 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_presentation::narration::{Note, ViolationStory};
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_sim::protocol::PropertyKind;
 use yew::functional::Hook;
 use yew::prelude::*;
 
-use crate::features::edits::undo;
-use crate::features::story::band;
 use crate::features::story::note_text::{marked, with_lead};
 use crate::features::story::strings as words;
 use crate::state::edits::EditMsg;
@@ -31,46 +28,32 @@ pub fn violation(context: &RenderContext) -> Html {
     }
 }
 
-/// Draws the violation at which playback has stopped. The author's note on it comes first. In a
-/// changed run, the author's last note on the consequences follows the rule that would have
-/// prevented them.
+/// Draws the violation at which playback has stopped. The author's note on it stands alone, and so
+/// does the ending in the workbench, which has no Continue to reach it.
 fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let ui = context.ui;
     let story = &context.model.story;
     let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
-    let authors = story.notes().iter().rfind(is_here);
-    let last = story.notes().last().filter(|note| note.by_author && story.is_changed());
-    let harm = last.filter(|note| note.moment > violation.moment);
-    let rule = violation.rule_step().filter(|_| harm.or(authors).is_some());
-    let reason = rule.map_or_else(|| violation.reason.clone(), |step| violation.dated(step));
-    let headline = violation.headline.get(ui.lang);
-    // The last note of a counterexample already ends with the evidence.
-    let evidence = headline.trim_end_matches(['.', '。']);
-    let is_repeated = authors.is_some_and(|note| note.text.get(ui.lang).ends_with(evidence));
+    let ending = story.note_now().filter(|_| story.is_at_ending() && !story.is_story());
+    let note = ending.or_else(|| story.notes().iter().rfind(is_here));
     let kind =
         context.run.cluster.properties.get(violation.property).map(|known| known.property.kind);
     let dead_end = context.derived.dead_end.filter(|_| kind == Some(PropertyKind::Liveness));
     let why = StoryMsg::ReasonShown { step: Some(violation.first_step()) };
-    let texts = authors.into_iter().chain(harm).map(|note| note.text.get(ui.lang));
-    let fit = band::fit(context, &texts.chain([headline, reason.get(ui.lang)]).collect::<String>());
     html! {
-        <section class={classes!("told-note", "broken", fit)} id={BAND} tabindex="-1" role="alert">
+        <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
             <div data-scroll="y" tabindex="0">
-                if let Some(note) = authors {
+                <h2 class={note.map(|_| "hidden")}>
+                    { marked(context, violation.headline.get(ui.lang)) }
+                </h2>
+                if let Some(note) = note {
                     <p class="authors">{ with_lead(context, note) }</p>
+                } else {
+                    { cause(context, violation) }
                 }
-                <h2 class={is_repeated.then_some("hidden")}>{ marked(context, headline) }</h2>
-                <p class="who-why">
-                    if let Some(dead_end) = dead_end {
-                        { dead_end.sentence().get(ui.lang) }{ " " }
-                    }
-                    if reason != violation.headline {
-                        { marked(context, reason.get(ui.lang)) }{ " " }
-                    }
-                    if let Some(note) = harm {
-                        { ui.t(words::HOW_IT_ENDS) }{ marked(context, note.text.get(ui.lang)) }
-                    }
-                </p>
+                if let Some(dead_end) = dead_end {
+                    <p>{ " " }{ dead_end.sentence().get(ui.lang) }</p>
+                }
             </div>
             <div class="acts">
                 <button type="button" class="primary" onclick={ui.on_click(why)}>
@@ -89,6 +72,26 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     }
 }
 
+/// Draws the cause of a violation. In a changed run, the author's last note on the consequences
+/// follows the rule that would have prevented them.
+fn cause(context: &RenderContext, violation: &ViolationStory) -> Html {
+    let RenderContext { ui, model, .. } = *context;
+    let last = model.story.notes().last().filter(|note| note.by_author && model.story.is_changed());
+    let harm = last.filter(|note| note.moment > violation.moment);
+    let rule = violation.rule_step().filter(|_| harm.is_some());
+    let reason = rule.map_or_else(|| violation.reason.clone(), |step| violation.dated(step));
+    html! {
+        <p class="who-why">
+            if reason != violation.headline {
+                { marked(context, reason.get(ui.lang)) }{ " " }
+            }
+            if let Some(note) = harm {
+                { ui.t(words::HOW_IT_ENDS) }{ marked(context, note.text.get(ui.lang)) }
+            }
+        </p>
+    }
+}
+
 /// A step of the explanation, with its event under the playhead.
 fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -> Html {
     let ui = context.ui;
@@ -103,8 +106,7 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
     let focus = (ui.clone(), (step == 0 || is_last).then_some(step));
     html! {
         <section
-            class={classes!("told-note", "broken", band::fit(context, &[headline, text].concat()))}
-            id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}
+            class="told-note broken" id={BAND} tabindex="-1" aria-label={ui.t(words::WHY_IT_BROKE)}
         >
             <div data-scroll="y" tabindex="0">
                 <h2>{ marked(context, headline) }</h2>
@@ -164,21 +166,17 @@ fn steps(context: &RenderContext, step: usize, count: usize) -> Html {
     }
 }
 
-/// Draws the button that fixes the violation: it turns the rules back on if that helps, and
-/// otherwise undoes the last edit.
+/// Draws the button that turns the rules back on, if that prevents the violation.
 fn fix_button(context: &RenderContext, violation: &ViolationStory) -> Html {
     let RenderContext { ui, run, .. } = *context;
-    let broken = run.cluster.rules_off(&run.scenario.params);
-    let act = match (violation.is_mended_by_rules, broken.count()) {
-        _ if !ui.editable => None,
-        (true, 1) => Some((ui.t(words::FIX_RULE).to_string(), Msg::Edit(EditMsg::RulesFixed))),
-        (true, _) => Some((ui.t(words::FIX_RULES).to_string(), Msg::Edit(EditMsg::RulesFixed))),
-        // Undo would only close the counterexample that the model checker opened.
-        (false, _) if is_found_run(&run.scenario.story) => None,
-        (false, _) => undo::undo(context).map(|label| (label, Msg::Edit(EditMsg::Undone))),
-    };
-    let Some((label, msg)) = act else { return Html::default() };
-    html! { <button type="button" onclick={ui.on_click(msg)}>{ label }</button> }
+    let broken = run.cluster.rules_off(&run.scenario.params).count();
+    html! {
+        if ui.editable && violation.is_mended_by_rules {
+            <button type="button" onclick={ui.on_click(EditMsg::RulesFixed)}>
+                { ui.t(if broken == 1 { words::FIX_RULE } else { words::FIX_RULES }) }
+            </button>
+        }
+    }
 }
 
 /// The button that puts a run with every rule on beside this one, if that prevents the violation.

@@ -2,6 +2,7 @@
 
 use splitbrain_catalog::internal::{LESSON_CLAIMS, LESSONS, lesson_steps, sandboxes};
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
+use splitbrain_presentation::narration::first_difference;
 use splitbrain_presentation::ring_data::RingChange;
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::request_text::RequestText;
@@ -11,6 +12,7 @@ use super::*;
 use crate::features::failures;
 use crate::features::story::lesson::next_step;
 use crate::shell::chunks::current_link;
+use crate::state::model::Run;
 use crate::state::ring::RingMsg;
 
 const FRAME_MS: f64 = 50.0;
@@ -99,6 +101,32 @@ fn a_lesson_goes_on_after_an_edit_and_undo_returns_to_it() {
     assert_eq!(run(&model).scenario.seed, 1);
     send(&mut model, EditMsg::Undone);
     assert_eq!(run(&model).scenario.seed, 7);
+}
+
+#[test]
+fn a_step_waits_until_the_one_before_has_shown_its_point() {
+    let mut model = sandbox("commit");
+    try_next(&mut model);
+    send(&mut model, EditMsg::StepTaken);
+    assert_eq!(model.edits.undo.len(), 1);
+    watch(&mut model, LESSON_MS, |model| model.story.is_at_ending()).expect("an ending");
+    watch(&mut model, 1_000.0, |_| false);
+    send(&mut model, PlaybackMsg::SoughtTo { time: Time::ZERO });
+    assert_eq!(try_next(&mut model), "Crash C1 after the votes");
+}
+
+#[test]
+fn a_step_that_only_changes_a_rule_starts_at_its_first_difference() {
+    let mut model = sandbox("lock");
+    for _ in 0..2 {
+        try_next(&mut model);
+        watch(&mut model, LESSON_MS, |model| model.story.is_at_ending()).expect("an ending");
+    }
+    let before = run(&model).player.clone();
+    assert_eq!(try_next(&mut model), "Turn fencing off");
+    let Run { player, playhead, .. } = run(&model);
+    let difference = first_difference(&**player.borrow(), &**before.borrow());
+    assert_eq!(difference, Some(playhead.applied + 1));
 }
 
 #[test]
