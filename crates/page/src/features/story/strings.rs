@@ -68,7 +68,6 @@ words! {
     REWRITE_HERE: "Rewrite here", "在这里重写";
     NO_LONGER: "This event no longer happens, so readers won’t see the note.",
         "该事件不再发生，读者看不到这条讲解。";
-    HOW_IT_ENDS: "How this run ends: ", "这次运行的结局：";
     LINK_HAS_ALL: "The link contains both the run and your notes.", "链接同时包含运行和你的讲解。";
     NOTE_BACK: "Previous note", "上一条讲解";
     NOTE_NEXT: "Next note", "下一条讲解";

@@ -48,8 +48,8 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
                 </h2>
                 if let Some(note) = note {
                     <p class="authors">{ with_lead(context, note) }</p>
-                } else {
-                    { cause(context, violation) }
+                } else if violation.reason != violation.headline {
+                    <p>{ marked(context, violation.reason.get(ui.lang)) }</p>
                 }
                 if let Some(dead_end) = dead_end {
                     <p>{ " " }{ dead_end.sentence().get(ui.lang) }</p>
@@ -72,26 +72,6 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     }
 }
 
-/// Draws the cause of a violation. In a changed run, the author's last note on the consequences
-/// follows the rule that would have prevented them.
-fn cause(context: &RenderContext, violation: &ViolationStory) -> Html {
-    let RenderContext { ui, model, .. } = *context;
-    let last = model.story.notes().last().filter(|note| note.by_author && model.story.is_changed());
-    let harm = last.filter(|note| note.moment > violation.moment);
-    let rule = violation.rule_step().filter(|_| harm.is_some());
-    let reason = rule.map_or_else(|| violation.reason.clone(), |step| violation.dated(step));
-    html! {
-        <p class="who-why">
-            if reason != violation.headline {
-                { marked(context, reason.get(ui.lang)) }{ " " }
-            }
-            if let Some(note) = harm {
-                { ui.t(words::HOW_IT_ENDS) }{ marked(context, note.text.get(ui.lang)) }
-            }
-        </p>
-    }
-}
-
 /// A step of the explanation, with its event under the playhead.
 fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -> Html {
     let ui = context.ui;
@@ -111,7 +91,7 @@ fn explained(context: &RenderContext, violation: &ViolationStory, step: usize) -
             <div data-scroll="y" tabindex="0">
                 <h2>{ marked(context, headline) }</h2>
                 if headline != text {
-                    <p class="who-why">{ marked(context, text) }</p>
+                    <p>{ marked(context, text) }</p>
                 }
             </div>
             <div class="acts">
