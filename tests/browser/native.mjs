@@ -18,10 +18,8 @@ export async function native(...args) {
 
 /** The first word of each line of the gallery: the id of an entry, or the name of a script's sandbox. */
 async function galleryNames() {
-  const lines = (await native("gallery")).split("
-");
-  assert.ok(lines.length >= 100, lines.join("
-"));
+  const lines = (await native("gallery")).split("\n");
+  assert.ok(lines.length >= 100, lines.join("\n"));
   return lines.map((line) => line.split(" ")[0]);
 }
 
