@@ -18,11 +18,12 @@ use crate::cli::released::{data_of, has_fields};
 const STORED: &str = "tests/compat/82d3aa43";
 const STORED_EPOCH_4: &str = "tests/compat/5d208e98";
 const STORED_EPOCH_5: &str = "tests/compat/3cf06460";
+const STORED_EPOCH_6: &str = "tests/compat/4a9cc394";
 
 fn cases(kind: &str, count: usize) -> Vec<PathBuf> {
-    let folders =
-        [STORED, STORED_EPOCH_4, STORED_EPOCH_5].map(|release| Path::new(release).join(kind));
-    let entries = folders.iter().flat_map(|folder| fs::read_dir(folder).expect(kind));
+    let releases = [STORED, STORED_EPOCH_4, STORED_EPOCH_5, STORED_EPOCH_6];
+    // A release that kept the test epoch has no tests of its own.
+    let entries = releases.iter().flat_map(|it| fs::read_dir(Path::new(it).join(kind))).flatten();
     let cases: Vec<_> = entries.map(|entry| entry.expect("a folder").path()).collect();
     assert_eq!(cases.len(), count);
     cases
@@ -93,16 +94,22 @@ fn shards_of_different_versions_are_not_mixed() {
 /// Every story, every script's story after an edit, and every sandbox after a crash.
 #[test]
 fn links_and_files_of_epoch_4_open_the_runs_whose_hashes_they_carry() {
-    assert_same_runs(STORED_EPOCH_4, &["files/own.log.json", "files/own.fifo.json"]);
+    assert_same_runs(STORED_EPOCH_4, 279, &["files/own.log.json", "files/own.fifo.json"]);
 }
 
 /// The same, and scripts that use what language 4 has added.
 #[test]
 fn links_and_files_of_epoch_5_open_the_runs_whose_hashes_they_carry() {
-    assert_same_runs(STORED_EPOCH_5, &["files/kafka.json", "files/bank.json"]);
+    assert_same_runs(STORED_EPOCH_5, 302, &["files/kafka.json", "files/bank.json"]);
 }
 
-fn assert_same_runs(release: &str, files: &[&str]) {
+/// Those that differ from epoch 5's, and a script that uses what language 5 has added.
+#[test]
+fn links_and_files_of_epoch_6_open_the_runs_whose_hashes_they_carry() {
+    assert_same_runs(STORED_EPOCH_6, 56, &["files/crdt.json", "files/local.json"]);
+}
+
+fn assert_same_runs(release: &str, count: usize, files: &[&str]) {
     let stored = Path::new(release);
     let links = read(stored, "links.txt");
     let mut opened: Vec<_> =
@@ -110,7 +117,7 @@ fn assert_same_runs(release: &str, files: &[&str]) {
     for name in files {
         opened.push((name, file::from_json(&read(stored, name), PROTOCOLS).expect(name)));
     }
-    assert!(opened.len() > 270);
+    assert_eq!(opened.len(), count);
     for (name, link::Decoded { scenario, provenance }) in opened {
         let hash = comparison::trace_hash(&runs::finished_sides(&scenario));
         let found = provenance.map(|made| made.compare_run(&scenario, hash));
@@ -122,8 +129,8 @@ fn assert_same_runs(release: &str, files: &[&str]) {
 /// rule changed, and as a sandbox after a crash.
 #[test]
 fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
-    let links =
-        [STORED_EPOCH_4, STORED_EPOCH_5].map(|release| read(Path::new(release), "topics.txt"));
+    let links = [STORED_EPOCH_4, STORED_EPOCH_5, STORED_EPOCH_6]
+        .map(|release| read(Path::new(release), "topics.txt"));
     for text in links.iter().flat_map(|links| links.lines()) {
         let link::Decoded { scenario, provenance } = link::decode(text, PROTOCOLS).expect(text);
         let hash = comparison::trace_hash(&runs::finished_sides(&scenario));
@@ -148,7 +155,7 @@ mod thorough {
 
     #[test]
     fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
-        for case in cases("experiments", 11) {
+        for case in cases("experiments", 13) {
             let (link, csv) = (read(&case, "link.txt"), read(&case, "runs.csv"));
             let shards = ["merge", &path(&case, "shard1.json"), &path(&case, "shard2.json")];
             for command in [&["sweep", &link][..], &shards] {

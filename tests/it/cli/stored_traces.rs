@@ -6,7 +6,7 @@ use splitbrain::scenario::imported_trace::decode_with;
 
 #[test]
 fn stored_links_keep_their_lanes_and_arrows() {
-    for release in ["82d3aa43", "5d208e98", "3cf06460"] {
+    for release in ["82d3aa43", "5d208e98", "3cf06460", "4a9cc394"] {
         let table =
             fs::read_to_string(format!("tests/compat/{release}/traces.tsv")).expect(release);
         let rows: Vec<&str> = table.lines().filter(|row| !row.starts_with('#')).collect();
