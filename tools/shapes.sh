@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Writes tests/compat/shapes_COMMIT.rs, which compiles only while the library keeps that commit's API.
+# Writes tests/compat/shapes.rs, which compiles only while the library keeps that commit's API. What
+# the pin that it replaces has checked besides goes to shapes_earlier.rs.
 #
 #     tools/shapes.sh COMMIT
 . "$(dirname "$0")/env.sh"
@@ -20,4 +21,5 @@ done
 RUSTC_BOOTSTRAP=1 RUSTDOCFLAGS="-Zunstable-options --output-format json --document-hidden-items" \
     cargo doc --locked --no-deps --lib --no-default-features --target-dir target "${packages[@]}"
 python3 -B "$ROOT/tools/shapes/shapes.py" target/doc "$commit" >shapes.rs
-mv shapes.rs "$ROOT/tests/compat/shapes_$commit.rs"
+python3 "$ROOT/tools/shapes/earlier.py" shapes.rs "$ROOT"/tests/compat/shapes*.rs >shapes_earlier.rs
+mv shapes.rs shapes_earlier.rs "$ROOT/tests/compat"

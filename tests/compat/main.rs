@@ -3,15 +3,12 @@
 #![allow(deprecated, reason = "released names stay as deprecated aliases")]
 
 mod closed_types;
-mod paths;
 // The example as it was released; never edit it. Only its test runs here, not its `main`.
 #[expect(dead_code)]
 #[rustfmt::skip]
 mod ping;
 mod property_ids;
 #[rustfmt::skip]
-mod shapes_3cf06460;
+mod shapes;
 #[rustfmt::skip]
-mod shapes_5d208e98;
-#[rustfmt::skip]
-mod shapes_82d3aa43;
+mod shapes_earlier;

@@ -19,8 +19,8 @@ HEADER = """\
 use std::marker::PhantomData;
 
 // `is::<T>(of(value))` compares types without coercion.
-fn of<T: ?Sized>(_: &T) -> PhantomData<T> { PhantomData }
-fn is<T: ?Sized>(_: PhantomData<T>) {}
+pub fn of<T: ?Sized>(_: &T) -> PhantomData<T> { PhantomData }
+pub fn is<T: ?Sized>(_: PhantomData<T>) {}
 """
 
 
