@@ -12,6 +12,7 @@ use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use splitbrain_sim::scheduler::random::{Stream, draw, uniform};
+use splitbrain_testkit::slow::first_seed;
 
 use crate::decoders::{TARGETS, Target};
 
@@ -24,7 +25,7 @@ const RUN_ONE_IN: u64 = 20;
 fn main() -> ExitCode {
     let number =
         |name: &str, usual| env::var(name).ok().and_then(|text| text.parse().ok()).unwrap_or(usual);
-    let (seconds, seed) = (number("FUZZ_SECONDS", SECONDS), number("FUZZ_SEED", 1));
+    let (seconds, seed) = (number("FUZZ_SECONDS", SECONDS), number("FUZZ_SEED", 1 + first_seed()));
     let corpora: Vec<Vec<Vec<u8>>> = TARGETS.iter().map(|target| (target.seeds)()).collect();
     let mut counts: BTreeMap<&str, u64> = BTreeMap::new();
     let began = Instant::now();

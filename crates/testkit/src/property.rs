@@ -1,4 +1,4 @@
-//! Property tests on `proptest`. The seed is fixed, so a failure repeats without a regression file.
+//! Property tests on `proptest`. The seed is given, so a failure repeats without a regression file.
 
 use std::cell::RefCell;
 use std::fmt::Debug;
@@ -11,12 +11,12 @@ use proptest::test_runner::{Config, RngAlgorithm, RngSeed, TestRunner};
 
 use crate::slow;
 
-fn runner(cases: u64) -> TestRunner {
+fn runner(cases: u64, seed: u64) -> TestRunner {
     TestRunner::new(Config {
         cases: cases.try_into().expect("fewer than 2^32 cases"),
         failure_persistence: None,
         rng_algorithm: RngAlgorithm::XorShift,
-        rng_seed: RngSeed::Fixed(1),
+        rng_seed: RngSeed::Fixed(1 + seed),
         ..Config::default()
     })
 }
@@ -26,7 +26,7 @@ fn runner(cases: u64) -> TestRunner {
 #[track_caller]
 pub fn check<S: Strategy>(cases: u64, strategy: S, test: impl FnMut(S::Value)) {
     let test = RefCell::new(test);
-    let result = runner(slow::cases(cases)).run(&strategy, |value| {
+    let result = runner(slow::cases(cases), slow::first_seed()).run(&strategy, |value| {
         test.borrow_mut()(value);
         Ok(())
     });
@@ -37,7 +37,7 @@ pub fn check<S: Strategy>(cases: u64, strategy: S, test: impl FnMut(S::Value)) {
 
 /// One value of the strategy, always the same.
 pub fn sample<S: Strategy>(strategy: S) -> S::Value {
-    strategy.new_tree(&mut runner(1)).expect("a value").current()
+    strategy.new_tree(&mut runner(1, 0)).expect("a value").current()
 }
 
 /// True once in `count` times; shrinks to false.

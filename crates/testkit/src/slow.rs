@@ -1,4 +1,7 @@
 //! What `SLOW_TESTS=1` asks for: the tests that take longer, and more cases of the others.
+//! `TEST_SEED` asks for other cases.
+
+use std::ops::Range;
 
 pub fn is_asked_for() -> bool {
     std::env::var("SLOW_TESTS").is_ok_and(|value| value == "1")
@@ -7,4 +10,14 @@ pub fn is_asked_for() -> bool {
 /// The number of generated cases: three times as many where slow tests are asked for.
 pub fn cases(usual: u64) -> u64 {
     if is_asked_for() { 3 * usual } else { usual }
+}
+
+/// The seed of the first generated case: `TEST_SEED`, or else 0.
+pub fn first_seed() -> u64 {
+    std::env::var("TEST_SEED").map_or(0, |seed| seed.parse().expect("TEST_SEED is a number"))
+}
+
+/// The seeds of [`cases`] generated cases.
+pub fn seeds(usual: u64) -> Range<u64> {
+    first_seed()..first_seed() + cases(usual)
 }

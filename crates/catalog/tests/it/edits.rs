@@ -92,7 +92,7 @@ fn edit<P: Protocol>(chance: &mut Chance, setup: &mut SimulationConfig<P>) {
 /// Edits many runs; most of them are to go on from a snapshot.
 fn assert_edits<P: Protocol>(name: &str, count: u64, setup: impl Fn(u64) -> SimulationConfig<P>) {
     let mut went_on = 0;
-    for seed in 0..count {
+    for seed in (slow::first_seed()..).take(count as usize) {
         let mut chance = Chance::new(seed ^ 0xed17);
         let old = setup(seed);
         let mut new = old.clone();
@@ -148,7 +148,7 @@ mod thorough {
     fn the_page_shows_an_edited_run_as_it_shows_one_from_the_start() {
         for info in PROTOCOLS {
             let plan = Plan { until: Time::from_ms(400), ..anything(info) };
-            for seed in 0..slow::cases(20) {
+            for seed in slow::seeds(20) {
                 let mut chance = Chance::new(seed ^ 0x9a6e);
                 let old: Scenario = scenario(seed, &plan);
                 let nodes = (info.names)(&old.params).expect("names").len() as u16;

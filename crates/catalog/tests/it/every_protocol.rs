@@ -108,7 +108,7 @@ fn assert_same_when_typed<P: ProtocolView + Configured>(scenario: &Scenario) {
 /// Generated runs and all stories of a protocol.
 fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
     let info = &ProtocolInfo::of::<P>();
-    for seed in 0..slow::cases(RUNS) {
+    for seed in slow::seeds(RUNS) {
         assert_same_when_typed::<P>(&scenario(seed, &plan(info)));
     }
     for entry in info.entries() {
@@ -140,7 +140,7 @@ mod thorough {
     #[test]
     fn every_timed_run_is_a_path_of_the_untimed_relation() {
         for info in PROTOCOLS {
-            for seed in 0..slow::cases(RUNS) {
+            for seed in slow::seeds(RUNS) {
                 let scenario = scenario(seed, &plan(info));
                 assert_included(&config(&scenario), &link_of(&scenario));
             }
@@ -150,7 +150,7 @@ mod thorough {
     #[test]
     fn taking_out_a_fault_changes_nothing_before_it() {
         for info in PROTOCOLS {
-            for seed in 0..slow::cases(RUNS) {
+            for seed in slow::seeds(RUNS) {
                 let scenario = scenario(seed, &plan(info));
                 let config = config(&scenario);
                 assert_faults_change_nothing_before_them(&config, &link_of(&scenario));

@@ -250,7 +250,7 @@ mod thorough {
         let budgets = ["", "lose=1", "crash=1", "timer=1", "cut=1", "duplicate=1", "pause=1"];
         let (mut compared, mut broken) = (0, 0);
         let (mut exchanged, mut left_out, mut caught) = (0, 0, 0);
-        for seed in 0..count {
+        for seed in slow::first_seed()..slow::first_seed() + count {
             let mut chance = Chance::new(seed);
             let protocol = RandomProtocol::new(&mut chance);
             let budget: &str = chance.pick::<&str>(&budgets);

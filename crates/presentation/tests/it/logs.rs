@@ -120,7 +120,7 @@ fn a_write_is_committed_although_its_client_is_told_nothing() {
 fn the_table_of_clients_agrees_with_their_lanes_in_generated_runs() {
     for protocol in ["raft", "multipaxos", "vr"] {
         let mut committed = 0;
-        for seed in 0..slow::cases(100) {
+        for seed in slow::seeds(100) {
             let scenario = generate::scenario(seed, &generate::anything(info(protocol)));
             let (player, mut messages) = (finished(&scenario), ClientMessages::default());
             for applied in (0..=player.event_count()).step_by(17) {

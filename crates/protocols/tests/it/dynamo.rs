@@ -86,7 +86,7 @@ mod thorough {
     #[test]
     fn no_added_item_is_lost_and_after_a_read_all_homes_agree() {
         let mut with_siblings = 0;
-        for seed in 0..slow::cases(1_000) {
+        for seed in slow::seeds(1_000) {
             let scenario = shopping("", seed);
             let (player, link) = (finished(&scenario), link_of(&scenario));
             let [first, second, third, spares @ ..] =

@@ -32,6 +32,7 @@ use splitbrain_scenario_testkit::runs::{finished, link_of, number, open, set, vi
 use splitbrain_scenario_testkit::schedules::models::{FaultModel, LostDisks, MODELS, model_for};
 use splitbrain_scenario_testkit::schedules::verdict::STALL;
 use splitbrain_scenario_testkit::schedules::{count, play, shrink_failure};
+use splitbrain_testkit::slow::first_seed;
 
 const USUAL: u64 = 1_500;
 /// A test stops after this many failures.
@@ -51,14 +52,15 @@ fn check(protocol: &str, late_one_in: u64) {
     let count = count(USUAL);
     let [next, failed, late, replies] = [0; 4].map(AtomicU64::new);
     let work = || {
-        let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
-        let is_wanted = |seed: &u64| *seed < count && failed.load(Ordering::Relaxed) < FAILURES_MAX;
-        for seed in seeds.take_while(is_wanted) {
+        let numbers = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
+        let is_wanted = |nth: &u64| *nth < count && failed.load(Ordering::Relaxed) < FAILURES_MAX;
+        for nth in numbers.take_while(is_wanted) {
+            let seed = first_seed() + nth;
             let model = model_for(protocol, seed);
             let (scenario, verdict) = play(&model, seed);
             late.fetch_add(verdict.is_late.into(), Ordering::Relaxed);
             replies.fetch_add(verdict.replies, Ordering::Relaxed);
-            if seed < REPLAYED {
+            if nth < REPLAYED {
                 let link = link_of(&scenario);
                 assert_eq!(finished(&open(&link)).trace_hash(), verdict.trace_hash, "{link}");
             }

@@ -79,7 +79,7 @@ fn told_of_writes(player: &dyn Player) -> (Vec<String>, bool) {
 fn while_the_ring_stands_every_write_knows_those_before_it() {
     let mut chance = Chance::new(7);
     let mut acknowledged = 0;
-    for seed in 0..slow::cases(100) {
+    for seed in slow::seeds(100) {
         let node = chance.node(3).0;
         let (down, lost) = (chance.between(400, 2_000), chance.between(0, 40_000));
         let mut puts: Vec<(u64, u16)> =
@@ -330,7 +330,7 @@ fn what_keeps_a_large_ring_from_its_goal_is_seen() {
 #[test]
 fn a_node_is_settled_exactly_when_all_its_writes_are_on_their_replicas() {
     let (mut settled, mut waiting) = (0, 0);
-    for seed in 0..slow::cases(60) {
+    for seed in slow::seeds(60) {
         let scenario = generated(seed, Time::from_ms(3_000));
         let setup = registry::setup::<HashRing>(&scenario).expect("a valid scenario");
         let (ring, mut sim) = (&setup.protocol, Simulation::new(&setup));
@@ -358,7 +358,7 @@ mod thorough {
     #[test]
     fn nothing_is_lost_and_all_is_where_it_belongs_once_healed() {
         const HEALED: Time = Time::from_ms(3_000);
-        for seed in 0..slow::cases(1_300) {
+        for seed in slow::seeds(1_300) {
             let mut scenario = generated(seed, HEALED);
             scenario.until = HEALED + 12_000_000;
             scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
@@ -381,7 +381,7 @@ mod thorough {
     /// Two writes under one number would each be taken for the other.
     #[test]
     fn no_two_acknowledged_writes_have_one_number() {
-        for seed in 0..slow::cases(500) {
+        for seed in slow::seeds(500) {
             let mut scenario = generated(seed, Time::from_ms(3_000));
             scenario.until = Time::from_ms(6_000);
             let (mut stored, _) = told_of_writes(&*finished(&scenario));
@@ -489,7 +489,7 @@ mod thorough {
     #[test]
     fn an_anchor_moves_only_what_it_must_while_all_hear_of_changes_in_order() {
         const STEP: u64 = 2_000;
-        for seed in 0..slow::cases(27) {
+        for seed in slow::seeds(27) {
             let mut chance = Chance::new(seed);
             let mut members = [true, true, true, true, false, false];
             let (mut asked, mut faults, mut changed) = (Vec::new(), Vec::new(), Vec::new());
@@ -540,7 +540,7 @@ mod thorough {
     /// Two sides of a partition saw changes in other orders: healed, they come to one.
     #[test]
     fn anchors_that_were_apart_come_to_one_order() {
-        for seed in 0..slow::cases(7) {
+        for seed in slow::seeds(7) {
             let link = format!(
                 "ring?n=4&spare=1&r=2&algo=anchor&gossip=200&seed={seed}&q=500-4-join.2600-1-leave\
                  &f=1000o0-2.1000o2-0.1000o0-3.1000o3-0.1000o1-2.1000o2-1.1000o1-3.1000o3-1\

@@ -198,7 +198,7 @@ mod thorough {
     fn two_thousand_fault_schedules_break_nothing() {
         let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("paxoscommit"), SIZES) };
         let (mut commits, mut aborts, mut ballots) = (0, 0, 0);
-        for seed in 0..slow::cases(2_000) {
+        for seed in slow::seeds(2_000) {
             let scenario = generated(seed, &plan);
             let player = finished(&scenario);
             let mut broken = violated_in(&*player);

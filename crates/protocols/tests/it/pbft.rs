@@ -186,7 +186,7 @@ impl Signatures {
 #[test]
 fn every_genuine_signature_in_flight_was_first_sent_by_its_signer() {
     let (mut passed_on, mut forged) = (0, 0);
-    for seed in 0..slow::cases(60) {
+    for seed in slow::seeds(60) {
         let (scenario, _) = play(&model_for("pbft", seed), seed);
         let setup = registry::setup::<Pbft>(&scenario).expect("a valid scenario");
         let mut simulation = Simulation::new(&setup);

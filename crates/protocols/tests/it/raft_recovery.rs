@@ -153,7 +153,7 @@ mod thorough {
     fn protocol_aware_recovery_survives_random_bit_rot() {
         let mut seen =
             ["repairs ", "discards corrupt", "· snapshot up to", "haveFaulty"].map(|it| (it, 0));
-        for seed in 1..=slow::cases(150) {
+        for seed in slow::seeds(150).map(|seed| seed + 1) {
             let scenario = random_schedule(seed);
             let player = finished(&scenario);
             assert_eq!(safety_violations(&*player), [""; 0], "{}", link_of(&scenario));

@@ -180,7 +180,7 @@ fn incremental_observers_agree_with_those_that_scan_the_world() {
     let (mut of_ring, mut of_paxos) = (Vec::new(), Vec::new());
     let ranges = [("gossip", 20, 60), ("keys", 0, 40), ("v", 1, 3)];
     let rings = Plan { ranges: &ranges, any_rule: false, ..anything(info("ring")) };
-    for seed in 0..slow::cases(100) {
+    for seed in slow::seeds(100) {
         let ring = erased(&scenario(seed, &rings));
         assert_same_as_scanning(ring, &mut of_ring, seed);
         let paxos = erased(&scenario(seed, &anything(info("paxos"))));
@@ -194,7 +194,7 @@ fn incremental_observers_agree_with_those_that_scan_the_world() {
 #[test]
 fn any_seek_finds_the_worlds_that_a_copy_after_each_event_has() {
     let word = RequestText::new("x").expect("a word");
-    for seed in 0..slow::cases(12) {
+    for seed in slow::seeds(12) {
         let mut chance = Chance::new(seed);
         let (nodes, until) = (chance.between(2, 70) as u16, Time::from_ms(1_200));
         let mut setup = SimulationConfig { until, ..Pinger::setup(nodes, false) };
@@ -243,7 +243,7 @@ mod thorough {
         for id in ["commit", "threephase", "paxoscommit", "chain", "backup", "ring"] {
             let ranges = if id == "ring" { &small_ring[..] } else { &[] };
             let (plan, mut goals) = (Plan { ranges, ..anything(info(id)) }, Vec::new());
-            for seed in 0..slow::cases(50) {
+            for seed in slow::seeds(50) {
                 assert_same_as_scanning(busy(seed, &plan), &mut goals, seed);
             }
             for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {

@@ -10,6 +10,7 @@ use splitbrain_scenario_testkit::runs::{finished, grown, link_of, open, violated
 use splitbrain_scenario_testkit::schedules::count;
 use splitbrain_scenario_testkit::schedules::scripts::Script;
 use splitbrain_testkit::repo_path;
+use splitbrain_testkit::slow::first_seed;
 
 const USUAL: u64 = 300;
 /// A script's test stops after this many failures.
@@ -66,11 +67,12 @@ mod thorough {
         let mut failures = Vec::new();
         for (path, script) in scripts() {
             let (before, mut schedules, mut faults) = (failures.len(), 0, 0);
-            for seed in 0..count(USUAL) {
+            for nth in 0..count(USUAL) {
+                let seed = first_seed() + nth;
                 let (scenario, verdict) = script.play(seed);
                 schedules += 1;
                 faults += scenario.faults.len();
-                if seed < REPLAYED {
+                if nth < REPLAYED {
                     let link = link_of(&scenario);
                     assert_eq!(finished(&open(&link)).trace_hash(), verdict.trace_hash, "{link}");
                 }

@@ -214,7 +214,7 @@ mod thorough {
     #[test]
     fn without_partitions_two_thousand_schedules_of_crashes_split_and_block_nobody() {
         let (mut commits, mut aborts, mut backups) = (0, 0, 0);
-        for seed in 0..slow::cases(2_000) {
+        for seed in slow::seeds(2_000) {
             let (scenario, always_up) = generated(seed, false);
             let player = finished(&scenario);
             let mut broken = violated_in(&*player);

@@ -132,7 +132,7 @@ mod thorough {
     fn three_thousand_fault_schedules_break_nothing() {
         let plan = Plan { until: Time::from_ms(900), ..by_the_paper(info("commit"), SIZES) };
         let (mut commits, mut aborts) = (0, 0);
-        for seed in 0..slow::cases(3_000) {
+        for seed in slow::seeds(3_000) {
             let scenario = generated(seed, &plan);
             let player = finished(&scenario);
             let mut broken = violated_in(&*player);

@@ -63,7 +63,7 @@ fn random_commands_have_the_results_that_linux_gives() {
 
     use splitbrain_testkit::chance::Chance;
 
-    for seed in 0..splitbrain_testkit::slow::cases(20) {
+    for seed in splitbrain_testkit::slow::seeds(20) {
         let mut chance = Chance::new(seed);
         let commands: Vec<String> = (0..200).map(|_| random_command(&mut chance)).collect();
         let folder = tempfile::tempdir().expect("a folder");

@@ -28,7 +28,7 @@ const SCHEDULES: u32 = 200;
 const GOAL_EVENTS: u32 = 20_000;
 
 fn seeds() -> std::ops::Range<u64> {
-    let seeds = std::env::var("DESIGNS").unwrap_or("0..24".into());
+    let Ok(seeds) = std::env::var("DESIGNS") else { return splitbrain_testkit::slow::seeds(24) };
     let (from, to) = seeds.split_once("..").unwrap();
     from.parse().unwrap()..to.parse().unwrap()
 }
@@ -172,8 +172,7 @@ mod thorough {
     fn the_checker_agrees_with_the_simulator_and_is_monotonic() {
         let seeds = seeds();
         let (mut verdicts, mut failed) = (Vec::new(), Vec::new());
-        let regressions = REGRESSIONS.into_iter().filter(|_| seeds.start == 0);
-        for seed in seeds.clone().chain(regressions) {
+        for seed in seeds.clone().chain(REGRESSIONS) {
             let design = Design::new(&mut Chance::new(seed));
             assert!(design.scenario().is_some(), "{:?}", stories::errors(&design.text()));
             match compare(&design, seed) {
