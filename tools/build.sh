@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the page into dist/: static files with relative addresses and hashed names.
+# Builds the page into dist/, or TRUNK_BUILD_DIST: static files with relative addresses and hashed names.
 . "$(dirname "$0")/env.sh"
 
 tools/install.sh

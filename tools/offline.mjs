@@ -6,10 +6,10 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 
-const SITE = "dist";
-const OUT = "offline/splitbrain.html";
+const SITE = process.env.TRUNK_BUILD_DIST ?? "dist";
+const OUT = process.argv[2] ?? "offline/splitbrain.html";
 /** The line in which each script imports the program's JavaScript half. */
 const IMPORTS = {
   "www/boot.js": 'const program = await import(address("js"));',
@@ -43,7 +43,7 @@ html = html.replace("connect-src 'self'", "connect-src data:");
 html = html.replace("worker-src 'self'", "worker-src data:");
 html = html.replace("</body>", () => `<script type="module">${script}</script></body>`);
 if (/(src|href)="?\.\//.test(html)) throw new Error("something is still in a file of its own");
-mkdirSync("offline", { recursive: true });
+mkdirSync(dirname(OUT), { recursive: true });
 writeFileSync(OUT, html);
 console.log(`${OUT}: ${(html.length / 1e6).toFixed(1)} MB`);
 

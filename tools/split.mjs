@@ -44,7 +44,7 @@ binaryen.setLowMemoryUnused(true);
 
 const HEADER_BYTES = 8;
 
-const site = "dist";
+const site = process.env.TRUNK_BUILD_DIST ?? "dist";
 const target = process.env.CARGO_TARGET_DIR ?? "target";
 const work = mkdtempSync(join(tmpdir(), "splitbrain-"));
 const at = (name) => join(work, name);

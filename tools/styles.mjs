@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-const SITE = "dist";
+const SITE = process.env.TRUNK_BUILD_DIST ?? "dist";
 const INDEX = join(SITE, "index.html");
 const LINK = /<link href="?\.\/([^" >]+)"? rel=stylesheet>/g;
 

@@ -126,7 +126,12 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     };
     options.check().map_err(invalid)?;
     let targets = targets(args)?;
-    let (subject, warnings) = subject(args, &options)?;
+    let input = if options.is_plot() || sweep::input::split_file(&args.scenario).is_some() {
+        Input::Experiment(sweep::input::read(&args.scenario, None)?)
+    } else {
+        args.trace.read(&args.scenario)?
+    };
+    let (subject, warnings) = subject(input, &options)?;
     for (theme, file) in targets {
         let svg = subject.draw(&Options { theme, ..options.clone() }).map_err(invalid)?.svg;
         match file {
@@ -155,13 +160,8 @@ fn targets(args: &RenderArgs) -> Result<Vec<Target>, CliError> {
     Ok(vec![("light", args.output.clone()), ("dark", Some(format!("{stem}-dark.svg").into()))])
 }
 
-/// Simulates or reads what the argument stands for, and returns it with its warnings.
-fn subject(args: &RenderArgs, options: &Options) -> Result<(Subject, Vec<String>), CliError> {
-    let input = if options.is_plot() || sweep::input::split_file(&args.scenario).is_some() {
-        Input::Experiment(sweep::input::read(&args.scenario, None)?)
-    } else {
-        args.trace.read(&args.scenario)?
-    };
+/// Simulates or reads an input, and returns it with its warnings.
+pub fn subject(input: Input, options: &Options) -> Result<(Subject, Vec<String>), CliError> {
     Ok(match input {
         Input::Scenario(decoded) => {
             let Simulation { scenario, sides, warning, .. } =

@@ -102,11 +102,33 @@ fn bad_input_writes_no_file() {
 }
 
 #[test]
-fn a_binary_has_the_page_or_says_how_to_get_one() {
-    let output = output_of(Folder::new().open(&[]).env_remove("SPLITBRAIN_PAGE"), b"");
-    let is_embedded = option_env!("SPLITBRAIN_PAGE").is_some_and(|path| !path.is_empty());
-    assert_eq!(output.status.success(), is_embedded, "{output:?}");
-    assert_eq!(stderr(&output).contains("`make install`"), !is_embedded, "{output:?}");
+fn without_the_page_a_run_plays_by_itself_and_one_line_says_how_to_get_it() {
+    let is_embedded = cfg!(feature = "page")
+        || option_env!("SPLITBRAIN_PAGE").is_some_and(|path| !path.is_empty());
+    let open = |input: &[&str], stdin: &str| {
+        let (folder, arguments) = (Folder::new(), [input, &["-o", "-"]].concat());
+        output_of(folder.open(&arguments).env_remove("SPLITBRAIN_PAGE"), stdin.as_bytes())
+    };
+    if is_embedded {
+        return assert_eq!(stderr(&open(&[], "")), "");
+    }
+    let markup = "// <img src=x>\nnode A { on request { send M() to A } on M() {} }\nask A";
+    for (input, stdin, shown) in [
+        ("paxos.crash", "", "@keyframes"),
+        ("-", markup, "<title>&lt;img src=x&gt;</title>"),
+        ("paxos?runs=5", "", "<svg"),
+    ] {
+        let output = open(&[input], stdin);
+        let html = String::from_utf8_lossy(&output.stdout);
+        assert!(html.contains(shown) && !html.contains("<img"), "{input}: {}", stderr(&output));
+        assert_eq!(stderr(&output).lines().count(), 1);
+        assert!(stderr(&output).contains("`--features page`"));
+    }
+    for input in [&[][..], &[RECORDING]] {
+        let output = open(input, "");
+        assert!(output.status.code() == Some(1) && output.stdout.is_empty(), "{output:?}");
+        assert!(stderr(&output).contains("`--features page`"), "{output:?}");
+    }
 }
 
 #[test]

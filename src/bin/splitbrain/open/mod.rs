@@ -1,6 +1,7 @@
 //! The command `open`: shows a run, a script, a trace, a history or a test in the browser, offline.
 
 mod browser;
+mod figure;
 mod page;
 
 use std::fs;
@@ -66,19 +67,10 @@ pub struct OpenArgs {
 }
 
 pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
-    let content = match &args.input {
-        Some(argument) if args.trace.is_given() => trace_content(argument, &args.trace)?,
-        Some(argument) => {
-            let raw = RawInput::read(argument, HISTORY_BYTES_MAX)?;
-            match &args.bin {
-                Some(module) => test_content(&raw, module)?,
-                None => content(&raw)?,
-            }
-        }
-        None if args.trace.is_given() => return Err(invalid("no trace was given")),
-        None => Content::link("", GALLERY),
+    let html = match page::load()? {
+        Some(page) => page::with_content(&page, &content_of(args)?)?,
+        None => figure::document(args.input.as_deref(), &args.trace)?,
     };
-    let html = page::with_content(&page::load()?, &content)?;
     let path = match &args.output {
         Some(path) if is_stdout(path) => return Ok(out.write_all(html.as_bytes())?),
         Some(path) => fs::write(path, html).map(|()| path.clone()).map_err(file_error(path))?,
@@ -94,6 +86,21 @@ pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
         note("could not start a browser: open the address above yourself, or set BROWSER");
     }
     Ok(())
+}
+
+fn content_of(args: &OpenArgs) -> Result<Content, CliError> {
+    match &args.input {
+        Some(argument) if args.trace.is_given() => trace_content(argument, &args.trace),
+        Some(argument) => {
+            let raw = RawInput::read(argument, HISTORY_BYTES_MAX)?;
+            match &args.bin {
+                Some(module) => test_content(&raw, module),
+                None => content(&raw),
+            }
+        }
+        None if args.trace.is_given() => Err(invalid("no trace was given")),
+        None => Ok(Content::link("", GALLERY)),
+    }
 }
 
 /// Links and scenario files are checked here. Errors in other files are left to the page, where

@@ -11,12 +11,9 @@ use serde::Serialize;
 
 use crate::error::{CliError, invalid};
 
-/// Empty unless `SPLITBRAIN_PAGE` was set at build time; see `build.rs`.
+/// Empty unless the program was built with a page; see `build.rs`.
 const EMBEDDED: &str = include_str!(concat!(env!("OUT_DIR"), "/page.html"));
 const LOADER: &str = include_str!("loader.js");
-const MISSING: &str = "this binary was built without the page. Use a release binary or run `make \
-    install` in a checkout, or set SPLITBRAIN_PAGE to the splitbrain.html of a release or of \
-    `make offline`";
 
 /// What `loader.js` opens.
 #[derive(Serialize)]
@@ -49,14 +46,13 @@ impl Content {
     }
 }
 
-/// Returns the page that `SPLITBRAIN_PAGE` names, or else the embedded one.
-pub fn load() -> Result<Cow<'static, str>, CliError> {
+/// Returns the page that `SPLITBRAIN_PAGE` names, or else the embedded one, if there is one.
+pub fn load() -> Result<Option<Cow<'static, str>>, CliError> {
     match env::var_os("SPLITBRAIN_PAGE").filter(|path| !path.is_empty()) {
         Some(path) => fs::read_to_string(&path)
-            .map(Cow::Owned)
+            .map(|page| Some(Cow::Owned(page)))
             .map_err(|error| invalid(format!("SPLITBRAIN_PAGE: {}: {error}", path.display()))),
-        None if EMBEDDED.is_empty() => Err(invalid(MISSING)),
-        None => Ok(Cow::Borrowed(EMBEDDED)),
+        None => Ok((!EMBEDDED.is_empty()).then_some(Cow::Borrowed(EMBEDDED))),
     }
 }
 
