@@ -1,7 +1,7 @@
 # The two commands: `make serve` and `make test`. All of them install what is missing, and a step
 # that is already done takes no time. The scripts in tools/ say what each does.
 
-.PHONY: serve dev build offline package install docs check test test-all test-docs test-itf fuzz schedules bench clean help
+.PHONY: serve dev build offline package install docs test check ci test-all test-docs test-itf fuzz schedules bench clean help
 
 serve: ## build the page and open it in a browser, rebuilt when a source changes
 	@tools/serve.sh
@@ -20,19 +20,23 @@ package: ## what a release has, in packages/: page, npm package, wheel, single f
 	@tools/package.sh
 
 install: ## the program `splitbrain`, with the page inside it
-	@tools/install-program.sh
+	@cargo install --path . --locked --features page,wasmtime
 
 docs: ## the documentation alone, in dist/docs/ beside the page
 	@tools/site.sh
 
-check: ## for daily work: format, Clippy and the native tests but the thorough ones
-	@tools/test.sh format clippy quick
+test: ## the native tests but the thorough ones; needs only rustup
+	@tools/test.sh quick
 
-test: ## everything that a change can break, natively and in the browsers
-	@tools/test.sh
+check: ## for daily work: format, Clippy and those tests, built incrementally
+	@tools/test.sh --incremental format clippy quick
 
-test-all: ## that with more generated cases, then other engines, benchmarks, fuzz targets and cargo install
-	@SLOW_TESTS=1 tools/test.sh; status=$$?; tools/test.sh benches wasm webkit wasmtime install && exit $$status
+ci: ## everything that a change can break, natively and in the browsers
+	@tools/test.sh quick rest
+
+test-all: export TEST_SEED ?= $(shell printf %d 0x$$(git rev-parse HEAD | cut -c1-7))
+test-all: ## that with more cases and the commit's own seeds, then other engines, benchmarks, fuzz targets and cargo install
+	@SLOW_TESTS=1 tools/test.sh quick rest; status=$$?; tools/test.sh benches wasm webkit wasmtime install && exit $$status
 
 test-docs: ## figures in sites of real documentation generators
 	@tools/docs.sh

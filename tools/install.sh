@@ -93,8 +93,8 @@ need_test_runner() {
 need_wasm_split() {
     local made="$TOOLS/bin/.wasm-split-$WASM_SPLIT_VERSION"
     if have wasm-split-cli && [ -e "$made" ]; then return; fi
-    say "building wasm-split $WASM_SPLIT_VERSION: some minutes, once"
-    build_tool 1 --locked --features build-binary "wasm_split_cli_support@$WASM_SPLIT_VERSION"
+    say "building wasm-split $WASM_SPLIT_VERSION: a minute, once"
+    build_tool 0 --locked --features build-binary "wasm_split_cli_support@$WASM_SPLIT_VERSION"
     # It does not tell its version.
     rm -f "$TOOLS"/bin/.wasm-split-*
     touch "$made"

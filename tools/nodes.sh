@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Builds or lints the nodes in tests/nodes, which the tests of `splitbrain test` run. It installs
-# Rust's WASI target and Go if they are missing.
+# Rust's WASI target and Go where they are needed. Arguments choose what to do:
 #
-#     tools/nodes.sh build    # into target/nodes/: node.wasm, tokio.wasm and go.wasm
-#     tools/nodes.sh probes   # crates/wasi/tests/guests, into target/nodes/probes/
-#     tools/nodes.sh etcd     # examples/etcd-raft, into target/nodes/etcd.wasm; see tests/README.md
+#     tools/nodes.sh rust go                # into target/nodes/: node.wasm and tokio.wasm; go.wasm
+#     tools/nodes.sh rust_probes go_probe   # crates/wasi/tests/guests, into target/nodes/probes/
+#     tools/nodes.sh etcd                   # examples/etcd-raft, into target/nodes/etcd.wasm; see tests/README.md
 #     tools/nodes.sh lint
 . "$(dirname "$0")/env.sh"
 
@@ -49,23 +49,33 @@ cargo_for_wasi() {
 
 go_for_wasi() { GOOS=wasip1 GOARCH=wasm go -C tests/nodes/go "$@"; }
 
-build() {
+do_rust() {
+    need_target "$WASI_TARGET"
     cargo_for_wasi build
     cp "$OUT/$WASI_TARGET"/release/{node,tokio}.wasm "$OUT"
+}
+
+do_go() {
+    need_go
     go_for_wasi build -buildvcs=false -o "$OUT/go.wasm" ./node
     # For the test that follows the guide.
     dirname "$(command -v go)" >"$OUT/go-path"
 }
 
 # The Rust probe is also built natively, as an oracle, and for the target without threads.
-probes() {
+do_rust_probes() {
     local rustc=(rustc --edition 2024 -C strip=debuginfo "$PROBE.rs")
+    need_target "$WASI_TARGET"
     need_target wasm32-wasip1
     mkdir -p "$OUT/probes"
     "${rustc[@]}" -o "$OUT/probes/native"
     "${rustc[@]}" --target wasm32-wasip1 -o "$OUT/probes/wasm32-wasip1.wasm"
     # Only optimised code has preemption points at its locks.
     "${rustc[@]}" -C opt-level=1 --target "$WASI_TARGET" -o "$OUT/probes/$WASI_TARGET.wasm"
+}
+
+do_go_probe() {
+    need_go
     GOOS=wasip1 GOARCH=wasm go build -buildvcs=false -o "$OUT/probes/go.wasm" $PROBE.go
 }
 
@@ -80,10 +90,15 @@ go_on_etcd_example() {
     GOOS=wasip1 GOARCH=wasm go -C $ETCD_EXAMPLE "$1" -modfile "$modfile" "${@:2}"
 }
 
-etcd() { go_on_etcd_example build -buildvcs=false -o "$OUT/etcd.wasm"; }
+do_etcd() {
+    need_go
+    go_on_etcd_example build -buildvcs=false -o "$OUT/etcd.wasm"
+}
 
-lint() {
+do_lint() {
     local unformatted
+    need_target "$WASI_TARGET"
+    need_go
     cargo_for_wasi clippy -- -D warnings
     go_for_wasi vet ./...
     rustfmt --check --edition 2024 $PROBE.rs
@@ -94,10 +109,7 @@ lint() {
     [ -z "$unformatted" ] || fail "gofmt would change:"$'\n'"$unformatted"
 }
 
-case "${1:-}" in
-build | probes | etcd | lint) ;;
-*) fail "usage: tools/nodes.sh build|probes|etcd|lint" ;;
-esac
-need_target "$WASI_TARGET"
-need_go
-"$1"
+for task in "${@:-}"; do
+    declare -F "do_$task" >/dev/null || fail "usage: tools/nodes.sh rust|go|rust_probes|go_probe|etcd|lint…"
+    "do_$task"
+done

@@ -1,14 +1,14 @@
 #!/usr/bin/env bash
-# The steps of `make test`. Arguments choose some of them, in any order, and each installs what it needs:
+# The steps of `make ci`. Arguments choose some of them, and each installs what it needs:
 #
-#     tools/test.sh format clippy lint native tools browser docs size
+#     tools/test.sh quick thorough tools format clippy lint browser docs size
 #
-# `make test-all` adds these:
+# `make test` is `quick`, and `rest` stands for the others. `make test-all` adds these:
 #
 #     tools/test.sh benches wasm webkit wasmtime install
 #
-# `make check` runs `quick` in place of `native`. A step that fails stops only those that need it, and
-# the summary has the commands that repeat each failure.
+# With `browser`, the page is built beside the steps before it, and so are `docs` and `size`. A step that
+# fails stops only those that need it, and the summary has the commands that repeat each failure.
 . "$(dirname "$0")/env.sh"
 
 . "$ROOT/tools/browsers.sh"
@@ -22,9 +22,10 @@ step_format() {
     done
 }
 
+# Clippy yields to the page's build, which mostly can't use a second core and so would end alone.
 step_clippy() {
     tools/install.sh checkers
-    cargo clippy --locked --workspace --all-targets -- -D warnings
+    nice cargo clippy --locked --workspace --all-targets -- -D warnings
 }
 
 # Benchmarks and fuzz targets. They are workspaces of their own, so each checks the crates again.
@@ -40,7 +41,7 @@ step_benches() {
 step_lint() {
     tools/install.sh checkers web_target wasi_target
     # In one command, so that features unify and each crate is checked once.
-    cargo clippy --locked --target "$WASM_TARGET" -p splitbrain -p splitbrain-page -p splitbrain-code-worker \
+    nice cargo clippy --locked --target "$WASM_TARGET" -p splitbrain -p splitbrain-page -p splitbrain-code-worker \
         --no-default-features --features splitbrain-page/split --lib --bins --test wasm -- -D warnings
     cargo clippy --locked --manifest-path tools/wasm-bindgen/Cargo.toml --target-dir target -- -D warnings
     cargo clippy --locked --target "$WASI_TARGET" --manifest-path www/example-node/Cargo.toml \
@@ -53,15 +54,18 @@ step_lint() {
 }
 
 native_tests() {
-    # The tests would do it too, but without showing what is being installed.
-    tools/nodes.sh build
-    cargo test --locked --workspace --no-fail-fast -- "$@" ${SPLITBRAIN_CORPUS:+--include-ignored --skip etcd_adapter}
+    cargo test --locked --workspace --no-fail-fast "$@" ${SPLITBRAIN_CORPUS:+--include-ignored --skip etcd_adapter}
 }
 
-step_quick() { native_tests --skip thorough::; }
+# The tests would build the nodes too, but without showing what is being installed.
+step_quick() {
+    tools/nodes.sh rust
+    native_tests -- --skip thorough::
+}
 
-step_native() {
-    native_tests
+step_thorough() {
+    tools/nodes.sh rust go
+    native_tests --tests -- thorough::
     if [ -n "${SPLITBRAIN_ETCD_RAFT:-}" ]; then
         cargo test --locked --workspace --test it -- --ignored etcd_adapter
     fi
@@ -98,47 +102,28 @@ step_wasmtime() {
     cargo test --locked -p splitbrain-wasi --features wasmtime
 }
 
-# As the documentation tells users of CI to, but from this repository's last commit.
+# As the documentation tells users to, but from this repository's last commit.
 step_install() {
     local root=$ROOT/target/installed
-    cargo install --locked --force --git "file://$ROOT" --root "$root" --target-dir "$root/build" splitbrain
-    tools/golden.mjs "$root/bin/splitbrain"
-    "$root/bin/splitbrain" check-links README.md
-    "$root/bin/splitbrain" render raft.figure8 --view player | grep -F '</svg>' >/dev/null
+    local install=(cargo install --locked --force --git "file://$ROOT" --target-dir "$root/build" splitbrain)
+    need_browsers
+    need_node_packages
+    (cd / && "${install[@]}" --root "$root/plain" && "${install[@]}" --root "$root/with-page" --features page)
+    tools/golden.mjs "$root/plain/bin/splitbrain"
+    "$root/plain/bin/splitbrain" check-links README.md
+    INSTALLED=$root node --test --test-reporter spec tests/browser/installed.mjs
+}
+
+step_page() {
+    tools/build.sh
 }
 
 step_browser() {
-    need_browsers
     # This leaves the native program and the random links with which the page is compared.
-    if ! is_asked_for native; then
-        cargo test --locked --workspace --quiet --test it --test catalog links_for_browsers
-        tools/nodes.sh build
-    fi
+    cargo test --locked --workspace --quiet --test it --test catalog links_for_browsers
+    tools/nodes.sh rust go
     tools/offline.mjs
     node tests/browser/run.mjs
-}
-
-LOGS=$ROOT/target/logs
-
-# Linking and splitting the page take minutes on one core, so they run beside the other steps.
-begin_page() {
-    # Two rustups at a time would undo each other's work.
-    tools/install.sh checkers web_target wasi_target std_source
-    say "building the page beside the next steps"
-    { need_node_packages && tools/build.sh; } >"$LOGS/page.log" 2>&1 &
-    PAGE_BUILD=$!
-    trap 'kill "$PAGE_BUILD" 2>/dev/null || true' EXIT
-}
-
-# Waits for the page if it is being built, and returns whether that has worked.
-has_page() {
-    if [ -n "${PAGE_BUILD:-}" ]; then
-        wait "$PAGE_BUILD" || PAGE_FAILURE="page: failed; repeat it with"$'\n'"    make build"
-        PAGE_BUILD=
-        cat "$LOGS/page.log"
-        if [ -n "${PAGE_FAILURE:-}" ]; then failures+=("$PAGE_FAILURE"); fi
-    fi
-    [ -z "${PAGE_FAILURE:-}" ]
 }
 
 # The project's own documentation, and of the generators the one that takes no time; all of them
@@ -156,18 +141,33 @@ step_size() {
     fi
 }
 
+LOGS=$ROOT/target/logs
+
 # Prints a command for each failed test in a step's log, or else the command of the whole step.
 repeats() {
-    local variables="${SLOW_TESTS:+SLOW_TESTS=$SLOW_TESTS }${SPLITBRAIN_CORPUS:+SPLITBRAIN_CORPUS=$SPLITBRAIN_CORPUS }" tests=
+    local name variables= tests=
+    for name in SLOW_TESTS TEST_SEED SPLITBRAIN_CORPUS; do variables+=${!name:+$name=${!name} }; done
     case $1 in
-    native | quick) tests=$(sed -nE 's/^test ([^ ]+) (- should panic )?\.\.\. FAILED$/cargo test --workspace -- --include-ignored --exact \1/p' "$LOGS/$1.log") ;;
+    quick | thorough) tests=$(sed -nE 's/^test ([^ ]+) (- should panic )?\.\.\. FAILED$/cargo test --workspace -- --include-ignored --exact \1/p' "$LOGS/$1.log") ;;
     browser) tests=$(sed -nE 's/^repeat: //p' "$LOGS/$1.log") ;;
     esac
     while read -r command; do echo "    $variables$command"; done <<<"${tests:-tools/test.sh $1}"
 }
 
+# Adds up what the programs of a native step have reported.
+count_tests() {
+    awk '/^test result:/ { passed += $4; failed += $6; skipped += $8 }
+        END { printf "%d passed, %d failed, %d skipped\n", passed, failed, skipped }' "$LOGS/$1.log"
+}
+
+# Runs a step, and leaves its outcome in a file, because it may run in another process.
 run_step() {
-    local started=$SECONDS status
+    local started=$SECONDS status outcome=$OUTCOMES/$1
+    if [[ $1 =~ ^(browser|docs|size)$ ]] && [ -e "$OUTCOMES/page.failed" ]; then
+        echo "$1: not run, because it needs the page" >"$outcome.failed"
+        return
+    fi
+    say "$1"
     # Not as a condition, where bash would go on after a command of the step has failed.
     set +e
     (
@@ -177,43 +177,72 @@ run_step() {
     status=${PIPESTATUS[0]}
     set -e
     if [ "$status" = 0 ]; then
-        say "$1: passed in $((SECONDS - started)) s"
+        echo "$1: passed in $((SECONDS - started)) s" | tee "$outcome.passed"
     else
-        say "$1: failed after $((SECONDS - started)) s"
-        failures+=("$1: failed, see target/logs/$1.log; repeat it with"$'\n'"$(repeats "$1")")
+        echo "$1: failed after $((SECONDS - started)) s, see target/logs/$1.log; repeat it with" | tee "$outcome.failed"
+        repeats "$1" | tee -a "$outcome.failed"
     fi
 }
 
-steps=("$@")
-if [ $# = 0 ]; then
-    steps=(format clippy lint native tools browser docs size)
+# Starts the page and the steps that need it, whose output waits until they have ended.
+begin_beside() {
+    local step
+    # Two installers at a time would undo each other's work.
+    tools/install.sh checkers web_target wasi_target std_source
+    need_browsers
+    need_node_packages
+    need_node_packages_in tools
+    say "beside the next steps: $*"
+    # A job of a script would otherwise ignore Ctrl+C.
+    (trap - INT && for step in "$@"; do run_step "$step"; done) >"$OUTCOMES/output" 2>&1 &
+}
+
+if [ "${1:-}" = --incremental ]; then
+    shift
+elif [ -z "$(ls target/debug/incremental 2>/dev/null)" ]; then
     # Incremental builds take longer the first time, so only one that is there already is continued.
     # Without them, few codegen units are fastest.
-    if [ -z "$(ls target/debug/incremental 2>/dev/null)" ]; then
-        export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0} CARGO_PROFILE_DEV_CODEGEN_UNITS=4
-    fi
+    export CARGO_INCREMENTAL=${CARGO_INCREMENTAL:-0} CARGO_PROFILE_DEV_CODEGEN_UNITS=4
 fi
-is_asked_for() { case " ${steps[*]} " in *" $1 "*) ;; *) return 1 ;; esac; }
-
-for step in "${steps[@]}"; do
-    declare -F "step_$step" >/dev/null || fail "there is no step \"$step\": tools/test.sh lists them"
-done
 # Cargo can't tell that the pipe to a log ends in a terminal.
 if [ -t 1 ] && [ -z "${NO_COLOR:-}" ]; then export CARGO_TERM_COLOR=${CARGO_TERM_COLOR:-always}; fi
 
-mkdir -p "$LOGS"
-failures=()
-if is_asked_for browser; then begin_page; fi
+asked=${*:-quick rest}
+read -ra steps <<<"${asked/rest/thorough tools format clippy lint browser docs size}"
 for step in "${steps[@]}"; do
-    say "$step"
-    if [[ $step =~ ^(browser|docs|size)$ ]] && ! has_page; then
-        failures+=("$step: not run, because it needs the page")
-    else
-        run_step "$step"
-    fi
+    declare -F "step_$step" >/dev/null || fail "there is no step \"$step\": tools/test.sh lists them"
 done
-if [ ${#failures[@]} != 0 ]; then
-    say "summary"
-    printf '%s\n' "${failures[@]}"
-    exit 1
+is_among() { [[ " ${*:2} " = *" $1 "* ]]; }
+
+mkdir -p "$LOGS"
+OUTCOMES=$(mktemp -d)
+trap 'rm -rf "$OUTCOMES"' EXIT
+if [ -n "${TEST_SEED:-}" ]; then say "the generated cases begin at TEST_SEED=$TEST_SEED"; fi
+
+beside=
+if is_among browser "${steps[@]}"; then
+    beside=page
+    for step in docs size; do
+        if is_among $step "${steps[@]}"; then beside+=" $step"; fi
+    done
+    begin_beside $beside
 fi
+for step in "${steps[@]}"; do
+    # The browser tests keep both cores busy, and some of them wait for real time.
+    if [ "$step" = browser ]; then wait && cat "$OUTCOMES/output"; fi
+    is_among "$step" $beside || run_step "$step"
+done
+
+say "summary"
+status=0
+for step in ${beside:+page} "${steps[@]}"; do
+    if [ -e "$OUTCOMES/$step.passed" ]; then
+        cat "$OUTCOMES/$step.passed"
+    else
+        cat "$OUTCOMES/$step.failed" 2>/dev/null || echo "$step: did not end"
+        status=1
+    fi
+    if [[ $step =~ ^(quick|thorough)$ ]]; then count_tests "$step"; fi
+done
+if [ "$asked" = quick ]; then echo "\`make ci\` also runs the thorough tests, the linters and the browser tests."; fi
+exit $status

@@ -12,7 +12,7 @@ concurrency:
 env:
   CARGO_INCREMENTAL: 0
 jobs:
-  # The steps of `make test`. The browser tests need the native build, so they share its job.
+  # The steps of `make ci`. The browser tests need the native build, so they share its job.
   lint:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -26,7 +26,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/prepare
-      - run: tools/test.sh native browser docs size
+      - run: tools/test.sh quick thorough browser docs size
   wasmtime:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -5,7 +5,7 @@ use std::fs;
 use splitbrain::lang::Lang;
 use splitbrain_scenario_testkit::docs::page;
 
-use crate::real_code::nodes::{Ended, repository, shell};
+use crate::real_code::nodes::{Ended, GO, repository, shell};
 
 /// The guide's code blocks in one language.
 fn blocks(lang: Lang, language: &str) -> Vec<String> {
@@ -26,7 +26,7 @@ fn follow(language: &str, [create, build]: [&str; 2], [file, linted]: [&str; 2],
     let project = empty.path().join("broadcast");
     // Building the test nodes has installed the target and downloaded the crates.
     let run = |folder, script: &str| {
-        let script = script.replace("rustup target add", ":");
+        let script = format!("PATH='{}':$PATH\n{}", *GO, script.replace("rustup target add", ":"));
         Ended::of(
             shell(folder, &script).env("CARGO_NET_OFFLINE", "true").env_remove("CARGO_TARGET_DIR"),
         )

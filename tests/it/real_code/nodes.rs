@@ -8,13 +8,21 @@ use serde_json::Value;
 
 use crate::cli::commands::PROGRAM;
 
-/// The folder with the built modules.
-pub static BUILT: LazyLock<PathBuf> = LazyLock::new(|| {
-    let built = Command::new(repository().join("tools/nodes.sh")).arg("build").output();
+/// The folder with the modules, of which those in Rust are built.
+static BUILT: LazyLock<PathBuf> = LazyLock::new(|| build("rust"));
+
+/// The folder with the program `go`. Asking for it also builds `go.wasm`.
+pub static GO: LazyLock<String> = LazyLock::new(|| {
+    let folder = std::fs::read_to_string(build("go").join("go-path")).expect("the folder of Go");
+    folder.trim().to_string()
+});
+
+fn build(language: &str) -> PathBuf {
+    let built = Command::new(repository().join("tools/nodes.sh")).arg(language).output();
     let built = built.expect("the script starts");
     assert!(built.status.success(), "{}", String::from_utf8_lossy(&built.stderr));
     repository().join("target/nodes")
-});
+}
 
 pub fn repository() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -69,8 +77,7 @@ impl Ended {
 /// Prepares a script that can call `splitbrain`, and finds the modules in `$NODES`.
 pub fn shell(folder: &Path, script: &str) -> Command {
     let programs = Path::new(PROGRAM).parent().expect("a folder").display();
-    let go = std::fs::read_to_string(BUILT.join("go-path")).expect("the folder of Go");
-    let path = format!("{programs}:{}:{}", go.trim(), std::env::var("PATH").expect("a PATH"));
+    let path = format!("{programs}:{}", std::env::var("PATH").expect("a PATH"));
     let mut shell = Command::new("bash");
     shell.args(["-ec", script]).current_dir(folder).env("PATH", path).env("NODES", &*BUILT);
     shell

@@ -1,8 +1,10 @@
 //! Real programs under every workload: correct nodes hold, and each planted bug is found.
 
+use std::sync::LazyLock;
+
 use splitbrain_testkit::slow;
 
-use crate::real_code::nodes::{repository, run};
+use crate::real_code::nodes::{GO, repository, run};
 
 const SHORT: &str = "--node-count 3 --time-limit 5 --rate 20 --nemesis-interval 1";
 const NETWORK: &str = "--latency 5 --nemesis partition,one-way,pause,clock,slow,loss,reorder";
@@ -122,6 +124,7 @@ mod thorough {
 
     #[test]
     fn go() {
+        LazyLock::force(&GO);
         holds("go broadcast", NETWORK, 2);
         holds("go g-counter", NETWORK, 2);
         holds("go unique-ids", CRASHES, 2);
@@ -132,6 +135,7 @@ mod thorough {
 
     #[test]
     fn handlers_interleave() {
+        LazyLock::force(&GO);
         for module in ["node", "go"] {
             let test = format!(
                 "splitbrain test -w g-counter --node-count 1 --concurrency 10 --rate 5000 \

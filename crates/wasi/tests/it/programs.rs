@@ -43,7 +43,7 @@ fn the_seed_decides_hash_order_and_thread_schedule() {
 
 #[test]
 fn locks_barriers_and_atomics_work_under_every_schedule() {
-    for seed in 0..splitbrain_testkit::slow::cases(40) {
+    for seed in splitbrain_testkit::slow::seeds(40) {
         let node = RUST.start(Launch { seed, ..launch("race") });
         let mut letters: Vec<char> = node.stdout().replace("12 ", "").trim().chars().collect();
         letters.sort_unstable();
@@ -92,74 +92,74 @@ fn a_thread_on_a_target_without_threads_names_the_right_target() {
     assert_eq!(programs.start(launch("panic")).end(), End::Trapped(Trap::Unreachable));
 }
 
-#[test]
-fn go_runs_timers_while_it_waits_for_input() {
-    let mut node = GO.start(Launch::default());
-    assert_eq!(node.stdout(), "found \"\"\no,world in 1 file\n");
-    for second in 1..=3 {
-        while node.wake().stdout().is_empty() {}
-        assert_eq!((node.stdout().as_str(), node.now_ms()), ("tick\n", second * 1_000));
-        assert_eq!(node.send("x").stdout(), "stored\n");
-    }
-}
-
-#[test]
-fn go_syncs_before_it_answers_and_finds_the_file_after_a_crash() {
-    let mut node = GO.start(Launch::default());
-    let random = node.stderr();
-    node.send("one");
-    assert!(matches!(node.send("two").last.outputs[..], [Output::Sync(_), Output::Stdout(_)]));
-    let disk = node.disk().expect("a sync");
-    let restarted = GO.start(Launch { disk, seed: 1, ..Launch::default() });
-    assert!(restarted.stdout().starts_with("found \"onetwo\"\n"));
-    assert_ne!(restarted.stderr(), random);
-    assert_eq!(GO.start(Launch::default()).stderr(), random);
-}
-
-#[test]
-fn go_answers_while_it_waits_for_signals() {
-    let mut node = GO.start(launch("signals"));
-    assert!(!node.last.outputs.contains(&Output::BusyLoop));
-    assert_eq!(node.send("x").stdout(), "stored\n");
-}
-
-#[test]
-fn with_interleaving_a_sync_takes_time_and_lines_keep_their_order() {
-    let mut node = GO.start(Launch { interleaves: true, ..Launch::default() });
-    let lines: Vec<String> = (0..40).map(|number| number.to_string()).collect();
-    let mut disks = Vec::new();
-    for line in &lines {
-        assert_eq!((node.send(line).disk(), node.stdout()), (None, String::new()));
-    }
-    while disks.len() < lines.len() {
-        disks.extend(node.wake().disk());
-        assert!((disks.len() as u64..100).contains(&node.now_ms()));
-    }
-    assert_eq!(disks[39].read("data/logs/a"), Some(lines.concat().into_bytes()));
-}
-
-/// The harness compares the engines after each reaction.
-#[test]
-fn the_seed_decides_which_updates_interleaved_handlers_lose() {
-    for programs in [&RUST, &GO] {
-        let run = |seed, interleaves| {
-            let mut node = programs.start(Launch { seed, interleaves, ..launch("relock") });
-            let mut counts: String = (0..60).map(|_| node.send("").stdout()).collect();
-            while counts.lines().count() < 60 {
-                counts += &node.wake().stdout();
-            }
-            counts
-        };
-        let loses = |counts: &String| counts.lines().all(|count| count != "60");
-        let runs = [0, 1, 2, 3].map(|seed| run(seed, true));
-        assert!(runs.iter().any(loses) && runs[0] != runs[1], "{runs:?}");
-        assert_eq!(runs[0], run(0, true));
-        assert!(!loses(&run(0, false)));
-    }
-}
-
 mod thorough {
     use super::*;
+
+    #[test]
+    fn go_runs_timers_while_it_waits_for_input() {
+        let mut node = GO.start(Launch::default());
+        assert_eq!(node.stdout(), "found \"\"\no,world in 1 file\n");
+        for second in 1..=3 {
+            while node.wake().stdout().is_empty() {}
+            assert_eq!((node.stdout().as_str(), node.now_ms()), ("tick\n", second * 1_000));
+            assert_eq!(node.send("x").stdout(), "stored\n");
+        }
+    }
+
+    #[test]
+    fn go_syncs_before_it_answers_and_finds_the_file_after_a_crash() {
+        let mut node = GO.start(Launch::default());
+        let random = node.stderr();
+        node.send("one");
+        assert!(matches!(node.send("two").last.outputs[..], [Output::Sync(_), Output::Stdout(_)]));
+        let disk = node.disk().expect("a sync");
+        let restarted = GO.start(Launch { disk, seed: 1, ..Launch::default() });
+        assert!(restarted.stdout().starts_with("found \"onetwo\"\n"));
+        assert_ne!(restarted.stderr(), random);
+        assert_eq!(GO.start(Launch::default()).stderr(), random);
+    }
+
+    #[test]
+    fn go_answers_while_it_waits_for_signals() {
+        let mut node = GO.start(launch("signals"));
+        assert!(!node.last.outputs.contains(&Output::BusyLoop));
+        assert_eq!(node.send("x").stdout(), "stored\n");
+    }
+
+    #[test]
+    fn with_interleaving_a_sync_takes_time_and_lines_keep_their_order() {
+        let mut node = GO.start(Launch { interleaves: true, ..Launch::default() });
+        let lines: Vec<String> = (0..40).map(|number| number.to_string()).collect();
+        let mut disks = Vec::new();
+        for line in &lines {
+            assert_eq!((node.send(line).disk(), node.stdout()), (None, String::new()));
+        }
+        while disks.len() < lines.len() {
+            disks.extend(node.wake().disk());
+            assert!((disks.len() as u64..100).contains(&node.now_ms()));
+        }
+        assert_eq!(disks[39].read("data/logs/a"), Some(lines.concat().into_bytes()));
+    }
+
+    /// The harness compares the engines after each reaction.
+    #[test]
+    fn the_seed_decides_which_updates_interleaved_handlers_lose() {
+        for programs in [&RUST, &GO] {
+            let run = |seed, interleaves| {
+                let mut node = programs.start(Launch { seed, interleaves, ..launch("relock") });
+                let mut counts: String = (0..60).map(|_| node.send("").stdout()).collect();
+                while counts.lines().count() < 60 {
+                    counts += &node.wake().stdout();
+                }
+                counts
+            };
+            let loses = |counts: &String| counts.lines().all(|count| count != "60");
+            let runs = [0, 1, 2, 3].map(|seed| run(seed, true));
+            assert!(runs.iter().any(loses) && runs[0] != runs[1], "{runs:?}");
+            assert_eq!(runs[0], run(0, true));
+            assert!(!loses(&run(0, false)));
+        }
+    }
 
     #[test]
     fn a_goroutine_that_starves_the_input_is_a_limit() {
