@@ -80,7 +80,7 @@ build_reveal() {
     cp tests/docs/reveal/index.html "$deck"
     cp -r "$GENERATORS/reveal/node_modules/reveal.js/dist" "$deck/reveal"
     cp -r "$SOURCES/reveal/node_modules/splitbrain/static/splitbrain" "$deck"
-    (cd "$SOURCES/reveal" && npx splitbrain render paxos.crash --view player --width 960 --height 560 -o "$deck/crash.svg")
+    (cd "$SOURCES/reveal" && npx --no -- splitbrain render paxos.crash --view player --width 960 --height 560 -o "$deck/crash.svg")
 }
 
 build_vite() {

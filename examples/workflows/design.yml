@@ -1,4 +1,5 @@
-# Checks the protocols of a design document on each push: copy this file to .github/workflows/.
+# Checks the protocols of a design document on each push: copy this file to .github/workflows/,
+# and replace URL with the address of Splitbrain's Git repository.
 #
 # The protocols are scripts next to the document, such as docs/design/lease.sb. Every property
 # must hold; a violation is annotated on the property's line in the pull request.
@@ -9,5 +10,5 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
-      - run: cargo install --locked --git https://example.org/splitbrain.git splitbrain
+      - run: cargo install --locked --git URL splitbrain
       - run: splitbrain check docs/design/*.sb

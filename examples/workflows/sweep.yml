@@ -1,4 +1,5 @@
-# Spreads a large experiment over eight machines: copy this file to .github/workflows/.
+# Spreads a large experiment over eight machines: copy this file to .github/workflows/,
+# and replace URL with the address of Splitbrain's Git repository.
 #
 # Each job runs an eighth of the seeds. The last one merges them into the same summary and the
 # same CSV file that a single machine would have produced, and fails if a shard is missing.
@@ -15,7 +16,7 @@ jobs:
     env:
       SHARD: ${{ matrix.shard }}
     steps:
-      - run: cargo install --locked --git https://example.org/splitbrain.git splitbrain
+      - run: cargo install --locked --git URL splitbrain
       - run: splitbrain sweep "$EXPERIMENT" --shard "$SHARD/8" > "shard-$SHARD.json"
       - uses: actions/upload-artifact@v7
         with:
@@ -25,7 +26,7 @@ jobs:
     needs: shard
     runs-on: ubuntu-latest
     steps:
-      - run: cargo install --locked --git https://example.org/splitbrain.git splitbrain
+      - run: cargo install --locked --git URL splitbrain
       - uses: actions/download-artifact@v8
         with:
           pattern: shard-*

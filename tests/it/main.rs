@@ -57,6 +57,7 @@ mod real_code {
     mod modules;
     mod nodes;
     mod processes;
+    mod readme;
     mod workloads;
 }
 
