@@ -111,23 +111,29 @@ export function illegible() {
 }
 
 /**
- * Runs in the page, and returns one line for each part of the note or chip that is cut off, and for
+ * Runs in the page, and returns one line for each text of the note or a chip that is cut off, and for
  * a note that has pushed the picture out of view.
  */
 export function cutOff() {
   const SLACK = 1.5;
-  const parts = document.querySelectorAll(".told-note :is(p, h2:not(.hidden), b, button, a), .rule-chip");
-  const isCut = (part) => {
-    const range = new Range();
-    range.selectNodeContents(part);
-    const text = range.getBoundingClientRect();
-    for (let outer = part; outer && text.width > 0; outer = outer.parentElement) {
-      if (!outer.matches("html, button, .button, .told-note") && getComputedStyle(outer).overflow === "visible") continue;
-      const box = outer.getBoundingClientRect();
-      if (Math.max(box.left - text.left, text.right - box.right, box.top - text.top, text.bottom - box.bottom) > SLACK) return true;
-    }
-    return false;
+  const clips = (part) => part.matches("html, button, .button, .told-note") || getComputedStyle(part).overflow !== "visible";
+  const sticksOut = (inner, part) => {
+    const box = part.getBoundingClientRect();
+    const by = Math.max(box.left - inner.left, inner.right - box.right, box.top - inner.top, inner.bottom - box.bottom);
+    return (clips(part) && by > SLACK) || (part.parentElement !== null && sticksOut(inner, part.parentElement));
   };
-  const isHigh = document.querySelector(".told-note").offsetHeight > 0.45 * innerHeight;
-  return [...[...parts].filter(isCut).map((part) => `cut off: "${part.textContent}"`), ...(isHigh ? ["the note is too high"] : [])];
+  const faults = [];
+  for (const root of document.querySelectorAll(".told-note, .rule-chip")) {
+    if (root.offsetHeight > 0.45 * innerHeight) faults.push("the note is too high");
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { data, parentElement } = texts.currentNode;
+      const range = new Range();
+      range.selectNodeContents(texts.currentNode);
+      range.setEnd(texts.currentNode, data.trimEnd().length);
+      const box = range.getBoundingClientRect();
+      if (box.width > 0 && !parentElement.closest(".hidden") && sticksOut(box, parentElement)) faults.push(`cut off: "${data}"`);
+    }
+  }
+  return faults;
 }

@@ -16,22 +16,22 @@ const LOOKS = [
   { width: 360, height: 640, ui: "story", theme: "dark", lang: "en" },
 ];
 
-/** What `measures` find on the page in each language. The page keeps its own. */
-async function inBothLanguages(tab, what, measures) {
-  const { lang } = await state(tab);
-  const faults = [];
-  for (const next of [lang === "en" ? "zh" : "en", lang]) {
-    for (const measure of measures) faults.push(...(await tab.evaluate(measure)).map((fault) => `${what}: ${fault}`));
-    await tab.evaluate((lang) => window.splitbrain.setLang(lang), next);
-    await reach(tab, `${what} in ${next}`, (now) => now.lang === next && now.drawn);
-  }
-  return faults;
+async function setLang(tab, lang) {
+  await tab.evaluate((lang) => window.splitbrain.setLang(lang), lang);
+  await reach(tab, `the page in ${lang}`, (now) => now.lang === lang && now.drawn);
+}
+
+/** What is cut off in either language. Leaves the page in the other one. */
+async function cutInEitherLanguage(tab) {
+  const faults = await tab.evaluate(cutOff);
+  await setLang(tab, (await state(tab)).lang === "en" ? "zh" : "en");
+  return [...faults, ...(await tab.evaluate(cutOff))];
 }
 
 async function faultsOf(tab, id) {
   await tab.evaluate((id) => window.splitbrain.load(id), id);
   await simulated(tab);
-  const { until } = await state(tab);
+  const { until, lang } = await state(tab);
   const faults = [];
   for (const time of [Math.round(until / 2), until]) {
     await tab.evaluate((time) => window.splitbrain.seek(time), time);
@@ -39,7 +39,9 @@ async function faultsOf(tab, id) {
     await tab.steady("the layout", () => window.__work.changes);
     faults.push(...(await tab.evaluate(illegible)).map((fault) => `${id} at ${time / 1000} ms: ${fault}`));
   }
-  return [...faults, ...(await inBothLanguages(tab, id, [cutOff]))];
+  faults.push(...(await cutInEitherLanguage(tab)).map((fault) => `${id}: ${fault}`));
+  await setLang(tab, lang);
+  return faults;
 }
 
 // A test for each part of the stories, so that each ends within the limit of time.
@@ -57,20 +59,21 @@ const stories = parts.map(({ width, height, ui, theme, lang, turn }) => ({
   },
 }));
 
-const lessons = LOOKS.slice(1, 3).map(({ width, height }) => ({
-  name: `legible: the points of all lessons at ${width}×${height}`,
+const lessons = LOOKS.slice(1, 3).flatMap((look) => [0, 1].map((turn) => ({ ...look, turn }))).map(({ width, height, turn }) => ({
+  name: `legible: the points of lessons at ${width}×${height}, part ${turn + 1}`,
   tab: { width, height, calm: true },
   async run(tab) {
     await open(tab);
     const [faults, sections] = [[], new Set()];
-    for (const name of await sandboxNames()) {
+    for (const name of (await sandboxNames()).filter((_, at) => at % 2 === turn)) {
       await tab.evaluate((name) => window.splitbrain.load(name), `${name}.sandbox`);
       await simulated(tab);
       await tab.find(".try-next button");
       for (let step = 1; await tab.count(".try-next button"); step++) {
         await tab.click(".try-next button");
         await toPoint(tab, step);
-        faults.push(...(await inBothLanguages(tab, `${name}, step ${step}`, [cutOff, illegible])));
+        const found = [...(await tab.evaluate(illegible)), ...(await cutInEitherLanguage(tab))];
+        faults.push(...found.map((fault) => `${name}, step ${step}: ${fault}`));
       }
       sections.add(await tab.evaluate(() => document.querySelector(".try-next a").hash.slice(1)));
     }

@@ -36,6 +36,7 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     let is_here = |note: &&Note| note.by_author && note.moment == violation.moment;
     let ending = story.note_now().filter(|_| story.is_at_ending() && !story.is_story());
     let note = ending.or_else(|| story.notes().iter().rfind(is_here));
+    let headline = violation.headline.get(ui.lang);
     let kind =
         context.run.cluster.properties.get(violation.property).map(|known| known.property.kind);
     let dead_end = context.derived.dead_end.filter(|_| kind == Some(PropertyKind::Liveness));
@@ -43,13 +44,14 @@ fn broken(context: &RenderContext, violation: &ViolationStory) -> Html {
     html! {
         <section class="told-note broken" id={BAND} tabindex="-1" role="alert">
             <div data-scroll="y" tabindex="0">
-                <h2 class={note.map(|_| "hidden")}>
-                    { marked(context, violation.headline.get(ui.lang)) }
-                </h2>
                 if let Some(note) = note {
+                    <h2 class="hidden">{ headline }</h2>
                     <p class="authors">{ with_lead(context, note) }</p>
-                } else if violation.reason != violation.headline {
-                    <p>{ marked(context, violation.reason.get(ui.lang)) }</p>
+                } else {
+                    <h2>{ marked(context, headline) }</h2>
+                    if violation.reason != violation.headline {
+                        <p>{ marked(context, violation.reason.get(ui.lang)) }</p>
+                    }
                 }
                 if let Some(dead_end) = dead_end {
                     <p>{ " " }{ dead_end.sentence().get(ui.lang) }</p>
