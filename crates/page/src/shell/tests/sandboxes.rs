@@ -125,8 +125,10 @@ fn a_step_that_only_changes_a_rule_starts_at_its_first_difference() {
     let before = run(&model).player.clone();
     assert_eq!(try_next(&mut model), "Turn fencing off");
     let Run { player, playhead, .. } = run(&model);
-    let difference = first_difference(&**player.borrow(), &**before.borrow());
-    assert_eq!(difference, Some(playhead.applied + 1));
+    let difference =
+        first_difference(&**player.borrow(), &**before.borrow()).expect("a difference");
+    let last_shared = player.borrow().outline(difference - 1).expect("an event");
+    assert_eq!(last_shared.time, playhead.time + 1);
 }
 
 #[test]
