@@ -1,4 +1,4 @@
-//! What an ending says that the last fault has changed is found in the two runs.
+//! An ending says one true thing, and what it says of the last fault is found in the two runs.
 
 use std::collections::BTreeSet;
 
@@ -7,10 +7,13 @@ use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::fault::{Fault, TimedFault};
 use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
-use splitbrain_base::lang::Lang;
+use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_presentation::history::ClientAct;
+use splitbrain_presentation::internal::narration::{
+    Consequence, Difference, Observation, Observed,
+};
 use splitbrain_presentation::player::{Moment, Player, Verdict};
 use splitbrain_render::run::Run;
-use splitbrain_render::story::consequence::{Consequence, Difference, Outcome, Source};
 use splitbrain_render::story::telling::Told;
 use splitbrain_scenario_testkit::{generate, runs};
 use splitbrain_testkit::chance::Chance;
@@ -19,78 +22,162 @@ fn told(scenario: &Scenario) -> Told {
     Run::new(runs::valid(scenario), runs::finished_sides(scenario)).unwrap().told(0)
 }
 
+fn ending(told: &Told) -> &LocalizedText {
+    &told.narration.notes.last().expect("an ending").text
+}
+
+/// The kind of a difference, as a number below `KINDS`.
+fn kind(difference: &Difference) -> usize {
+    match difference {
+        Difference::Violated { .. } => 0,
+        Difference::Prevented { .. } => 1,
+        Difference::Changed { .. } => 2,
+        Difference::Missing(_) => 3,
+        Difference::Shifted { .. } => 4,
+        Difference::SameAnswers => 5,
+    }
+}
+const KINDS: usize = 6;
+
 #[test]
 fn each_kind_of_difference_has_its_sentence() {
+    let mut kinds = BTreeSet::new();
     for (link, en, zh) in [
         (
             "paxos.sandbox?q1=1&q2=1&q=5-0-blue.100-1-green&f=2x0-2",
             "Without the partition, Agreement holds in this run.",
             "如果没有网络分区，这次运行满足一致性（Agreement）。",
         ),
+        ("paxos.crash?adopt=ignore&f=1c1", "?", "?"),
         (
             "commit?n=2&until=900&f=26c0.300r0",
-            "R1 aborts T1. Without the crash of C1, R1 commits T1.",
+            "Without the crash of C1, R1 commits T1.",
             "如果没有 C1 的崩溃，R1 提交 T1。",
         ),
         (
             "commit?n=2&until=400&f=26c0",
-            "Without the crash of C1, R1 commits T1 and so does R2, by 45 ms.",
-            "到 45 ms",
-        ),
-        (
-            "paxos.sandbox?f=10c2.10c3",
-            "Without the crash of A2, “blue” is chosen at 48 ms.",
-            "如果没有 A2 的崩溃，在 48 ms",
+            "Without the crash of C1, R1 commits T1 at 43 ms.",
+            "如果没有 C1 的崩溃，在 43 ms，R1 提交 T1。",
         ),
         (
             "commit?n=2&f=34675ud0-2-2&until=400",
             "R2 commits T1, 61 ms later than without the lost Commit.",
-            "比没有 Commit 的丢失时晚 61 ms。",
+            "R2 提交 T1，比没有 Commit 的丢失时晚 61 ms。",
         ),
         (
-            "paxos.sandbox?f=10c2",
-            "“blue” is chosen, 3 ms later than without the crash of A1.",
-            "比没有 A1 的崩溃时晚 3 ms。",
-        ),
-        (
-            "raft.sandbox?f=230c4",
-            "The crash of S3 changes no answer.",
-            "S3 的崩溃没有改变任何响应。",
+            "raft.sandbox?f=100c5&until=2000",
+            "The crash of S4 changes no answer.",
+            "S4 的崩溃没有改变任何响应。",
         ),
     ] {
-        let told = told(&runs::open(link));
-        let text = &told.consequence.expect(link).text;
-        assert_eq!(text.en, en, "{link}");
-        assert!(text.zh.contains(zh), "{link}: {}", text.zh);
-        assert!(told.narration.notes.last().unwrap().text.en.contains(en), "{link}");
+        let scenario = runs::open(link);
+        let told = told(&scenario);
+        let rerun = told.rerun.as_ref().expect(link);
+        let consequence = rerun.consequence.as_ref().expect(link);
+        assert_eq!([&*consequence.text.en, &consequence.text.zh], [en, zh], "{link}");
+        assert!(ending(&told).en.ends_with(en), "{link}");
+        assert!(is_borne_out(&scenario, &rerun.without, consequence), "{link}");
+        kinds.insert(kind(&consequence.difference));
     }
+    assert_eq!(kinds.len(), KINDS);
+}
+
+#[test]
+fn an_ending_says_only_what_is_true_and_matters() {
+    let mut wrong = Vec::new();
+    for (link, expected) in [
+        ("commit.sandbox?f=35c0&until=3000", "T1 is committed."),
+        (
+            "commit.sandbox?f=10c2&until=3000",
+            "T1 is aborted. Without the crash of R2, C1 tells the client that T1 is committed.",
+        ),
+        (
+            "commit?n=2&f=26c0.300r0&until=100",
+            "The run stops at 100 ms, while R1 and R2 are blocked.",
+        ),
+        (
+            "commit?n=2&f=26c0.300r0&until=900",
+            "C1 finds no decision on its disk, so it can safely abort. Without the crash of C1, R1 commits T1.",
+        ),
+        (
+            "raft.sandbox?f=20c2&until=3000",
+            "S4 is the leader, and every request is answered. C1’s write x = 1 succeeds, 225 ms later than without the crash of S1.",
+        ),
+        ("raft.sandbox?f=400c2.400c3.400c4&until=8000", "With 2 of 5 up, no write can succeed."),
+        ("raft.sandbox?f=400c4&until=8000", "S1 is the leader, and every request is answered."),
+        ("saga.sandbox?f=50c0.200r0&until=3000", "Every trip has finished: 1 complete, 0 aborted."),
+        ("ring.sandbox?f=500c1&until=20000", "All views agree, and every key is on its replicas."),
+        ("ring.sandbox?f=500c0.500c1&until=25000", "Some keys cannot reach their replicas."),
+        (
+            "isolation.sandbox?f=25c0&until=3000",
+            "The balances are x = 100 and y = -50. Without the crash of C1, C2 reports that its request has failed.",
+        ),
+        ("kafka.sandbox?f=100x4&until=5000", "The goal “Leader” is not reached."),
+        ("paxos.duel?seed=42&f=900c2", "A majority is up and connected, but no value is chosen."),
+        (
+            "threephase.sandbox?f=40x2&until=3000",
+            "Atomicity is violated: R1 committed T1, but R2 aborted it. Without the partition, Atomicity holds in this run.",
+        ),
+    ] {
+        let text = ending(&told(&runs::open(link))).en.clone();
+        if text != expected {
+            wrong.push(format!("{link}: {text}"));
+        }
+    }
+    assert_eq!(wrong, [""; 0]);
+}
+
+#[test]
+fn the_answer_to_a_storys_question_needs_the_whole_run() {
+    let entry = catalog::entry("paxos.first").unwrap();
+    let mut scenario = (entry.make)();
+    (entry.lesson.experiment.unwrap().change)(&mut scenario);
+    assert_eq!(ending(&told(&scenario)).en, entry.answer.en);
+    scenario.until = Time::from_ms(20);
+    let text = ending(&told(&scenario)).en.clone();
+    assert!(text.starts_with("The run stops at 20 ms"), "{text}");
 }
 
 #[test]
 fn the_faults_of_a_story_are_not_the_readers() {
     let mut story = runs::open("commit.blocked");
-    assert_eq!(told(&story).consequence, None);
+    assert_eq!(told(&story).rerun, None);
     let crash = Fault::Crash { node: NodeId(2) };
     story.faults.insert(0, TimedFault { at: Time::from_ms(10), fault: crash });
-    let without = &told(&story).consequence.unwrap().without;
+    let without = &told(&story).rerun.unwrap().without;
     assert_eq!(without.faults, story.faults[1..]);
 }
 
-/// Whether the run has the outcome in the event, at the time and on the node that it names.
-fn has(player: &dyn Player, outcome: &Outcome) -> bool {
-    let Some(outline) = player.outline(outcome.event) else { return false };
-    let says = |event| {
-        player.remarks(event).iter().any(|remark| outcome.text.en.ends_with(&remark.text.en))
+/// Whether the run has the observation in its event, with its value.
+fn has(player: &dyn Player, seen: &Observation) -> bool {
+    let Some(outline) = player.outline(seen.at.event) else { return false };
+    let has_value = match &seen.kind {
+        Observed::Operation { action, .. } => (player.lanes().operations.iter())
+            .any(|it| it.answered() == Some(seen.at) && it.access.action == *action),
+        Observed::Response { completion, .. } => {
+            player.client_acts(seen.at.event).contains(&ClientAct::Answered(completion.clone()))
+        }
+        Observed::Finding(_) => player.findings().contains(&(seen.at.event, seen.text.clone())),
     };
-    let is_answer = outcome.source == Source::Client && outline.answers;
-    (outline.time, outline.node) == (outcome.at, Some(outcome.node))
-        && (is_answer || says(outcome.event))
+    has_value && (outline.time, outline.node) == (seen.at.time, Some(seen.node))
 }
 
-fn verdict(player: &dyn Player, title: &str) -> Verdict {
+/// The value of each answer of a run, or of those that one node gives.
+fn answers(player: &dyn Player, node: Option<NodeId>) -> Vec<String> {
+    let counts = |other| node.is_none() || node == other;
+    let operations = player.lanes().operations.iter().filter(|it| counts(Some(it.client)));
+    let operations = operations.filter(|it| it.answered().is_some());
+    let events = (0..player.event_count())
+        .filter(|event| player.outline(*event).is_some_and(|it| it.answers && counts(it.node)));
+    let responses = events.flat_map(|event| player.client_acts(event));
+    let responses = responses.filter(|act| matches!(act, ClientAct::Answered(_)));
+    let operations = operations.map(|it| format!("{:?}", (it.client, it.access)));
+    operations.chain(responses.map(|act| format!("{act:?}"))).collect()
+}
+
+fn verdict(player: &dyn Player, property: usize) -> Verdict {
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    let index = player.cluster().properties.iter().position(|it| it.text.name(Lang::En) == title);
-    player.properties(end, Lang::En)[index.expect(title)].verdict
+    player.properties(end, Lang::En)[property].verdict
 }
 
 fn states(text: &str, us: u64) -> bool {
@@ -101,47 +188,44 @@ fn states(text: &str, us: u64) -> bool {
     })
 }
 
-/// The kind of the difference, if both runs bear it out.
-fn confirmed(scenario: &Scenario, consequence: &Consequence) -> Option<&'static str> {
-    let (with, without) = (&*runs::finished(scenario), &*runs::finished(&consequence.without));
+/// Whether the runs with and without the fault differ as the consequence says.
+fn is_borne_out(with: &Scenario, without: &Scenario, consequence: &Consequence) -> bool {
+    let (with, without) = (&*runs::finished(with), &*runs::finished(without));
     let text = &consequence.text.en;
-    let (kind, is_true) = match &consequence.difference {
+    let violates = |property| [with, without].map(|it| verdict(it, property) == Verdict::Violated);
+    let are_found = |a: &Observation, b: &Observation| {
+        has(with, a) && has(without, b) && a.request() == b.request()
+    };
+    match &consequence.difference {
         Difference::Violated { property, holds_without } => {
-            let other = verdict(without, property.en);
-            let is_new =
-                verdict(with, property.en) == Verdict::Violated && other != Verdict::Violated;
-            ("violated", is_new && (!holds_without || other == Verdict::Holds))
+            violates(*property) == [true, false]
+                && (!holds_without || verdict(without, *property) == Verdict::Holds)
         }
         Difference::Prevented { property, at } => {
-            let verdicts =
-                [with, without].map(|run| verdict(run, property.en) == Verdict::Violated);
-            ("prevented", verdicts == [false, true] && states(text, at.us()))
+            violates(*property) == [false, true] && states(text, at.us())
         }
-        Difference::Other { with: a, without: b } => {
-            ("other", has(with, a) && has(without, b) && a.text != b.text)
+        Difference::Changed { with: a, without: b } => {
+            are_found(a, b) && a.kind != b.kind && a.text != b.text
         }
-        Difference::Missing(all) => {
-            let is_missing = |outcome| has(without, outcome) && !has(with, outcome);
-            ("missing", all.iter().all(is_missing) && states(text, all.last()?.at.us()))
+        Difference::Missing(seen) => {
+            let count = |run: &dyn Player| match seen.kind {
+                Observed::Finding(_) => {
+                    run.findings().iter().filter(|it| it.1 == seen.text).count()
+                }
+                _ => answers(run, Some(seen.node)).len(),
+            };
+            has(without, seen) && count(with) < count(without) && states(text, seen.at.time.us())
         }
         Difference::Shifted { with: a, without: b } => {
-            let is_same = has(with, a) && has(without, b) && a.text == b.text;
-            let has_direction = text.contains(if a.at > b.at { "later" } else { "earlier" });
-            ("shifted", is_same && has_direction && states(text, a.at.us().abs_diff(b.at.us())))
+            let (at, otherwise) = (a.at.time, b.at.time);
+            let has_direction = text.contains(if at > otherwise { "later" } else { "earlier" });
+            let has_distance = states(text, at.us().abs_diff(otherwise.us()));
+            are_found(a, b) && a.kind == b.kind && has_direction && has_distance
         }
-        Difference::Unreached { property } => {
-            let holds = [with, without].map(|run| verdict(run, property.en) == Verdict::Holds);
-            ("unreached", holds == [false, true])
+        Difference::SameAnswers => {
+            !answers(with, None).is_empty() && answers(with, None) == answers(without, None)
         }
-        Difference::Extra(outcome) => ("extra", has(with, outcome)),
-        Difference::Nothing { .. } => {
-            let violated = [with, without].map(|run| BTreeSet::from_iter(runs::violated_in(run)));
-            let answers = [with, without]
-                .map(|run| run.lanes().operations.iter().filter_map(|it| it.answered()).count());
-            ("nothing", violated[0] == violated[1] && answers[0] == answers[1])
-        }
-    };
-    is_true.then_some(kind)
+    }
 }
 
 /// A topic's sandbox with a fault that may be repaired later.
@@ -164,7 +248,7 @@ mod thorough {
     use super::*;
 
     #[test]
-    fn every_time_and_outcome_that_is_stated_is_found_in_the_two_runs() {
+    fn every_time_and_value_that_is_stated_is_found_in_the_two_runs() {
         let mut scenarios = Vec::new();
         for seed in 0..12 {
             let generated = |info| generate::scenario(seed, &generate::anything(info));
@@ -177,20 +261,20 @@ mod thorough {
         let (mut kinds, mut wrong) = (BTreeSet::new(), Vec::new());
         for scenario in scenarios {
             let told = told(&scenario);
-            let Some(consequence) = told.consequence else { continue };
-            let ending = told.narration.notes.last().unwrap();
-            let is_told = ending.text.zh.contains(&consequence.text.zh)
-                && ending.moment.time >= consequence.time();
-            match confirmed(&scenario, &consequence).filter(|_| is_told) {
-                Some(kind) => _ = kinds.insert(kind),
-                None => {
-                    wrong.push(format!("{}: {}", runs::link_of(&scenario), consequence.text.en))
-                }
+            let Some(rerun) = &told.rerun else { continue };
+            let Some(consequence) = &rerun.consequence else { continue };
+            let last = told.narration.notes.last().unwrap();
+            let is_told = last.text.zh.ends_with(&consequence.text.zh)
+                && last.moment.time >= consequence.difference.time();
+            let may_be_untold = consequence.difference == Difference::SameAnswers
+                || last.text.en.starts_with("The run stops at");
+            if !(is_told || may_be_untold) || !is_borne_out(&scenario, &rerun.without, consequence)
+            {
+                wrong.push(format!("{}: {}", runs::link_of(&scenario), consequence.text.en));
             }
+            kinds.insert(kind(&consequence.difference));
         }
         assert_eq!(wrong, [""; 0]);
-        for kind in ["violated", "other", "missing", "shifted", "nothing"] {
-            assert!(kinds.contains(kind), "{kind} is not among {kinds:?}");
-        }
+        assert_eq!(kinds.len(), KINDS, "{kinds:?}");
     }
 }

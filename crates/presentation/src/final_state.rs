@@ -6,7 +6,7 @@ use splitbrain_sim::protocol::{NodeId, PropertyKind};
 
 use crate::costs::Block;
 use crate::groups::Group;
-use crate::lanes::{ClientOperation, OperationEnd};
+use crate::lanes::{ClientOperation, Clients, OperationEnd};
 use crate::player::{Moment, Picture, Player, PropertyView, Status, Verdict};
 use crate::roles::NodeRole;
 use crate::settling::Activity;
@@ -17,10 +17,14 @@ pub(crate) struct FinalState {
     pub roles: Vec<NodeRole>,
     /// The groups, in which paused nodes do not count as running.
     pub groups: Vec<Group>,
-    pub is_goal_open: bool,
+    /// The verdict on a liveness goal that is not reached.
+    pub open_goal: Option<Verdict>,
+    /// The running nodes that are blocked.
     pub blocked: Vec<Block>,
-    /// Unanswered operations, each with the name of its key.
-    pub operations: Vec<(ClientOperation, String)>,
+    /// The unanswered operations.
+    pub operations: Vec<ClientOperation>,
+    /// The nodes that have yet to answer the client of a transaction.
+    pub coordinators: Vec<NodeId>,
     pub paused_with_requests: Vec<NodeId>,
     /// Whether the protocol replicates a log and needs a leader even while no request is pending.
     /// False for PBFT, which notices a failed primary only when a request is pending.
@@ -48,18 +52,27 @@ impl FinalState {
         let awake = picture.clone().with_paused_as_crashed();
         let goal = open_goal(player, at, Lang::En);
         let lanes = player.lanes().whole(player.clients());
-        let open = lanes.operations.iter().filter(|operation| operation.end == OperationEnd::Open);
+        let operations = lanes.operations.iter().filter(|it| it.end == OperationEnd::Open);
+        let transactions = lanes.transactions.iter().filter(|it| it.end == OperationEnd::Open);
+        // A transaction that others have finished stays open if its coordinator has crashed.
+        let coordinators = transactions
+            .map(|transaction| transaction.node)
+            .filter(|node| goal.is_some() && picture.nodes[node.index()].status != Status::Crashed);
+        let coordinators = coordinators.collect();
+        let blocked = goal.iter().flat_map(|goal| &goal.blocked).map(|view| view.block.clone());
+        let blocked: Vec<Block> = blocked.filter(|block| !block.is_down).collect();
+        // A commit protocol's goal also waits for nodes that are down, which holds nobody up.
+        let is_moot = |verdict: &Verdict| {
+            player.clients() == Clients::Transactors
+                && *verdict == Verdict::Impossible
+                && blocked.is_empty()
+        };
         FinalState {
             groups: player.groups(&awake, at),
-            is_goal_open: goal.is_some(),
-            blocked: goal
-                .into_iter()
-                .flat_map(|goal| goal.blocked)
-                .map(|view| view.block)
-                .collect(),
-            operations: open
-                .map(|operation| (*operation, lanes.key_name(operation.access.key)))
-                .collect(),
+            open_goal: goal.map(|goal| goal.verdict).filter(|verdict| !is_moot(verdict)),
+            blocked,
+            operations: operations.copied().collect(),
+            coordinators,
             paused_with_requests: activity.paused_with_requests.clone(),
             has_log: player.logs(at).is_some() && player.signatures(at).is_none(),
             at,
@@ -69,7 +82,10 @@ impl FinalState {
     }
 
     pub fn has_waiting(&self) -> bool {
-        self.is_goal_open || !self.operations.is_empty() || !self.paused_with_requests.is_empty()
+        self.open_goal.is_some()
+            || !self.operations.is_empty()
+            || !self.coordinators.is_empty()
+            || !self.paused_with_requests.is_empty()
     }
 
     /// Whether the protocol has quorums and no group has one.
@@ -111,14 +127,5 @@ impl FinalState {
         let highest = able.iter().map(term).max()?;
         let mut newest = able.into_iter().filter(|node| term(node) == highest);
         newest.next().filter(|_| newest.next().is_none())
-    }
-
-    /// The running nodes outside the main group, which is the one with a quorum, or else the
-    /// largest.
-    pub fn cut_off(&self) -> Vec<NodeId> {
-        let weight = |group: &&Group| (group.has_quorum, group.nodes.len());
-        let main = self.groups.iter().rev().max_by_key(weight);
-        let is_outside = |node: &NodeId| main.is_some_and(|main| !main.nodes.contains(node));
-        self.nodes().filter(is_outside).filter(|node| self.is_running(*node)).collect()
     }
 }

@@ -32,11 +32,11 @@ pub mod names {
     pub use crate::names::*;
 }
 pub mod narration {
+    pub use crate::narration::consequence::*;
     pub use crate::narration::cued::*;
-    pub use crate::narration::ending_text::circumstances;
-    pub use crate::narration::highlights::clients::completion;
+    pub use crate::narration::last_note::*;
     pub use crate::narration::traffic::matters;
-    pub use crate::narration::words::{auxiliary, joined, ms, name, names, sentence};
+    pub use crate::narration::words::names;
 }
 pub mod notation {
     pub use crate::notation::*;

@@ -34,11 +34,13 @@ pub fn print(run: &Run, as_json: bool, out: &mut impl Write) -> Result<(), CliEr
     Ok(())
 }
 
-/// The notes, and among them the explanation of the violation.
+/// The notes, and among them the explanation of the violation, unless an author has a note on it.
 fn in_order(narration: Narration) -> Vec<(Time, String)> {
+    let has_note = |at| narration.notes.iter().any(|note| note.by_author && note.moment == at);
+    let violation = narration.violation.filter(|violation| !has_note(violation.moment));
     let notes = narration.notes.into_iter().map(|note| (note.moment, note.text.en));
     let mut all: Vec<_> = notes.collect();
-    if let Some(ViolationStory { moment, headline, reason, .. }) = narration.violation {
+    if let Some(ViolationStory { moment, headline, reason, .. }) = violation {
         let text = format!("{} {}", headline.en, reason.en).trim_end().to_string();
         let ending = all.len().saturating_sub(1);
         all.insert(all[..ending].partition_point(|(at, _)| *at <= moment), (moment, text));

@@ -30,7 +30,7 @@ export default [
       assert.equal(await tab.count(".cluster .lock"), 3);
       await openTab(tab, "Checks");
       assert.match(await tab.text(".properties"), /Blocked: R1, R2/);
-      const blocked = "R1: T1 prepared since 27 ms, holds 1a, waiting for C1";
+      const blocked = "R1: T1 prepared, waiting for C1 since 27 ms";
       assert.ok((await tab.text(".properties .blocked")).startsWith(blocked));
       assert.ok((await tab.count(".spacetime .span.blocked")) >= 2);
       await axe(tab);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { act, axe, button, open, reach, simulated, state } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
-const NEW_LEADER = /S[23] is the leader in term 2/;
+const NEW_LEADER = /S[23] is the leader, and /;
 const NOTE = ".told-note > p";
 const OPTIONS = `.told-note >> ${button("Options")}`;
 const ended = (tab, wanted) => reach(tab, wanted, (now, wanted) => now.ending?.state === wanted, wanted);
@@ -35,7 +35,7 @@ export default [
       assert.match(await toLastNote(tab), NEW_LEADER);
       await axe(tab);
       await act(tab, "S2", "Crash");
-      assert.match((await ended(tab, "stuck")).ending.text, /There is no majority/);
+      assert.match((await ended(tab, "stuck")).ending.text, /no majority is reachable|With 1 of 3 up/);
       await toLastNote(tab);
       await act(tab, "S1", "Restart");
       await ended(tab, "settled");

@@ -44,11 +44,11 @@ fn the_player_says_what_the_fault_has_changed() {
 }
 
 #[test]
-fn nothing_is_stuck_unless_a_request_waits() {
+fn nothing_is_said_to_wait_unless_a_request_does() {
     for link in ["paxos.sandbox?f=29c0.113r0&until=2000", "crdt?f=60x0&until=2000"] {
-        assert!(!notes(link, "").contains("stuck"), "{link}");
+        assert!(!notes(link, "").contains("still waiting"), "{link}");
     }
-    assert!(!player("paxos.sandbox?f=29c0.113r0&until=2000", "2000").contains("is stuck"));
+    assert!(!player("paxos.sandbox?f=29c0.113r0&until=2000", "2000").contains("still waiting"));
     assert!(notes("crdt?f=60x0&until=2000", "").contains("R1 and R2 have different tags"));
 }
 
@@ -58,7 +58,14 @@ fn a_request_that_waits_is_not_blamed_on_another_goal() {
     let json = String::from_utf8(splitbrain(&["run", link, "--json"], "").stdout).unwrap();
     assert!(json.contains(r#""property":"Every request is answered"#), "{json}");
     assert!(!json.contains(r#""property":"Leader"#), "{json}");
-    assert!(notes(link, "").contains("P is stuck"));
+    assert!(notes(link, "").contains("P has not answered the request"));
+}
+
+#[test]
+fn an_authors_note_on_a_violation_stands_alone() {
+    let notes = notes("own.optimistic", "");
+    assert_eq!(notes.lines().count(), 1, "{notes}");
+    assert!(notes.contains("the balance is 110"), "{notes}");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::lanes::{Clients, OperationEnd};
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::ending::Ending;
@@ -45,26 +46,11 @@ fn is_running(picture: &Picture, node: NodeId) -> bool {
     matches!(picture.nodes[node.index()].status, Status::Up | Status::Writing)
 }
 
-/// The nodes that the clause ending in `is {what}` or `are {what}` names; `None` if it counts them.
-fn subjects(player: &dyn Player, text: &str, what: &str) -> Option<Vec<NodeId>> {
-    let mut named = Vec::new();
-    for clause in text.split(['.', ':', ';']).flat_map(|part| part.split(" and the ")) {
-        let verbs = [format!(" is {what}"), format!(" are {what}")];
-        let Some(who) = verbs.iter().find_map(|verb| Some(clause.split_once(verb)?.0)) else {
-            continue;
-        };
-        if who.ends_with(" nodes") {
-            return None;
-        }
-        if who.ends_with("believes it") {
-            continue;
-        }
-        let words: Vec<&str> = who.split([' ', ',']).collect();
-        let nodes = player.cluster().nodes.iter().filter(|node| words.contains(&&*node.name));
-        named.extend(nodes.map(|node| node.id));
-    }
-    named.sort_unstable();
-    Some(named)
+/// The nodes that `text` names before `words`; `None` if it lacks these words.
+fn subjects(player: &dyn Player, text: &str, words: &str) -> Option<Vec<NodeId>> {
+    let names: Vec<&str> = text.split_once(words)?.0.split([' ', ',']).collect();
+    let nodes = player.cluster().nodes.iter().filter(|node| names.contains(&&*node.name));
+    Some(nodes.map(|node| node.id).collect())
 }
 
 /// Whether some running voter has two-way links to enough running voters of every quorum.
@@ -103,14 +89,19 @@ fn loses_goal_after(player: &dyn Player, first: u32) -> bool {
     (first..player.event_count()).map(holds).skip_while(|holds| !holds).any(|holds| !holds)
 }
 
-/// Whether a request that was made after the last fault has succeeded, on a side with a quorum.
-fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
-    let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max();
+/// The final groups, in which a paused node counts as down.
+fn awake_groups(player: &dyn Player, picture: &Picture) -> Vec<Group> {
     let mut picture = picture.clone();
     for node in picture.nodes.iter_mut().filter(|node| node.status == Status::Paused) {
         node.status = Status::Crashed;
     }
-    let groups = player.groups(&picture, end_of(player));
+    player.groups(&picture, end_of(player))
+}
+
+/// Whether a request that was made after the last fault has succeeded, on a side with a quorum.
+fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
+    let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max();
+    let groups = awake_groups(player, picture);
     let served = player.lanes().operations.iter().filter(|one| {
         Some(one.asked.event) > last_fault && matches!(one.end, OperationEnd::Answered(_))
     });
@@ -118,13 +109,6 @@ fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
     groups.iter().any(|group| {
         group.has_quorum == Some(true) && clients.iter().any(|it| group.nodes.contains(it))
     })
-}
-
-/// Whether `text` begins by saying that the run has settled, in a script's words if it has some.
-fn says_settled(player: &dyn Player, text: &str) -> bool {
-    let ending = player.script().and_then(|script| script.conclusion(end_of(player)));
-    let words = ending.map_or("The cluster has settled".to_string(), |ending| ending.en);
-    text.to_lowercase().starts_with(&format!("{}.", words.to_lowercase()))
 }
 
 /// Whether the nodes have got more requests than they have answered, or one has yet to get its own.
@@ -137,56 +121,61 @@ fn has_request(player: &dyn Player) -> bool {
         || player.picture(end_of(player)).nodes.iter().any(is_paused)
 }
 
-/// The claims of `text` that the final state does not bear out.
-fn false_claims(player: &dyn Player, text: &str) -> Vec<&'static str> {
-    let picture = player.picture(end_of(player));
-    let nodes = || player.cluster().nodes.iter().map(|node| node.id);
+/// The claims of `text` that the final state does not bear out, and what it should have said.
+fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'static str> {
+    let (end, cluster) = (end_of(player), player.cluster());
+    let is_invariant =
+        |index: usize| cluster.properties[index].property.kind == PropertyKind::Safety;
+    let is_unsafe = player.violations(Lang::En).iter().any(|it| is_invariant(it.property));
+    if is_unsafe || text.contains(" is violated") {
+        return Vec::from_iter((is_unsafe != text.contains(" is violated")).then_some("violated"));
+    }
+    let picture = player.picture(end);
     let look = |node: NodeId| &picture.nodes[node.index()];
-    let names = |what: &str, has: &dyn Fn(NodeId) -> bool| {
-        let actual: Vec<NodeId> = nodes().filter(|node| has(*node)).collect();
-        subjects(player, text, what).is_none_or(|named| named == actual)
-    };
+    let running =
+        || cluster.nodes.iter().map(|node| node.id).filter(|it| is_running(&picture, *it));
+    let says = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
     let open = player.lanes().operations.iter().filter(|one| one.end == OperationEnd::Open);
-    let open: Vec<_> = open.map(|one| &player.cluster().nodes[one.client.index()].name).collect();
-    let is_done = results(player).0 && open.is_empty();
-    // PBFT replaces its primary only when a request waits.
-    let has_log =
-        player.logs(end_of(player)).is_some() && player.signatures(end_of(player)).is_none();
+    let open: Vec<NodeId> = open.map(|one| one.client).collect();
+    let waiting: Vec<_> = open.iter().filter(|client| is_running(&picture, **client)).collect();
+    let is_waiting_named = match waiting[..] {
+        [] => true,
+        [client] => text.starts_with(&format!("{}’s ", cluster.nodes[client.index()].name)),
+        _ => text.starts_with(&format!("{} requests are still waiting", waiting.len())),
+    };
+    let blocked: Vec<NodeId> = running().filter(|node| look(*node).blocked.is_some()).collect();
+    let is_done = open.is_empty()
+        && (results(player).0 || player.clients() == Clients::Transactors && blocked.is_empty());
+    let groups = awake_groups(player, &picture);
+    let group = |node: &NodeId| groups.iter().find(|it| it.nodes.contains(node)).unwrap();
     let leads = |node: &NodeId| is_running(&picture, *node) && look(*node).ring == Outline::Double;
-    let leader = ["the leader", "the primary"].map(|role| subjects(player, text, role));
+    let has_leader = running().any(|it| leads(&it) && group(&it).has_quorum == Some(true));
+    let leader = [" is the leader", " is the primary"].map(|role| subjects(player, text, role));
     let leader: Vec<NodeId> = leader.into_iter().flatten().flatten().collect();
-    let denies_quorum = ["There is no majority", "There is no quorum", "No group has a "]
-        .iter()
-        .any(|it| text.contains(it));
-    let is_settled = says_settled(player, text);
-    let is_explained = text.contains("A request is waiting at") || text.contains("livelock");
-    let cut_off = subjects(player, text, "cut off").unwrap_or_default();
-    let is_cut = |node: &NodeId| picture.cuts.iter().any(|(a, b)| a == node || b == node);
-    let verdict = text.split('.').next().unwrap();
-    let stuck = subjects(player, verdict, "stuck").unwrap_or_default();
-    let stuck = if player.clients() == Clients::Nodes { stuck } else { Vec::new() };
+    // PBFT replaces its primary only when a request waits.
+    let has_log = player.logs(end).is_some() && player.signatures(end).is_none();
+    let is_served = says(&["very request is answered", "o request is waiting"]);
+    let denies_quorum = says(&[" up, no ", " connected, no "]);
+    let is_paused = |node: &NodeId| look(*node).status == Status::Paused;
+    let paused = [" is paused", " are paused"].map(|words| subjects(player, text, words));
     let claims = [
-        ("verdict", open.is_empty() || verdict.ends_with(" stuck")),
-        ("stuck without a request", !verdict.ends_with(" stuck") || has_request(player)),
+        ("one sentence", player.script().is_some() || !text.contains(". ")),
+        ("settled", state != EndState::Settled || is_done),
+        ("served", !is_served || is_done),
+        ("waiting", is_waiting_named && (open.is_empty() || says(&["still waiting"]))),
+        ("waiting without a request", !says(&["still waiting"]) || has_request(player)),
+        ("blocked", subjects(player, text, " voted yes").unwrap_or_default() == blocked),
+        ("paused", paused.iter().flatten().flatten().all(is_paused)),
+        ("no server", !says(&["no server is"]) || waiting.iter().all(|it| group(it).running == 0)),
         (
-            "subject",
-            stuck.iter().all(|node| {
-                open.contains(&&player.cluster().nodes[node.index()].name)
-                    || look(*node).status == Status::Paused
-            }),
+            "no quorum in reach",
+            !says(&["majority is reachable", "quorum is reachable"])
+                || waiting.iter().all(|it| group(it).has_quorum == Some(false)),
         ),
-        ("settled", !is_settled || is_done),
-        ("stuck", is_settled || !is_done || has_log || is_explained),
-        ("no request", !text.contains("No request is waiting") || is_done),
-        ("waiting", open.len() > 4 || open.iter().all(|who| text.contains(&format!("{who}’s ")))),
-        ("down", names("down", &|node| look(node).status == Status::Crashed)),
-        ("paused", names("paused", &|node| look(node).status == Status::Paused)),
-        ("blocked", names("blocked", &|n| is_running(&picture, n) && look(n).blocked.is_some())),
-        ("cut off", cut_off.iter().all(is_cut)),
-        ("quorum", denies_quorum != has_quorum(player, &picture)),
+        ("quorum", denies_quorum != has_quorum(player, &picture) || !is_done && !denies_quorum),
         ("leader", player.clients() != Clients::Nodes || leader.iter().all(leads)),
-        ("one leader", !(has_log && is_settled) || leader.len() == 1),
-        ("no leader", !text.contains("There is no leader") || !nodes().any(|node| leads(&node))),
+        ("one leader", !(has_log && is_served) || leader.len() == 1),
+        ("no leader", !says(&["Without a leader", "no server leads"]) || !has_leader),
     ];
     claims.into_iter().filter(|(_, holds)| !holds).map(|(claim, _)| claim).collect()
 }
@@ -196,7 +185,7 @@ fn mistake(scenario: &Scenario) -> Option<String> {
     let mut player = grown(scenario);
     let ending = Ending::of(&*player).expect("a simulated run");
     let note = ending.note(&Narration::default(), &*player, None, (None, Time::ZERO));
-    let mut wrong = false_claims(&*player, &note.text.en);
+    let mut wrong = false_claims(&*player, &note.text.en, ending.settling.state);
     // Twice the time changes no result, except that a livelock goes on changing the goal.
     let (before, Moment { applied, time: end }) = (results(&*player), end_of(&*player));
     player.lengthen(end + end.us());
@@ -217,36 +206,35 @@ fn ending_of(link: &str) -> Ending {
 #[test]
 fn endings_say_why_in_the_words_of_the_field() {
     let mut wrong = Vec::new();
-    for (link, parts) in [
-        ("raft.first?f=115c2", ["has settled", "is the leader in term 2", "S1 is down"]),
+    for (link, expected) in [
+        ("raft.first?f=115c2", "S3 is the leader, and every request is answered."),
         (
             "raft.first?f=115c2.115c3",
-            ["is stuck", "C2’s read of x is still", "There is no majority"],
+            "C2’s read of x is still waiting, because no majority is reachable.",
         ),
-        ("raft.first?f=240c2.240c3", ["No request is waiting", "no majority", "S3 cannot win"]),
-        (
-            "raft.first?f=240x2.240x3",
-            ["No request is waiting", "No group has a majority", "cut off"],
-        ),
-        ("raft.first?f=115c2.115c3.5000r2", ["has settled", "No request is waiting", "S2 is down"]),
+        ("raft.first?f=240c2.240c3", "With 1 of 3 up, no write can succeed."),
+        ("raft.first?f=240x2.240x3", "With no majority connected, no write can succeed."),
+        ("raft.first?f=115c2.115c3.5000r2", "S3 is the leader, and every request is answered."),
         (
             "raft?n=5&until=4200&q=5-2-timeout.70-0-wx1.150-1-rx.1000-1-wx1.1200-0-rx&f=700x0-2",
-            ["C1 is stuck.", "C1 and S1 are cut off", "S3 is the leader"],
+            "C1’s read of x is still waiting, because no majority is reachable.",
         ),
-        ("paxos?f=200c0", ["has settled", "“blue” is chosen", "P1 is down"]),
-        ("commit?f=200c0", ["has settled", "T1 committed", "C1 is down"]),
-        ("backup.first?f=50c2", ["has settled", "S3 is the primary", "S1 is down"]),
-        ("lock.pause?f=10c5", ["This is a livelock", "lost again", "D is down"]),
-        ("own.election?f=500c0", ["This is a livelock", "lost again", "N1 is down"]),
-        ("paxos.first?f=10c0", ["No value is chosen", "no live proposer", "P1 is down"]),
-        ("ring?f=3000c0", ["has settled", "every key is on its replicas", "A is down"]),
+        ("paxos?f=200c0", "“blue” is chosen in ballot 1·P1."),
+        ("commit?f=200c0", "T1 is committed."),
+        ("commit.sandbox?f=33c2", "T1 is committed, but still in doubt at R2."),
+        ("threephase.sandbox?f=13c0", "T1 is aborted."),
+        ("backup.first?f=50c2", "S3 is the primary, and every request is answered."),
+        ("lock.pause?f=10c5", "This is a livelock: the goal keeps being reached and lost again."),
         (
-            "commit.transfer?f=27c0",
-            ["is stuck", "R1 and R2 are blocked", "they voted yes and the coordinator C1 is down"],
+            "own.election?f=500c0",
+            "This is a livelock: the goal keeps being reached and lost again.",
         ),
+        ("paxos.first?f=10c0", "No value is chosen, and no live proposer has a pending request."),
+        ("ring?f=3000c0", "All views agree, and every key is on its replicas."),
+        ("commit.transfer?f=27c0", "R1 and R2 voted yes and cannot reach C1, so they are blocked."),
     ] {
         let text = ending_of(link).text.en;
-        if !parts.iter().all(|part| text.contains(part)) {
+        if text != expected {
             wrong.push(format!("{link}: {text}"));
         }
     }
@@ -259,7 +247,7 @@ fn a_script_that_never_rests_stops_at_the_limit() {
     let scenario = catalog::own_scripts::scenario(script).expect("a script");
     let ending = Ending::of(&*grown(&scenario)).expect("a simulated run");
     assert_eq!(ending.settling.state, EndState::Limit);
-    assert!(ending.text.en.starts_with("The run reached its length limit"), "{}", ending.text.en);
+    assert!(ending.text.en.contains("at its length limit"), "{}", ending.text.en);
 }
 
 #[test]

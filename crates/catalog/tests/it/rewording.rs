@@ -13,21 +13,26 @@ use splitbrain_layout::stage::scene::Scene;
 use splitbrain_layout::stage::{Stage, StagePlan};
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::groups::Group;
+use splitbrain_presentation::history::ClientAct;
 use splitbrain_presentation::internal::identity::EventIdentity;
+use splitbrain_presentation::internal::narration::{Consequence, Difference, Observations};
 use splitbrain_presentation::internal::notation::{Labels, ShortHolding, split_label};
+use splitbrain_presentation::lanes::{Clients, Lanes};
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::narration::first_difference;
 use splitbrain_presentation::narration::node_action::first_visible_difference;
 use splitbrain_presentation::narration::repetition::time_of_repetition;
 use splitbrain_presentation::player::*;
+use splitbrain_presentation::remark::Remark;
 use splitbrain_presentation::roles::NodeRole;
 use splitbrain_presentation::settling::Activity;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 
-/// A run whose texts about events, findings and blocked nodes are all replaced by one word.
+/// A run whose texts about events, answers, findings and blocked nodes are all one word.
 struct Reworded(Box<dyn Player>, &'static str);
 
 macro_rules! unchanged {
@@ -61,6 +66,10 @@ impl Player for Reworded {
         cone(event: u32) -> Cone;
         fault_outcomes() -> Vec<FaultOutcome>;
         violations(lang: Lang) -> Vec<ViolationView>;
+        clients() -> Clients;
+        lanes() -> &Lanes;
+        client_acts(event: u32) -> Vec<ClientAct>;
+        request_word(event: u32) -> Option<RequestText>;
         trace_hash() -> u64;
         timeline() -> String;
     }
@@ -75,6 +84,11 @@ impl Player for Reworded {
         event.details.fill(self.1.to_string());
         event.notes.fill(self.1.to_string());
         Some(event)
+    }
+
+    fn remarks(&self, event: u32) -> Vec<Remark> {
+        let text = || LocalizedText::same(self.1);
+        self.0.remarks(event).into_iter().map(|it| Remark { text: text(), ..it }).collect()
     }
 
     fn findings(&self) -> Vec<(u32, LocalizedText)> {
@@ -144,9 +158,51 @@ fn the_awaited_node_is_found_however_it_is_worded() {
     scenario.until = Time::from_ms(5_000);
     let text = |run: &dyn Player| Ending::of(run).unwrap().text.en;
     let expected = text(&*finished(&scenario));
-    assert!(expected.contains("the coordinator C1 is down"), "{expected}");
-    let found = text(&Reworded(finished(&scenario), "of the bank"));
-    assert_eq!(found, expected.replace("coordinator C1", "coordinator of the bank"));
+    assert!(expected.contains("cannot reach C1"), "{expected}");
+    let found = text(&Reworded(finished(&scenario), "the bank"));
+    assert_eq!(found, expected.replace("C1", "the bank"));
+}
+
+/// What the faults of `with` have changed, without its texts.
+fn difference(with: &dyn Player, without: &dyn Player) -> Option<Difference> {
+    let [ours, theirs] = [with, without].map(|run| {
+        let mut seen = Observations::new(run);
+        while seen.scan(run) {}
+        seen
+    });
+    let faults = &with.fault_outcomes()[..1];
+    let mut difference = Consequence::of(faults, (with, &ours), (without, &theirs))?.difference;
+    match &mut difference {
+        Difference::Changed { with, without } | Difference::Shifted { with, without } => {
+            (with.text, without.text) = Default::default();
+        }
+        Difference::Missing(without) => without.text = LocalizedText::default(),
+        _ => {}
+    }
+    Some(difference)
+}
+
+#[test]
+fn a_fault_has_the_same_consequence_however_answers_and_findings_are_worded() {
+    for (base, faults) in [
+        ("commit?n=2&until=900", "26c0.300r0"),
+        ("commit?n=2&until=900", "26c0"),
+        ("commit?n=2&until=900", "10c2"),
+        ("commit?n=2&until=900", "34675ud0-2-2"),
+        ("paxos.sandbox?until=900", "10c2"),
+        ("paxos.sandbox?until=900", "11c1"),
+    ] {
+        let link = format!("{base}&f={faults}");
+        let expected = difference(&*finished(&open(&link)), &*finished(&open(base)));
+        assert!(expected.is_some(), "{link}");
+        for word in ["x", "y"] {
+            assert_eq!(
+                difference(&reworded(&link, "x"), &reworded(base, word)),
+                expected,
+                "{link}"
+            );
+        }
+    }
 }
 
 /// The deprecated `in_chinese` edits the English, and is the reference for today's labels.

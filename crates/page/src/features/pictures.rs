@@ -230,7 +230,7 @@ fn lanes(context: &RenderContext) -> Html {
 /// Returns the marks of what the reader's fault has changed, while the ending says so.
 fn consequence(context: &RenderContext) -> Option<(Marks, DrawConsequence)> {
     let story = &context.model.story;
-    let told = story.consequence.as_ref().filter(|_| context.has_focus() && story.is_at_ending());
+    let told = story.rerun.as_ref().filter(|_| context.has_focus() && story.is_at_ending());
     Some((told?.marks?, context.loaded.editing?.consequence))
 }
 

@@ -9,7 +9,7 @@ use splitbrain_presentation::narration::reading::Named;
 use splitbrain_presentation::narration::schedule::{Schedule, TimeScale};
 use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::{MessageView, Moment, Picture};
-use splitbrain_render::story::consequence::Consequence;
+use splitbrain_render::story::consequence::Rerun;
 use splitbrain_scenario::gallery::{ExperimentStory, Lesson, Source};
 use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario::validate::ValidScenario;
@@ -178,7 +178,7 @@ pub struct StoryState {
     /// Whether the last note says how the run ends.
     pub has_ending_note: bool,
     /// What the reader's last fault has changed.
-    pub consequence: Option<Rc<Consequence>>,
+    pub rerun: Option<Rc<Rerun>>,
     /// Whether the run was narrated before the code that finds a consequence had loaded.
     pub is_unexplained: bool,
     /// Whether the address named only a protocol or a topic, which opens its plain run.

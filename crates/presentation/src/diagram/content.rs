@@ -12,7 +12,7 @@ use crate::diagram::overview::Overview;
 use crate::names::CANDIDATE;
 use crate::narration::schedule::Skip;
 use crate::player::{BandKind, Cone, EventCategory, Mark, Player, Window};
-use crate::roles::{MessageClass, RoleSpan, RoleStyle};
+use crate::roles::{MessageClass, RoleSpan};
 
 /// The items to show even though the diagram would hide them by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -113,7 +113,7 @@ impl Content {
         let spans = player.role_spans().iter().take_while(|span| span.from.time <= to);
         let spans = spans.filter(|span| span.to.is_none_or(|end| end.time >= from));
         let spans = spans.filter(|span| !span.role.style.is_client() && filter.has_lane(span.node));
-        let roles = spans.map(|span| filter.role(span)).collect();
+        let roles = spans.copied().collect();
         Content { roles, window, timeouts, hidden_nodes, has_shared_lane }
     }
 }
@@ -216,17 +216,6 @@ impl<'a> Filter<'a> {
             || sent.any(|id| self.keeps_message(id))
             || role_begun(player, index).is_some()
             || self.events.binary_search(&index).is_ok()
-    }
-
-    /// Returns the span as it is drawn. While PreVotes are hidden, a pre-candidate appears as a
-    /// follower in its current term.
-    fn role(&self, span: &RoleSpan) -> RoleSpan {
-        let mut span = *span;
-        if self.hidden.contains(Hideable::PreVotes) && sends_prevote(self.player, span.from.event) {
-            span.role.style = RoleStyle::Member;
-            span.role.term.iter_mut().for_each(|term| term.number = term.number.saturating_sub(1));
-        }
-        span
     }
 }
 

@@ -3,13 +3,16 @@
 //! run's own events.
 
 pub mod causes;
+pub(crate) mod consequence;
 pub(crate) mod cued;
 pub mod dead_end;
 pub mod ending;
-pub(crate) mod ending_text;
+mod ending_text;
 pub mod highlights;
+pub(crate) mod last_note;
 pub(crate) mod markers;
 pub mod node_action;
+mod outcome;
 pub mod reading;
 pub mod repetition;
 pub mod schedule;

@@ -12,7 +12,7 @@ use crate::allowance::Allowance;
 use crate::identity::EventIdentity;
 use crate::localized;
 use crate::narration::highlights::{fault_sentence, request_sentence};
-use crate::narration::words::{self, at_time, joined, name, names};
+use crate::narration::words::{self, joined, name, names};
 use crate::narration::{first_difference, first_differing_finding, time_of};
 use crate::player::{EventCategory, EventView, MessageView, Moment, ParamText, Player};
 use crate::remark::plain_answer;
@@ -282,9 +282,11 @@ pub fn told_with_rule(
     let other = Event::of(fixed_run, difference.other)?;
     let with_rule = with_rule(rule);
     if !is_same_place(&event, &other) && other.en.time < event.en.time {
-        let mut earlier = at_time(other.en.time, &sentence(fixed_run, &other, &[]));
-        earlier.en[..1].make_ascii_lowercase();
-        return Some((localized!("{}, {}", "{}，{}", with_rule, earlier), true));
+        let (ms, earlier) = (words::ms(other.en.time.us()), sentence(fixed_run, &other, &[]));
+        return Some((
+            localized!("{}, at {ms} ms: {}", "{}，{ms} ms 时，{}", with_rule, earlier),
+            true,
+        ));
     }
     let differ =
         |(event, other): &(Event, Event)| event.actions(player) != other.actions(fixed_run);

@@ -10,16 +10,8 @@ use crate::player::ClusterInfo;
 const SECONDS_MIN: f64 = 3.0;
 const SECONDS_MAX: f64 = 15.0;
 const NAMED_MAX: usize = 4;
-const SHORT_NAME: usize = 4;
-/// The word "value" in a note usually means a value, not the message `Value`.
-const VALUE: &str = "value";
 /// A protocol name whose last word would otherwise be taken for the message `Commit`.
 const PAXOS_COMMIT: &str = "Paxos Commit";
-/// Chinese verbs that stand for a message, each with the message's name.
-const CHINESE_VERBS: [(&str, &str); 3] =
-    [("承诺", "Promise"), ("接受", "Accepted"), ("投票", "Vote")];
-/// The suffix that turns a Chinese verb into a role, as in 接受者 (acceptor).
-const ROLE_SUFFIX: char = '者';
 /// What may follow the name of a node, besides verbs that end in -s or -sn’t.
 const AFTER_NAMES: [&str; 15] = [
     "and", "or", "can", "may", "must", "will", "had", "did", "alone", "then", "off", "to", "from",
@@ -93,7 +85,6 @@ pub fn spans(text: &str, cluster: &ClusterInfo) -> Vec<Span> {
             _ if rest.starts_with(PAXOS_COMMIT) => PAXOS_COMMIT.len(),
             '“' => rest.find('”').map_or(first.len_utf8(), |end| end + '”'.len_utf8()),
             _ if is_word(first) => rest.find(|letter| !is_word(letter)).unwrap_or(rest.len()),
-            _ if message_of_chinese_verb(rest).is_some() => 2 * first.len_utf8(),
             _ => first.len_utf8(),
         };
         let (part, after) = rest.split_at(length);
@@ -113,7 +104,7 @@ pub fn spans(text: &str, cluster: &ClusterInfo) -> Vec<Span> {
 
 /// Whether the word “A”, followed by the text `after`, is the article rather than a node's name. A
 /// name is followed by a verb, a conjunction or a preposition.
-pub(super) fn is_article(after: &str) -> bool {
+fn is_article(after: &str) -> bool {
     let next = after.trim_start().split(|letter: char| !letter.is_ascii_lowercase()).next();
     let next = next.filter(|next| !next.is_empty() && after.starts_with(' '));
     let is_verb = |next: &str| next.ends_with('s') || next.ends_with("sn");
@@ -130,48 +121,13 @@ fn is_word(letter: char) -> bool {
     is_in_word(letter) || letter == '·'
 }
 
-/// The node or message kind that a word names. A verb names the message that reports it: "promises"
-/// is Promise, and "accepts" is Accepted.
+/// The node or kind of message whose exact name a word is.
 fn named(word: &str, cluster: &ClusterInfo) -> Named {
     if let Some(node) = cluster.nodes.iter().find(|node| node.name == word) {
         return Named::Node(node.id);
     }
-    if let Some(name) = message_of_chinese_verb(word) {
-        let kind = cluster.message_kinds.iter().position(|kind| kind.name == name);
-        return kind.map_or(Named::Nothing, |kind| Named::Message(kind as u8));
-    }
-    // Short names such as “No”, and words of the protocol's name, are words of every other sentence
-    // unless they are capitalised. Names are ASCII, and Unicode's case tables would add 7 KB to the
-    // first download.
-    let protocol = cluster.protocol.en.to_ascii_lowercase();
-    let is_verb = word.starts_with(|letter: char| letter.is_ascii_lowercase());
-    let is_form = |name: &str| {
-        let name = name.to_ascii_lowercase();
-        let lower = word.to_ascii_lowercase();
-        let is_same = lower == name || lower.strip_suffix('s') == Some(&name);
-        let is_common = name.len() <= SHORT_NAME || protocol.contains(&name) || name == VALUE;
-        is_same && (!is_common || word.starts_with(|letter: char| letter.is_ascii_uppercase()))
-    };
-    let kinds = &cluster.message_kinds;
-    let Some(kind) = kinds.iter().position(|kind| is_form(kind.name)) else {
-        return Named::Nothing;
-    };
-    let is_answer = |name: &str| {
-        let end = name.strip_prefix(kinds[kind].name);
-        end.is_some_and(|end| end == "ed" || end == "d")
-    };
-    let answer = kinds.iter().position(|kind| is_verb && is_answer(kind.name));
-    Named::Message(answer.unwrap_or(kind) as u8)
-}
-
-/// The name of the message whose Chinese verb `text` begins with.
-fn message_of_chinese_verb(text: &str) -> Option<&'static str> {
-    let mut said = CHINESE_VERBS.into_iter();
-    let (_, name) = said.find(|(verb, _)| {
-        let rest = text.strip_prefix(verb);
-        rest.is_some_and(|rest| !rest.starts_with(ROLE_SUFFIX))
-    })?;
-    Some(name)
+    let kind = cluster.message_kinds.iter().position(|kind| kind.name == word);
+    kind.map_or(Named::Nothing, |kind| Named::Message(kind as u8))
 }
 
 /// The nodes that a note names, each once.

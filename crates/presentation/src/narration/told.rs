@@ -27,18 +27,14 @@ pub struct Cast {
 pub struct NamedKind {
     /// An index into the cluster's kinds of messages.
     pub kind: u8,
-    /// Whether the text uses the exact name, rather than a form such as "promises". Only an exact
-    /// name can refer to a message from before the previous note.
+    /// Whether it may also refer to a message from before the previous note.
     pub is_by_name: bool,
 }
 
 impl Cast {
     pub fn of(text: &str, cluster: &ClusterInfo) -> Cast {
         let kinds = spans(text, cluster).into_iter().filter_map(|span| match span.names {
-            Named::Message(kind) => {
-                let is_by_name = cluster.message_kinds[usize::from(kind)].name == span.text;
-                Some(NamedKind { kind, is_by_name })
-            }
+            Named::Message(kind) => Some(NamedKind { kind, is_by_name: true }),
             _ => None,
         });
         Cast { nodes: named_nodes(text, cluster), kinds: kinds.collect() }
@@ -64,8 +60,8 @@ pub fn told_messages(
     told
 }
 
-/// The messages of a kind that were in flight since the previous note. If there are none, an exact
-/// name refers to the latest earlier ones.
+/// The messages of a kind that were in flight since the previous note. If there are none, a name
+/// refers to the latest earlier ones.
 fn of_kind(
     player: &dyn Player,
     named: NamedKind,

@@ -2,7 +2,7 @@
 //! it, which affects only the wording and never the meaning.
 
 use splitbrain_base::internal::capitalised;
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -60,52 +60,30 @@ pub fn ms(us: u64) -> u64 {
     (us + 500) / 1_000
 }
 
-/// For instance "At 528 ms, S1 commits entry 2."
+/// For instance "At 528 ms: S1 commits entry 2."
 pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
     let ms = ms(time.us());
-    // These words begin sentences of the narration, and are no names.
-    const OPENERS: [&str; 12] = [
-        "A",
-        "All",
-        "An",
-        "Bit",
-        "Entry",
-        "No",
-        "Operation",
-        "Sequence",
-        "Slot",
-        "The",
-        "With",
-        "You",
-    ];
-    let is_common = text.en.split(' ').next().is_some_and(|word| OPENERS.contains(&word));
-    let is_node = text.en.starts_with("A ") && !super::reading::is_article(&text.en[1..]);
-    let mut en = text.en.clone();
-    if is_common && !is_node {
-        en[..1].make_ascii_lowercase();
-    }
-    LocalizedText::new(format!("At {ms} ms, {en}"), format!("{ms} ms 时，{}", text.zh))
+    localized!("At {ms} ms: {}", "{ms} ms 时，{}", text)
 }
 
-/// The value of a rule as a predicate, with one colon: "is now: a majority", "is off: no checks".
-pub(crate) fn is_now(value: &LocalizedText) -> LocalizedText {
-    if value.en.starts_with("off: ") {
-        localized!("is {}", "已{}", value)
-    } else {
-        localized!("is now: {}", "现在是：{}", value)
-    }
+/// A property's name, in quotes if its words would run into the sentence.
+pub(crate) fn property_name(cluster: &ClusterInfo, property: usize) -> LocalizedText {
+    let text = cluster.properties[property].text;
+    let name = LocalizedText::new(text.name(Lang::En), text.name(Lang::Zh));
+    if name.en.contains(' ') { localized!("“{}”", "“{}”", name) } else { name }
 }
 
-/// The verb that repeats a predicate in "and so does B" or "and so are B and C".
-pub fn auxiliary(predicate: &str, subjects: usize) -> &'static str {
-    let [one, many] = if predicate.starts_with("is ") { ["is", "are"] } else { ["does", "do"] };
-    if subjects == 1 { one } else { many }
+/// The text with a space before its Chinese, if that begins with Latin letters.
+pub(crate) fn spaced(text: &LocalizedText) -> LocalizedText {
+    let gap = if text.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
+    localized!("{}", "{gap}{}", text)
 }
 
 /// Whether a sentence has a single clause, so that an appended "again" applies to all of it.
 pub(crate) fn is_one_clause(sentence: &str) -> bool {
     !sentence.contains([',', ':'])
 }
+
 #[cfg(test)]
 mod tests {
     use super::sentence_case;

@@ -11,7 +11,7 @@ use crate::checks::{BYZANTINE_NODE, Check, SoFar};
 use crate::playback::{FINDINGS_MAX, Playback, pick};
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
-use crate::script::run::OpenGoals;
+use crate::script::run::{MissedGoal, OpenGoals};
 use crate::script::view::ANSWERED;
 
 impl<P: ProtocolView> Playback<P> {
@@ -68,7 +68,7 @@ impl<P: ProtocolView> Playback<P> {
             let own = part(goal, both.verdict, both.text.clone());
             return [own, part(answered, Verdict::Holds, none.into())];
         };
-        let own = match (missed, both.verdict) {
+        let own = match (missed.map(MissedGoal::text), both.verdict) {
             (None, _) => part(goal, Verdict::Holds, String::new()),
             (Some(why), Verdict::Stalled { since }) => {
                 part(goal, Verdict::Waiting { since }, pick(why, lang))

@@ -1,6 +1,7 @@
 //! What the page, figures and exports ask about the run of a script.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -32,7 +33,24 @@ pub struct OpenGoals {
     /// The first node that has yet to answer a request, and the text that reports this to the user.
     pub unanswered: Option<(NodeId, LocalizedText)>,
     /// Why an `eventually` is not known to be true.
-    pub missed: Option<LocalizedText>,
+    pub missed: Option<MissedGoal>,
+}
+
+/// Why a script's goal is not reached.
+pub struct MissedGoal {
+    pub words: LocalizedText,
+    /// The values that make it false, unless the script has words of its own for them.
+    pub values: Option<LocalizedText>,
+}
+
+impl MissedGoal {
+    /// The words, followed by the values.
+    pub fn text(self) -> LocalizedText {
+        match self.values {
+            Some(values) => localized!("{}: {}", "{}：{}", self.words, values),
+            None => self.words,
+        }
+    }
 }
 
 /// The time of each event that records something, with all transactions recorded by then.

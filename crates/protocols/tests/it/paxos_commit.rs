@@ -108,7 +108,7 @@ fn stories_show_what_they_say() {
     let progress = player.properties(end(&*player, &scenario), Lang::En).pop().expect("the goal");
     assert_eq!(
         (progress.verdict, progress.text.as_str()),
-        (Verdict::Impossible, "blocked: R1, R2, R3")
+        (Verdict::Impossible, "R1, R2 and R3 are blocked")
     );
 }
 

@@ -15,7 +15,7 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::TimedFault;
 
-use crate::story::consequence::Consequence;
+use crate::story::consequence::Rerun;
 
 pub type SharedPlayer = Rc<RefCell<Box<dyn Player>>>;
 
@@ -50,8 +50,8 @@ pub struct Subject {
     pub earlier: Option<Rc<Narration>>,
     /// The run goes on beyond its present end.
     pub is_endless: bool,
-    /// What the reader's fault has changed, if that is known from before the run grew.
-    pub consequence: Option<Rc<Consequence>>,
+    /// The run without the reader's fault, if that is known from before this one grew.
+    pub rerun: Option<Rc<Rerun>>,
 }
 
 impl Subject {
@@ -89,7 +89,7 @@ impl Subject {
             change: change(&run, &switched),
             switched,
             is_endless: false,
-            consequence: None,
+            rerun: None,
             run,
         }
     }
@@ -119,7 +119,13 @@ fn authored_faults(run: &ToldRun, original: &Scenario) -> Vec<TimedFault> {
 fn change(run: &ToldRun, switched: &[&'static str]) -> Option<Change> {
     let entry = entry_of(&run.script)?;
     if is_experiment_made(&run.script) {
-        return Some(Change::Experiment(entry.answer));
+        // A run that is cut short may end before what the answer tells.
+        let is_whole = experiment_of(entry).is_some_and(|(_, made)| run.script.until >= made.until);
+        return Some(Change::Experiment(if is_whole {
+            entry.answer
+        } else {
+            StaticText::default()
+        }));
     }
     let param = run.cluster.params.iter().find(|param| switched.contains(&param.spec.key));
     // Faults of the reader's own are an experiment to which nobody has written an answer.

@@ -7,7 +7,7 @@ use std::task::{Context, Poll, Waker};
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::narration::tell_run;
+use splitbrain_presentation::internal::narration::{EndingContext, last_note, tell_run};
 use splitbrain_presentation::narration::ending::{Ending, time_of_last_news};
 use splitbrain_presentation::narration::highlights::Highlights;
 use splitbrain_presentation::narration::node_action::KeptRule;
@@ -24,9 +24,9 @@ use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 
-use crate::story::consequence::Consequence;
+use crate::story::consequence::Rerun;
 use crate::story::cues::first_needing_broken_rule;
-use crate::story::explanation::{Draft, Explain};
+use crate::story::explanation::{Explain, Explanation};
 use crate::story::subject::Subject;
 
 /// Of a longer run only the ending is told, unless it has grown to that length.
@@ -47,7 +47,7 @@ pub struct Told {
     pub has_ending_note: bool,
     /// As in [`Subject`].
     pub switched: Vec<&'static str>,
-    pub consequence: Option<Rc<Consequence>>,
+    pub rerun: Option<Rc<Rerun>>,
 }
 
 /// The work of telling one run.
@@ -116,12 +116,12 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
     if !is_changed {
         wait_for_all_sides(&mut narration, subject);
     }
-    let ending = ending_note(subject, &endings, &narration, is_changed);
-    let mut draft = Draft { narration, ending, consequence: None };
-    if let Some((explain, ending)) = explain.zip(endings.get(subject.side)) {
-        draft = explain(subject, &highlights, ending, draft).await;
+    let mut explanation = Explanation::default();
+    let is_over = |ending: &Ending| !subject.is_endless || ending.is_decided();
+    if let Some(explain) = explain.filter(|_| endings.get(subject.side).is_some_and(is_over)) {
+        explanation = explain(subject, &highlights, &mut narration.notes).await;
     }
-    let Draft { mut narration, ending: last, consequence } = draft;
+    let last = ending_note(subject, &endings, &narration, &explanation, is_changed);
     let ends_at = last.as_ref().map(|note| note.moment.time);
     narration.notes.extend(last);
     pause().await;
@@ -137,7 +137,7 @@ async fn tell(subject: &Subject, explain: Option<Explain>) -> Told {
         endings,
         has_ending_note: ends_at.is_some(),
         switched: subject.switched.clone(),
-        consequence,
+        rerun: explanation.rerun,
     }
 }
 
@@ -162,6 +162,7 @@ fn ending_note(
     subject: &Subject,
     endings: &[Ending],
     narration: &Narration,
+    Explanation { point, rerun }: &Explanation,
     is_changed: bool,
 ) -> Option<Note> {
     let ending = endings.get(subject.side)?;
@@ -169,6 +170,7 @@ fn ending_note(
     let is_untouched =
         subject.is_endless && scenario.requests.is_empty() && scenario.faults.is_empty();
     let is_told = match ending.settling.state {
+        _ if point.is_some() || rerun.is_some() => true,
         _ if !is_changed && !subject.run.scenario.story.notes.is_empty() => false,
         // Nothing has happened that could end.
         EndState::Settled if is_untouched => false,
@@ -180,9 +182,14 @@ fn ending_note(
         return None;
     }
     let news = subject.all_sides.iter().map(|side| time_of_last_news(&**side.borrow())).max()?;
-    let change = subject.change.as_ref().filter(|_| is_changed);
-    let side = (endings.len() > 1).then_some(subject.side);
-    Some(ending.note(narration, &**subject.run.player.borrow(), change, (side, news)))
+    let context = EndingContext {
+        change: subject.change.as_ref().filter(|_| is_changed),
+        point: *point,
+        consequence: rerun.as_ref().and_then(|rerun| rerun.consequence.as_ref()),
+        side: (endings.len() > 1).then_some(subject.side),
+        all_sides: news,
+    };
+    Some(last_note(&**subject.run.player.borrow(), &ending.settling, narration, context))
 }
 
 /// The author's scenario with the length of the edited one, if only rules or settings differ. A run

@@ -83,8 +83,7 @@ pub fn sync(
 }
 
 fn take_in(model: &mut Model, told: Told) {
-    let Told { narration, highlights, schedule, endings, has_ending_note, switched, consequence } =
-        told;
+    let Told { narration, highlights, schedule, endings, has_ending_note, switched, rerun } = told;
     let Some(run) = model.run() else { return };
     let facts = facts(run);
     let is_open = is_experiment_open(run.edited());
@@ -103,7 +102,7 @@ fn take_in(model: &mut Model, told: Told) {
     model.story.told = Some(model.generation);
     model.story.endings = Rc::new(endings);
     model.story.has_ending_note = has_ending_note;
-    model.story.consequence = consequence;
+    model.story.rerun = rerun;
     model.story.violation = ViolationStage::Ahead;
     model.story.reading = None;
 }
@@ -181,11 +180,7 @@ fn cast_in_band(story: &StoryState, run: &Run, text: &LocalizedText, nodes: &[No
         return cue.cast(&run.cluster);
     }
     // Kinds of messages have English names, so the English text names them in both languages.
-    let mut kinds = Cast::of(&text.en, &run.cluster).kinds;
-    // In a generated text only a kind's own name counts, and not a word such as "promises".
-    let is_by_user = is_written || story.writing.is_some();
-    kinds.retain(|kind| is_by_user || kind.is_by_name);
-    Cast { nodes: nodes.to_vec(), kinds }
+    Cast { nodes: nodes.to_vec(), kinds: Cast::of(&text.en, &run.cluster).kinds }
 }
 
 /// Returns the picture for the current note, with the note's messages kept visible and the answer
@@ -290,7 +285,7 @@ fn subject(model: &Model, run: &Run) -> Option<Subject> {
     if model.story.highlights_of == Some(model.generation) {
         subject.highlights = Highlights::clone(&model.story.highlights);
         subject.earlier = Some(model.story.narration.clone());
-        subject.consequence = model.story.consequence.clone();
+        subject.rerun = model.story.rerun.clone();
     }
     Some(subject)
 }

@@ -84,7 +84,7 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
 fn an_opened_link_and_a_chosen_length_do_not_grow() {
     let mut model = opened_at("raft.first?f=115244uc2", 0);
     assert_eq!((run(&model).until(), states(&model)), (Time(240_000), vec![EndState::Unfinished]));
-    assert!(last_note(&model).contains("too early to tell"), "{}", last_note(&model));
+    assert!(last_note(&model).starts_with("The run stops at"), "{}", last_note(&model));
     send(&mut model, EditMsg::UntilChanged { until: Time(200_000) });
     assert_eq!(run(&model).until(), Time(200_000));
 }

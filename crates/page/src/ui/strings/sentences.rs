@@ -94,26 +94,25 @@ pub fn failed_at(cluster: &ClusterInfo, violation: &ViolationView, lang: Lang) -
     }
 }
 
-/// Describes a blocked node: `R1: T1 prepared since 27 ms, holds 1a, waiting for C1`.
+/// Describes a blocked node: `R1: T1 prepared, waiting for C1 since 27 ms`.
 pub fn blocked(cluster: &ClusterInfo, view: &BlockView, lang: Lang) -> String {
     let BlockView { block, since } = view;
     let name = |id: NodeId| cluster.nodes.get(id.index()).map_or("?", |node| node.name.as_str());
     let who = name(block.node);
     let work = &block.work;
-    let keys = &block.keys;
     let state = cluster.state_label(block.state).get(lang);
     let from = block.waits_for.get(lang);
     if block.is_down {
         return text!(
             lang,
-            "{who}: {work} {state}, holds {keys}, must restart first",
-            "{who}：{work} {state}，持有 {keys} 的锁，须先重启"
+            "{who}: {work} {state}, must restart first",
+            "{who}：{work} {state}，须先重启"
         );
     }
     text!(
         lang,
-        "{who}: {work} {state} since {since} ms, holds {keys}, waiting for {from}",
-        "{who}：{work} 自 {since} ms 起{state}，持有 {keys} 的锁，等待 {from}"
+        "{who}: {work} {state}, waiting for {from} since {since} ms",
+        "{who}：{work} {state}，自 {since} ms 起等待 {from}"
     )
 }
 

@@ -70,7 +70,7 @@ impl Highlights {
         }
         let is_twin = matches!(last.fault, Fault::Twin { .. });
         let change = after.change_from(player, &before).filter(|_| !is_twin);
-        let detail = change.unwrap_or_else(|| effect(&faults));
+        let detail = change.unwrap_or_else(|| effect(player, &faults, at));
         let detail = match player.script().and_then(|script| script.fault_remark(at.event)) {
             Some(remark) if detail.en.is_empty() => remark,
             Some(remark) => localized!("{}. {}", "{}。{}", detail, remark),
@@ -391,16 +391,14 @@ fn past_tense(player: &dyn Player, faults: &[&Fault], is_own: bool) -> Option<Lo
 }
 
 /// Explains what a fault does to its node. It is the detail of a fault that affects no quorum.
-fn effect(faults: &[&Fault]) -> LocalizedText {
+fn effect(player: &dyn Player, faults: &[&Fault], at: At) -> LocalizedText {
+    let before = Moment { applied: at.event, time: at.time };
     match faults {
-        [Fault::Crash { .. }] => {
+        [Fault::Crash { node }] if !player.node(*node, before).memory.is_empty() => {
             localized!("It loses everything that is not on disk", "未落盘的状态全部丢失")
         }
         [Fault::TearWrite { .. }] => {
             localized!("The write in progress is torn", "正在进行的写入被撕裂")
-        }
-        [Fault::Restart { .. }] => {
-            localized!("It has only what it had written to disk", "它只剩下已落盘的状态")
         }
         [Fault::Pause { .. }] => {
             localized!("It takes no steps, but keeps its state", "它停止运行，但状态不会丢失")

@@ -7,7 +7,7 @@ use crate::lanes::At;
 use crate::localized;
 use crate::narration::highlights::{Highlight, Highlights, Rank};
 use crate::narration::words::{name, names};
-use crate::player::Player;
+use crate::player::{Moment, Player};
 use crate::roles::MessageClass;
 
 /// The number of events in which a protocol has gone through its phases once.
@@ -32,13 +32,16 @@ impl Highlights {
         if !leads || kind.is_background || !self.add_step(&index) || !self.at(at.event).is_empty() {
             return;
         }
+        // A ring has no phases: its picture shows which keys move.
+        if player.ring(None, Moment { applied: at.event, time: at.time }).is_some() {
+            return;
+        }
         sent.retain(|message| message.kind == index);
         let to: Vec<NodeId> = sent.iter().map(|message| message.name.to).collect();
         let (who, what) = (name(cluster, node), kind.name);
         let to = names(cluster, &to);
         let title = localized!("{who} sends {what} to {}", "{who} 向 {} 发送 {what}", to);
-        let detail = LocalizedText::from(kind.meaning);
-        let highlight = Highlight::new(at, Rank::Step, title, detail);
+        let highlight = Highlight::new(at, Rank::Step, title, LocalizedText::default());
         self.list.push(Highlight { node: Some(node), is_first: true, ..highlight });
     }
 }

@@ -25,7 +25,7 @@ pub(super) use crate::narration::highlights::faults::fault_sentence;
 pub use crate::narration::highlights::selection::NOTE_MS_MIN;
 use crate::narration::repetition::without_counters;
 use crate::narration::traffic::Traffic;
-use crate::narration::words::{auxiliary, joined, name, names, sentence, sentence_case};
+use crate::narration::words::{joined, name, names, sentence, sentence_case};
 use crate::player::{EventCategory, Moment, Player};
 use crate::remark::{Remark, RemarkKind};
 use crate::roles::NodeRole;
@@ -327,8 +327,9 @@ impl Highlights {
         let said = |title: &str| title.replacen(name(cluster, node), first, 1);
         let said = LocalizedText::new(said(&highlight.title.en), said(&highlight.title.zh));
         let verb = match last.others.len() {
-            2.. if is_timeout => "do those of",
-            subjects => auxiliary(&highlight.predicate, subjects),
+            1 => "does",
+            _ if is_timeout => "do those of",
+            _ => "do",
         };
         let s = if is_timeout && last.others.len() == 1 { "’s" } else { "" };
         last.title = localized!("{}, and so {verb} {}{s}", "{}，{} 也是如此", said, others);

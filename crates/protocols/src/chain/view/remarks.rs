@@ -1,5 +1,6 @@
 //! What the narration tells of chain replication.
 
+use splitbrain_presentation::localized;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Loss, Outcome, Step, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
@@ -14,7 +15,8 @@ pub fn remark(chain: &ChainReplication, on: Remarked<ChainReplication>) -> Optio
             .because("Its heartbeats have stopped arriving", "它的心跳不再到达"),
         Note::TakesIn(_) | Note::IsTail => Outcome.says(chain.note(note)),
         Note::IsLeftOut => Loss.says(chain.note(note)),
-        Note::Refuses(_) | Note::HasNoLease | Note::IsNotReady => Step.says(chain.note(note)),
+        Note::Refuses(_) | Note::HasNoLease => Step.says(chain.note(note)),
+        Note::IsNotReady => Step.says(localized!("has yet to catch up", "尚未追上")),
         _ => return None,
     })
 }

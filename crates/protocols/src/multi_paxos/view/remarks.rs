@@ -21,7 +21,8 @@ pub fn remark(paxos: &MultiPaxos, on: Remarked<MultiPaxos>) -> Option<Remark> {
         Remarked::Note(note @ (Note::Adopts { .. } | Note::Fills { .. })) => {
             Outcome.says(paxos.note(note))
         }
-        Remarked::Note(note @ Note::Lacks { .. }) => Step.says(paxos.note(note)),
+        Remarked::Note(Note::Lacks { slot }) => Step
+            .says(localized!("lacks the chosen value of slot {slot}", "缺少槽位 {slot} 的选定值")),
         Remarked::Finding(Finding::Chosen(values)) => {
             let (slot, command) = (values.length(), values.last()?.command());
             let value = command.map_or(String::from("no-op"), |command| command.to_string());

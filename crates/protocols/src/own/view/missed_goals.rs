@@ -2,6 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
+use splitbrain_presentation::internal::script_view::MissedGoal;
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_sim::world_view::WorldView;
 
@@ -14,7 +15,7 @@ const EVIDENCE_STEPS_MAX: u32 = 5_000;
 
 /// Says why an `eventually` is not known to be true, in the words of its `else` if it has one.
 /// The world alone does not tell whether a goal that reads the past is true.
-pub fn missed(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> Option<LocalizedText> {
+pub fn missed(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> Option<MissedGoal> {
     let no_past = Memory::default();
     let mut steps_left = PROPERTY_STEPS_MAX;
     let mut unknown = Vec::new();
@@ -32,18 +33,22 @@ pub fn missed(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> Opt
             return Some(match is_written {
                 // The script's words may read the past even if its condition does not.
                 _ if view.has_read_past.get() || evidence.is_empty() => not_reached(&name),
-                true => evidence,
-                false => localized!("{}: {}", "{}：{}", not_reached(&name), evidence),
+                true => MissedGoal { words: evidence, values: None },
+                false => MissedGoal { values: Some(evidence), ..not_reached(&name) },
             });
         }
     }
     match &unknown[..] {
         [] => None,
         [name] => Some(not_reached(name)),
-        _ => Some(localized!("not every goal is reached", "并非所有目标都已达成")),
+        _ => {
+            let words = localized!("not every goal is reached", "并非所有目标都已达成");
+            Some(MissedGoal { words, values: None })
+        }
     }
 }
 
-fn not_reached(name: &LocalizedText) -> LocalizedText {
-    localized!("the goal “{}” is not reached", "目标“{}”尚未达成", name)
+fn not_reached(name: &LocalizedText) -> MissedGoal {
+    let words = localized!("the goal “{}” is not reached", "目标“{}”尚未达成", name);
+    MissedGoal { words, values: None }
 }

@@ -290,7 +290,8 @@ impl ProtocolView for OwnProtocol {
             Goal::Reached => localized!("the goal is reached", "目标已达成"),
             Goal::Possible | Goal::Impossible => {
                 let unanswered = self.program.unanswered_text(world).map(|(_, text)| text);
-                let why = unanswered.or_else(|| missed_goals::missed(&self.program, world));
+                let why =
+                    unanswered.or_else(|| Some(missed_goals::missed(&self.program, world)?.text()));
                 why.unwrap_or_else(|| localized!("the goal does not last", "目标无法保持"))
             }
         }

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::localized;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::remark::RemarkKind::{Outcome, Step};
+use splitbrain_presentation::remark::RemarkKind::{Answer, Outcome, Step};
 use splitbrain_presentation::remark::{Remark, Remarked, plain_answer, quoted};
 use splitbrain_script::value::Value;
 
@@ -31,6 +31,9 @@ pub fn remark(script: &OwnProtocol, on: Remarked<OwnProtocol>) -> Option<Remark>
         Remarked::Response(Value::Bool(true)) if script.has_named_requests() => return None,
         // The steps of a transaction are for the history.
         Remarked::Response(_) if script.has_transactions() => return None,
+        Remarked::Response(Value::Bool(false)) if script.has_named_requests() => {
+            Answer.says(localized!("reports that its request has failed", "报告请求失败"))
+        }
         Remarked::Response(response) => plain_answer(&response.to_string()),
     })
 }

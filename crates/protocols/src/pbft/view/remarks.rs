@@ -1,5 +1,6 @@
 //! What the narration tells of PBFT.
 
+use splitbrain_presentation::localized;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Outcome, Step, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
@@ -10,10 +11,15 @@ pub fn remark(pbft: &Pbft, on: Remarked<Pbft>) -> Option<Remark> {
     Some(match on {
         Remarked::Note(note @ Note::TimesOut { .. }) => Timeout.says(pbft.note(note)),
         Remarked::Note(note @ (Note::AsksAll | Note::Joins { .. })) => Step.says(pbft.note(note)),
-        Remarked::Note(note @ Note::Prepared { .. }) => Step.says(pbft.note(note)).because(
-            "The pre-prepare and a quorum of prepares fix the order within the view",
-            "预准备消息和法定人数的准备消息确定了本视图内的顺序",
-        ),
+        Remarked::Note(Note::Prepared { sequence, digest }) => Step
+            .says(localized!(
+                "becomes prepared for {digest} at sequence number {sequence}",
+                "序号 {sequence} 上的 {digest} 已准备"
+            ))
+            .because(
+                "The pre-prepare and a quorum of prepares fix the order within the view",
+                "预准备消息和法定人数的准备消息确定了本视图内的顺序",
+            ),
         Remarked::Note(note @ Note::Executes { .. }) => Step.says(pbft.note(note)),
         Remarked::Note(
             note @ (Note::RepliesDiffer(_)

@@ -54,8 +54,8 @@ pub fn goal_text(world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
             )
         }
         Goal::Possible | Goal::Impossible => localized!(
-            "the news of every crash has reached {informed} of {running} running nodes",
-            "{running} 个运行中的节点里，有 {informed} 个已得知所有崩溃"
+            "{informed} of {running} running nodes have declared every crashed node dead",
+            "{running} 个运行中的节点里，有 {informed} 个已宣告所有崩溃的节点死亡"
         ),
     };
     match views.iter().any(|view| dead_in(view, false) > 0) {

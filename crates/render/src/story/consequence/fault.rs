@@ -1,11 +1,8 @@
-//! The fault whose consequence is told, and its name.
+//! The fault that is left out of the second run.
 
-use splitbrain_base::lang::LocalizedText;
-use splitbrain_base::localized;
-use splitbrain_presentation::internal::narration::{name, names};
-use splitbrain_presentation::player::{FaultOutcome, Moment, Player};
-use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
-use splitbrain_sim::protocol::NodeId;
+use splitbrain_presentation::internal::narration::victim;
+use splitbrain_presentation::player::{FaultOutcome, Player};
+use splitbrain_sim::fault::{Fault, TimedFault};
 
 /// The last fault with an effect that is not in `authored`. A repair stands for the fault that it
 /// ends, unless that is the author's. Links that are cut at once count as one fault.
@@ -28,14 +25,6 @@ fn is_cut(fault: &Fault) -> bool {
     matches!(fault, Fault::Partition { .. } | Fault::Cut { .. } | Fault::CutOneWay { .. })
 }
 
-/// The node that a fault stops.
-pub(super) fn victim(fault: &Fault) -> Option<NodeId> {
-    match *fault {
-        Fault::Crash { node } | Fault::TearWrite { node } | Fault::Pause { node } => Some(node),
-        _ => None,
-    }
-}
-
 fn ends(repair: &Fault, fault: &Fault) -> bool {
     match (repair, fault) {
         (Fault::Restart { node }, Fault::Crash { .. } | Fault::TearWrite { .. })
@@ -56,52 +45,5 @@ pub(super) fn replacement(fault: &Fault) -> Option<Fault> {
     match *fault {
         Fault::RestartDiskLost { node } => Some(Fault::Restart { node }),
         _ => None,
-    }
-}
-
-/// The faults as a noun phrase, such as `the crash of C1`.
-pub(super) fn noun(player: &dyn Player, faults: &[FaultOutcome]) -> LocalizedText {
-    let [FaultOutcome { fault, at, event }] = faults else {
-        return localized!("the cut links", "链路的切断");
-    };
-    let who = |node: &NodeId| name(player.cluster(), *node);
-    let of = |en: &str, zh: &str, node: &NodeId| {
-        localized!("the {en} of {}", "{} 的{zh}", LocalizedText::same(who(node)))
-    };
-    let before = Moment { applied: event.unwrap_or_default(), time: *at };
-    let changed = |en: &str, zh: &str, message: &MessageName| {
-        let sent = player.find_message(*message, before).and_then(|id| player.message(id));
-        let kind = sent.and_then(|it| player.cluster().message_kinds.get(usize::from(it.kind)));
-        let kind = kind.map_or("message", |kind| kind.name);
-        localized!("the {en} {kind}", "{kind} 的{zh}")
-    };
-    match fault {
-        Fault::Crash { node } | Fault::TearWrite { node } => of("crash", "崩溃", node),
-        Fault::Restart { node } => of("restart", "重启", node),
-        Fault::RestartDiskLost { node } => of("lost disk", "磁盘丢失", node),
-        Fault::Pause { node } => of("pause", "暂停", node),
-        Fault::Resume { node } => of("resumption", "恢复运行", node),
-        Fault::JumpClock { node, .. } => of("clock jump", "时钟跳变", node),
-        Fault::DriftClock { node, .. } => of("clock drift", "时钟漂移", node),
-        Fault::SlowNode { node, .. } => of("change in the speed", "速度变化", node),
-        Fault::Twin { node, .. } => of("twin", "孪生节点", node),
-        Fault::Rot { node, .. } => of("bit rot on the disk", "磁盘位衰减", node),
-        Fault::Partition { .. } => localized!("the partition", "网络分区"),
-        Fault::Cut { a, b } | Fault::CutOneWay { from: a, to: b } => {
-            let ends = names(player.cluster(), &[*a, *b]);
-            localized!("the cut between {}", "{} 之间的断链", ends)
-        }
-        Fault::SlowLink { from, to, .. } => {
-            let ends = names(player.cluster(), &[*from, *to]);
-            localized!("the change in latency between {}", "{} 之间的延迟变化", ends)
-        }
-        Fault::Heal { .. } | Fault::HealCuts | Fault::HealEverything => {
-            localized!("the repair", "这次修复")
-        }
-        Fault::Drop { message } => changed("lost", "丢失", message),
-        Fault::Delay { message, .. } => changed("delayed", "延迟", message),
-        Fault::Duplicate { message } => changed("duplicated", "重复", message),
-        Fault::Corrupt { message } => changed("corrupted", "损坏", message),
-        Fault::Lie { message, .. } => changed("forged", "伪造", message),
     }
 }

@@ -1,28 +1,21 @@
-//! What the reader's last fault has changed. Runs are deterministic and draw random numbers by key,
-//! so the scenario is run again without the fault, and the two runs are compared.
+//! Runs a scenario again without the reader's last fault. Runs are deterministic and draw random
+//! numbers by key, so the two differ only in what that fault has changed.
 
-mod difference;
 mod fault;
-mod outcomes;
 
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::spacetime::consequence::Marks;
 use splitbrain_presentation::internal::narration::{
-    auxiliary, joined, matters, ms, names, sentence,
+    Consequence, Difference, Observation, Observations, matters,
 };
 use splitbrain_presentation::player::{EventCategory, FaultOutcome, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::TimedFault;
-use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-pub use crate::story::consequence::difference::Difference;
-pub use crate::story::consequence::outcomes::{Outcome, Source};
 use crate::story::subject::SharedPlayer;
 use crate::story::telling::pause;
 
@@ -32,56 +25,51 @@ const STEPS_MAX: u64 = 20_000_000;
 /// The most events after the fault that are searched for the first difference.
 const SEARCHED_MAX: u32 = 500;
 
+/// What the run without the fault has shown.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Consequence {
+pub struct Rerun {
     /// The scenario without the fault.
     pub without: Scenario,
-    pub difference: Difference,
-    /// The difference in words.
-    pub text: LocalizedText,
+    pub consequence: Option<Consequence>,
     pub marks: Option<Marks>,
     /// The first event after the fault in which a node does what it would not have done.
     pub reaction: Option<u32>,
 }
 
-impl Consequence {
+impl Rerun {
     /// `None` if the scenario has no fault with an effect besides the `authored` ones, or if its
     /// run is too long. `player` has simulated the scenario to its end.
     pub async fn of(
         scenario: &Scenario,
         player: &SharedPlayer,
         authored: &[TimedFault],
-    ) -> Option<Consequence> {
+    ) -> Option<Rerun> {
         let faults = fault::last_own(&**player.borrow(), authored);
-        let FaultOutcome { fault, at, event } = faults.first()?.clone();
+        let event = faults.first()?.event?;
         let without = scenario_without(scenario, &faults);
         let other = Rc::new(RefCell::new(simulated(&without).await?));
-        let difference = difference::between(player, &other, at, fault::victim(&fault)).await?;
-        let reaction = first_reaction(player, &other, event?).await;
-        let player = player.borrow();
-        let text = in_words(&**player, &difference, &fault::noun(&**player, &faults));
-        Some(Consequence { without, marks: marks(&difference), difference, text, reaction })
-    }
-
-    /// The latest time that the text speaks of.
-    pub fn time(&self) -> Time {
-        match (&self.difference, self.marks) {
-            (Difference::Prevented { at, .. } | Difference::Extra(Outcome { at, .. }), _) => *at,
-            (_, Some(Marks { without, with })) => with.map_or(without.1, |it| it.1.max(without.1)),
-            (_, None) => Time::ZERO,
-        }
+        let (ours, theirs) = (observations(player).await, observations(&other).await);
+        let reaction = first_reaction(player, &other, event).await;
+        let consequence =
+            Consequence::of(&faults, (&**player.borrow(), &ours), (&**other.borrow(), &theirs));
+        let marks = consequence.as_ref().and_then(|it| marks(&it.difference));
+        Some(Rerun { without, consequence, marks, reaction })
     }
 }
 
-fn marks(difference: &Difference) -> Option<Marks> {
-    let place = |outcome: &Outcome| (outcome.node, outcome.at);
-    match difference {
-        Difference::Other { with, without } | Difference::Shifted { with, without } => {
-            Some(Marks { without: place(without), with: Some(place(with)) })
-        }
-        Difference::Missing(all) => Some(Marks { without: place(all.last()?), with: None }),
-        _ => None,
+async fn observations(player: &SharedPlayer) -> Observations {
+    let mut observations = Observations::new(&**player.borrow());
+    while observations.scan(&**player.borrow()) {
+        pause().await;
     }
+    observations
+}
+
+/// Only a delay is drawn, because only there the distance between two marks means something.
+fn marks(difference: &Difference) -> Option<Marks> {
+    let Difference::Shifted { with, without } = difference else { return None };
+    let place = |seen: &Observation| (seen.node, seen.at.time);
+    Some(Marks { without: place(without), with: Some(place(with)) })
 }
 
 /// The repairs stay: without their faults they have no target, and change nothing.
@@ -130,88 +118,4 @@ fn is_reaction(player: &dyn Player, other: &dyn Player, event: u32) -> Option<bo
         other.outline(theirs).is_some_and(|it| (it.node, it.kind) == (outline.node, outline.kind))
     };
     Some(acts && !at_that_time.any(is_same))
-}
-
-fn in_words(player: &dyn Player, difference: &Difference, fault: &LocalizedText) -> LocalizedText {
-    let without = |what: LocalizedText| {
-        localized!("Without {}, {}.", "如果没有{}，{}。", spaced(fault), what)
-    };
-    match difference {
-        Difference::Violated { property, holds_without: true } => {
-            without(localized!("{} holds in this run", "这次运行满足{}", called(*property)))
-        }
-        Difference::Violated { property, holds_without: false } => without(localized!(
-            "this run does not violate {}",
-            "这次运行不违反{}",
-            called(*property)
-        )),
-        Difference::Prevented { property, at } => {
-            let at = ms(at.us());
-            without(localized!(
-                "{} is violated at {at} ms",
-                "{}在 {at} ms 被违反",
-                called(*property)
-            ))
-        }
-        Difference::Other { with, without: other } => {
-            joined(&sentence(&with.text), &without(other.text.clone()))
-        }
-        Difference::Missing(all) => without(missing(player, all)),
-        Difference::Shifted { with, without } => {
-            let by = ms(with.at.us().abs_diff(without.at.us()));
-            let (what, fault) = (&with.text, spaced(fault));
-            sentence(&if with.at > without.at {
-                localized!(
-                    "{}, {by} ms later than without {}",
-                    "{}，比没有{}时晚 {by} ms",
-                    what,
-                    fault
-                )
-            } else {
-                localized!(
-                    "{}, {by} ms earlier than without {}",
-                    "{}，比没有{}时早 {by} ms",
-                    what,
-                    fault
-                )
-            })
-        }
-        Difference::Unreached { property } => {
-            without(localized!("this run reaches the goal “{}”", "这次运行达成目标“{}”", property))
-        }
-        Difference::Extra(outcome) => {
-            let not = without(localized!("that does not happen", "就不会如此"));
-            joined(&sentence(&outcome.text), &not)
-        }
-        Difference::Nothing { has_answers: true } => {
-            sentence(&localized!("{} changes no answer", "{}没有改变任何响应", fault))
-        }
-        Difference::Nothing { has_answers: false } => {
-            sentence(&localized!("{} changes no outcome", "{}没有改变任何结果", fault))
-        }
-    }
-}
-
-/// A property's name, in quotes if its words would run into the sentence.
-fn called(name: StaticText) -> LocalizedText {
-    if name.en.contains(' ') { localized!("“{}”", "“{}”", name) } else { name.into() }
-}
-
-/// In Chinese, a space sets off a name in Latin letters from the word before it.
-fn spaced(text: &LocalizedText) -> LocalizedText {
-    let gap = if text.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
-    localized!("{}", "{gap}{}", text)
-}
-
-fn missing(player: &dyn Player, all: &[Outcome]) -> LocalizedText {
-    let [first, others @ ..] = all else { return LocalizedText::default() };
-    let at = ms(others.last().unwrap_or(first).at.us());
-    if others.is_empty() {
-        let comma = if first.source == Source::Observer { "" } else { "," };
-        return localized!("{}{comma} at {at} ms", "在 {at} ms，{}", first.text);
-    }
-    let nodes: Vec<NodeId> = others.iter().map(|outcome| outcome.node).collect();
-    let verb = auxiliary(difference::predicate(first), nodes.len());
-    let others = names(player.cluster(), &nodes);
-    localized!("{} and so {verb} {}, by {at} ms", "到 {at} ms，{}，{} 也是如此", first.text, others)
 }

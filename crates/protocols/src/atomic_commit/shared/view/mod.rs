@@ -21,6 +21,7 @@ use splitbrain_presentation::player::{
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, along};
 use splitbrain_sim::protocol::{Goal, NodeId, StateRows};
+use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::ATOMICITY;
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Phase};
@@ -200,6 +201,19 @@ pub fn goal_text(roles: Roles, goal: Goal, blocked: impl Fn() -> Vec<Blocked>) -
     }
 }
 
+/// [`goal_text`], or how transactions have ended once no running participant is blocked.
+pub(crate) fn progress_text<P: CommitProtocol>(
+    config: &P,
+    world: &dyn WorldView<P>,
+    goal: Goal,
+    blocked: &[Blocked],
+) -> LocalizedText {
+    let is_over =
+        matches!(goal, Goal::Reached | Goal::Impossible) && blocked.iter().all(|one| one.is_down);
+    let outcomes = is_over.then(|| table::outcomes(config, world)).flatten();
+    outcomes.unwrap_or_else(|| goal_text(config.roles(), goal, || blocked.to_vec()))
+}
+
 /// Who is blocked; how, the list of the blocked says.
 pub fn blocked_text(roles: Roles, list: &[Blocked]) -> LocalizedText {
     let names = |is_down: bool| {
@@ -212,23 +226,28 @@ pub fn blocked_text(roles: Roles, list: &[Blocked]) -> LocalizedText {
         }
         names
     };
+    let (running, down) = (names(false), names(true));
     let mut parts = Vec::new();
-    for (names, state) in [
-        (names(false), StaticText::new("blocked", "阻塞")),
-        (names(true), StaticText::new("crashed while prepared", "在已准备状态下崩溃")),
-    ] {
-        if !names.is_empty() {
-            let names = LocalizedText::new(names.join(", "), names.join("、"));
-            parts.push(localized!("{}: {}", "{}：{}", state, names));
-        }
+    if !running.is_empty() {
+        let is = if running.len() == 1 { "is" } else { "are" };
+        parts.push(localized!("{} {is} blocked", "{} 被阻塞", listed(&running)));
+    }
+    if !down.is_empty() {
+        parts.push(localized!("{} crashed while prepared", "{} 在已准备状态下崩溃", listed(&down)));
     }
     if parts.is_empty() {
-        return LocalizedText {
-            en: String::from("a node that needs the decision, or that knows it, is unreachable"),
-            zh: String::from("需要决定或知道决定的节点不可达"),
-        };
+        return localized!("no participant is blocked", "没有参与者被阻塞");
     }
     joined(parts, StaticText::new("; ", "；"))
+}
+
+/// Names as in a sentence: `R1, R2 and R3`.
+fn listed(names: &[String]) -> LocalizedText {
+    let en = match names {
+        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        _ => names.concat(),
+    };
+    LocalizedText::new(en, names.join("、"))
 }
 
 /// `waits_for` says of one of them who or what could help it.

@@ -92,10 +92,18 @@ fn of_note(note: &Note) -> Option<Remark> {
         | Note::Polls(_) => plain(Timeout),
         Note::InDoubt(id) => {
             let id = labels::transaction(*id);
-            Timeout.says(localized!("is in doubt about {id}", "不知道 {id} 的结果")).because(
+            Timeout.says(localized!("remains in doubt about {id}", "不知道 {id} 的结果")).because(
                 "It voted yes, so it has to ask for the outcome",
                 "它已投赞成票，只能询问结果",
             )
+        }
+        Note::Proposes(_, values) if values.aborted.iter().next().is_some() => {
+            let who = values.aborted;
+            let why = localized!(
+                "No yes vote from {who} has reached a majority of the acceptors",
+                "{who} 的赞成票没有到达多数接受者"
+            );
+            Remark { why, ..plain(Loss) }
         }
         Note::WaitsFor { .. }
         | Note::FoundUndecided(_)

@@ -10,7 +10,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::atomic_commit::shared::bank::{Bank, Phase};
 use crate::atomic_commit::shared::log::Kind;
 use crate::atomic_commit::shared::transaction::{Account, Id, Operation, Transaction, parse};
-use crate::atomic_commit::shared::view::{Variant, labels, locks};
+use crate::atomic_commit::shared::view::{Variant, labels, listed, locks};
 use crate::atomic_commit::shared::{CommitProtocol, Outcome};
 
 const COLUMNS: &[StaticText] = &[
@@ -168,18 +168,33 @@ pub(crate) fn outcomes<P: CommitProtocol>(
     ids.sort_unstable();
     ids.dedup();
     let texts = ids[ids.len().saturating_sub(NAMED_MAX)..].iter().filter_map(|id| {
-        let has =
-            |phase| banks.iter().any(|bank| bank.parts.get(id).is_some_and(|it| it.phase == phase));
-        let outcomes = (has(Phase::Committed), has(Phase::Aborted));
-        let id = labels::transaction(*id);
-        Some(match outcomes {
-            (true, true) => localized!("{id} both committed and aborted", "{id} 既被提交又被中止"),
-            (true, false) => localized!("{id} committed", "{id} 已提交"),
-            (false, true) => localized!("{id} aborted", "{id} 已中止"),
+        let parts = || banks.iter().filter_map(|bank| bank.parts.get(id));
+        let has = |phase| parts().any(|part| part.phase == phase);
+        let outcome = match (has(Phase::Committed), has(Phase::Aborted)) {
+            (true, true) => localized!("both committed and aborted", "既被提交又被中止"),
+            (true, false) => localized!("committed", "已提交"),
+            (false, true) => localized!("aborted", "已中止"),
             (false, false) => return None,
+        };
+        let participants = config.roles().participant_ids().zip(&banks);
+        let in_doubt =
+            participants.filter(|(_, bank)| bank.phase(*id).is_some_and(Phase::is_in_doubt));
+        let in_doubt: Vec<String> = in_doubt.map(|(node, _)| config.name(node)).collect();
+        let id = labels::transaction(*id);
+        Some(match &in_doubt[..] {
+            [] => localized!("{id} is {}", "{id} {}", outcome),
+            _ => {
+                let who = listed(&in_doubt);
+                localized!(
+                    "{id} is {}, but still in doubt at {}",
+                    "{id} {}，但 {} 仍不知道结果",
+                    outcome,
+                    who
+                )
+            }
         })
     });
-    texts.reduce(|first, next| localized!("{}, {}", "{}，{}", first, next))
+    texts.reduce(|first, next| localized!("{}; {}", "{}；{}", first, next))
 }
 
 /// Of a participant that is down, what it will recover from its log.

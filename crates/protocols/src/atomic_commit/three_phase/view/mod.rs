@@ -178,9 +178,7 @@ impl ProtocolView for ThreePhase {
     }
 
     fn goal_text(&self, world: &dyn WorldView<ThreePhase>, goal: Goal) -> LocalizedText {
-        let outcomes =
-            (goal == Goal::Reached).then(|| bank::table::outcomes(self, world)).flatten();
-        outcomes.unwrap_or_else(|| bank::goal_text(self.roles, goal, || blocked(self, world)))
+        bank::progress_text(self, world, goal, &blocked(self, world))
     }
 
     fn cost_view(&self) -> &dyn CostView<Self> {

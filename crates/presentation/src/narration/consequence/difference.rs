@@ -1,0 +1,152 @@
+//! The one difference between a run with a fault and the same run without it.
+
+use splitbrain_base::lang::Lang;
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+use crate::checks::Check;
+use crate::narration::consequence::observations::{Observation, Observations, Observed};
+use crate::narration::outcome::violated_invariants;
+use crate::narration::words::ms;
+use crate::player::{Moment, Player};
+
+/// What a fault has changed about an invariant, the answer to a request, or a finding.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Difference {
+    /// An invariant is violated only with the fault. Without it, the run may not exercise it.
+    Violated { property: usize, holds_without: bool },
+    /// An invariant is violated only without the fault.
+    Prevented { property: usize, at: Time },
+    /// The same request has another answer, or the observer finds something else of one node.
+    Changed { with: Observation, without: Observation },
+    /// This is observed only without the fault.
+    Missing(Observation),
+    /// The same is observed later or earlier.
+    Shifted { with: Observation, without: Observation },
+    /// Requests are answered after the fault, and all of them as they are without it.
+    SameAnswers,
+}
+
+impl Difference {
+    /// The latest time that it concerns.
+    pub fn time(&self) -> Time {
+        match self {
+            Difference::Prevented { at, .. } => *at,
+            Difference::Missing(without) => without.at.time,
+            Difference::Changed { with, without } | Difference::Shifted { with, without } => {
+                with.at.time.max(without.at.time)
+            }
+            Difference::Violated { .. } | Difference::SameAnswers => Time::ZERO,
+        }
+    }
+}
+
+/// A run that is simulated and scanned to its end.
+pub type Scanned<'a> = (&'a dyn Player, &'a Observations);
+
+/// Compares two runs that are the same before `since`. `victim` is the node that the fault stops.
+pub(super) fn between(
+    (with, ours): Scanned,
+    (without, theirs): Scanned,
+    since: Time,
+    victim: Option<NodeId>,
+) -> Option<Difference> {
+    let [violated, otherwise] = [with, without].map(|run| violated_invariants(run, Lang::En));
+    let mut added =
+        violated.iter().filter(|it| otherwise.iter().all(|o| o.property != it.property));
+    if let Some(property) = added.next().map(|violation| violation.property) {
+        let end = Moment { applied: without.event_count(), time: without.progress().simulated };
+        let checks = without.checks(&without.properties(end, Lang::En), end);
+        let holds_without = checks.get(property) == Some(&Check::Holds);
+        return Some(Difference::Violated { property, holds_without });
+    }
+    // Beside a violation that both runs have, any other difference is a detail.
+    if !violated.is_empty() {
+        return None;
+    }
+    if let Some(first) = otherwise.first() {
+        return Some(Difference::Prevented { property: first.property, at: first.at });
+    }
+    let is_same = |(with, without): (&Observation, &Observation)| {
+        (with.node, &with.kind) == (without.node, &without.kind)
+    };
+    let has_same_answers = ours.answers.len() == theirs.answers.len()
+        && ours.answers.iter().zip(&theirs.answers).all(is_same)
+        && ours.answers.last().is_some_and(|last| last.at.time > since);
+    of_answers(&ours.answers, &theirs.answers, victim)
+        .or_else(|| of_findings(&ours.findings, &theirs.findings, victim))
+        .or(has_same_answers.then_some(Difference::SameAnswers))
+}
+
+/// An observation with the fault, and its counterpart without it.
+type Pair<'a> = (&'a Observation, &'a Observation);
+
+fn of_answers(
+    ours: &[Observation],
+    theirs: &[Observation],
+    victim: Option<NodeId>,
+) -> Option<Difference> {
+    let (mut same, mut changed, mut missing) = (Vec::new(), Vec::new(), Vec::new());
+    for without in theirs.iter().filter(|answer| answer.request().is_some()) {
+        match ours.iter().find(|with| with.request() == without.request()) {
+            Some(with) if with.kind == without.kind => same.push((with, without)),
+            Some(with) if with.kind.is_told_apart(&without.kind) => changed.push((with, without)),
+            Some(_) => {}
+            None => missing.push(without),
+        }
+    }
+    let is_write = |answer: &Observation| matches!(answer.kind, Observed::Operation { action, .. } if action.changes());
+    // A write that is late or never made explains a read that misses it, which alone would look
+    // like lost data.
+    let write = || {
+        let unmade = missing.iter().find(|it| is_write(it));
+        let writes = same.iter().copied().filter(|(with, _)| is_write(with));
+        unmade.map(|it| Difference::Missing((*it).clone())).or_else(|| largest_shift(writes))
+    };
+    match changed.first() {
+        Some((with, without)) => write().or_else(|| Some(changed_into(with, without))),
+        None => first_missing(&missing, victim).or_else(|| largest_shift(same.iter().copied())),
+    }
+}
+
+fn of_findings(
+    ours: &[Observation],
+    theirs: &[Observation],
+    victim: Option<NodeId>,
+) -> Option<Difference> {
+    let mut added: Vec<&Observation> = ours.iter().collect();
+    let (mut same, mut missing) = (Vec::new(), Vec::new());
+    for without in theirs {
+        match added.iter().position(|with| with.kind == without.kind) {
+            Some(index) => same.push((added.remove(index), without)),
+            None => missing.push(without),
+        }
+    }
+    if added.is_empty() {
+        return first_missing(&missing, victim).or_else(|| largest_shift(same.into_iter()));
+    }
+    // Among several findings, nothing tells which stands for which.
+    let is_alone = |all: &[Observation], node| all.iter().filter(|it| it.node == node).count() == 1;
+    missing.into_iter().filter(|it| Some(it.node) != victim).find_map(|without| {
+        let with = added.iter().find(|with| with.node == without.node)?;
+        let is_pair = is_alone(ours, with.node) && is_alone(theirs, with.node);
+        is_pair.then(|| changed_into(with, without))
+    })
+}
+
+fn changed_into(with: &Observation, without: &Observation) -> Difference {
+    Difference::Changed { with: with.clone(), without: without.clone() }
+}
+
+/// The first of `missing` that is news. That a node does nothing while it is down is not.
+fn first_missing(missing: &[&Observation], victim: Option<NodeId>) -> Option<Difference> {
+    let first = missing.iter().find(|it| Some(it.node) != victim)?;
+    Some(Difference::Missing((*first).clone()))
+}
+
+/// The pair whose times differ most, if that is a millisecond or more when rounded.
+fn largest_shift<'a>(pairs: impl Iterator<Item = Pair<'a>>) -> Option<Difference> {
+    let shift_us = |(with, without): &Pair| with.at.time.us().abs_diff(without.at.time.us());
+    let (with, without) = pairs.max_by_key(shift_us).filter(|pair| ms(shift_us(pair)) > 0)?;
+    Some(Difference::Shifted { with: with.clone(), without: without.clone() })
+}

@@ -1,0 +1,293 @@
+//! The one thing that an ending says of its run, as data.
+
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_sim::protocol::{NodeId, PropertyKind};
+use splitbrain_sim::sort::sort_by_number;
+use splitbrain_sim::time::Time;
+
+use crate::checks::Check;
+use crate::final_state::{FinalState, open_goal};
+use crate::groups::Group;
+use crate::lanes::{ClientOperation, Clients};
+use crate::player::{Player, Status, Verdict, ViolationView};
+use crate::settling::{EndState, MEMORY_EVENTS_MAX, Settling};
+
+/// How a run has turned out. Texts are an author's or a protocol's own.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Outcome {
+    /// The point of a lesson's step, or the answer to a story's question.
+    Authored(StaticText),
+    Violated {
+        property: usize,
+        evidence: Option<LocalizedText>,
+    },
+    /// Running participants are in doubt. `awaited` is whom they all wait for.
+    Blocked {
+        nodes: Vec<NodeId>,
+        awaited: Option<LocalizedText>,
+    },
+    /// Operations of running clients get no answer.
+    Waiting {
+        operations: Vec<ClientOperation>,
+        obstacle: Option<Obstacle>,
+    },
+    /// These nodes have requests, and are paused.
+    Paused(Vec<NodeId>),
+    /// These coordinators owe their clients an answer.
+    Unanswered(Vec<NodeId>),
+    Livelock,
+    GoalMissed(LocalizedText),
+    /// The cluster could not serve a new request.
+    Unavailable(Obstacle),
+    CutShort {
+        at: Time,
+        operations: Vec<ClientOperation>,
+        goal: Option<LocalizedText>,
+    },
+    MemoryLimit,
+    LengthLimit(Time),
+    /// The run is safe and live, although the reader has changed the rule with this title.
+    Harmless(StaticText),
+    /// No client waits.
+    Served {
+        leader: Option<(NodeId, StaticText)>,
+        is_all_answered: bool,
+    },
+    /// The state of the run, in the words of its protocol or script.
+    Described(LocalizedText),
+    /// A script has reached the goal with this index.
+    Reached(usize),
+    Settled,
+}
+
+/// Why requests cannot be served.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Obstacle {
+    NoServer,
+    /// `up` has the running voters and all voters, unless links are cut.
+    NoQuorum {
+        is_majority: bool,
+        up: Option<(usize, usize)>,
+    },
+    NoLeader,
+    /// Leaders keep replacing each other.
+    Churn,
+}
+
+/// What a run was made to show.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Purpose {
+    /// What an author says of the run.
+    pub point: Option<StaticText>,
+    /// The title of a rule that the reader has changed.
+    pub rule: Option<StaticText>,
+}
+
+/// Chooses the first outcome that is true in `state`, which is at or near the end of the run.
+pub(super) fn choose(
+    player: &dyn Player,
+    state: &FinalState,
+    end: &Settling,
+    purpose: Purpose,
+) -> Outcome {
+    let run = Run { player, state, end };
+    (purpose.point.map(Outcome::Authored))
+        .or_else(|| run.violated())
+        .or_else(|| run.waiting())
+        .or_else(|| run.unavailable())
+        .or_else(|| run.cut_short())
+        .or_else(|| purpose.rule.filter(|_| end.state == EndState::Settled).map(Outcome::Harmless))
+        .unwrap_or_else(|| run.at_rest())
+}
+
+/// The first violation of each invariant that a run violates, the earliest first.
+pub(super) fn violated_invariants(player: &dyn Player, lang: Lang) -> Vec<ViolationView> {
+    let mut all = player.violations(lang);
+    all.retain(|it| player.cluster().properties[it.property].property.kind == PropertyKind::Safety);
+    sort_by_number(&mut all, |violation| violation.event.into());
+    all
+}
+
+fn in_both_languages(text: impl Fn(Lang) -> Option<String>) -> Option<LocalizedText> {
+    Some(LocalizedText::new(text(Lang::En)?, text(Lang::Zh)?)).filter(|text| !text.is_empty())
+}
+
+struct Run<'a> {
+    player: &'a dyn Player,
+    state: &'a FinalState,
+    end: &'a Settling,
+}
+
+impl Run<'_> {
+    fn violated(&self) -> Option<Outcome> {
+        let first = |lang| violated_invariants(self.player, lang).into_iter().next();
+        let property = first(Lang::En)?.property;
+        // A script's evidence is mostly a list of variables, which the violation itself shows.
+        let evidence = in_both_languages(|lang| Some(first(lang)?.text));
+        let evidence = evidence.filter(|_| self.player.script().is_none());
+        Some(Outcome::Violated { property, evidence })
+    }
+
+    /// Who waits for what cannot come.
+    fn waiting(&self) -> Option<Outcome> {
+        let Run { state, end, .. } = *self;
+        // Within a timeout, the answer may still be on its way.
+        let is_overdue = self.now() > end.activity.last_progress + end.activity.timeout_us;
+        let is_in_vain = end.state == EndState::Stuck
+            || matches!(state.open_goal, Some(Verdict::Stalled { .. }))
+            || is_overdue && state.open_goal == Some(Verdict::Impossible);
+        if !is_in_vain {
+            return None;
+        }
+        let (operations, of_paused): (Vec<ClientOperation>, Vec<_>) =
+            state.operations.iter().partition(|operation| state.is_running(operation.client));
+        let has_request = |node: &NodeId| {
+            of_paused.iter().any(|operation| operation.client == *node)
+                || state.paused_with_requests.contains(node)
+                || state.coordinators.contains(node)
+        };
+        let (unanswered, paused): (Vec<NodeId>, Vec<NodeId>) =
+            state.nodes().filter(has_request).partition(|node| state.is_running(*node));
+        if !state.blocked.is_empty() {
+            self.blocked()
+        } else if let Some(first) = operations.first() {
+            let obstacle = self.obstacle_of(first.client);
+            let is_shared = operations.iter().all(|it| self.obstacle_of(it.client) == obstacle);
+            Some(Outcome::Waiting { operations, obstacle: obstacle.filter(|_| is_shared) })
+        } else if !paused.is_empty() {
+            Some(Outcome::Paused(paused))
+        } else if !unanswered.is_empty() {
+            Some(Outcome::Unanswered(unanswered))
+        } else if end.activity.is_livelocked {
+            Some(Outcome::Livelock)
+        } else {
+            self.missed_goal().map(Outcome::GoalMissed)
+        }
+    }
+
+    fn blocked(&self) -> Option<Outcome> {
+        let state = self.state;
+        let first = state.blocked.first()?;
+        let is_blocked = |node: &NodeId| state.blocked.iter().any(|block| block.node == *node);
+        let mut waits = self.player.awaited(state.at);
+        waits.retain(|(node, _)| is_blocked(node));
+        let is_shared = waits.windows(2).all(|pair| pair[0].1 == pair[1].1);
+        let nodes = state.nodes().filter(is_blocked).collect();
+        Some(Outcome::Blocked { nodes, awaited: is_shared.then(|| first.waits_for.clone()) })
+    }
+
+    fn obstacle_of(&self, client: NodeId) -> Option<Obstacle> {
+        let group = self.state.groups.iter().find(|group| group.nodes.contains(&client))?;
+        match group {
+            Group { running: 0, .. } => Some(Obstacle::NoServer),
+            Group { has_quorum: Some(false), is_majority, .. } => {
+                Some(Obstacle::NoQuorum { is_majority: *is_majority, up: None })
+            }
+            _ => self.lack_of_leader(),
+        }
+    }
+
+    fn lack_of_leader(&self) -> Option<Obstacle> {
+        let is_leaderless = self.end.state == EndState::Stuck && self.state.lacks_leader();
+        self.end.churn.map(|_| Obstacle::Churn).or(is_leaderless.then_some(Obstacle::NoLeader))
+    }
+
+    fn missed_goal(&self) -> Option<LocalizedText> {
+        let at = self.state.open_goal.map(|_| self.state.at)?;
+        let open = self.player.script().and_then(|script| script.open_goals(at));
+        let open = open.unwrap_or_default();
+        (open.unanswered.map(|(_, text)| text))
+            .or(open.missed.map(|missed| missed.words))
+            .or_else(|| in_both_languages(|lang| Some(open_goal(self.player, at, lang)?.text)))
+    }
+
+    fn unavailable(&self) -> Option<Outcome> {
+        let state = self.state;
+        if self.end.state == EndState::Unfinished && (state.has_waiting() || self.has_input_left())
+        {
+            return None;
+        }
+        let obstacle = match &state.groups[..] {
+            [first, ..] if state.lacks_quorum() => {
+                let up = (first.running, first.voters);
+                let up = state.picture.cuts.is_empty().then_some(up);
+                Obstacle::NoQuorum { is_majority: first.is_majority, up }
+            }
+            _ => self.lack_of_leader()?,
+        };
+        Some(Outcome::Unavailable(obstacle))
+    }
+
+    fn cut_short(&self) -> Option<Outcome> {
+        let Run { player, state, end } = *self;
+        let is_full = end.activity.is_full || player.event_count() >= MEMORY_EVENTS_MAX;
+        let is_busy = || state.has_waiting() || state.lacks_leader() || self.reached().is_none();
+        match end.state {
+            EndState::Limit if is_full => Some(Outcome::MemoryLimit),
+            EndState::Limit => Some(Outcome::LengthLimit(self.now())),
+            EndState::Unfinished if is_busy() || self.has_input_left() => Some(Outcome::CutShort {
+                at: self.now(),
+                operations: state.operations.clone(),
+                goal: self.missed_goal(),
+            }),
+            _ => None,
+        }
+    }
+
+    /// What is true of a run in which nothing waits.
+    fn at_rest(&self) -> Outcome {
+        let Run { player, state, .. } = *self;
+        if let Some(conclusion) = player.script().and_then(|script| script.conclusion(state.at)) {
+            return Outcome::Described(conclusion);
+        }
+        if player.clients() == Clients::Nodes {
+            return self.served();
+        }
+        if player.script().is_some() {
+            return self.reached().map_or(Outcome::Settled, Outcome::Reached);
+        }
+        let properties = |lang| player.properties(state.at, lang);
+        let chosen = in_both_languages(|lang| Some(properties(lang).into_iter().next()?.text));
+        chosen
+            .filter(|_| player.facts().is_some_and(|facts| facts.chooses_one_value))
+            .or_else(|| in_both_languages(|lang| Some(properties(lang).pop()?.text)))
+            .map_or(Outcome::Settled, Outcome::Described)
+    }
+
+    /// The first liveness goal that is reached, rather than idle or open.
+    fn reached(&self) -> Option<usize> {
+        let Run { player, state, .. } = *self;
+        let all = player.properties(state.at, Lang::En);
+        let mut goals = all.iter().zip(player.checks(&all, state.at)).filter(|(view, _)| {
+            player.cluster().properties[view.index].property.kind == PropertyKind::Liveness
+        });
+        goals.find(|(_, check)| *check == Check::Holds).map(|(view, _)| view.index)
+    }
+
+    fn served(&self) -> Outcome {
+        let state = self.state;
+        // Without terms, nothing tells which of several leaders is the stale one.
+        let leader =
+            state.leader().filter(|_| state.has_log || state.claimed_leaders().count() == 1);
+        let operations = &self.player.lanes().operations;
+        // A client that is down drops its requests.
+        let is_client_down = state.nodes().any(|node| {
+            state.roles[node.index()].style.is_client() && state.status(node) == Status::Crashed
+        });
+        Outcome::Served {
+            leader: leader.map(|node| (node, state.roles[node.index()].name)),
+            is_all_answered: !is_client_down
+                && !operations.is_empty()
+                && operations.iter().all(|operation| operation.answered().is_some()),
+        }
+    }
+
+    fn now(&self) -> Time {
+        self.player.progress().simulated
+    }
+
+    /// Whether a request or a fault is scheduled after the end.
+    fn has_input_left(&self) -> bool {
+        self.end.activity.last_input > self.now()
+    }
+}
