@@ -12,22 +12,20 @@ const RADIUS: f64 = 3.5;
 /// The distance of the marks from their lane, which keeps them off its labels.
 const ASIDE: f64 = 10.5;
 
+/// The node of a delayed outcome, and its times without the fault and with it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Marks {
-    pub without: (NodeId, Time),
-    /// `None` if the outcome does not happen with the fault.
-    pub with: Option<(NodeId, Time)>,
+    pub node: NodeId,
+    pub without: Time,
+    pub with: Time,
 }
 
 pub type DrawConsequence = fn(&(LaidOut, Marks)) -> Html;
 
-pub fn draw((diagram, Marks { without, with }): &(LaidOut, Marks)) -> Html {
+pub fn draw((diagram, Marks { node, without, with }): &(LaidOut, Marks)) -> Html {
     let axes = &diagram.axes;
-    let Some((node, time)) = with.filter(|(node, _)| diagram.plan.order.contains(node)) else {
-        return Html::default();
-    };
-    let (from, to) = (axes.along(without.1), axes.along(time));
-    if from.max(to) < axes.start || from.min(to) > axes.end {
+    let (from, to) = (axes.along(*without), axes.along(*with));
+    if !diagram.plan.order.contains(node) || from.max(to) < axes.start || from.min(to) > axes.end {
         return Html::default();
     }
     let place = |along: f64| {

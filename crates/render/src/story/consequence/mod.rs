@@ -9,7 +9,7 @@ use std::rc::Rc;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::spacetime::consequence::Marks;
 use splitbrain_presentation::internal::narration::{
-    Consequence, Difference, Observation, Observations, matters,
+    Consequence, Difference, Observations, matters,
 };
 use splitbrain_presentation::player::{EventCategory, FaultOutcome, Player};
 use splitbrain_scenario::scenario::Scenario;
@@ -68,8 +68,7 @@ async fn observations(player: &SharedPlayer) -> Observations {
 /// Only a delay is drawn, because only there the distance between two marks means something.
 fn marks(difference: &Difference) -> Option<Marks> {
     let Difference::Shifted { with, without } = difference else { return None };
-    let place = |seen: &Observation| (seen.node, seen.at.time);
-    Some(Marks { without: place(without), with: Some(place(with)) })
+    Some(Marks { node: with.node, without: without.at.time, with: with.at.time })
 }
 
 /// The repairs stay: without their faults they have no target, and change nothing.
