@@ -48,7 +48,11 @@ fn each_kind_of_difference_has_its_sentence() {
             "Without the partition, Agreement holds in this run.",
             "如果没有网络分区，这次运行满足一致性（Agreement）。",
         ),
-        ("paxos.crash?adopt=ignore&f=1c1", "?", "?"),
+        (
+            "paxos.sandbox?q1=1&q2=1&q=5-0-blue.100-1-green&f=2x0-2.50c1",
+            "Without the crash of P2, Agreement is violated at 131 ms.",
+            "如果没有 P2 的崩溃，一致性（Agreement）在 131 ms 被违反。",
+        ),
         (
             "commit?n=2&until=900&f=26c0.300r0",
             "Without the crash of C1, R1 commits T1.",

@@ -60,7 +60,8 @@ impl FinalState {
             .filter(|node| goal.is_some() && picture.nodes[node.index()].status != Status::Crashed);
         let coordinators = coordinators.collect();
         let blocked = goal.iter().flat_map(|goal| &goal.blocked).map(|view| view.block.clone());
-        let blocked: Vec<Block> = blocked.filter(|block| !block.is_down).collect();
+        let is_awake = |block: &Block| awake.nodes[block.node.index()].status != Status::Crashed;
+        let blocked: Vec<Block> = blocked.filter(is_awake).collect();
         // A commit protocol's goal also waits for nodes that are down, which holds nobody up.
         let is_moot = |verdict: &Verdict| {
             player.clients() == Clients::Transactors

@@ -155,9 +155,11 @@ fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'stati
     // PBFT replaces its primary only when a request waits.
     let has_log = player.logs(end).is_some() && player.signatures(end).is_none();
     let is_served = says(&["very request is answered", "o request is waiting"]);
+    let is_waiting = !is_done || says(&["still waiting"]);
     let denies_quorum = says(&[" up, no ", " connected, no "]);
     let is_paused = |node: &NodeId| look(*node).status == Status::Paused;
-    let paused = [" is paused", " are paused"].map(|words| subjects(player, text, words));
+    let cause = text.split_once("because").map_or("", |(_, cause)| cause);
+    let paused = [" is paused", " are paused"].map(|words| subjects(player, cause, words));
     let claims = [
         ("one sentence", player.script().is_some() || !text.contains(". ")),
         ("settled", state != EndState::Settled || is_done),
@@ -172,7 +174,7 @@ fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'stati
             !says(&["majority is reachable", "quorum is reachable"])
                 || waiting.iter().all(|it| group(it).has_quorum == Some(false)),
         ),
-        ("quorum", denies_quorum != has_quorum(player, &picture) || !is_done && !denies_quorum),
+        ("quorum", denies_quorum != has_quorum(player, &picture) || is_waiting && !denies_quorum),
         ("leader", player.clients() != Clients::Nodes || leader.iter().all(leads)),
         ("one leader", !(has_log && is_served) || leader.len() == 1),
         ("no leader", !says(&["Without a leader", "no server leads"]) || !has_leader),
@@ -190,7 +192,7 @@ fn mistake(scenario: &Scenario) -> Option<String> {
     let (before, Moment { applied, time: end }) = (results(&*player), end_of(&*player));
     player.lengthen(end + end.us());
     finish(&mut *player);
-    let is_true = match note.text.en.contains("livelock") {
+    let is_true = match ending.settling.activity.is_livelocked {
         true => results(&*player).1 == before.1 && loses_goal_after(&*player, applied),
         false => results(&*player) == before,
     };
@@ -207,7 +209,7 @@ fn ending_of(link: &str) -> Ending {
 fn endings_say_why_in_the_words_of_the_field() {
     let mut wrong = Vec::new();
     for (link, expected) in [
-        ("raft.first?f=115c2", "S3 is the leader, and every request is answered."),
+        ("raft.first?f=115c2", "S2 is the leader, and every request is answered."),
         (
             "raft.first?f=115c2.115c3",
             "C2’s read of x is still waiting, because no majority is reachable.",

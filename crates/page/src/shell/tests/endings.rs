@@ -71,7 +71,7 @@ fn a_crash_plays_out_and_its_link_and_undo_keep_their_lengths() {
     let before = run(&model).until();
     crash(&mut model, S1);
     assert!(model.playback.playing && run(&model).until() > before);
-    assert!(last_note(&model).contains("is the leader in term 2"), "{}", last_note(&model));
+    assert!(last_note(&model).starts_with("S2 is the leader"), "{}", last_note(&model));
     let shared = opened_at(&current_link(&model).expect("a link"), 0);
     assert_eq!((shared.trace_hash(), last_note(&shared)), (model.trace_hash(), last_note(&model)));
     play_for(&mut model, 1_500);
@@ -186,7 +186,11 @@ mod thorough {
                 let ending = Ending::of(&**side.player.borrow());
                 ending.is_some_and(|ending| note.contains(&ending.text.en))
             };
-            let is_told = model.runs.iter().any(tells) || !model.story.is_changed();
+            let is_told = match entry.answer.en {
+                _ if !model.story.is_changed() => true,
+                "" => model.runs.iter().any(tells),
+                answer => note == answer,
+            };
             let states = states(&model);
             if !is_told || states.len() != model.runs.len() || !states.iter().all(is_decided) {
                 undecided.push(format!("{}: {note}", entry.id));

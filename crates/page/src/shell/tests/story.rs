@@ -158,10 +158,7 @@ fn all_rules_are_switched_back_on_together() {
     assert_eq!(model.story.narration.violation, None);
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("all three")), "of another rule: {told:?}");
-    assert!(
-        told.last().is_some_and(|last| last.contains("“blue” is chosen. The cluster")),
-        "{told:?}"
-    );
+    assert!(told.last().is_some_and(|last| last.ends_with("so “blue” is chosen.")), "{told:?}");
 }
 
 #[test]
@@ -179,7 +176,10 @@ fn a_stricter_rule_is_told_and_can_be_tried_with_the_crash() {
     update(&mut model, Msg::Edit(EditMsg::ParamChanged { key: "q2", value: "all".to_string() }));
     let told: Vec<&str> = model.story.notes().iter().map(|note| note.text.en.as_str()).collect();
     assert!(!told.iter().any(|note| note.contains("its value is chosen")), "{told:?}");
-    assert!(told.last().is_some_and(|last| last.contains("all of them")), "{told:?}");
+    assert!(
+        told.last().is_some_and(|last| last.starts_with("With “Phase 2 quorum” changed")),
+        "{told:?}"
+    );
     assert!(model.story.is_experiment_open);
     update(&mut model, Msg::Edit(EditMsg::ExperimentMade));
     let violation = model.story.narration.violation.as_ref().expect("A3 is needed");
@@ -307,7 +307,7 @@ fn the_words_of_a_users_note_select_its_messages() {
         drawn_at_notes(model, None)[2].len()
     };
     assert_eq!(
-        [drawn("Something happens."), drawn("A2 promises."), drawn("All promise.")],
+        [drawn("A2 promises."), drawn("A2 sends Promise."), drawn("All send Promise.")],
         [0, 1, 3]
     );
 }

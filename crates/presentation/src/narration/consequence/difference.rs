@@ -95,7 +95,10 @@ fn of_answers(
             None => missing.push(without),
         }
     }
-    let is_write = |answer: &Observation| matches!(answer.kind, Observed::Operation { action, .. } if action.changes());
+    let is_write = |answer: &Observation| match answer.kind {
+        Observed::Operation { action, .. } => action.changes(),
+        _ => false,
+    };
     // A write that is late or never made explains a read that misses it, which alone would look
     // like lost data.
     let write = || {

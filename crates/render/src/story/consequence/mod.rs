@@ -11,7 +11,7 @@ use splitbrain_draw::spacetime::consequence::Marks;
 use splitbrain_presentation::internal::narration::{
     Consequence, Difference, Observations, matters,
 };
-use splitbrain_presentation::player::{EventCategory, FaultOutcome, Player};
+use splitbrain_presentation::player::{EventCategory, FaultOutcome, Moment, Player};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
@@ -108,9 +108,12 @@ async fn first_reaction(player: &SharedPlayer, other: &SharedPlayer, fault: u32)
 fn is_reaction(player: &dyn Player, other: &dyn Player, event: u32) -> Option<bool> {
     let outline = player.outline(event)?;
     let mut sent = player.event_messages(event).1.filter_map(|id| player.message(id));
+    // The messages with which a ring moves keys are no steps to tell: its picture shows the keys.
+    let has_ring = || player.ring(None, Moment { applied: event, time: outline.time }).is_some();
     let acts = matches!(outline.kind, EventCategory::Timer | EventCategory::Deliver)
         && outline.node.is_some()
-        && (!player.remarks(event).is_empty() || sent.any(|message| matters(player, &message)));
+        && (!player.remarks(event).is_empty()
+            || sent.any(|message| matters(player, &message)) && !has_ring());
     let earlier = other.events_until(Time(outline.time.us().saturating_sub(1)));
     let mut at_that_time = earlier..other.events_until(outline.time);
     let is_same = |theirs: u32| {

@@ -21,7 +21,7 @@ use splitbrain_presentation::player::{
 };
 use splitbrain_presentation::protocol_view::{NodeAppearance, along};
 use splitbrain_sim::protocol::{Goal, NodeId, StateRows};
-use splitbrain_sim::world_view::WorldView;
+use splitbrain_sim::world_view::{WorldView, is_running};
 
 use crate::atomic_commit::shared::ATOMICITY;
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Phase};
@@ -208,8 +208,8 @@ pub(crate) fn progress_text<P: CommitProtocol>(
     goal: Goal,
     blocked: &[Blocked],
 ) -> LocalizedText {
-    let is_over =
-        matches!(goal, Goal::Reached | Goal::Impossible) && blocked.iter().all(|one| one.is_down);
+    let is_over = matches!(goal, Goal::Reached | Goal::Impossible)
+        && !blocked.iter().any(|one| is_running(world, one.node));
     let outcomes = is_over.then(|| table::outcomes(config, world)).flatten();
     outcomes.unwrap_or_else(|| goal_text(config.roles(), goal, || blocked.to_vec()))
 }

@@ -6,7 +6,7 @@ use splitbrain_presentation::remark::RemarkKind::{self, Loss, Step, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
 
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::view::{Variant, labels, text};
+use crate::atomic_commit::shared::view::{Variant, labels, listed, text};
 use crate::atomic_commit::shared::{Answer, Finding, Note, Outcome, Who};
 use splitbrain_sim::protocol::Protocol;
 
@@ -97,13 +97,14 @@ fn of_note(note: &Note) -> Option<Remark> {
                 "它已投赞成票，只能询问结果",
             )
         }
-        Note::Proposes(_, values) if values.aborted.iter().next().is_some() => {
-            let who = values.aborted;
-            let why = localized!(
-                "No yes vote from {who} has reached a majority of the acceptors",
-                "{who} 的赞成票没有到达多数接受者"
-            );
-            Remark { why, ..plain(Loss) }
+        Note::Proposes(id, values) if values.aborted.iter().next().is_some() => {
+            let who: Vec<String> = values.aborted.iter().map(|at| format!("R{}", at + 1)).collect();
+            let id = labels::transaction(*id);
+            Loss.says(localized!(
+                "proposes to abort {id}, because no yes vote from {} has reached a majority",
+                "提议中止 {id}，因为 {} 的赞成票没有到达多数派",
+                listed(&who)
+            ))
         }
         Note::WaitsFor { .. }
         | Note::FoundUndecided(_)
