@@ -29,7 +29,7 @@ export default [
       assert.doesNotMatch(await told(tab, "R3"), /blocked/);
       assert.equal(await tab.count(".cluster .lock"), 3);
       await openTab(tab, "Checks");
-      assert.match(await tab.text(".properties"), /Blocked: R1, R2/);
+      assert.match(await tab.text(".properties"), /R1 and R2 are blocked/);
       const blocked = "R1: T1 prepared, waiting for C1 since 27 ms";
       assert.ok((await tab.text(".properties .blocked")).startsWith(blocked));
       assert.ok((await tab.count(".spacetime .span.blocked")) >= 2);

@@ -40,7 +40,7 @@ export default [
     name: "reading: a note waits while its text is selected, and while a word lights something up",
     everywhere: true,
     async run(tab) {
-      await openAtNote(tab, "paxos.crash", 3);
+      await openAtNote(tab, "paxos.peace", 1);
       await goesOn(tab, 0);
       await tab.evaluate(() => getSelection().selectAllChildren(document.querySelector(".told-note > p")));
       await waits(tab, "text is selected");
@@ -49,7 +49,7 @@ export default [
       const { x, y } = await tab.point(WORD);
       await tab.page.mouse.move(x - 1, y);
       await tab.page.mouse.move(x, y);
-      await tab.until("lit nodes", () => document.querySelectorAll(".cluster .node.named").length === 3);
+      await tab.until("lit nodes", () => document.querySelectorAll(".cluster .node.named").length === 4);
       await waits(tab, "a word is pointed at");
       await tab.page.mouse.move(5, 5);
       await goesOn(tab, await passed(tab));
@@ -58,13 +58,12 @@ export default [
   {
     name: "reading: a word that names a message lights it up in the diagram and in the picture",
     async run(tab) {
-      await openAtNote(tab, "paxos.crash", 3);
-      assert.equal(await tab.text(WORD), "accept");
-      await tab.until("the arrows of both", () => document.querySelectorAll(".spacetime .lit .arrow").length === 2);
-      // It is their answer that says so.
-      const signs = (place) => tab.evaluate((place) => document.querySelectorAll(`${place}.h-green`).length, place);
+      await openAtNote(tab, "paxos.peace", 1);
+      assert.equal(await tab.text(WORD), "Prepare");
+      await tab.until("the arrows of all three", () => document.querySelectorAll(".spacetime .lit .arrow").length === 3);
+      const signs = (place) => tab.evaluate((place) => document.querySelectorAll(`${place}.h-blue`).length, place);
       assert.equal(await signs(".told-note .ref"), 1);
-      assert.equal(await signs(".cluster g.message"), 2);
+      assert.equal(await signs(".cluster g.message"), 3);
     },
   },
   {
