@@ -116,6 +116,7 @@ fn an_ending_says_only_what_is_true_and_matters() {
             "isolation.sandbox?f=25c0&until=3000",
             "The balances are x = 100 and y = -50. Without the crash of C1, C2 reports that its request has failed.",
         ),
+        ("isolation.sandbox?f=400c2&until=3000", "Without a server, no new request can succeed."),
         ("kafka.sandbox?f=100x4&until=5000", "The goal “Leader” is not reached."),
         ("paxos.duel?seed=42&f=900c2", "A majority is up and connected, but no value is chosen."),
         (

@@ -231,7 +231,10 @@ fn endings_say_why_in_the_words_of_the_field() {
             "own.election?f=500c0",
             "This is a livelock: the goal keeps being reached and lost again.",
         ),
-        ("paxos.first?f=10c0", "No value is chosen, and no live proposer has a pending request."),
+        (
+            "paxos.first?f=10c0",
+            "No value is chosen, and no running proposer has a pending request.",
+        ),
         ("ring?f=3000c0", "All views agree, and every key is on its replicas."),
         ("commit.transfer?f=27c0", "R1 and R2 voted yes and cannot reach C1, so they are blocked."),
     ] {

@@ -213,6 +213,7 @@ impl Run<'_> {
                 let up = state.picture.cuts.is_empty().then_some(up);
                 Obstacle::NoQuorum { is_majority: first.is_majority, up }
             }
+            all if all.iter().all(|it| it.running == 0 && it.voters > 0) => Obstacle::NoServer,
             _ => self.lack_of_leader()?,
         };
         Some(Outcome::Unavailable(obstacle))

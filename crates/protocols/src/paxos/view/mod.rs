@@ -251,8 +251,8 @@ impl ProtocolView for Paxos {
                     )
                 }
                 None => LocalizedText::new(
-                    "no value is chosen, and no live proposer has a pending request",
-                    "尚未选定任何值，存活的提议者也都没有待处理的请求",
+                    "no value is chosen, and no running proposer has a pending request",
+                    "尚未选定任何值，运行中的提议者也都没有待处理的请求",
                 ),
             },
         }

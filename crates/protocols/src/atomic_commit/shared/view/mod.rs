@@ -193,7 +193,7 @@ pub fn goal_text(roles: Roles, goal: Goal, blocked: impl Fn() -> Vec<Blocked>) -
     let plain = |en: &str, zh: &str| LocalizedText { en: en.to_string(), zh: zh.to_string() };
     match goal {
         Goal::Idle => plain("no transaction has started yet", "尚无事务开始"),
-        Goal::Reached => plain("every transaction has finished", "所有事务都已结束"),
+        Goal::Reached => plain("no transaction is open", "没有未结束的事务"),
         Goal::Possible => {
             plain("a transaction is waiting for a message or a timeout", "有事务正在等待消息或超时")
         }
