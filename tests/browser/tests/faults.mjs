@@ -8,6 +8,8 @@ async function toMessageInFlight(tab) {
   await tab.evaluate(() => window.splitbrain.pause());
   await tab.evaluate(() => window.splitbrain.seek(0));
   const seen = (selector) => {
+    // Until it is drawn again, the picture has the messages of the earlier moment.
+    if (!window.splitbrain.getState().drawn) return false;
     if (document.querySelector(selector)) return true;
     window.splitbrain.step(1);
     return false;
