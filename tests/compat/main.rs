@@ -3,6 +3,7 @@
 #![allow(deprecated, reason = "released names stay as deprecated aliases")]
 
 mod closed_types;
+mod dyn_player;
 // The example as it was released; never edit it. Only its test runs here, not its `main`.
 #[expect(dead_code)]
 #[rustfmt::skip]

@@ -3,7 +3,7 @@
 
 use splitbrain_scenario::json::Json;
 
-use crate::player::{ClusterInfo, ViolationView};
+use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
 use crate::property_id::{self, SCRIPT_RUNS, names};
 
 impl ClusterInfo {
@@ -39,6 +39,14 @@ impl ViolationView {
     #[expect(deprecated)]
     pub fn to_json(&self, cluster: &ClusterInfo) -> Json {
         self.json(cluster, cluster.property_id(self.property))
+    }
+}
+
+impl dyn Player {
+    /// Whether a rule is on or off, and not set to one of several values.
+    #[deprecated(note = "use `ParamText::is_switch`")]
+    pub fn is_switch(&self, rule: &ParamText) -> bool {
+        rule.is_switch()
     }
 }
 
