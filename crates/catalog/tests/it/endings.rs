@@ -98,7 +98,8 @@ fn awake_groups(player: &dyn Player, picture: &Picture) -> Vec<Group> {
     player.groups(&picture, end_of(player))
 }
 
-/// Whether a request that was made after the last fault has succeeded, on a side with a quorum.
+/// Whether the cluster still serves: a client that can reach a quorum has asked after the last
+/// fault, and got its answer.
 fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
     let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max();
     let groups = awake_groups(player, picture);

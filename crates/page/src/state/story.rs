@@ -177,7 +177,7 @@ pub struct StoryState {
     pub endings: Rc<Vec<Ending>>,
     /// Whether the last note says how the run ends.
     pub has_ending_note: bool,
-    /// What the reader's last fault has changed.
+    /// The comparison with the run that lacks the reader's last fault.
     pub rerun: Option<Rc<Rerun>>,
     /// Whether the run was narrated before the code that finds a consequence had loaded.
     pub is_unexplained: bool,

@@ -21,7 +21,7 @@ const OBSERVATIONS_MAX: usize = 2_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Consequence {
     pub difference: Difference,
-    /// The difference in one sentence.
+    /// The sentence that tells a reader how the runs with and without the fault differ.
     pub text: LocalizedText,
 }
 

@@ -25,7 +25,7 @@ const STEPS_MAX: u64 = 20_000_000;
 /// The most events after the fault that are searched for the first difference.
 const SEARCHED_MAX: u32 = 500;
 
-/// What the run without the fault has shown.
+/// The result of running a scenario again without the reader's last fault, and comparing the runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Rerun {
     /// The scenario without the fault.
