@@ -154,7 +154,8 @@ export default [
       await tab.until("the run is another one", () => Boolean(document.querySelector(".crumb .alarm")));
       await goOnUntil(tab, "a broken promise", () => Boolean(document.querySelector(".told-note.broken")));
       await tab.press("End");
-      assert.match(await tab.evaluate(() => document.querySelector(".told-note .broke").ariaLabel), /Violated at 140 ms.*and now “green”/);
+      const band = await tab.until("the band", () => document.querySelector(".told-note .broke")?.ariaLabel);
+      assert.match(band, /Violated at 140 ms.*and now “green”/);
       await tab.click(".told-note .broke");
       await tab.find(BROKEN);
     },
