@@ -10,7 +10,7 @@ const USAGE = `Draw a run, or the plot of an experiment, as an SVG picture
 Usage: splitbrain render [OPTIONS] <SCENARIO>
 
 SCENARIO is a name such as paxos.duel, a quoted link, a scenario file, a script, a saved SVG or a
-trace; - reads standard input.
+trace; - reads standard input. A script or scenario file takes a link's keys: 'lease.sb?use=120'.
 
 Options:
       --view <VIEW>            player, cluster, spacetime, ring, cdf, line or heatmap
@@ -48,19 +48,22 @@ const OPTIONS = /** @type {const} */ ({
 });
 
 /**
- * Returns the text that an argument stands for, and the name of its file.
+ * Returns the text that an argument stands for, and the name of its file with any keys.
  * @param {string} argument
  */
 function read(argument) {
-  const isFile = (existsSync(argument) && !statSync(argument).isDirectory()) || /\.(json|sb)$/.test(argument);
-  if (argument !== "-" && !isFile) return { input: argument };
-  const bytes = readFileSync(isFile ? argument : 0);
+  const hasKeys = /^(-|[^?]*\.(json|sb))\?/.test(argument) && !argument.includes("://") && !existsSync(argument);
+  const file = hasKeys ? argument.split("?")[0] : argument;
+  const isFile = (existsSync(file) && !statSync(file).isDirectory()) || /\.(json|sb)$/.test(file);
+  if (file !== "-" && !isFile) return { input: argument };
+  const name = (isFile ? basename(file) : "") + argument.slice(file.length);
+  const bytes = readFileSync(isFile ? file : 0);
   // PowerShell writes UTF-16.
   const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)] ?? "utf-8";
   try {
-    return { input: new TextDecoder(encoding, { fatal: true }).decode(bytes), name: isFile ? basename(argument) : "" };
+    return { input: new TextDecoder(encoding, { fatal: true }).decode(bytes), name };
   } catch (cause) {
-    throw new Error(`${argument} is not text in UTF-8 or UTF-16; the native program also reads Latin-1 and PNG`, { cause });
+    throw new Error(`${file} is not text in UTF-8 or UTF-16; the native program also reads Latin-1 and PNG`, { cause });
   }
 }
 

@@ -17,7 +17,7 @@ export interface RenderOptions {
   height?: number;
   theme?: "light" | "dark" | "contrast";
   lang?: "en" | "zh";
-  /** The name of the file that the input is the text of. A script needs one that ends in `.sb`. */
+  /** The name of the file that the input is the text of. A script needs one that ends in `.sb`. A link's keys may follow. */
   name?: string;
   /** Called if the run differs from the one that the link was made from. The default is `process.emitWarning`. */
   onWarning?: (warning: string) => void;

@@ -19,8 +19,8 @@ export function linkParts(link) {
 /** An option after the language of a block. Those that begin with `.` or `#` are classes and ids. */
 const OPTION = /([.#]?[\w-]+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s{}]+)))?/g;
 
-/** Whether the first line of a block names a script or a scenario file. As in crates/render/src/open.rs. */
-export const namesFile = (run) => /^[^?]*\.(sb|json)$/.test(run);
+/** The script or scenario file that the first line of a block names, without its keys. As in crates/render/src/open.rs. */
+export const namedFile = (run) => run.match(/^[^?]*\.(?:sb|json)(?=\?|$)/)?.[0];
 
 /**
  * The first line of a block is the link, as the page copies it. The second is the title, and with what

@@ -1,7 +1,7 @@
 // Puts an image into each <split-brain> of a page, at build time. Same rules as in splitbrain_images.py.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { OPTIONS, escaped, figure, linkParts, namesFile } from "./figure.mjs";
+import { OPTIONS, escaped, figure, linkParts, namedFile } from "./figure.mjs";
 import { hasRenderer, renderAll } from "./renderer.mjs";
 
 /**
@@ -48,18 +48,19 @@ const unescaped = (text) =>
 export function figureOf(block, info, page) {
   const [first, ...rest] = block.trim().split(/\r\n?|\n/);
   const { query, run: name } = linkParts(first);
-  if (!namesFile(name)) return figure(block, page.site, info, page.report, page.literal);
+  const file = namedFile(name);
+  if (!file) return figure(block, page.site, info, page.report, page.literal);
   try {
-    const input = new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(page.locate(name)));
+    const input = new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(page.locate(file)));
     const { link, warnings } = renderAll({ input, name, pictures: [] });
     if (!link) throw new Error("this is no script and no scenario");
     for (const warning of warnings) page.report(name, warning, false);
     /** @type {Page["report"]} */
     const report = (_, ...problem) => page.report(name, ...problem);
-    return figure([`${query}#${link}`, ...rest].join("\n"), page.site, `label="${name}" ${info}`, report, page.literal);
+    return figure([`${query}#${link}`, ...rest].join("\n"), page.site, `label="${file}" ${info}`, report, page.literal);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    page.report(name, `the figure does not open: ${why.startsWith(name) ? "" : `${name}: `}${why}`, true);
+    page.report(name, `the figure does not open: ${why.startsWith(file) ? "" : `${name}: `}${why}`, true);
     return `<p>${escaped(name)}</p>`;
   }
 }

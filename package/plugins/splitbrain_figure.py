@@ -36,9 +36,10 @@ def link_parts(link: str) -> tuple[str, str]:
     return re.match(r"(?s)(?:[^?#]*(\?[^#]*)?#)?(.*)", link.strip()).groups("")
 
 
-def names_file(run: str) -> bool:
-    """Whether the first line of a block names a script or a scenario file. As in crates/render/src/open.rs."""
-    return "?" not in run and run.endswith((".sb", ".json"))
+def named_file(run: str) -> str | None:
+    """The script or scenario file that a block's first line names, without its keys. As in crates/render/src/open.rs."""
+    file = run.partition("?")[0]
+    return file if file.endswith((".sb", ".json")) else None
 
 
 def parts(block):

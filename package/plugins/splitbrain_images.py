@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any, Callable, NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
-from splitbrain_figure import OPTIONS, escaped, figure, link_parts, names_file, parts
+from splitbrain_figure import OPTIONS, escaped, figure, link_parts, named_file, parts
 from splitbrain_renderer import RenderError, has_renderer, render_all
 
 WIDE = 720
@@ -69,19 +69,20 @@ def with_link(block: str, options: dict[str, str], page: Page) -> tuple[str, dic
     """Puts the link of a file that a block names in the place of its name. None if the file does not open."""
     first, title, text = parts(block)
     query, name = link_parts(first)
-    if not names_file(name):
+    file = named_file(name)
+    if not file:
         return block, options
     try:
-        result = render_all(page.locate(name).read_text("utf-8-sig"), [], name)
+        result = render_all(page.locate(file).read_text("utf-8-sig"), [], name)
         if not result["link"]:
             raise RenderError("this is no script and no scenario")
     except (OSError, UnicodeError, RenderError) as error:
-        place = "" if str(error).startswith(name) else f"{name}: "
+        place = "" if str(error).startswith(file) else f"{name}: "
         page.report(name, f"the figure does not open: {place}{error}", True)
         return None
     for warning in result["warnings"]:
         page.report(name, warning, False)
-    return f"{query}#{result['link']}\n{title}\n{text}", {"label": name, **options}
+    return f"{query}#{result['link']}\n{title}\n{text}", {"label": file, **options}
 
 
 def figure_of(block: str, options: dict[str, str], page: Page) -> str:

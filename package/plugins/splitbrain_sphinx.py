@@ -10,7 +10,7 @@ from sphinx.transforms import SphinxTransform
 from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective
 from sphinx.util.osutil import relative_uri
-from splitbrain_figure import FOLDER, OPTIONS, anchor, copy_page, element, label_of, link_parts, names_file, parts
+from splitbrain_figure import FOLDER, OPTIONS, anchor, copy_page, element, label_of, link_parts, named_file, parts
 from splitbrain_figure import write_if_changed
 from splitbrain_images import ON_PAPER, Page, render, with_images, with_link
 from splitbrain_renderer import has_renderer
@@ -50,8 +50,8 @@ class AsFigures(SphinxTransform):
             if block.get("language") != "splitbrain":
                 continue
             link, title, text = parts(block.astext())
-            name = link_parts(link)[1]
-            if names_file(name):
+            name = named_file(link_parts(link)[1])
+            if name:
                 relative, block["file"] = self.env.relfn2path(name)
                 self.env.note_dependency(relative)
             outer = block.parent if block.parent.get("literal_block") else block
