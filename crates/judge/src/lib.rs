@@ -62,7 +62,7 @@ pub fn judge(operations: &[Operation], initial: &BTreeMap<u32, Value>) -> Verdic
     if history.is_ambiguous {
         return judge_by_search(operations, initial);
     }
-    judge_distinct(operations, initial, &history, &Budget::unlimited())
+    judge_distinct(operations, initial, &history, false, &Budget::unlimited())
 }
 
 /// Judges a history in which each read identifies its write.
@@ -70,13 +70,20 @@ fn judge_distinct(
     operations: &[Operation],
     initial: &BTreeMap<u32, Value>,
     history: &History,
+    has_overlapping_sessions: bool,
     budget: &Budget,
 ) -> Verdicts {
     let mut verdicts = Verdicts::new(|_| Verdict::Holds);
-    if let Some(first) = linearizable::first_break(history) {
-        levels::judge(operations, initial, history, first.operation, &mut verdicts, budget);
-        verdicts.set(Level::Linearizable, Verdict::Broken(first));
+    let broken = linearizable::first_break(history);
+    // Real-time order implies the weaker levels only if it implies the order within sessions.
+    let first_suspect = match has_overlapping_sessions {
+        true => history.responded.first().map(|first| *first as usize),
+        false => broken.as_ref().map(|first| first.operation),
+    };
+    if let Some(first) = first_suspect {
+        levels::judge(operations, initial, history, first, &mut verdicts, budget);
     }
+    verdicts.set(Level::Linearizable, broken.into());
     // No level explains a value that nobody wrote.
     if let Some(broken) = unwritten(operations, history) {
         for level in Level::ALL {

@@ -18,6 +18,7 @@ mod by_responses;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::bounded::session_order::has_overlaps;
 use crate::budget::Budget;
 use crate::lookahead::Lookahead;
 use crate::object::Object;
@@ -118,6 +119,10 @@ pub fn responses_within<O: Object, T: PartialEq>(
     let mut responses = Responses { some: Vec::new(), are_all: false };
     let index = responded(&operations[operation]).unwrap_or(u32::MAX);
     let history = history_until(operations, index);
+    // This search follows real time alone, and would allow what a session's order rules out.
+    if has_overlaps(&history) {
+        return responses;
+    }
     while responses.some.len() < count {
         let mut search = Search::new(&history, true, budget);
         let is_refused = |state: &O::State| responses.some.contains(&response(state));

@@ -173,7 +173,7 @@ fn layouts(mut lines: Vec<Line>, order: &[usize]) -> [Vec<String>; 3] {
     [vec![files.concat()], files, vec![lines.into_iter().map(|line| line.2).collect()]]
 }
 
-fn judged(texts: &[String], model: Option<Model>, options: &Options) -> ImportedHistory {
+pub fn judged(texts: &[String], model: Option<Model>, options: &Options) -> ImportedHistory {
     let files = Files::new(texts.iter().zip(0..).map(|(text, n)| (format!("f{n}"), text.clone())));
     let choices = Choices { model, ..Choices::default() };
     let judging = read_files(&files, options).and_then(|it| Judging::of(it, &choices));

@@ -11,6 +11,7 @@ mod history_formats;
 mod history_in_order;
 mod history_limits;
 mod history_reading;
+mod history_session_order;
 mod history_ties;
 mod history_view;
 mod jepsen_log;

@@ -5,6 +5,7 @@ use crate::bounded::bisect::{Finding, Illegal, Responses};
 use crate::bounded::decision::Decision;
 use crate::bounded::queue::{has_distinct_elements, reordering};
 use crate::bounded::search::{Machine, States, number_actions, search};
+use crate::bounded::session_order::{has_overlaps, without_overlaps};
 use crate::budget::Budget;
 use crate::hashing::Table;
 use crate::object::{Queue, Stack};
@@ -13,7 +14,7 @@ use crate::verdict::Reason;
 
 /// Checks whether the history of a FIFO queue is linearizable. The queue is empty at first.
 ///
-/// If no element is enqueued twice, this needs no search.
+/// If no element is enqueued twice and no session overlaps itself, this needs no search.
 pub fn queue(operations: &[Operation<Queue>], budget: &Budget) -> Decision {
     let step = |action: Queue| match action {
         Queue::Enqueue(element) => Step::Add(element),
@@ -58,14 +59,26 @@ fn check(operations: &[Operation<Step>], is_queue: bool, budget: &Budget) -> Dec
         if let Some(found) = surplus(&operations) {
             return illegal(found, true);
         }
+        let mut dequeues = Table::default();
         if is_queue && has_distinct_elements(&operations) {
-            return reordering(&operations).map_or(Finding::Legal, |found| illegal(found, false));
+            if let Some(found) = reordering(&operations) {
+                return illegal(found, false);
+            }
+            // The patterns know only real time.
+            let is_legal = |all: &[_]| surplus(all).is_none() && reordering(all).is_none();
+            if !has_overlaps(&operations) || is_legal(&without_overlaps(&operations)) {
+                return Finding::Legal;
+            }
+            dequeues.extend(operations.iter().filter_map(|it| match (it.action, it.outcome) {
+                (Step::Remove(Some(element)), Outcome::Ok(_)) => Some((element, *it)),
+                _ => None,
+            }));
         }
         let (steps, calls) = number_actions(&operations, |it| match (it.action, it.outcome) {
             (Step::Remove(_), Outcome::Unknown) => Some(Step::RemoveAny),
             (step, _) => Some(step),
         });
-        let mut machine = Collection { steps, is_queue, states: States::default() };
+        let mut machine = Collection { steps, is_queue, dequeues, states: States::default() };
         let empty = machine.states.number(&[]);
         search(&mut machine, &calls, empty, budget).because(Anomaly::Order(Reason::NoOrder), false)
     })
@@ -103,7 +116,23 @@ fn surplus(operations: &[Operation<Step>]) -> Option<(u32, Anomaly)> {
 struct Collection {
     steps: Vec<Step>,
     is_queue: bool,
+    /// The dequeue that returned each element, if the elements are distinct.
+    dequeues: Table<i64, Operation<Step>>,
     states: States,
+}
+
+impl Collection {
+    /// Whether `element` is dequeued before one of the `older` ones. The search would find that out
+    /// only after trying all orders of the enqueues in between.
+    fn overtakes(&self, element: i64, older: &[i64]) -> bool {
+        let Some(own) = self.dequeues.get(&element) else { return false };
+        older.iter().filter_map(|older| self.dequeues.get(older)).any(|other| {
+            own.response() < Some(other.asked)
+                || own.session == other.session
+                    && own.asked < other.asked
+                    && own.response() < other.response()
+        })
+    }
 }
 
 impl Machine for Collection {
@@ -111,6 +140,7 @@ impl Machine for Collection {
         let elements = self.states.get(state);
         let removed = if self.is_queue { elements.split_first() } else { elements.split_last() };
         let next = match (self.steps[action as usize], removed) {
+            (Step::Add(element), _) if self.overtakes(element, elements) => return None,
             (Step::Add(element), _) => [elements, &[element]].concat(),
             (Step::Length(length), _) => return (length == elements.len()).then_some(state),
             (Step::Remove(None) | Step::RemoveAny, None) => return Some(state),

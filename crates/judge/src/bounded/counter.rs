@@ -3,6 +3,7 @@
 use crate::bounded::anomaly::Anomaly;
 use crate::bounded::decision::Decision;
 use crate::budget::Cause;
+use crate::hashing::Table;
 use crate::operation::{Operation, Outcome};
 
 /// The operations of a counter.
@@ -12,6 +13,15 @@ pub enum Counter {
     Add(i64),
     /// A read, with the value that it returned.
     Read(i64),
+}
+
+/// Sums of additions, each of the negative and of the positive ones.
+#[derive(Default)]
+struct Sums {
+    begun: [i128; 2],
+    /// Those that have begun, and have succeeded or will.
+    successful: [i128; 2],
+    completed: [i128; 2],
 }
 
 /// Checks the history of a counter, in O(n log n) time. A read must include every addition that
@@ -28,20 +38,39 @@ pub fn counter(operations: &[Operation<Counter>], initial: i64) -> Decision {
         }
     }
     events.sort_unstable();
-    // The sums of the negative and of the positive additions that have begun and have completed.
-    let (mut begun, mut completed) = ([0_i128; 2], [0_i128; 2]);
-    let mut completed_before = vec![completed; operations.len()];
+    let mut all = Sums::default();
+    let mut sessions: Table<u32, Sums> = Table::default();
+    // By read: the additions that it must include, and those that its session had begun.
+    let mut at_invocation = vec![([0; 2], [0; 2]); operations.len()];
     let mut decision = Decision::undecided(Cause::NeverRead);
     for (index, at) in events {
-        match (operations[at].action, index == operations[at].asked) {
-            (Counter::Add(number), true) => begun[usize::from(number > 0)] += i128::from(number),
-            (Counter::Add(number), false) => {
-                completed[usize::from(number > 0)] += i128::from(number)
+        let Operation { session, action, asked, outcome, .. } = operations[at];
+        let own = sessions.entry(session).or_default();
+        match action {
+            Counter::Add(number) => {
+                let (sign, number) = (usize::from(number > 0), i128::from(number));
+                for sums in [&mut all, own] {
+                    if index != asked {
+                        sums.completed[sign] += number;
+                        continue;
+                    }
+                    sums.begun[sign] += number;
+                    if outcome != Outcome::Unknown {
+                        sums.successful[sign] += number;
+                    }
+                }
             }
-            (Counter::Read(_), true) => completed_before[at] = completed,
-            (Counter::Read(found), false) => {
-                let lower = i128::from(initial) + begun[0] + completed_before[at][1];
-                let upper = i128::from(initial) + begun[1] + completed_before[at][0];
+            Counter::Read(_) if index == asked => {
+                let required = [0, 1]
+                    .map(|sign| all.completed[sign] - own.completed[sign] + own.successful[sign]);
+                at_invocation[at] = (required, own.begun);
+            }
+            Counter::Read(found) => {
+                let (required, own_earlier) = at_invocation[at];
+                let allowed =
+                    [0, 1].map(|sign| all.begun[sign] - own.begun[sign] + own_earlier[sign]);
+                let lower = i128::from(initial) + allowed[0] + required[1];
+                let upper = i128::from(initial) + allowed[1] + required[0];
                 if !(lower..=upper).contains(&found.into()) {
                     return Decision::first(at, Anomaly::OutOfBounds { lower, upper });
                 }

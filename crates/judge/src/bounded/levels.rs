@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use crate::bounded::anomaly::Anomaly;
 use crate::bounded::bisect::Responses;
 use crate::bounded::decision::{Decision, Violated};
+use crate::bounded::session_order::has_overlaps;
 use crate::budget::{Budget, Cause};
 use crate::operation::{Action, Operation, Outcome, Value, history_until};
 use crate::reads_from::{History, NONE};
 use crate::verdict::{Break, Level, Verdict, Verdicts};
-use crate::{judge_distinct, judge_weaker, levels, unwritten};
+use crate::{judge_distinct, judge_weaker, unwritten};
 
 /// What the tables that do not depend on the number of sessions take for each operation.
 const OPERATION_BYTES: usize = 400;
@@ -82,41 +83,11 @@ pub fn register_levels(
     decisions
 }
 
-/// Finds violations of the levels below linearizability from the order within sessions alone.
-///
-/// If a session's operations overlap in real time, linearizability no longer implies these levels.
-/// Reads that don't identify their writes are skipped, so an empty result proves nothing.
-pub fn session_violations(
-    operations: &[Operation],
-    initial: &BTreeMap<u32, Value>,
-    budget: &Budget,
-) -> BTreeMap<Level, Violated> {
-    let bytes = operations.len() * OPERATION_BYTES;
-    if budget.fits(bytes).is_err() {
-        return BTreeMap::new();
-    }
-    let operations = unambiguous(operations, &History::new(operations, initial));
-    let history = History::new(&operations, initial);
-    let mut verdicts = Verdicts::new(|_| Verdict::Holds);
-    if let Some(first) = history.responded.first() {
-        budget.holding(bytes, || {
-            levels::judge(&operations, initial, &history, *first as usize, &mut verdicts, budget);
-        });
-    }
-    let violation = |level: Level| {
-        let broken = implied(&verdicts, level);
-        let Break { operation, reason } =
-            broken.min_by_key(|broken| operations[broken.operation].response())?.clone();
-        Some((level, Violated { operation, reason: Anomaly::Order(reason), earlier: None }))
-    };
-    Level::ALL.into_iter().filter_map(violation).collect()
-}
-
 fn verdicts(operations: &[Operation], initial: &BTreeMap<u32, Value>, budget: &Budget) -> Verdicts {
     let history = History::new(operations, initial);
     match history.is_ambiguous {
         true => budget.capped(SEARCH_BYTES, || judge_weaker(operations, initial, budget)),
-        false => judge_distinct(operations, initial, &history, budget),
+        false => judge_distinct(operations, initial, &history, has_overlaps(operations), budget),
     }
 }
 

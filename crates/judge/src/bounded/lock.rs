@@ -20,12 +20,31 @@ pub enum Releaser {
 /// Checks whether the history of a lock is linearizable. The lock is free at first and not
 /// reentrant: an acquire succeeds only while it is free, and a release only while it is held.
 pub fn lock(operations: &[Operation<Lock>], releaser: Releaser, budget: &Budget) -> Decision {
-    let swaps = operations.iter().map(|operation| {
-        let Operation { session, key, action, asked, outcome } = *operation;
-        let held = Some(if releaser == Releaser::Owner { session.into() } else { 0 });
-        let (from, to) = if action == Lock::Acquire { (None, held) } else { (held, None) };
-        let action = CasRegister::CompareAndSet { from, to, succeeded: true };
-        Operation { session, key, action, asked, outcome }
+    let owner = |at: usize| if releaser == Releaser::Owner { operations[at].session } else { 0 };
+    lock_with_owners(operations, &owner, budget)
+}
+
+/// An operation of `owner` on a lock, as one on the register that holds the owner.
+pub fn lock_as_register(action: Lock, owner: u32) -> CasRegister {
+    let held = Some(owner.into());
+    let (from, to) = if action == Lock::Acquire { (None, held) } else { (held, None) };
+    CasRegister::CompareAndSet { from, to, succeeded: true }
+}
+
+/// Like [`lock`], with the owner of each operation by its index.
+pub fn lock_with_owners(
+    operations: &[Operation<Lock>],
+    owner: &dyn Fn(usize) -> u32,
+    budget: &Budget,
+) -> Decision {
+    let swaps = operations.iter().enumerate().map(|(at, it)| {
+        Operation::new(
+            it.session,
+            it.key,
+            lock_as_register(it.action, owner(at)),
+            it.asked,
+            it.outcome,
+        )
     });
     let mut decision = by_search(&swaps.collect::<Vec<_>>(), None, budget);
     if let Decision::Violated(violated) = &mut decision {

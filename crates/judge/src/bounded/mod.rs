@@ -5,7 +5,8 @@
 //! explained the history up to there.
 //!
 //! Each function checks one object, so keys are ignored, except in [`register_levels`]. Operations
-//! must be sorted by invocation. For transactions, see
+//! must be sorted by invocation. Those of one session keep their order even where they overlap, as
+//! they do under a coarse clock. For transactions, see
 //! [`transactions::check_levels`](crate::transactions::check_levels).
 //!
 //! ```
@@ -24,17 +25,19 @@
 //! assert_eq!(decision.violated().map(|violated| violated.operation), Some(2));
 //! ```
 
+pub(crate) mod across_keys;
 mod anomaly;
 mod bank;
 pub(crate) mod bisect;
 mod collection;
 mod counter;
 mod decision;
-pub(crate) mod levels;
-mod lock;
+mod levels;
+pub(crate) mod lock;
 mod queue;
 mod register;
 pub(crate) mod search;
+pub(crate) mod session_order;
 mod set;
 mod text;
 

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::bounded::anomaly::Anomaly;
 use crate::bounded::bisect::{Finding, Illegal, Responses};
-use crate::bounded::decision::Decision;
+use crate::bounded::decision::{Decision, Violated};
 use crate::bounded::search::{Machine, number_actions, search};
+use crate::bounded::session_order::{has_overlaps, without_overlaps};
 use crate::budget::Budget;
 use crate::hashing::Table;
 use crate::object::CasRegister;
@@ -27,7 +28,27 @@ pub fn register(
     initial: Value,
     budget: &Budget,
 ) -> Decision {
-    by_zones(operations, initial).unwrap_or_else(|| by_search(operations, initial, budget))
+    if !has_overlaps(operations) {
+        return by_zones(operations, initial)
+            .unwrap_or_else(|| by_search(operations, initial, budget));
+    }
+    // Zones know only real time, so they can convict this history, and acquit a stricter one.
+    let responses = Responses::of(operations);
+    responses.decide(|until| {
+        let operations = history_until(operations, until);
+        match by_zones(&operations, initial) {
+            Some(Decision::Violated(Violated { operation, reason, .. })) => {
+                let suspect = operations[operation].response().map(|index| responses.until(index));
+                Finding::Illegal(Illegal { reason, explained: 0, suspect, is_proven: true })
+            }
+            Some(_)
+                if by_zones(&without_overlaps(&operations), initial) == Some(Decision::Holds) =>
+            {
+                Finding::Legal
+            }
+            _ => search_prefix(&operations, initial, &responses, budget),
+        }
+    })
 }
 
 /// Decides without a search if each read identifies its write.
@@ -59,33 +80,40 @@ pub(super) fn by_search(
 ) -> Decision {
     let responses = Responses::of(operations);
     responses.decide(|until| {
-        let operations = history_until(operations, until);
-        // While it is pending, a comparison that fails in the end may have succeeded.
-        let is_proven = !operations.iter().any(|it| Step::of(it).differs_from.is_some());
-        if let Some((index, reason)) = impossible_value(&operations, initial) {
-            let suspect = Some(responses.until(index));
-            return Finding::Illegal(Illegal { reason, explained: 0, suspect, is_proven });
-        }
-        let mut observed = Table::default();
-        for step in operations.iter().map(Step::of) {
-            for value in [step.expects, step.differs_from].into_iter().flatten() {
-                let next = observed.len() as u64 + 1;
-                observed.entry(value).or_insert(next);
-            }
-        }
-        let number = |value: Value| observed.get(&value).copied().unwrap_or(UNOBSERVED);
-        let (steps, calls) = number_actions(&operations, |it| Some(Step::of(it).map(number)));
-        let mut needed_until = vec![if is_proven { 0 } else { u32::MAX }; observed.len() + 1];
-        for call in &calls {
-            if let Some(value) = steps[call.action as usize].expects {
-                let until = &mut needed_until[value as usize];
-                *until = call.response.unwrap_or(u32::MAX).max(*until);
-            }
-        }
-        let finding =
-            search(&mut Register { steps, needed_until }, &calls, number(initial), budget);
-        finding.because(Anomaly::Order(Reason::NoOrder), is_proven)
+        search_prefix(&history_until(operations, until), initial, &responses, budget)
     })
+}
+
+fn search_prefix(
+    operations: &[Operation<CasRegister>],
+    initial: Value,
+    responses: &Responses,
+    budget: &Budget,
+) -> Finding<Anomaly> {
+    // While it is pending, a comparison that fails in the end may have succeeded.
+    let is_proven = !operations.iter().any(|it| Step::of(it).differs_from.is_some());
+    if let Some((index, reason)) = impossible_value(operations, initial) {
+        let suspect = Some(responses.until(index));
+        return Finding::Illegal(Illegal { reason, explained: 0, suspect, is_proven });
+    }
+    let mut observed = Table::default();
+    for step in operations.iter().map(Step::of) {
+        for value in [step.expects, step.differs_from].into_iter().flatten() {
+            let next = observed.len() as u64 + 1;
+            observed.entry(value).or_insert(next);
+        }
+    }
+    let number = |value: Value| observed.get(&value).copied().unwrap_or(UNOBSERVED);
+    let (steps, calls) = number_actions(operations, |it| Some(Step::of(it).map(number)));
+    let mut needed_until = vec![if is_proven { 0 } else { u32::MAX }; observed.len() + 1];
+    for call in &calls {
+        if let Some(value) = steps[call.action as usize].expects {
+            let until = &mut needed_until[value as usize];
+            *until = call.response.unwrap_or(u32::MAX).max(*until);
+        }
+    }
+    let finding = search(&mut Register { steps, needed_until }, &calls, number(initial), budget);
+    finding.because(Anomaly::Order(Reason::NoOrder), is_proven)
 }
 
 /// What an operation requires of the register, and what it writes.

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::bounded::anomaly::Anomaly;
 use crate::bounded::bisect::Responses;
 use crate::bounded::decision::Decision;
+use crate::bounded::session_order::predecessors;
 use crate::budget::Cause;
 use crate::operation::{Operation, Outcome};
 
@@ -15,6 +16,15 @@ pub enum Set {
     Add(i64),
     /// A read, with the elements that it returned, in any order.
     Read(Vec<i64>),
+}
+
+impl Set {
+    fn elements(&self) -> &[i64] {
+        match self {
+            Set::Add(element) => std::slice::from_ref(element),
+            Set::Read(elements) => elements,
+        }
+    }
 }
 
 /// What is required of a set. At both levels, a read returns only elements that somebody has tried
@@ -50,10 +60,8 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
     }
     let (mut known, mut reads) = (BTreeMap::new(), Vec::new());
     for since @ (index, at) in Responses::of(operations).0 {
-        let (elements, read) = match &operations[at].action {
-            Set::Add(element) => (std::slice::from_ref(element), None),
-            Set::Read(elements) => (&elements[..], Some(operations[at].asked)),
-        };
+        let elements = operations[at].action.elements();
+        let read = matches!(operations[at].action, Set::Read(_)).then_some(operations[at].asked);
         reads.extend(read.map(|_| (index, at, elements)));
         for element in elements {
             let known = known.entry(*element).or_insert(Known { since, last_read: None });
@@ -74,6 +82,7 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
     });
     let mut due: Vec<(u32, i64)> = due.collect();
     due.sort_unstable();
+    let predecessors = predecessors(operations);
     for (index, at, elements) in reads {
         let mut found = BTreeSet::new();
         let unexpected = elements.iter().copied().find_map(|element| {
@@ -81,7 +90,8 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
                 return Some(Anomaly::Duplicate { element });
             }
             let tried = adds.get(&element).into_iter().flatten().copied();
-            let mut tried = tried.take_while(|add| operations[*add].asked < index);
+            let mut tried = (tried.take_while(|add| operations[*add].asked < index))
+                .filter(|add| *add < at || operations[*add].session != operations[at].session);
             let failed = tried.clone().next();
             let may_count = |add: usize| {
                 level == SetLevel::NoLostElements
@@ -90,15 +100,33 @@ pub fn set(operations: &[Operation<Set>], level: SetLevel) -> Decision {
             (!tried.any(may_count)).then_some(Anomaly::NeverAdded { element, failed })
         });
         let anomaly = unexpected.or_else(|| {
-            let mut due = due.iter().take_while(|(since, _)| *since < operations[at].asked);
-            let (_, element) = *due.find(|(_, element)| !found.contains(element))?;
+            let due = due.iter().take_while(|(since, _)| *since < operations[at].asked);
+            let own = known_in_session(operations, &predecessors, at);
+            let own = own.filter(|(element, _)| {
+                level == SetLevel::NoStaleReads || known[element].last_read.is_none()
+            });
+            let by_time = due.map(|(_, element)| (*element, None));
+            let (element, own) =
+                by_time.chain(own).find(|(element, _)| !found.contains(element))?;
             let Known { since: (_, known_by), last_read } = known[&element];
             let is_lost = last_read < Some(operations[at].asked);
-            Some(Anomaly::Missing { element, known_by, is_lost })
+            Some(Anomaly::Missing { element, known_by: own.unwrap_or(known_by), is_lost })
         });
         if let Some(anomaly) = anomaly {
             return Decision::first(at, anomaly);
         }
     }
     Decision::Holds
+}
+
+/// The elements of a read's predecessors, back to the previous read, each with its operation.
+fn known_in_session<'a>(
+    operations: &'a [Operation<Set>],
+    predecessors: &'a [Option<usize>],
+    read: usize,
+) -> impl Iterator<Item = (i64, Option<usize>)> + 'a {
+    let previous =
+        |at: &usize| predecessors[*at].filter(|_| matches!(operations[*at].action, Set::Add(_)));
+    std::iter::successors(predecessors[read], previous)
+        .flat_map(|at| operations[at].action.elements().iter().map(move |it| (*it, Some(at))))
 }

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use crate::bounded::bisect::Finding;
-use crate::bounded::search::{Call, Machine, States, search};
+use crate::bounded::search::{Machine, States, number_actions, search};
 use crate::budget::Budget;
 use crate::hashing::Table;
-use crate::operation::Outcome;
+use crate::operation::{Operation, Outcome};
 use crate::transactions::transaction::{Access, Transaction};
 
 /// The content of a key is a number. These stand for what it holds at first, unless that is a value
@@ -46,8 +46,8 @@ pub fn serial_order(
     let (mut keys, mut is_open) = (Table::default(), Table::default());
     let mut store =
         Store { steps: Vec::new(), contents: Table::default(), states: States::default() };
-    let (mut state, mut calls) = (Vec::new(), Vec::new());
-    for (transaction, action) in counted.into_iter().zip(0..) {
+    let (mut state, mut operations) = (Vec::new(), Vec::new());
+    for (transaction, action) in counted.into_iter().zip(0_u32..) {
         if is_open.insert(transaction.session, transaction.outcome == Outcome::Unknown)
             == Some(true)
         {
@@ -74,8 +74,10 @@ pub fn serial_order(
             ));
         }
         store.steps.push(steps);
-        calls.push(Call { action, invoked: transaction.asked, response: transaction.response() });
+        let Transaction { session, asked, outcome, .. } = *transaction;
+        operations.push(Operation::new(session, 0, action, asked, outcome));
     }
+    let (_, calls) = number_actions(&operations, |it| Some(it.action));
     let state = store.states.number(&state);
     Some(search(&mut store, &calls, state, budget))
 }

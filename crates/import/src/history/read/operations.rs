@@ -85,12 +85,10 @@ pub fn history(
     if shares_lines {
         source.places.number(StaticText::new("operation", "操作"), names);
     }
-    let operations = all.into_iter().zip(places).enumerate().map(|(at, (one, [asked, end]))| {
-        // A lock's owner is its session, which must not change between acquire and release.
-        let is_of_lock = matches!(one.function.as_str(), "acquire" | "release");
-        Operation {
+    let operations =
+        all.into_iter().zip(places).enumerate().map(|(at, (one, [asked, end]))| Operation {
             process: one.process.unwrap_or_else(|| UNNAMED.to_string()),
-            session: if is_of_lock && !source.lacks_sessions { lanes[at] } else { sessions[at] },
+            session: sessions[at],
             lane: lanes[at],
             function: one.function,
             key: one.key,
@@ -102,8 +100,7 @@ pub fn history(
                 Ending::Failed(_) => End::Failed(end),
                 Ending::Unknown => End::Unknown,
             },
-        }
-    });
+        });
     let mut operations: Vec<Operation> = operations.collect();
     operations.sort_unstable_by_key(|operation| operation.asked.event);
     Ok(History { operations, ..History::default() })
@@ -133,6 +130,7 @@ fn sessions(all: &[CompleteOperation], lanes: &[u32], source: &mut Source) -> Ve
     let unused = lanes.iter().max().map_or(0, |last| last + 1);
     unordered.iter().zip(unused..).for_each(|(at, session)| sessions[*at] = session);
     if let Some(first) = unordered.first() {
+        source.has_split_sessions = true;
         let count = unordered.len();
         source.note(localized!(
             "The order within a process is unknown for {count} operations with the same times, first on {}.",

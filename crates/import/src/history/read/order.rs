@@ -207,6 +207,15 @@ fn check_monotonic_times(events: &[Event], source: &Source) -> Result<(), Proble
     for event in events.iter().filter(|event| event.is_ordered()) {
         let before = latest.insert((event.location.file, &event.process), event);
         if let Some(before) = before.filter(|before| before.time > event.time) {
+            let hint = source.field_hint("process");
+            if event.process.is_none() && !hint.is_empty() {
+                let problem = localized!(
+                    "the time goes backwards, and the event names no process{}",
+                    "时间在这里倒退，而事件没有进程{}",
+                    hint
+                );
+                return Err((event.location, problem));
+            }
             let problem = localized!(
                 "the time is before that on {}, which is of the same process; pass --order lines to ignore the times, or pass each client's file separately",
                 "这里的时间早于同一进程在{}的时间；可用 --order lines 忽略时间，或分别传入各客户端的文件",

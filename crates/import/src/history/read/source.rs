@@ -38,6 +38,8 @@ pub struct Source {
     pub(crate) has_split_keys: bool,
     /// Equal times made consecutive operations of some session overlap.
     pub(crate) has_overlapping_sessions: bool,
+    /// Operations of one lane are in different sessions, because their order is unknown.
+    pub(crate) has_split_sessions: bool,
 }
 
 /// Parts of a file that the verdict does not cover.
@@ -107,14 +109,19 @@ impl Source {
         }
     }
 
-    /// Returns the suffix for a message about a missing field: which fields were not read, and how
-    /// to name one. Empty if all were read.
-    pub(crate) fn field_hint(&self, field: &str) -> LocalizedText {
+    /// The names of the fields that were not read, as a list. Empty if all were read.
+    pub(crate) fn unread_fields(&self) -> String {
         let names = self.left_out.iter().filter_map(|one| match &one.what {
             Omitted::Field(name) => Some(name.as_str()),
             _ => None,
         });
-        let names = names.collect::<Vec<_>>().join(", ");
+        names.collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns the suffix for a message about a missing field: which fields were not read, and how
+    /// to name one. Empty if all were read.
+    pub(crate) fn field_hint(&self, field: &str) -> LocalizedText {
+        let names = self.unread_fields();
         if names.is_empty() {
             return LocalizedText::default();
         }

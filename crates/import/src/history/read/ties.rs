@@ -22,12 +22,11 @@ pub(super) struct Timed<S> {
 /// Within a tick, invocations come first and responses last. A session that responds and then
 /// invokes again can keep that order between the two groups, where it orders no other operation.
 /// Two such sessions can't: either's order would put a response before the other's invocation. So
-/// then the operations within each overlap too.
+/// then the operations within each overlap too, and the judge orders them by their session.
 pub(super) fn numbers<S: Ord>(events: &[Timed<S>], source: &mut Source) -> Vec<u32> {
     let mut numbers = vec![0; events.len()];
     let mut first = 0;
     let mut ties = Vec::new();
-    let mut crowded = 0;
     for tick in events.chunk_by(|one, next| one.time.is_some() && one.time == next.time) {
         let resuming = resuming(tick);
         let kept = resuming.first().copied().filter(|_| resuming.len() == 1);
@@ -42,10 +41,9 @@ pub(super) fn numbers<S: Ord>(events: &[Timed<S>], source: &mut Source) -> Vec<u
         }
         first += tick.len();
         ties.extend(is_tie(tick).then_some(tick[0].line));
-        crowded += usize::from(resuming.len() > 1);
+        source.has_overlapping_sessions |= resuming.len() > 1;
     }
-    source.has_overlapping_sessions = crowded > 0;
-    note(&ties, crowded, source);
+    note(&ties, source);
     numbers
 }
 
@@ -69,8 +67,8 @@ fn is_tie<S: Ord>(tick: &[Timed<S>]) -> bool {
         && tick.iter().any(|event| event.is_response != tick[0].is_response)
 }
 
-/// `ties` has a line for each tied tick. `crowded` of them could not keep the order of sessions.
-fn note(ties: &[u32], crowded: usize, source: &mut Source) {
+/// Notes the tied ticks, of which `ties` has a line each.
+fn note(ties: &[u32], source: &mut Source) {
     let Some(first) = ties.first() else { return };
     let count = ties.len();
     let s = if count == 1 { "" } else { "s" };
@@ -79,10 +77,4 @@ fn note(ties: &[u32], crowded: usize, source: &mut Source) {
         "时间相同的操作视为重叠：共 {count} 处，首次出现于{}。",
         source.places.line(*first)
     ));
-    if crowded > 0 {
-        source.note(localized!(
-            "In {crowded} of the ties, the order within each process is not fully checked; that takes a finer clock.",
-            "其中 {crowded} 处未能完整检查各进程内部的顺序；这需要更精细的时钟。"
-        ));
-    }
 }

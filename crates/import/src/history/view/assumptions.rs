@@ -89,7 +89,7 @@ impl ImportedHistory {
     }
 
     /// Suggests an option if the value that violates a level was never written, and may be one that
-    /// the system uses for an initial state or for nothing.
+    /// the system uses for an initial state or for nothing. Also names the fields that were not read.
     pub fn hint(&self, proof: &Proof) -> Option<LocalizedText> {
         let operations = &self.history.operations;
         let culprit = &operations[proof.operation];
@@ -132,7 +132,18 @@ impl ImportedHistory {
                 _ => None,
             }
         });
-        of_values.or_else(|| self.hint_at_eventual_consistency())
+        let hints = of_values.or_else(|| self.hint_at_eventual_consistency()).into_iter();
+        hints
+            .chain(self.hint_at_fields())
+            .reduce(|one, next| localized!("{} {}", "{}{}", one, next))
+    }
+
+    fn hint_at_fields(&self) -> Option<LocalizedText> {
+        let names = Some(self.source().unread_fields()).filter(|names| !names.is_empty())?;
+        Some(localized!(
+            "If the key or the result is in a field that was not read ({names}), pass --field key=NAME or --field result=NAME.",
+            "如果键或结果在未读取的字段中（{names}），请使用 --field key=NAME 或 --field result=NAME。"
+        ))
     }
 
     /// Suggests the level for an eventually consistent counter or set, unless that is violated too.

@@ -6,7 +6,7 @@ use splitbrain_judge::budget::{self, Budget, Progress};
 use splitbrain_judge::internal::Missing;
 
 use crate::history::read::{Form, History, Operation, Source};
-use crate::history::view::judgement::{KeyCheck, judge_key};
+use crate::history::view::judgement::{KeyCheck, judge_across_keys, judge_key};
 use crate::history::view::judging::{Keys, Watch};
 use crate::history::view::levels::Level;
 use crate::history::view::limits::{Cause, Limits, Open};
@@ -75,6 +75,7 @@ impl Check<'_> {
         let budget = Budget::new(bytes.saturating_sub(history_bytes(self.history)), &poll);
         if self.model != Model::Transactions {
             self.decide_keys(&running, &budget);
+            self.decide_across_keys(&running, &budget);
         }
         if self.model == Model::Register {
             running.operations.set([0, 0, all]);
@@ -86,20 +87,30 @@ impl Check<'_> {
         let levels: Vec<Checked> = levels.map(|level| self.with_evidence(level)).collect();
         let keys = match (self.model, levels.first()) {
             (Model::Transactions, Some(strongest)) => vec![strongest.clone(); keys.len()],
-            (Model::Register, Some(strongest)) => self.with_violation(keys, strongest),
             _ => keys,
         };
         Verdicts { percent: 100, stage: Stage::Done, keys, levels }
     }
 
-    /// Gives a key the violation that only the order within sessions showed, if there is one.
-    fn with_violation(&self, mut keys: Vec<Checked>, strongest: &Checked) -> Vec<Checked> {
-        if let Some(proof) = strongest.status.proof()
-            && let Some(key) = self.keys.iter().position(|(_, all)| all.contains(&proof.operation))
-        {
-            keys[key] = strongest.clone();
+    /// Checks the keys together if each holds, but a session's order may connect them.
+    fn decide_across_keys(&self, running: &Running, budget: &Budget) {
+        let holds = running.verdicts.borrow().keys.iter().all(|key| key.status == Status::Holds);
+        if !holds || self.keys.len() < 2 || !self.setup.source.has_overlapping_sessions {
+            return;
         }
-        keys
+        // A check that is canceled now has not passed.
+        let canceled = vec![Checked::canceled(); self.keys.len()];
+        let mut keys = std::mem::replace(&mut running.verdicts.borrow_mut().keys, canceled);
+        let count = self.history.operations.len();
+        running.operations.set([0, count, count]);
+        let steps = if self.requires_weaker() { steps(count, 1) } else { u64::MAX };
+        let together = budget.within(steps, || judge_across_keys(self, budget));
+        for (key, (_, operations)) in keys.iter_mut().zip(self.keys) {
+            if together.status.proof().is_none_or(|proof| operations.contains(&proof.operation)) {
+                *key = together.clone();
+            }
+        }
+        running.verdicts.borrow_mut().keys = keys;
     }
 
     /// Checks the keys in rounds with growing step limits, so that an easy violation is found

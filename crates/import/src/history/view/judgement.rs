@@ -1,9 +1,10 @@
-//! Judges the operations of each key by itself: linearizability is local.
+//! Judges the operations of each key by itself, and of all keys together.
 
 use std::collections::{BTreeMap, VecDeque};
 
-use splitbrain_judge::bounded::{self, Anomaly, BankRules, Decision, Releaser, SetLevel};
+use splitbrain_judge::bounded::{self, Anomaly, BankRules, Decision, SetLevel};
 use splitbrain_judge::budget::{Budget, Cause};
+use splitbrain_judge::internal::{across_keys, lock_as_register, lock_with_owners};
 use splitbrain_judge::object::{Object, Stack};
 use splitbrain_judge::operation::Operation;
 use splitbrain_judge::search::{Responses, responses_within};
@@ -12,6 +13,7 @@ use splitbrain_judge::verdict::Reason;
 use crate::history::read::{End, Form, Operation as Recorded, Source};
 use crate::history::view::actions::{self, Values};
 use crate::history::view::anomalies;
+use crate::history::view::checking::Check;
 use crate::history::view::levels::Level;
 use crate::history::view::model::Model;
 use crate::history::view::proof::ProofWriter;
@@ -35,7 +37,7 @@ pub(super) struct KeyCheck<'a> {
 
 /// Checks one key's operations against a model. `level` matters only for sets.
 pub(super) fn judge_key(key: &KeyCheck, model: Model, level: Level) -> Checked {
-    let KeyCheck { initial, source: Source { options, .. }, budget, .. } = *key;
+    let KeyCheck { initial, source, budget, .. } = *key;
     let mut values = Values::default();
     match model {
         Model::Text | Model::List => key.text(model),
@@ -65,8 +67,8 @@ pub(super) fn judge_key(key: &KeyCheck, model: Model, level: Level) -> Checked {
             key.checked(&bounded::stack(&history, budget), &values, answers)
         }
         Model::Lock => {
-            let releaser = if options.lock_has_owner { Releaser::Owner } else { Releaser::Anyone };
-            let decision = bounded::lock(&key.history(actions::lock), releaser, budget);
+            let owners: Vec<u32> = key.operations().map(|it| lock_owner(it, source)).collect();
+            let decision = lock_with_owners(&key.history(actions::lock), &|at| owners[at], budget);
             key.checked(&decision, &values, |_| None)
         }
         Model::Set => {
@@ -88,6 +90,77 @@ pub(super) fn judge_key(key: &KeyCheck, model: Model, level: Level) -> Checked {
     }
 }
 
+/// Checks whether the keys, each of which is linearizable, have a common linearization.
+pub(super) fn judge_across_keys(check: &Check, budget: &Budget) -> Checked {
+    let Check { history, model, setup, keys, .. } = *check;
+    let initial = keys.iter().map(|(name, _)| setup.choices.initial_of(history, name.as_ref()));
+    let mut values = Values::default();
+    let decision = match model {
+        Model::Register | Model::Lock => {
+            let initial: Vec<_> = initial.map(|value| values.number(value)).collect();
+            let all = with_keys(check, |it| match model {
+                Model::Lock => lock_as_register(actions::lock(it), lock_owner(it, &setup.source)),
+                _ => actions::register(it, &mut values),
+            });
+            across_keys(&all, &initial, |key, value| bounded::register(key, *value, budget), budget)
+        }
+        Model::Text | Model::List => {
+            let [spell, append] = spellings(model);
+            let initial: Vec<_> = initial.map(spell).collect();
+            let all = with_keys(check, |it| actions::text(it, spell, append));
+            across_keys(&all, &initial, |key, text| bounded::text(key, text, budget), budget)
+        }
+        Model::Queue => {
+            let all = with_keys(check, |it| actions::queue(it, &mut values));
+            let empty = vec![VecDeque::new(); keys.len()];
+            across_keys(&all, &empty, |key, _| bounded::queue(key, budget), budget)
+        }
+        Model::Stack => {
+            let all = with_keys(check, |it| actions::stack(it, &mut values));
+            let empty = vec![Vec::new(); keys.len()];
+            across_keys(&all, &empty, |key, _| bounded::stack(key, budget), budget)
+        }
+        // Their levels ask for no order of the operations on different keys.
+        Model::Set | Model::Counter | Model::Bank | Model::Transactions => Decision::Holds,
+    };
+    let chosen: Vec<usize> = (0..history.operations.len()).collect();
+    let writer = ProofWriter {
+        operations: &history.operations,
+        chosen: &chosen,
+        places: &setup.source.places,
+    };
+    Checked::new(&decision, &writer, |violated| {
+        anomalies::proof(&writer, violated, &|number| values.text(Some(number)), None)
+    })
+}
+
+/// All operations in the judge's form, each with the index of its key.
+fn with_keys<A>(check: &Check, mut action: impl FnMut(&Recorded) -> A) -> Vec<Operation<A>> {
+    let all = check.history.operations.iter().map(|it| actions::judged(it, 0, action(it)));
+    let mut all: Vec<_> = all.collect();
+    for ((_, operations), key) in check.keys.iter().zip(0..) {
+        operations.iter().for_each(|at| all[*at].key = key);
+    }
+    all
+}
+
+/// Who holds a lock that the operation acquires, or must hold one that it releases.
+fn lock_owner(operation: &Recorded, source: &Source) -> u32 {
+    match (source.options.lock_has_owner, source.has_split_sessions) {
+        (false, _) => 0,
+        (true, true) => operation.lane,
+        (true, false) => operation.session,
+    }
+}
+
+/// The functions that turn a whole value and an appended one into text.
+fn spellings(model: Model) -> [fn(&Form) -> String; 2] {
+    match model {
+        Model::List => [actions::list_lines, actions::element_line],
+        _ => [actions::plain, actions::plain],
+    }
+}
+
 impl KeyCheck<'_> {
     pub fn operations(&self) -> impl Iterator<Item = &Recorded> {
         self.proof_writer.chosen.iter().map(|at| &self.proof_writer.operations[*at])
@@ -99,10 +172,7 @@ impl KeyCheck<'_> {
 
     /// Checks a string, or a list as a string with a line for each element.
     fn text(&self, model: Model) -> Checked {
-        let [spell, append]: [fn(&Form) -> String; 2] = match model {
-            Model::List => [actions::list_lines, actions::element_line],
-            _ => [actions::plain, actions::plain],
-        };
+        let [spell, append] = spellings(model);
         let history = self.history(|operation| actions::text(operation, spell, append));
         let initial = spell(self.initial);
         let decision = bounded::text(&history, &initial, self.budget);

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use splitbrain_judge::bounded::{Decision, Undecided, register_levels};
 use splitbrain_judge::budget::{Budget, Cause};
-use splitbrain_judge::internal::session_violations;
 use splitbrain_judge::object::CasRegister;
 use splitbrain_judge::operation::Action;
 use splitbrain_presentation::lanes::verdict::SHOWN;
@@ -23,7 +22,7 @@ pub(super) fn levels(
     budget: &Budget,
 ) -> Vec<Checked> {
     let (strongest, linearizable) = of_all_keys(history, checked);
-    if linearizable == Decision::Holds && !setup.source.has_overlapping_sessions {
+    if linearizable == Decision::Holds {
         return vec![strongest; SHOWN.len()];
     }
     let mut keys: BTreeMap<String, u32> = BTreeMap::new();
@@ -44,11 +43,7 @@ pub(super) fn levels(
         };
         operations.push(actions::judged(operation, key, action));
     }
-    let mut decisions = register_levels(&operations, &initial, &linearizable, budget);
-    if linearizable == Decision::Holds {
-        let violations = session_violations(&operations, &initial, budget).into_iter();
-        decisions.extend(violations.map(|(level, it)| (level, Decision::Violated(it))));
-    }
+    let decisions = register_levels(&operations, &initial, &linearizable, budget);
     let chosen: Vec<usize> = (0..operations.len()).collect();
     let places = &setup.source.places;
     let proof_writer = ProofWriter { operations: &history.operations, chosen: &chosen, places };
@@ -56,9 +51,7 @@ pub(super) fn levels(
         |violated: &_| anomalies::proof(&proof_writer, violated, &|id| values.text(Some(id)), None);
     let checked = SHOWN.iter().map(|level| Checked::new(&decisions[level], &proof_writer, proof));
     let mut checked: Vec<Checked> = checked.collect();
-    if linearizable != Decision::Holds {
-        checked[0] = strongest;
-    }
+    checked[0] = strongest;
     checked
 }
 

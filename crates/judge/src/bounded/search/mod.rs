@@ -3,7 +3,7 @@
 //! It linearizes operations just in time (Lowe, "Testing for Linearizability", 2017): a
 //! configuration is the next response, the pending operations that have taken effect, and the
 //! state. An operation that timed out stays pending forever, so those are kept apart and counted by
-//! action.
+//! action. An operation takes effect only after its predecessor in its session.
 //!
 //! Two passes alternate, with growing limits. One looks for a linearization, furthest configuration
 //! first, and uses timed-out operations only where nothing else works. The other tries to refute
@@ -17,11 +17,11 @@ mod timeline;
 mod used;
 
 pub(crate) use crate::bounded::search::states::States;
-pub(crate) use crate::bounded::search::timeline::{Call, number_actions};
+pub(crate) use crate::bounded::search::timeline::number_actions;
 
 use crate::bounded::bisect::{Finding, Illegal};
 use crate::bounded::search::pass::{End, Pass, Plan};
-use crate::bounded::search::timeline::Timeline;
+use crate::bounded::search::timeline::{Call, Timeline};
 use crate::budget::{Budget, Cause};
 
 /// By round: for how many responses the search goes back rather than use a timed-out operation.
@@ -39,6 +39,11 @@ pub(crate) trait Machine {
     /// The index of the last response that the action could help to explain if it timed out.
     fn useful_until(&self, _action: u32) -> u32 {
         u32::MAX
+    }
+
+    /// The object that the action is on, if there are several. Actions on different ones commute.
+    fn key(&self, _action: u32) -> Option<u32> {
+        None
     }
 
     /// A state that allows whatever any state allows, if there is one.

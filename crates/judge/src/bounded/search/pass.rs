@@ -44,6 +44,14 @@ struct Configuration {
     used: u32,
 }
 
+impl Configuration {
+    /// Whether the operation at `position`, which has been invoked, is yet to take effect.
+    fn awaits(&self, position: u32, completed: &[Completed]) -> bool {
+        let position = position as usize;
+        position >= self.position && !self.done.contains(completed[position].slot)
+    }
+}
+
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Task {
     priority: i64,
@@ -206,22 +214,57 @@ impl<'a> Pass<'a> {
         &mut self.layers[position - self.first]
     }
 
+    /// The keys on which operations may have to precede the next response: its own, and those of the
+    /// predecessors that operations on such keys wait for. Empty if the machine has no keys.
+    fn urgent_keys(&mut self, from: &Configuration) -> Vec<u32> {
+        let Timeline { completed, timeouts, .. } = self.timeline;
+        let Some(own) = self.machine.key(completed[from.position].action) else {
+            return Vec::new();
+        };
+        let now = completed[from.position].response;
+        let pending = self.layer(from.position).pending.iter().map(|at| completed[*at as usize]);
+        let mut waits: Vec<_> =
+            pending.filter_map(|it| Some((it.action, it.predecessor?))).collect();
+        for group in timeouts {
+            let invoked = group.successors.iter().filter(|(_, invoked)| *invoked < now);
+            waits.extend(invoked.map(|(predecessor, _)| (group.action, *predecessor)));
+        }
+        waits.retain(|(_, predecessor)| from.awaits(*predecessor, completed));
+        let mut keys = vec![own];
+        while let Some(at) = waits.iter().position(|(action, _)| self.is_on(&keys, *action)) {
+            let (_, predecessor) = waits.swap_remove(at);
+            keys.extend(self.machine.key(completed[predecessor as usize].action));
+        }
+        keys
+    }
+
+    fn is_on(&self, keys: &[u32], action: u32) -> bool {
+        keys.is_empty() || self.machine.key(action).is_some_and(|key| keys.contains(&key))
+    }
+
     /// Lets each pending operation take effect next.
     fn try_pending(&mut self, from: Configuration, task: u64) {
         let pending = self.layer(from.position).pending.clone();
+        let keys = self.urgent_keys(&from);
         let mut next = Vec::new();
         for position in pending.iter().map(|position| *position as usize) {
-            let Completed { action, invoked, slot, only_reads, .. } =
-                self.timeline.completed[position];
-            if from.done.contains(slot) {
+            let completed = &self.timeline.completed;
+            let Completed {
+                action, invoked, slot, only_reads, predecessor, is_predecessor, ..
+            } = completed[position];
+            if from.done.contains(slot)
+                || !self.is_on(&keys, action)
+                || predecessor.is_some_and(|it| from.awaits(it, completed))
+            {
                 continue;
             }
             let is_optional = invoked < self.optional_before;
-            if is_optional && position == from.position {
+            if is_optional && (position == from.position || is_predecessor) {
                 next.push((slot, from.state));
             }
-            // Of two operations with the same action, the one that responds first can go first.
-            if only_reads || self.tried_by[action as usize] == task {
+            // Of two operations with the same action, the one that responds first can go first,
+            // unless a third waits for the other.
+            if only_reads || self.tried_by[action as usize] == task && !is_predecessor {
                 continue;
             }
             if !is_optional {
@@ -245,10 +288,18 @@ impl<'a> Pass<'a> {
         let now = self.timeline.completed[from.position].response;
         let is_counted = matches!(self.plan, Plan::Explain { .. });
         self.used.select(from.used);
+        let keys = self.urgent_keys(from);
         for group in self.timeouts_at(from.position).iter().copied() {
             self.steps += 1;
             let timeouts = &self.timeline.timeouts[group as usize];
-            if timeouts.invocations.get(self.used.count(group)).is_none_or(|next| *next > now) {
+            let passed = timeouts.successors.partition_point(|it| (it.0 as usize) < from.position);
+            let waiting = timeouts.successors[passed..].iter().filter(|(predecessor, invoked)| {
+                *invoked < now && from.awaits(*predecessor, &self.timeline.completed)
+            });
+            let unavailable = self.used.count(group) + waiting.count();
+            if timeouts.invocations.get(unavailable).is_none_or(|next| *next > now)
+                || !self.is_on(&keys, timeouts.action)
+            {
                 continue;
             }
             let state = self.machine.step(timeouts.action, from.state);
@@ -286,9 +337,11 @@ impl<'a> Pass<'a> {
             let unchecked = arrived.map_or(&*layer.pending, |old| &arrivals[old..layer.arrived]);
             self.steps += unchecked.len() / 4 + 1;
             for position in unchecked {
-                let Completed { action, slot, only_reads, .. } = completed[*position as usize];
+                let Completed { action, slot, only_reads, predecessor, .. } =
+                    completed[*position as usize];
                 if only_reads
                     && !next.done.contains(slot)
+                    && !predecessor.is_some_and(|it| next.awaits(it, completed))
                     && self.machine.step(action, next.state).is_some()
                 {
                     next.done.toggle(slot);
