@@ -128,14 +128,10 @@ fn a_missing_parent_is_reported() {
 
 #[test]
 fn a_stack_trace_hangs_under_the_line_of_its_exception() {
-    let stacks: [&[&str]; 3] = [
+    let stacks: [&[&str]; 2] = [
         &[
             "java.io.IOException: full at 12:00:00\n\tat a.B.c(B.java:4)",
             "Caused by: x\n\t... 3 more",
-        ],
-        &[
-            "Traceback (most recent call last):\n  File \"a.py\", line 3, in f\n    g()",
-            "KeyError: {'a': 1}",
         ],
         &[
             "panic: nil map",
@@ -151,8 +147,13 @@ fn a_stack_trace_hangs_under_the_line_of_its_exception() {
         "time=2026-03-02T12:00:0#Z node=n# msg=works",
         r#"{"time":"2026-03-02T12:00:0#Z","node":"n#","msg":"works"}"#,
     ] {
+        let [first, second] = ["1", "2"].map(|number| form.replace('#', number));
+        let traceback =
+            "Traceback (most recent call last):\n  File \"a.py\"\n    g()\nKeyError: {'a': 1}";
+        let trace = read(&text(&format!("{first}\n{traceback}\nbye\n{second}\n")));
+        assert!(texts(&trace)[0].ends_with(&format!("works\n{traceback}")), "{:?}", texts(&trace));
+        assert_eq!((trace.events.len(), &*texts(&trace)[1].to_string()), (3, "bye"), "{form}");
         for stack in stacks {
-            let [first, second] = ["1", "2"].map(|number| form.replace('#', number));
             let trace = read(&text(&format!("{first}\n{}\n{second}\n", stack.join("\n"))));
             assert_eq!((trace.events.len(), trace.has_time), (stack.len() + 2, true), "{form}");
             assert_eq!(trace.hosts, ["n1", "n2"]);

@@ -260,18 +260,20 @@ fn cones(axes: &Axes, window: &Window, highlight: &Highlight) -> Vec<(Rect, Cone
     boxes
 }
 
+/// The bars of a crowded window. Each covers an equal time, which a folded axis may shorten.
 fn density(axes: &Axes, window: &Window) -> Vec<Rect> {
     let most = window.density.iter().copied().max().unwrap_or(0).max(1);
-    let slot = (axes.end - axes.start) / window.density.len().max(1) as f64;
+    let (from, to) = axes.times();
+    let slot_us = to.since(from) as f64 / window.density.len() as f64;
+    let edge = |index: usize| axes.along(from + (slot_us * index as f64) as u64);
     let plot = axes.plot();
     let (foot, tallest) =
         if axes.down { (plot.left, plot.width()) } else { (plot.bottom, plot.height()) };
     let bars = window.density.iter().enumerate().filter(|(_, count)| **count > 0);
     bars.map(|(index, count)| {
-        let along = axes.start + slot * index as f64;
         let height = tallest * 0.9 * f64::from(*count) / f64::from(most);
         let across = if axes.down { (foot, foot + height) } else { (foot - height, foot) };
-        axes.rect((along, along + slot), across)
+        axes.rect((edge(index), edge(index + 1)), across)
     })
     .collect()
 }

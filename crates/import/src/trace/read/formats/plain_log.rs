@@ -9,7 +9,7 @@ use crate::trace::read::formats::{Input, maelstrom};
 use crate::trace::read::limits::{EVENTS_MAX, HOSTS_MAX};
 use crate::trace::read::log::columns::field;
 use crate::trace::read::log::lanes::{NODE, names_files};
-use crate::trace::read::log::{self, Layout, header, prose, times};
+use crate::trace::read::log::{self, Layout, header, prose, times, untimed};
 use crate::trace::read::options::{FROM_FILE, NONE, Setting};
 use crate::trace::read::problem::{Problem, TraceError};
 use crate::trace::read::report::Reporter;
@@ -66,7 +66,8 @@ struct Above {
     timed_indent: Option<usize>,
 }
 
-/// Appends each line to the event above, of its file and container, if it is indented further.
+/// Appends each line to the event above, of its file and container, if it is indented further or
+/// part of a traceback.
 fn joined(lines: Vec<LogEvent>, report: &Reporter) -> Vec<LogEvent> {
     let mut events = Vec::<LogEvent>::new();
     let mut streams = BTreeMap::<_, Above>::new();
@@ -82,6 +83,13 @@ fn joined(lines: Vec<LogEvent>, report: &Reporter) -> Vec<LogEvent> {
         if let Some((event, _)) = above.event.filter(|(_, own)| indent > *own && !is_at_margin) {
             events[event].text.extend(["\n", &line.text]);
             indented.push(line.line);
+            continue;
+        }
+        if let Some((event, _)) = above.event
+            && !is_timed
+            && untimed::continues_traceback(&events[event].text, text)
+        {
+            events[event].text.extend(["\n", text]);
             continue;
         }
         let is_untimed = !is_timed && above.timed_indent.is_some();

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use crate::trace::read::clock_text;
 use crate::trace::read::clocks::{self, Log, LogEvent};
 use crate::trace::read::formats::executions::{Execution, Executions, line_number};
-use crate::trace::read::formats::tlc_output::{Line, STUTTERING, as_error, classify};
+use crate::trace::read::formats::tlc_output::{Line, STUTTERING, classified};
 use crate::trace::read::formats::{Input, tla_value};
 use crate::trace::read::names::Names;
 use crate::trace::read::options::{FROM_VARIABLE, NONE, Setting};
@@ -23,17 +23,26 @@ const CLOCK: &str = "Clock";
 /// A state as TLC printed it, with its variables still unparsed.
 struct Printed<'a> {
     line: usize,
+    number: u64,
     action: &'a str,
     /// Where each `name = value` is in the text.
     vars: Vec<Range<usize>>,
 }
 
 pub fn recognizes(text: &str) -> bool {
-    text.lines().any(|line| is_first(classify(line)))
+    let mut before = Line::Other;
+    classified(text).any(|(line, kind)| {
+        // A log may have a line such as `State 3: ready`, but no variables below it.
+        let is_variable = || line.trim_start().starts_with("/\\") || is_assignment(line);
+        matches!(std::mem::replace(&mut before, kind), Line::State { .. }) && is_variable()
+            || matches!(kind, Line::State { number: 1, .. } | Line::ViolatedInitially(_))
+    })
 }
 
-fn is_first(line: Line) -> bool {
-    matches!(line, Line::State { number: 1, .. } | Line::ViolatedInitially(_))
+/// Whether a line is the `name = value` of a specification's only variable.
+fn is_assignment(line: &str) -> bool {
+    let name = line.split_once(" = ").map(|(name, _)| name);
+    name.is_some_and(|name| name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_'))
 }
 
 /// Reads one counterexample of TLC's output: the one that is wanted, or the first.
@@ -56,7 +65,7 @@ pub fn read(input: &Input) -> Result<Trace, TraceError> {
 
 /// Says if states are missing, as in a trace that someone has shortened.
 fn note_gaps(text: &str, input: &Input) {
-    let numbers = text.lines().filter_map(|line| match classify(line) {
+    let numbers = classified(text).filter_map(|(_, kind)| match kind {
         Line::State { number, .. } => Some(number),
         _ => None,
     });
@@ -78,11 +87,10 @@ fn divide(text: &str) -> (Executions, Vec<String>) {
     let mut verdict = String::new();
     let mut before = Line::Other;
     let mut at = 0;
-    for line in text.split_inclusive('\n') {
-        let kind = match (before, classify(line)) {
-            (Line::Marker { is_error: true }, Line::Other) => as_error(line),
-            (_, kind) => kind,
-        };
+    let mut last_number = None;
+    // A heading may depend on the marker above it, so that belongs to the counterexample.
+    let mut marker_length = 0;
+    for (line, kind) in classified(text) {
         match (before, kind) {
             (Line::AssertFailed, _) => {
                 verdict = format!("Assertion failed: {}", tla_value::read(line).display());
@@ -93,11 +101,20 @@ fn divide(text: &str) -> (Executions, Vec<String>) {
             (_, Line::Error(message)) if verdict.is_empty() => verdict = message.to_string(),
             _ => {}
         }
-        if is_first(kind) {
-            starts.push(at);
+        let is_first = match kind {
+            Line::State { action: STUTTERING, .. } => last_number.is_none(),
+            Line::State { number, .. } => {
+                last_number.replace(number).is_none_or(|last| number <= last)
+            }
+            Line::ViolatedInitially(_) => true,
+            _ => false,
+        };
+        if is_first {
+            starts.push(at - marker_length);
             verdicts.push(std::mem::take(&mut verdict));
         }
         before = kind;
+        marker_length = if matches!(kind, Line::Marker { .. }) { line.len() } else { 0 };
         at += line.len();
     }
     let mut executions = Executions::default();
@@ -113,18 +130,17 @@ fn states(text: &str, execution: &Execution) -> States {
     let mut at = execution.from;
     let mut is_inside = false;
     let mut loops_to = None;
-    let lines = text[execution.from..execution.to].split_inclusive('\n');
-    for (line, nth) in lines.zip(line_number(text, execution.from)..) {
-        let kind = classify(line);
-        let action = match kind {
-            Line::State { action, .. } => Some(action),
-            Line::ViolatedInitially(_) => Some("Initial predicate"),
+    let lines = classified(&text[execution.from..execution.to]);
+    for ((line, kind), nth) in lines.zip(line_number(text, execution.from)..) {
+        let heading = match kind {
+            Line::State { number, action } => Some((number, action)),
+            Line::ViolatedInitially(_) => Some((1, "Initial predicate")),
             _ => None,
         };
-        match (action, printed.last_mut()) {
-            (Some(action), _) => {
+        match (heading, printed.last_mut()) {
+            (Some((number, action)), _) => {
                 loops_to = (action == STUTTERING).then_some(printed.len() as u32);
-                printed.push(Printed { line: nth, action, vars: Vec::new() });
+                printed.push(Printed { line: nth, number, action, vars: Vec::new() });
                 is_inside = action != STUTTERING;
             }
             (None, Some(state)) if is_inside && kind == Line::Other => {
@@ -133,7 +149,8 @@ fn states(text: &str, execution: &Execution) -> States {
             _ => is_inside = false,
         }
         if let Line::Back(state) = kind {
-            loops_to = state.checked_sub(1);
+            loops_to =
+                printed.iter().position(|it| it.number == u64::from(state)).map(|at| at as u32);
         }
         at += line.len();
     }

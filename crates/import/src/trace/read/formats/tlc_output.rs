@@ -34,7 +34,26 @@ pub enum Line<'a> {
     Other,
 }
 
-pub fn classify(line: &str) -> Line<'_> {
+/// The lines of a text with their line breaks, each with its kind.
+pub fn classified(text: &str) -> impl Iterator<Item = (&str, Line<'_>)> {
+    let mut before = Line::Other;
+    text.split_inclusive('\n').map(move |line| {
+        before = match (before, classify(line)) {
+            (Line::Marker { is_error: true }, Line::Other) => as_error(line),
+            (Line::Marker { .. }, Line::Other) => bare_heading(line).unwrap_or(Line::Other),
+            (_, kind) => kind,
+        };
+        (line, before)
+    })
+}
+
+/// The heading of a state in simulation mode, which is only a number: `2:`.
+fn bare_heading(line: &str) -> Option<Line<'_>> {
+    let number: u32 = line.trim().strip_suffix(':')?.parse().ok()?;
+    Some(Line::State { number: number.into(), action: "" })
+}
+
+fn classify(line: &str) -> Line<'_> {
     let line = line.trim();
     if line.starts_with("@!@!@") {
         return Line::Marker { is_error: line.ends_with(":1 @!@!@") };
@@ -57,7 +76,7 @@ pub fn classify(line: &str) -> Line<'_> {
 
 /// Classifies the first line of a message that TLC marks as an error. A mere introduction is no
 /// error.
-pub fn as_error(message: &str) -> Line<'_> {
+fn as_error(message: &str) -> Line<'_> {
     if INTRODUCTIONS.iter().any(|start| message.starts_with(start)) {
         Line::Other
     } else {

@@ -1,6 +1,6 @@
 //! Lines without a timestamp in a log that has them: what a program prints beside its logger, and
 //! stack traces. Such a line is an event with the time and the host of the line above, unless it is
-//! indented, and so continues that line.
+//! indented or part of a Python traceback, and so continues that line.
 
 use crate::trace::read::clocks::{Log, LogEvent};
 use crate::trace::read::limits::EVENTS_MAX;
@@ -9,6 +9,21 @@ use crate::trace::read::log::header;
 use crate::trace::read::log::times::TIMES;
 use crate::trace::read::report::Reporter;
 use crate::trace::read::trace::{FileStart, place};
+
+/// The lines with which Python begins a traceback, or links it to that of its cause.
+const TRACEBACK_HEADINGS: [&str; 3] = [
+    "Traceback (most recent call last):",
+    "During handling of the above exception, another exception occurred:",
+    "The above exception was the direct cause of the following exception:",
+];
+
+/// Whether an unindented line continues the `record` above it as part of a Python traceback: as a
+/// heading, or as the exception that follows the indented frames.
+pub fn continues_traceback(record: &str, line: &str) -> bool {
+    let last_unindented = record.lines().rev().find(|line| !line.starts_with(char::is_whitespace));
+    TRACEBACK_HEADINGS.contains(&line)
+        || last_unindented.is_some_and(|line| line.ends_with(TRACEBACK_HEADINGS[0]))
+}
 
 /// Adds a line of text to a structured log, if it stands below a timed event of its file and
 /// container. Returns whether it did.
@@ -27,8 +42,10 @@ pub fn add(events: &mut Vec<LogEvent>, files: &[FileStart], line: u32, text: &st
             && (above.is_untimed || above.fields.iter().any(|(path, _)| is_named(path, TIMES)))
     });
     match above {
-        Some(above) if is_indented => above.text.extend(["\n", text]),
         Some(_) if text.is_empty() => {}
+        Some(above) if is_indented || continues_traceback(&above.text, text) => {
+            above.text.extend(["\n", text])
+        }
         Some(_) if !is_full => {
             let fields = Vec::from_iter(container.map(|name| ("container".into(), name.into())));
             let text = text.to_string();
