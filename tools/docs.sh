@@ -80,7 +80,7 @@ build_reveal() {
     cp tests/docs/reveal/index.html "$deck"
     cp -r "$GENERATORS/reveal/node_modules/reveal.js/dist" "$deck/reveal"
     cp -r "$SOURCES/reveal/node_modules/splitbrain/static/splitbrain" "$deck"
-    (cd "$SOURCES/reveal" && npx --no -- splitbrain render paxos.crash --view player --width 960 --height 560 -o "$deck/crash.svg")
+    (cd "$SOURCES/reveal" && npx --no -- splitbrain render paxos.crash --view player --width 960 --height 560 --theme both -o "$deck/crash.svg")
 }
 
 build_vite() {
@@ -101,8 +101,9 @@ build_of() {
     need_$1
     say "building the site of $1"
     if [ "$1" = vitepress ]; then
+        need_medium_zoom
         copy_with_npm vitepress
-        build_vitepress "$SOURCES/vitepress" "$BUILT/vitepress"
+        build_vitepress "$SOURCES/vitepress" "$BUILT/vitepress" --base /docs/vitepress/
     else
         build_$1
     fi

@@ -7,6 +7,7 @@ GLIGHTBOX_VERSION=0.5.3
 ZENSICAL_VERSION=0.1.6
 SPHINX_VERSION=9.0.4
 VITEPRESS_VERSION=1.6.4
+MEDIUM_ZOOM_VERSION=1.1.2
 DOCUSAURUS_VERSION=3.10.2
 WEBPACK_VERSION=5.114.1
 WEBPACK_CLI_VERSION=7.3.3
@@ -46,6 +47,10 @@ pip_install() {
 
 need_vitepress() {
     once vitepress "$VITEPRESS_VERSION" npm_install vitepress "vitepress@$VITEPRESS_VERSION"
+}
+
+need_medium_zoom() {
+    once medium-zoom "$MEDIUM_ZOOM_VERSION" npm_install vitepress "medium-zoom@$MEDIUM_ZOOM_VERSION"
 }
 
 # VitePress brings it along.
@@ -105,6 +110,6 @@ build_vitepress() {
     local source=$1 out=$2 copy=$GENERATORS/vitepress/site
     rm -rf "$copy" "$out"
     cp -rL "$source" "$copy"
-    (cd "$GENERATORS/vitepress" && node_modules/.bin/vitepress build site --outDir "$out")
+    (cd "$GENERATORS/vitepress" && node_modules/.bin/vitepress build site --outDir "$out" "${@:3}")
     rm -rf "$copy"
 }

@@ -17,7 +17,20 @@ export function linkParts(link) {
 }
 
 /** An option after the language of a block. Those that begin with `.` or `#` are classes and ids. */
-const OPTION = /([.#]?[\w-]+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s{}]+)))?/g;
+const OPTION = /([.#][^\s{}]+|[\w-]+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s{}]+)))?/g;
+
+/** The language of a figure's block, as a word or as a class in braces. */
+const LANGUAGE = /^\s*splitbrain(?![\w-])|(?<=^\s*\{(?:[^}]*\s)?)\.splitbrain(?=[\s}])/;
+
+/** Returns what follows a fence without the language, or null if the block is no figure. */
+export const figureInfo = (info) => (LANGUAGE.test(info) ? info.replace(LANGUAGE, "") : null);
+
+/** The tag that opens a figure, with the id and the classes among the names of its options. */
+function openingTag(names) {
+  const marked = (mark) => names.filter((name) => name[0] === mark).map((name) => escaped(name.slice(1)));
+  const [id, classes] = [marked("#").at(-1), marked(".").join(" ")];
+  return `<figure${id ? ` id="${id}"` : ""}${classes && ` class="${classes}"`}>`;
+}
 
 /** The script or scenario file that the first line of a block names, without its keys. As in crates/render/src/open.rs. */
 export const namedFile = (run) => run.match(/^[^?]*\.(?:sb|json)(?=\?|$)/)?.[0];
@@ -42,9 +55,9 @@ export function figure(block, site, info, report, literal = escaped) {
   const address = escaped(`${query}#${run}`);
   // With a target, the routers of generators leave the link alone.
   const anchor = `<a href="${site}${address}" target="_self">${literal(heading || name)}</a>`;
-  const element = `<split-brain run="${address}" label="${escaped(name)}"${attributes}>`;
-  if (!heading && !more) return `<figure>${element}${anchor}</split-brain></figure>`;
-  return `<figure>${element}</split-brain><figcaption>${anchor}${more && `<br />${literal(more)}`}</figcaption></figure>`;
+  const opening = `${openingTag(Object.keys(options))}<split-brain run="${address}" label="${escaped(name)}"${attributes}>`;
+  if (!heading && !more) return `${opening}${anchor}</split-brain></figure>`;
+  return `${opening}</split-brain><figcaption>${anchor}${more && `<br />${literal(more)}`}</figcaption></figure>`;
 }
 
 /** Returns the address of the page in a site whose own address is `base`, with or without a final slash. */
@@ -59,8 +72,8 @@ export function changed(config, change) {
     typeof ready === "function" ? (...args) => whenReady(ready(...args), change) : change(ready));
 }
 
-/** A line that opens a fenced block: the marks of the quotes and lists around it, the fence, and the language. */
-const OPENING = /^(\ufeff?(?:[ \t>]|(?:[-+*:]|\d{1,9}[.)]|\[\^[^\]]+\]:)[ \t])*)(`{3,}(?=[^`]*$)|~{3,})[ \t]*([\w-]*)/;
+/** A line that opens a fenced block: the marks of the quotes and lists around it, and the fence. */
+const OPENING = /^(\ufeff?(?:[ \t>]|(?:[-+*:]|\d{1,9}[.)]|\[\^[^\]]+\]:)[ \t])*)(`{3,}(?=[^`]*$)|~{3,})/;
 
 const columns = (text) => [...text].reduce((column, letter) => column + (letter === "\t" ? 4 - (column % 4) : 1), 0);
 
@@ -92,7 +105,7 @@ export function withFigures(markdown, draw, finish) {
   let page = "";
   let prose = "";
   for (let index = 0; index < lines.length; index += 1) {
-    const [opening, prefix, fence, language] = lines[index].match(OPENING) ?? [];
+    const [opening, prefix, fence] = lines[index].match(OPENING) ?? [];
     const block = fence && blockAt(lines, index, prefix, fence);
     if (!block) {
       prose += lines[index];
@@ -100,13 +113,14 @@ export function withFigures(markdown, draw, finish) {
     }
     const last = index + block.length + 1;
     page += finish(prose);
-    if (language === "splitbrain") {
+    const info = figureInfo(lines[index].slice(opening.length));
+    if (info !== null) {
       // A block of HTML reaches from one blank line to the next.
       const [ending] = lines[index].match(/[\r\n]*$/);
       const blank = prefix.replace(/[^>\s]/g, " ").trimEnd() + ending;
       const isText = (line = "") => /[^>\s]/.test(line);
       if (isText(lines[index - 1]) && !isText(prefix)) page += blank;
-      page += prefix + draw(block.join(""), lines[index].slice(opening.length)) + lines[last].match(/[\r\n]*$/)[0];
+      page += prefix + draw(block.join(""), info) + lines[last].match(/[\r\n]*$/)[0];
       if (isText(lines[last + 1])) page += blank;
     } else {
       page += lines.slice(index, last + 1).join("");

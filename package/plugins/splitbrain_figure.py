@@ -16,14 +16,17 @@ PAGE = IN_WHEEL if IN_WHEEL.is_dir() else Path(__file__).parents[1]
 OPTIONS = json.loads((PAGE / "plugins/options.json").read_bytes())
 """The attributes of the element, which are also the options of a fenced block."""
 
-OPTION = re.compile(r"""([.#]?[\w-]+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s{}]+)))?""")
+OPTION = re.compile(r"""([.#][^\s{}]+|[\w-]+)(?:=(?:"([^"]*)"|'([^']*)'|([^\s{}]+)))?""")
 """An option after the language of a block. Those that begin with `.` or `#` are classes and ids."""
+
+LANGUAGE = re.compile(r"\s*(?:splitbrain(?![\w-])|(\{(?:[^}]*\s)?)\.splitbrain(?=[\s}]))(.*)")
+"""The language of a figure's block, as a word or as a class in braces, with the options before and after it."""
 
 LINES = re.compile(r"([^\r\n]*)(\r\n?|\n|\Z)")
 """Lines and their endings. `str.splitlines` would also split at characters that Markdown takes for text."""
 
-OPENING = re.compile(r"(\ufeff?(?:[ \t>]|(?:[-+*:]|\d{1,9}[.)]|\[\^[^\]]+\]:)[ \t])*)(`{3,}(?=[^`]*$)|~{3,})[ \t]*([\w-]*)")
-"""A line that opens a fenced block: the marks of the quotes and lists around it, the fence, and the language."""
+OPENING = re.compile(r"(\ufeff?(?:[ \t>]|(?:[-+*:]|\d{1,9}[.)]|\[\^[^\]]+\]:)[ \t])*)(`{3,}(?=[^`]*$)|~{3,})")
+"""A line that opens a fenced block: the marks of the quotes and lists around it, and the fence."""
 
 
 def escaped(text):
@@ -54,6 +57,11 @@ def options_of(info: str) -> dict[str, str]:
     return {name: "".join(values) for name, *values in OPTION.findall(info)}
 
 
+def marked(options: dict[str, str], mark: str) -> list[str]:
+    """The ids among the options for `#`, and the classes for `.`."""
+    return [name[1:] for name in options if name[0] == mark]
+
+
 def label_of(block: str, options: dict[str, str]) -> str:
     link, title, _ = parts(block)
     return title or options.get("label") or options.get("title") or link_parts(link)[1].split("?")[0]
@@ -81,10 +89,12 @@ def figure(block, site, options, report=None):
     _, title, text = parts(block)
     heading = title or options.get("title")
     link = anchor(block, site, heading or label_of(block, options))
+    names = {"id": marked(options, "#")[-1:], "class": marked(options, ".")}
+    attributes = "".join(f' {key}="{escaped(" ".join(values))}"' for key, values in names.items() if values)
     if not heading and not text:
-        return f"<figure>{element(block, link, options, report)}</figure>"
+        return f"<figure{attributes}>{element(block, link, options, report)}</figure>"
     caption = f"{link}<br />{escaped(text)}" if text else link
-    return f"<figure>{element(block, '', options, report)}<figcaption>{caption}</figcaption></figure>"
+    return f"<figure{attributes}>{element(block, '', options, report)}<figcaption>{caption}</figcaption></figure>"
 
 
 def block_at(lines: list[tuple[str, str]], start: int, prefix: str, fence: str) -> list[str] | None:
@@ -126,8 +136,9 @@ def with_figures(markdown, draw, finish=str):
             continue
         last = index + len(block) + 1
         page.append(finish("".join(prose)))
-        if opening[3] == "splitbrain":
-            options = options_of(lines[index][0][opening.end() :])
+        language = LANGUAGE.match(lines[index][0], opening.end())
+        if language:
+            options = options_of("".join(language.groups("")))
             # A block of HTML reaches from one blank line to the next.
             blank = re.sub(r"[^>\s]", " ", opening[1]).rstrip() + lines[index][1]
             if index and is_text(lines[index - 1][0]) and not is_text(opening[1]):

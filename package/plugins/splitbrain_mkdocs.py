@@ -4,8 +4,10 @@ is in docs/, and mkdocs.yml has this file under `hooks`.
 """
 
 import logging
+import re
 import sys
 import tempfile
+from html import unescape
 from pathlib import Path
 
 from mkdocs.plugins import BasePlugin
@@ -43,6 +45,11 @@ class SplitbrainPlugin(BasePlugin):
 
     def on_page_markdown(self, markdown, page, files, **_):
         self.file, self.files = page.file, files
+
+    def on_page_content(self, html, page, **_):
+        """MkDocs 1.6 checks links against the ids that it saw in the Markdown, where a figure has none yet."""
+        if getattr(page, "present_anchor_ids", None) is not None:
+            page.present_anchor_ids.update(map(unescape, re.findall(r'<figure id="([^"]*)"', html)))
 
     def page_of(self, md):
         """
@@ -105,5 +112,6 @@ hook = SplitbrainPlugin()
 on_config = hook.on_config
 on_files = hook.on_files
 on_page_markdown = hook.on_page_markdown
+on_page_content = hook.on_page_content
 on_post_build = hook.on_post_build
 on_serve = hook.on_serve

@@ -1,17 +1,20 @@
 """Figures in a site of Sphinx: conf.py has `splitbrain_sphinx` among its extensions."""
 
 import posixpath
+import re
+from collections import defaultdict
 from pathlib import Path
 
 from docutils import nodes
 from docutils.parsers.rst import directives
-from sphinx.directives.code import container_wrapper
+from docutils.statemachine import StringList
+from sphinx.directives import patches
 from sphinx.transforms import SphinxTransform
 from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective
 from sphinx.util.osutil import relative_uri
 from splitbrain_figure import FOLDER, OPTIONS, anchor, copy_page, element, label_of, link_parts, named_file, parts
-from splitbrain_figure import write_if_changed
+from splitbrain_figure import marked, options_of, write_if_changed
 from splitbrain_images import ON_PAPER, Page, render, with_images, with_link
 from splitbrain_renderer import has_renderer
 
@@ -20,30 +23,62 @@ logger = logging.getLogger(__name__)
 PIXELS_PER_PX = 3
 """A PNG that is as wide as a page has over 300 dots per inch."""
 
+OF_FIGURE = ("align", "figclass", "figname", "figwidth", "name")
+"""The options that docutils applies to the figure, and not to its image."""
 
-class Figure(SphinxDirective):
-    """`.. splitbrain::` is a code block of that language, with the options of a figure."""
+INFO = re.compile(rf"\{{|[\w-]+=|(\.[\w-]+|{'|'.join(OPTIONS)})(\s|$)")
+"""How the options after a fence begin, and no link does. MyST passes them as the first line of the content."""
 
-    has_content = True
-    option_spec = {name: directives.unchanged for name in [*OPTIONS, "caption", "name"] if name != "run"}
+
+class Figure(patches.Figure, SphinxDirective):
+    """`.. splitbrain::` is a figure with a code block of that language in the place of its image."""
+
+    required_arguments = 0
+    # An unknown option is reported when the figure is drawn, and fails nothing.
+    option_spec = defaultdict(lambda: directives.unchanged, dict.fromkeys(OPTIONS, directives.unchanged))
 
     def run(self):
         self.assert_has_content()
-        text = "\n".join(self.content)
-        options = {name: value for name, value in self.options.items() if name in OPTIONS}
-        block = nodes.literal_block(text, text, language="splitbrain", options=options)
-        self.set_source_info(block)
-        if self.options.get("caption"):
-            block = container_wrapper(self, block, self.options["caption"])
-        self.add_name(block)
-        return [block]
+        lines = list(self.content)
+        options = {**options_of(lines.pop(0) if INFO.match(lines[0]) else ""), **self.options}
+        if "alt" in options:
+            options.setdefault("label", options.pop("alt"))
+        caption = options.pop("caption", "")
+        self.options = self.take_figure_options(options)
+        self.arguments = ["splitbrain"]
+        self.content = StringList([caption] if caption else [], source=self.get_source_info()[0])
+        figure, *messages = super().run()
+        text = "\n".join(lines)
+        figure[0] = nodes.literal_block(text, text, language="splitbrain", options=options)
+        for node in (figure, *figure.children):
+            self.set_source_info(node)
+        return [figure, *messages]
+
+    def take_figure_options(self, options):
+        """Takes out the options for docutils. The player fills its figure, so an image's width and class go to that."""
+        given = {"figwidth": options.pop("width", ""), "name": "".join(marked(options, "#")[-1:])}
+        given.update((name, options.pop(name)) for name in OF_FIGURE if name in options and name in patches.Figure.option_spec)
+        given["figclass"] = " ".join([given.get("figclass", ""), options.pop("class", ""), *marked(options, ".")]).strip()
+        taken = {}
+        for name in filter(given.get, given):
+            try:
+                taken[name] = patches.Figure.option_spec[name](given[name])
+            except ValueError as error:
+                logger.info("invalid %s: %s", name, error, location=self.get_location())
+        return taken
+
+
+def read_fences_as_directives(_app, config):
+    """MyST would drop what follows the language of a fenced block."""
+    if "myst_fence_as_directive" in config:
+        config.myst_fence_as_directive = {*config.myst_fence_as_directive, "splitbrain"}
 
 
 class AsFigures(SphinxTransform):
-    """Puts each code block of the language `splitbrain`, in reStructuredText or Markdown, into a figure."""
+    """Gives each code block of the language `splitbrain` a figure, with the block's title and text as its caption."""
 
-    # Before Sphinx gives ids to what it numbers.
-    default_priority = 200
+    # Before Sphinx translates captions and numbers figures.
+    default_priority = 9
 
     def apply(self, **_):
         for block in list(self.document.findall(nodes.literal_block)):
@@ -54,18 +89,41 @@ class AsFigures(SphinxTransform):
             if name:
                 relative, block["file"] = self.env.relfn2path(name)
                 self.env.note_dependency(relative)
-            outer = block.parent if block.parent.get("literal_block") else block
-            figure = nodes.figure(**{key: outer[key] for key in ("ids", "names")})
-            figure.source, figure.line = block.source, block.line
-            for key in figure["ids"]:
-                self.document.ids[key] = figure
-            outer.parent.replace(outer, figure)
-            block["ids"], block["names"] = [], []
-            captions = list(outer.findall(nodes.caption))
-            legend = [nodes.paragraph(words, words) for words in ([title] if captions else []) + [text] if words]
-            figure += [block, *(captions or [nodes.caption(title, title)] * bool(title))]
+            figure = block.parent if isinstance(block.parent, nodes.figure) else self.wrap(block)
+            title = title or block.get("options", {}).get("title")
+            legend = [translatable(nodes.paragraph, text, block)] if text else []
+            if title and figure.next_node(nodes.caption):
+                legend.insert(0, translatable(nodes.paragraph, title, block, is_title=True))
+            elif title:
+                figure += translatable(nodes.caption, title, block, is_title=True)
             if legend:
                 figure += nodes.legend("", *legend)
+
+    def wrap(self, block):
+        """Puts a `code-block` into a figure, which takes over its name and caption."""
+        outer = block.parent if block.parent.get("literal_block") else block
+        figure = nodes.figure(**{key: outer[key] for key in ("ids", "names")})
+        figure.source, figure.line = block.source, block.line
+        for key in figure["ids"]:
+            self.document.ids[key] = figure
+        outer.parent.replace(outer, figure)
+        block["ids"], block["names"] = [], []
+        figure += [block, *outer.findall(nodes.caption)]
+        return figure
+
+
+def translatable(kind, words, block, **attributes):
+    """Only a node with a source gets into the message catalog."""
+    node = kind(words, words, **attributes)
+    node.source, node.line = block.source, block.line
+    return node
+
+
+def translated(block):
+    """The link of a block and its title, as the caption has it by now."""
+    link, title, _ = parts(block.astext())
+    titles = (node.astext() for node in block.parent.findall(nodes.TextElement) if node.get("is_title"))
+    return f"{link}\n{next(titles, title)}"
 
 
 class Picture(nodes.General, nodes.Element):
@@ -93,7 +151,7 @@ def draw_figures(app, document, name):
     for block in list(document.findall(nodes.literal_block)):
         if block.get("language") == "splitbrain":
             page, images = page_of(app, name, block)
-            linked = with_link(block.astext(), block.get("options", {}), page)
+            linked = with_link(translated(block), block.get("options", {}), page)
             if not linked:
                 drawn = []
             elif runs_scripts(app.builder):
@@ -132,7 +190,7 @@ def for_the_web(block, options, page, images):
     # An image is a link already.
     content = "" if has_renderer() else anchor(block, page.site, label_of(block, options))
     script = f'<script src="{page.site}embed.js" async="async"></script>'
-    return picture(script + element(block, content, options), page, images)
+    return picture(script + element(block, content, options, page.report), page, images)
 
 
 def for_paper(block, options, page, app):
@@ -175,6 +233,7 @@ def setup(app):
     app.add_directive("splitbrain", Figure)
     app.add_transform(AsFigures)
     app.add_node(Picture, html=(write_picture, None))
+    app.connect("config-inited", read_fences_as_directives)
     app.connect("doctree-resolved", draw_figures)
     app.connect("build-finished", add_page)
-    return {"env_version": 1, "parallel_read_safe": True, "parallel_write_safe": True}
+    return {"env_version": 2, "parallel_read_safe": True, "parallel_write_safe": True}

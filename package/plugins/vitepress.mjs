@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { FOLDER, changed, siteAt, whenReady } from "./figure.mjs";
+import { FOLDER, changed, figureInfo, siteAt, whenReady } from "./figure.mjs";
 import { figureOf, placesOf, withImages } from "./images.mjs";
 
 const PAGE = fileURLToPath(new URL("..", import.meta.url));
@@ -25,9 +25,18 @@ function withPlugin(configs, options) {
   const [config] = configs;
   // VitePress joins the lists of all of them, but takes a string or a function from the nearest one.
   const nearest = (setting) => configs.map(setting).find((value) => value != null);
-  const folder = siteAt(nearest(({ base }) => base));
-  const isRelative = options.site?.startsWith(".");
-  const site = (isRelative ? folder.slice(0, -`${FOLDER}/`.length) : "") + (options.site?.replace(/\/?$/, "/") ?? folder);
+  const published = options.site?.replace(/\/?$/, "/");
+  const isRelative = published?.startsWith(".");
+  const [style, script] = [{ rel: "stylesheet" }, { async: "" }];
+  let folder, site;
+  /** The configuration as VitePress has resolved it. */
+  let resolved;
+  function setBase(base) {
+    folder = siteAt(base);
+    site = (isRelative ? folder.slice(0, -`${FOLDER}/`.length) : "") + (published ?? folder);
+    [style.href, script.src] = [`${site}embed.css`, `${site}embed.js`];
+  }
+  setBase(nearest(({ base }) => base));
   const { template } = config.vue ?? {};
   const isOwnElement = nearest(({ vue }) => vue?.template?.compilerOptions?.isCustomElement);
   const isCustomElement = (tag) => tag === "split-brain" || isOwnElement?.(tag);
@@ -35,36 +44,45 @@ function withPlugin(configs, options) {
   const problems = { broken: new Set(), all: new Set(), areWarnings: nearest(({ ignoreDeadLinks }) => ignoreDeadLinks) === true };
 
   /** What `withImages` needs to know of the page that VitePress is rendering. */
-  function pageOf({ path = ".", realPath = path, relativePath = "", localeIndex = "root", includes = [] } = {}) {
+  function pageOf(env = {}) {
+    // A content loader passes no path. Its HTML is not compiled by Vue, and may be shown on any page.
+    const isPage = Boolean(env.path);
+    const { path, realPath = path, relativePath = "<markdown>", localeIndex = "root", includes = [] } = isPage ? env : originOf(env.content, resolved);
     // A site that refers to the page by a relative address can be moved, and so can its images.
     const up = "../".repeat(relativePath.split("/").length - 1) || "./";
+    const isMovable = isRelative && isPage;
     return {
-      site: isRelative ? up + options.site.replace(/\/?$/, "/") : site,
+      site: isMovable ? up + published : site,
       lang: nearest(({ locales }) => locales?.[localeIndex]?.lang) ?? nearest(({ lang }) => lang) ?? "en",
       store(name, svg) {
         images.set(name, svg);
-        return `${isRelative ? `${up}${FOLDER}/` : folder}figures/${name}`;
+        return `${isMovable ? `${up}${FOLDER}/` : folder}figures/${name}`;
       },
-      report: (run, message, isBroken) => report(problems, placesOf(relativePath, sourceOf(realPath), run), message, isBroken),
+      report: (run, message, isBroken) => report(problems, placesOf(relativePath, sourceOf(realPath), run), message, isBroken && Boolean(path)),
       locate(name) {
+        if (!path) throw new Error("no single page has this text, so the folder of the file is unknown");
         const file = resolve(dirname(realPath), name);
         // VitePress renders a page again when a file that it includes has changed.
         includes.push(file.replaceAll("\\", "/"));
         return file;
       },
       // Vue would import a plain address.
-      attribute: (name, address) => `:${name}="'${address}'"`,
+      attribute: isPage ? (name, address) => `:${name}="'${address}'"` : undefined,
     };
   }
 
-  const style = ["link", { rel: "stylesheet", href: `${site}embed.css` }];
+  const configResolved = ({ vitepress }) => {
+    resolved = vitepress;
+    // The command line may name another base.
+    setBase(vitepress.site.base);
+  };
   const configureServer = (server) => {
     problems.areWarnings = true;
     server.middlewares.use(folder, serve(images));
   };
   return {
     ...config,
-    head: [...(config.head ?? []), style, ["script", { src: `${site}embed.js`, async: "" }]],
+    head: [...(config.head ?? []), ["link", style], ["script", script]],
     markdown: {
       ...config.markdown,
       config(md) {
@@ -75,7 +93,7 @@ function withPlugin(configs, options) {
       },
     },
     vue: { ...config.vue, template: { ...template, compilerOptions: { ...template?.compilerOptions, isCustomElement } } },
-    vite: { ...config.vite, plugins: [...(config.vite?.plugins ?? []), { name: "splitbrain", configureServer }] },
+    vite: { ...config.vite, plugins: [...(config.vite?.plugins ?? []), { name: "splitbrain", configResolved, configureServer }] },
     async buildEnd(built) {
       if (problems.broken.size) throw new Error(`${problems.broken.size} broken figure(s) found.\n${[...problems.broken].join("\n")}`);
       await nearest(({ buildEnd }) => buildEnd)?.(built);
@@ -93,13 +111,29 @@ function addFigures(renderer, pageOf) {
   const { fence } = rules;
   rules.fence = (tokens, index, options, env, ...rest) => {
     const { info, content, attrs } = tokens[index];
-    const [, more] = info.match(/^\s*splitbrain(?![\w-])(.*)/) ?? [];
-    if (more === undefined) return fence(tokens, index, options, env, ...rest);
-    // VitePress has taken out the options that were in braces.
-    const braced = (attrs ?? []).filter(([name]) => !["class", "id"].includes(name)).map(([name, value]) => ` ${name}="${value}"`);
-    return figureOf(content, more + braced.join(""), pageOf(env));
+    const isTab = tokens.findLast(({ type }, at) => at < index && type.startsWith("container_code-group"))?.nesting === 1;
+    // In a code group, a block has the title of its tab, and VitePress has marked the first.
+    const more = figureInfo(`${isTab ? info.replace(/\[.*\]| active$/g, "") : info} {${(attrs ?? []).map(asWritten).join(" ")}}`);
+    if (more === null) return fence(tokens, index, options, env, ...rest);
+    const html = figureOf(content, more, pageOf(env));
+    return isTab ? `<div class="vp-block${info.endsWith(" active") ? " active" : ""}">${html}</div>` : html;
   };
   renderer.render = (tokens, options, env) => withImages(render.call(renderer, tokens, options, env), pageOf(env));
+}
+
+/** Writes an option that VitePress has taken out of the braces after a fence. */
+function asWritten([name, value]) {
+  if (name === "id") return `#${value}`;
+  return name === "class" ? value.replace(/\S+/g, ".$&") : `${name}="${value}"`;
+}
+
+/** Finds the page from which a text with figures was taken, unless pages in several folders have it. */
+function originOf(text = "", { srcDir, pages = [], site } = {}) {
+  const found = /split-?brain/.test(text) ? pages.filter((page) => sourceOf(join(srcDir, page)).includes(text)) : [];
+  if (new Set(found.map(dirname)).size !== 1) return {};
+  const [relativePath] = found;
+  const localeIndex = Object.keys(site.locales).find((locale) => relativePath.startsWith(`${locale}/`));
+  return { path: join(srcDir, relativePath), relativePath, localeIndex };
 }
 
 /** A page may be made by a route, and have no file. */

@@ -51,6 +51,7 @@ const EXAMPLES = {
   "in a fence of tildes": ["~~~", ...BLOCK, "~~~"],
   "quoted in a fence": ["```markdown", ...inside("> ")(BLOCK), "```"],
   "in a quoted fence": inside("> ")(["````", ...BLOCK, "````"]),
+  "of another class": ["```{ .splitbrain-script }", ...LINES, "```"],
   "of another language": ["```splitbrain-script", ...LINES, "```"],
 };
 /** Every page with every line ending. `drawn(site)` is the page with its figure. */
@@ -64,6 +65,7 @@ const PAGES = ["\n", "\r\n", "\r"].flatMap((ending) => {
   return [
     ...Object.entries(PLACES).map(([name, place]) => page(name, place(BLOCK), place)),
     ...Object.entries(EXAMPLES).map(([name, lines]) => page(name, lines)),
+    page("with the language as a class", ["``` { .splitbrain }", ...LINES, "```"], PLACES.alone),
     page("with tildes and an attribute", ["~~~ splitbrain title=x", ...LINES, "~~~~ "], PLACES.alone),
   ];
 });
@@ -185,6 +187,16 @@ test("the options of a block are the attributes of its figure, in every plugin",
   const md = await createMarkdownRenderer(ROOT, { ...vitepress({}).markdown, highlight: () => "" });
   const pages = [md.render(text), docusaurus({}).markdown.preprocessor({ fileContent: text }), mdbook({ items: [chapter(text)] }).items[0].Chapter.content];
   for (const page of pages) assert.match(page, /label="paxos\.duel" height="300" autoplay="" hide="story,tools">/);
+});
+
+test("the id and the classes of a block are those of its figure, in every plugin", async (t) => {
+  t.after(disposeMdItInstance);
+  const md = await createMarkdownRenderer(ROOT, { ...vitepress({}).markdown, highlight: () => "" });
+  for (const info of ["splitbrain {#fig:duel .a .b t=1.5}", "{ .splitbrain .a .b #fig:duel t=1.5 }", "{#fig:duel .splitbrain .a .b t=1.5}"]) {
+    const text = `\`\`\`${info}\npaxos.duel\n\`\`\``;
+    const pages = [md.render(text), docusaurus({}).markdown.preprocessor({ fileContent: text }), mdbook({ items: [chapter(text)] }).items[0].Chapter.content];
+    for (const page of pages) assert.match(page, /<figure id="fig:duel" class="a b"><split-brain [^>]* t="1\.5">/, info);
+  }
 });
 
 test("the element, its types and its documentation have the options of the list", () => {

@@ -51,7 +51,9 @@ test("the program takes the options and files of the native one", (t) => {
     "paxos.crash -o -",
     "saved.svg",
     "ring.sb --view player",
+    "ring.sb?numbered=true --view player",
     "script.json",
+    "script.json?seed=7",
     "threads.log --view player",
     "trace.link",
   ]) {
@@ -160,6 +162,25 @@ test("VitePress: a block names a file beside its page, which is watched, and an 
   assert.equal(env.includes[0], join(outDir, "own/ring.sb"));
   drawn("wrong.sb");
   await assert.rejects(config.buildEnd({ outDir }), /page\.md:2: .*own\/ring\.sb:\d+:\d+: /);
+});
+
+test("VitePress: text of no page gets plain addresses, and a file that it names fails nothing", async (t) => {
+  const { createMarkdownRenderer, disposeMdItInstance } = await load(join(GENERATORS, "vitepress/node_modules/vitepress/dist/node/index.js"));
+  const config = (await load(join(PLUGINS, "vitepress.mjs"))).withSplitbrain({ base: "/book/" }, { site: "../" });
+  const outDir = folderWith(t);
+  disposeMdItInstance();
+  const md = await createMarkdownRenderer(outDir, { ...config.markdown, highlight: () => "" });
+  const warn = t.mock.method(console, "warn", () => {});
+  assert.match(md.render("```splitbrain\npaxos.duel\n```\n\n```splitbrain\nring.sb\n```\n"), /<img src="\/book\/splitbrain\/figures\/.*<p>ring\.sb/s);
+  assert.match(warn.mock.calls[0].arguments[0], /ring\.sb: no single page/);
+  await config.buildEnd({ outDir });
+});
+
+test("Docusaurus: a file with keys is watched under its own name", async () => {
+  const { default: loader } = await load(join(PLUGINS, "docusaurus-loader.mjs"));
+  const watched = [];
+  loader.call({ resourcePath: join(ROOT, "page.md"), addDependency: (file) => watched.push(file) }, "```splitbrain\nring.sb?numbered=true\n```\n");
+  assert.deepEqual(watched, [join(ROOT, "ring.sb")]);
 });
 
 test("Docusaurus: figures get images, and one that does not open follows onBrokenLinks", (t) => {

@@ -117,3 +117,70 @@ test("Sphinx: figures have captions, names and numbers, and an edited file is dr
   build("latex");
   assert.match(read(cwd, ".latex/test.tex"), /\\begin\{figure\}.*\\sphinxincludegraphics.*\\caption\{A crash\}\\label\{[^}]*crash/s);
 });
+
+test("MkDocs: a link leads to the id of a figure", (t) => {
+  const site = mkdocs(t, {
+    "mkdocs.yml": material("plugins: [splitbrain]\nvalidation: {anchors: warn}\nmarkdown_extensions: [attr_list, pymdownx.superfences]"),
+    "docs/index.md": `See [the duel](#duel).\n\n${DUEL.replace("splitbrain", "{ .splitbrain #duel }")}`,
+  });
+  assert.match(figureIn(site, "index.html"), /^<figure id="duel">/);
+});
+
+/** Builds a site of Sphinx without a warning, and returns its folder and the log. */
+function sphinx(t, files, ...args) {
+  const cwd = folderWith(t, { "conf.py": "extensions = ['splitbrain_sphinx', 'myst_parser']\n", ...files });
+  return { site: join(cwd, ".out"), log: succeeds("sphinx-build", ["-W", ...args, ".", ".out"], { cwd, env }) };
+}
+
+test("MkDocs and Sphinx: a file takes the keys of a link", (t) => {
+  const script = read(ROOT, "tests/compat/cli/ring.sb");
+  const page = `# Ring\n\n${block("ring.sb")}\n${block("ring.sb?numbered=true")}`;
+  for (const site of [
+    mkdocs(t, { "mkdocs.yml": material("plugins: [splitbrain]"), "docs/index.md": page, "docs/ring.sb": script }),
+    sphinx(t, { "index.md": page, "ring.sb": script }).site,
+  ]) {
+    assert.equal(new Set(read(site, "index.html").match(/<split-brain run="[^"]+" label="ring\.sb"><a data-image/g)).size, 2);
+  }
+});
+
+test("Sphinx: the directive takes the options of a figure, and reports others without failing", (t) => {
+  const directive = (...options) => `.. splitbrain::\n${options.map((option) => `   :${option}\n`).join("")}\n   paxos.duel\n`;
+  const { site, log } = sphinx(t, {
+    "index.rst": [
+      "Test\n====\n",
+      directive("align: center", "width: 80%", "figclass: a", "class: b", "alt: A duel", "height: 300", "loading: click"),
+      directive("scale: 50", "autoplai:", "align: up"),
+    ].join("\n"),
+  });
+  assert.match(figureIn(site, "index.html"), /^<figure class="a b align-center" style="width: 80%">.* label="A duel" height="300" loading="click">/s);
+  assert.equal(read(site, "index.html").match(/<a data-image/g).length, 2);
+  assert.match(log, /index\.rst:15: invalid align.*index\.rst:15: .*no option "scale".*no option "autoplai"/s);
+});
+
+test("MyST: a fenced block keeps its options, as in the documentation", (t) => {
+  const [, documented] = read(ROOT, "docs/embedding.md").match(/~~~markdown\n(.*?)~~~/s);
+  const others = ["splitbrain {#duel t=5}", "splitbrain loop t=6"].map((info) => DUEL.replace("splitbrain", info));
+  const { site } = sphinx(t, { "index.md": ["# Test\n\nSee {ref}`duel`.\n", documented, ...others, "```{splitbrain} paxos.crash\n```\n"].join("\n") });
+  assert.match(figureIn(site, "index.html"), / pause="notes">.*<figcaption>.*The coordinator crashes/s);
+  assert.match(read(site, "index.html"), /href="#duel".*id="duel".* t="5">.* loop="" t="6">.*run="#paxos\.crash"/s);
+});
+
+test("Sphinx: titles and texts reach the catalog of gettext, and are translated", (t) => {
+  const words = { "A duel": "决斗", "Nobody wins.": "无人获胜。", "A caption": "图注", "A crash": "崩溃", "No faults": "无故障" };
+  const catalog = Object.entries({ "": "Content-Type: text/plain; charset=UTF-8\\n", ...words }).map(([id, text]) => `msgid "${id}"\nmsgstr "${text}"\n`);
+  const files = {
+    "index.rst": [
+      "Test\n====\n\n.. toctree::\n\n   myst",
+      ".. code-block:: splitbrain\n\n   paxos.duel\n   A duel\n   Nobody wins.",
+      ".. splitbrain::\n   :caption: A caption\n\n   paxos.crash\n   A crash\n",
+    ].join("\n\n"),
+    "myst.md": `# MyST\n\n${block("paxos.peace", "No faults")}`,
+    "locales/zh_CN/LC_MESSAGES/all.po": catalog.join("\n"),
+  };
+  const build = (...args) => sphinx(t, files, "-D", "gettext_compact=all", ...args).site;
+  const template = read(build("-b", "gettext"), "all.pot");
+  for (const id of Object.keys(words)) assert.ok(template.includes(`msgid "${id}"`), template);
+  const site = build("-D", "language=zh_CN");
+  assert.match(read(site, "index.html"), /label="决斗".*<figcaption>.*决斗.*无人获胜。.*label="崩溃".*<figcaption>.*图注.*崩溃/s);
+  assert.match(figureIn(site, "myst.html"), /alt="无故障.*<figcaption>.*无故障/s);
+});

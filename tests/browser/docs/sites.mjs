@@ -63,6 +63,8 @@ const theme = (tab, wanted) =>
     return frame.contentDocument.documentElement.dataset.theme === wanted;
   }, wanted);
 
+const isDark = async () => (await (await fetch(document.querySelector("split-brain img").currentSrc)).text()).includes('fill="#12151b"/>');
+
 async function fits(tab) {
   const wide = await tab.evaluate(() => {
     const figure = document.querySelector("split-brain");
@@ -169,11 +171,13 @@ const inSlides = [DECK].filter(isBuilt).map(({ home }) => ({
   async run(tab) {
     await tab.goto(`${home}#/1`);
     await tab.until("the deck", () => window.Reveal?.isReady() && document.querySelector("split-brain img").naturalWidth);
+    await tab.until("the dark image", isDark);
     const box = () => tab.steady("the figure", () => document.querySelector("split-brain").getBoundingClientRect().toJSON());
     const before = await box();
     assert.ok(before.top > 0 && before.bottom < 1080 && before.height > 600, JSON.stringify(before));
     await tab.click("split-brain");
     await run(tab, "paxos.crash");
+    await theme(tab, "dark");
     assert.deepEqual(await box(), before);
     await tab.click("split-brain", [0.5, 0.8]);
     await tab.until("the focus", () => document.activeElement.localName === "split-brain");
@@ -201,7 +205,6 @@ const inSites = SITES.filter(isBuilt).map(({ name, home, dark, tab: look = {}, a
     if (dark) {
       await tab.until("the switch", dark);
       await theme(tab, "dark");
-      const isDark = async () => (await (await fetch(document.querySelector("split-brain img").currentSrc)).text()).includes('fill="#12151b"/>');
       if (hasPlugin) await tab.until("the dark image", isDark);
     }
     const link = (words) => [...document.querySelectorAll("a")].find(({ innerText }) => innerText.includes(words)).click();
@@ -237,6 +240,56 @@ const inSetups = [
       assert.equal(await tab.count("p figure"), 0);
     },
   },
+  {
+    name: "docs: Hugo's shortcode takes numbers and booleans",
+    home: "/docs/hugo/two/",
+    async run(tab) {
+      await tab.goto("/docs/hugo/two/");
+      await run(tab, "paxos.crash");
+      const { time, playing } = await tab.evaluate(() => document.querySelector("split-brain").getState());
+      assert.deepEqual([time, playing], [100_000, false]);
+    },
+  },
+  {
+    name: "docs: in VitePress an excerpt has its figures, and medium-zoom leaves the click to them",
+    home: "/docs/vitepress/blog.html",
+    async run(tab) {
+      await tab.goto("/docs/vitepress/blog.html");
+      await tab.until("the images", () => [...document.querySelectorAll("split-brain .medium-zoom-image")].filter((image) => image.naturalWidth).length === 2);
+      await tab.click("split-brain img");
+      await tab.until("the player", () => Boolean(document.querySelector("split-brain").shadowRoot.querySelector(".live")));
+      assert.equal(await tab.count(".medium-zoom-overlay"), 0);
+    },
+  },
+  {
+    name: "docs: a code group of VitePress shows one figure at a time, of a file with or without keys",
+    home: "/docs/vitepress/posts/duel.html",
+    async run(tab) {
+      await tab.goto("/docs/vitepress/posts/duel.html");
+      await tab.until("the application", () => Boolean(document.getElementById("app").__vue_app__));
+      const shown = () => [...document.querySelectorAll(".vp-code-group figure")].filter((figure) => figure.offsetHeight).map(({ id }) => id);
+      assert.deepEqual(await tab.evaluate(shown), ["three"]);
+      await tab.click("label[data-title=Five]");
+      assert.deepEqual(await tab.evaluate(shown), ["five"]);
+      assert.match(await tab.evaluate(async () => (await fetch(document.querySelector("#five img").src)).text()), />A5</);
+    },
+  },
+  ...[1280, 375].map((width) => ({
+    name: `docs: in VitePress an experiment grows to show its whole conclusion, at ${width} px`,
+    home: "/docs/vitepress/experiment.html",
+    tab: { width, height: 800 },
+    async run(tab) {
+      await tab.goto("/docs/vitepress/experiment.html");
+      await tab.until("the element", () => Boolean(customElements.get("split-brain")));
+      await tab.click("split-brain");
+      const frame = await tab.frame((url) => url.includes("vary="), "with the experiment");
+      await tab.until("the whole conclusion", () => {
+        const main = document.querySelector("main");
+        return main?.querySelector(".finding")?.textContent.includes("split vote") && main.scrollHeight <= main.clientHeight;
+      }, null, frame);
+      await tab.steady("the height", () => document.querySelector("split-brain").offsetHeight);
+    },
+  })),
 ].filter(isBuilt);
 
 export default [...inSites, ...inSetups, ...inApplications, ...onePage, ...inSlides];

@@ -1,3 +1,4 @@
 import { withSplitbrain } from "splitbrain/vitepress";
 
-export default withSplitbrain({ title: "Somebody's documentation", base: "/docs/vitepress/" });
+// tools/docs.sh overrides the base on the command line.
+export default withSplitbrain({ title: "Somebody's documentation", base: "/elsewhere/" });

@@ -103,7 +103,7 @@ pub fn code(generator: Generator, figure: Figure) -> Code {
                 "<!-- layouts/shortcodes/splitbrain.html -->\n\
                  <script src=\"{script}\" async></script>\n\
                  <split-brain{{{{ range $name, $value := .Params }}}} \
-                 {{{{ printf \"%s=\\\"%s\\\"\" $name $value | safeHTMLAttr }}}}{{{{ end }}}}>\
+                 {{{{ printf \"%s=\\\"%v\\\"\" $name $value | safeHTMLAttr }}}}{{{{ end }}}}>\
                  {{{{ .Inner }}}}</split-brain>"
             )),
         },
