@@ -37,8 +37,8 @@ const TASKS = [
     ["models", "Protocol reference", "协议参考"],
   ], "Learn or teach", "学习与教学"],
   [[
-    ["own-protocols", "Writing your own protocol", "编写自己的协议"],
     ["model-checking", "Model checking a design", "对设计做模型检查"],
+    ["own-protocols", "Script reference", "脚本参考"],
     ["experiments", "Experiments", "实验"],
   ], "Check a design", "检查设计"],
   [[

@@ -158,17 +158,24 @@ fn a_claim_fails_when_the_search_no_longer_finds_its_bug() {
 fn the_guide_shows_its_files_and_what_its_commands_print() {
     const FOLDER: &str = "examples/design";
     let link = Regex::new("'own\\?[^']*'").expect("a pattern");
+    let file = |name: &str| fs::read_to_string(format!("{FOLDER}/{name}")).expect(name);
+    for name in ["withdraw.sb", "orders.sb"] {
+        let (status, told) = run(&format!("check {FOLDER}/{name}"));
+        assert!(status == 1 && told.contains(": violated with "), "{told}");
+    }
     for page in ["docs/model-checking.md", "docs/zh/model-checking.md"] {
         let guide = fs::read_to_string(page).expect(page);
-        for file in ["lease.sb", "withdraw.sb", "orders.sb", "claims.txt"] {
-            assert!(guide.contains(&fs::read_to_string(format!("{FOLDER}/{file}")).expect(file)));
-        }
+        assert!(guide.split_whitespace().count() <= 1_500, "{page} is too long for a tutorial");
+        let parts = guide.split("```sb\n").skip(1).filter_map(|rest| rest.split("```").next());
+        assert_eq!(Vec::from_iter(parts).join("\n"), file("lease.sb"));
+        assert!(guide.contains(&file("claims.txt")));
         let blocks: Vec<&str> = guide.split("$ splitbrain ").skip(1).collect();
-        assert_eq!(blocks.len(), 4);
+        assert_eq!(blocks.len(), 3);
         for block in blocks {
             let (line, rest) = block.split_once('\n').expect("a command");
             let mut command = Command::new(PROGRAM);
-            command.args(line.split(' ')).current_dir(FOLDER).env_remove("GITHUB_ACTIONS");
+            command.args(line.replace('\'', "").split(' '));
+            command.current_dir(FOLDER).env_remove("GITHUB_ACTIONS");
             let told = String::from_utf8(output_of(&mut command, b"").stdout).expect("text");
             // A line with only an ellipsis stands for steps that are left out.
             let shown = rest.split("```").next().expect("an output").split("    …\n");
