@@ -31,6 +31,7 @@ pub fn notes(experiment: &ValidExperiment, table: &Table) -> Vec<LocalizedText> 
     let found = [
         has(Measure::Available).then(|| availability(experiment, table)).flatten(),
         has(Measure::Service).then(|| backlog(table)).flatten(),
+        has(Measure::Service).then(|| guessed_requests(table)).flatten(),
         beyond_tolerance(table),
         equal_settings(experiment, table),
     ];
@@ -61,6 +62,14 @@ fn availability(experiment: &ValidExperiment, table: &Table) -> Option<Localized
         "Available, within the deadline of {ms} ms: {available}. Answered, however late: \
          {answered}",
         "可用性（在 {ms} 毫秒的时限内成功）：{available}。请求完成率（不论多晚）：{answered}"
+    ))
+}
+
+fn guessed_requests(table: &Table) -> Option<LocalizedText> {
+    let mut rows = (0..table.settings().len()).flat_map(|setting| table.rows(setting));
+    rows.any(Row::has_guessed_requests).then(|| localized!(
+        "These times are a guess: requests overlap, and each answer was taken to end the oldest",
+        "这些时间只是推测：请求相互重叠，每个响应都被算作最早那个请求的"
     ))
 }
 

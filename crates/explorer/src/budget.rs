@@ -28,6 +28,7 @@ impl Budget {
     pub fn parse(text: &str) -> Result<Budget, String> {
         let mut budget = Budget { faults: FaultBudget::NO_FAULTS, timers: 0 };
         let mut restarts = None;
+        refuse_repeats(text)?;
         for item in text.split(',').filter(|item| !item.is_empty()) {
             let (key, count) = parse_item(item)?;
             match key {
@@ -129,6 +130,22 @@ impl FromStr for Budget {
     fn from_str(text: &str) -> Result<Budget, ParseBudgetError> {
         Budget::parse(text).map_err(ParseBudgetError)
     }
+}
+
+/// Fails if a budget has a key twice, because only one of the two could count.
+pub(crate) fn refuse_repeats(text: &str) -> Result<(), String> {
+    let mut known = Vec::new();
+    for (key, _) in text.split(',').filter_map(|item| item.trim().split_once('=')) {
+        if known.contains(&key) {
+            let example = match key {
+                "crash" | "pause" => format!(", as in {key}=2 of Worker or Hub"),
+                _ => String::new(),
+            };
+            return Err(format!("\"{key}\" is stated twice: give it one count{example}"));
+        }
+        known.push(key);
+    }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -40,6 +40,7 @@ impl FullBudget {
     pub fn parse(text: &str) -> Result<FullBudget, String> {
         let mut counts = [None; ARBITRARY_KEYS.len()];
         let mut benign = Vec::new();
+        budget::refuse_repeats(text)?;
         for item in text.split(',').filter(|item| !item.is_empty()) {
             let (key, count) = budget::parse_item(item)?;
             match ARBITRARY_KEYS.iter().position(|known| *known == key) {

@@ -8,10 +8,12 @@ use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol, StateRows};
 use splitbrain_sim::world::Node;
 
+use crate::protocol_model::ProtocolModel;
+
 /// The most node states to sample. The same limit applies to observer states.
 const SAMPLES_MAX: usize = 10_000;
-/// The fewest rises of a variable that is reported. With fewer it is a role, or a set of peers.
-const RISES_MIN: u32 = 4;
+/// The fewest rises of a variable that is reported. With fewer it may be a role.
+const RISES_MIN: usize = 4;
 
 /// A variable that was still growing when a search stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,10 +71,13 @@ impl Tally {
 /// Returns the variable that has grown most often among those that did in the later part of the
 /// search. `nodes` and `observers` must be in order of discovery.
 pub(crate) fn find<P: Protocol>(
-    protocol: &P,
+    model: &ProtocolModel<P>,
     nodes: &[(NodeId, &Node<P>)],
     observers: &[(P::Observer, u64)],
 ) -> Option<Growth> {
+    let protocol = &model.protocol;
+    // A set of nodes or of requests rises once for each.
+    let rises_min = RISES_MIN.max(usize::from(protocol.nodes()) + model.requests.len() + 1);
     let mut tallies: BTreeMap<(Option<NodeId>, &str), Tally> = BTreeMap::new();
     let mut count = |node: Option<NodeId>, rows: StateRows, is_recent: bool| {
         for (label, value) in rows {
@@ -87,7 +92,8 @@ pub(crate) fn find<P: Protocol>(
     for ((observer, _), is_recent) in samples(observers) {
         count(None, protocol.remembered(observer), is_recent);
     }
-    let growing = tallies.into_iter().rev().filter(|(_, tally)| tally.rises() >= RISES_MIN);
+    let growing =
+        tallies.into_iter().rev().filter(|(_, tally)| tally.rises() as usize >= rises_min);
     // A counter has fewer values than the collections that hold it.
     let ((node, label), tally) =
         growing.max_by_key(|(_, tally)| (tally.rises(), Reverse(tally.hashes.len())))?;

@@ -83,7 +83,7 @@ impl FromStr for SearchBudget {
     type Err = ParseBudgetError;
 
     fn from_str(text: &str) -> Result<SearchBudget, ParseBudgetError> {
-        let any_timers = budget::item_text(("timer", UNBOUNDED));
+        budget::refuse_repeats(text).map_err(ParseBudgetError)?;
         let mut bounds = SearchBounds::default();
         let mut counts = Vec::new();
         for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
@@ -95,16 +95,17 @@ impl FromStr for SearchBudget {
             match (key, count) {
                 ("partition", count) => bounds.partitions = count,
                 ("heal", count) => bounds.heals = Some(count),
-                ("until", ms) => {
-                    bounds.until_us = Some(u64::from(ms) * 1_000);
-                    counts.insert(0, any_timers.as_str());
-                }
+                ("until", ms) => bounds.until_us = Some(u64::from(ms) * 1_000),
                 (key, _) if FULL_KEYS.contains(&key) => counts.push(item),
                 (key, _) => {
                     let known = [&FULL_KEYS, BOUND_KEYS].concat();
                     return Err(ParseBudgetError(budget::unknown_key(key, &known)));
                 }
             }
+        }
+        let any_timers = budget::item_text(("timer", UNBOUNDED));
+        if bounds.until_us.is_some() && !counts.iter().any(|item| item.starts_with("timer=")) {
+            counts.push(&any_timers);
         }
         let counts = FullBudget::parse(&counts.join(",")).map_err(ParseBudgetError)?;
         Ok(SearchBudget { counts, bounds })
@@ -175,6 +176,10 @@ mod tests {
         for subset in 0..1 << items.len() {
             let chosen = items.iter().enumerate().filter(|(bit, _)| subset >> bit & 1 == 1);
             let text = Vec::from_iter(chosen.map(|(_, item)| *item)).join(", ");
+            if text.matches("timer").count() == 2 {
+                assert!(text.parse::<SearchBudget>().is_err_and(|it| it.0.contains("twice")));
+                continue;
+            }
             let budget: SearchBudget = text.parse().expect(&text);
             assert_eq!(format!("{budget}").parse(), Ok(budget), "{text}");
             assert_eq!(format!("{budget:#}").parse(), Ok(budget), "{text}");

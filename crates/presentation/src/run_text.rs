@@ -5,6 +5,7 @@ use std::fmt::Write;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::event::Event;
+use splitbrain_sim::internal::unhashed_simulation;
 use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::recording::run::Run;
 
@@ -16,8 +17,9 @@ const INDENT: &str = "               ";
 pub fn write<P: Protocol>(run: &Run<P>) -> String {
     let mut text = String::new();
     let mut findings = run.trace().observations.iter().peekable();
+    let mut simulation = unhashed_simulation(run.setup());
     for index in 0..run.event_count() {
-        let Some(event) = run.replay(index) else {
+        let Some(event) = simulation.step(run.setup()) else {
             break;
         };
         text.push_str(&line(run, &event));

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use splitbrain_catalog::{self as catalog, own_scripts};
 use splitbrain_code::link as test_link;
 use splitbrain_experiment::internal::one_run;
-use splitbrain_experiment::link::is_experiment;
+use splitbrain_experiment::link::{is_experiment, with_pairs};
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_import::trace::read::{self as trace, TraceLink};
 use splitbrain_import::{Detected, SCRIPT_EXTENSION, detect};
@@ -54,14 +54,22 @@ pub fn open_link(link: &str) -> Result<Opened, String> {
     }
 }
 
-/// Whether the first line of a figure's block names a script or a scenario file, and no link. The
-/// plugins decide by the same rule.
-pub fn names_file(run: &str) -> bool {
-    !run.contains('?') && [SCRIPT_EXTENSION, ".json"].iter().any(|ending| run.ends_with(ending))
+/// The script or scenario file that the first line of a figure's block names, with or without keys;
+/// `None` for a link. The plugins decide by the same rule.
+pub fn named_file(run: &str) -> Option<&str> {
+    let file = run.split('?').next()?;
+    [SCRIPT_EXTENSION, ".json"].iter().any(|ending| file.ends_with(ending)).then_some(file)
 }
 
-/// Opens a file, or text that was given in its place. `name` may be empty.
+/// Opens a file, or text that was given in its place. `name` may be empty, and may end in the keys
+/// of a link, as in `lease.sb?fixed=true`.
 pub fn open_file(name: &str, bytes: &[u8]) -> Result<Opened, String> {
+    if let Some((file, keys)) = name.split_once('?') {
+        let Opened::Run(run) = open_file(file, bytes)? else {
+            return Err(format!("{file} is not a run, so it takes no keys"));
+        };
+        return open_link(&with_pairs(&run.scenario, keys, &catalog::protocols()).map_err(text)?);
+    }
     match detect(name, bytes) {
         Detected::Link(link) => open_link(&link),
         Detected::Scenario(file) => {

@@ -5,7 +5,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::{chunk, localized};
 use splitbrain_script::constants::{Constant, constants};
 use splitbrain_script::display::shortened;
-use splitbrain_script::internal::{constant_value, is_word, literal, replace_value};
+use splitbrain_script::internal::{constant_value, is_word, literal, number_value, replace_value};
 use splitbrain_script::program::Program;
 use splitbrain_script::value::Value;
 use splitbrain_sim::params::{ParamError, ParamSpec};
@@ -211,9 +211,9 @@ impl Kind<'_> {
         match self {
             Kind::Boolean if value == "true" || value == "false" => Ok(value.to_string()),
             Kind::Boolean => Err(LocalizedText::new("true or false", "true 或 false")),
-            Kind::Number => match value.parse::<i64>() {
-                Ok(number) => Ok(number.to_string()),
-                Err(_) => Err(LocalizedText::new("a whole number", "整数")),
+            Kind::Number => match number_value(value.strip_prefix('+').unwrap_or(value)) {
+                Some(number) => Ok(number.to_string()),
+                None => Err(LocalizedText::new("a whole number", "整数")),
             },
             Kind::Word if is_word(value) => Ok(format!("\"{value}\"")),
             Kind::Word => Err(LocalizedText::new("letters, digits, _ and -", "字母、数字、_ 和 -")),

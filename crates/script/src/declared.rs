@@ -30,6 +30,16 @@ pub fn targeted_faults(program: &Program) -> &str {
     &program.targeted_faults
 }
 
+/// A budget without the items that a later one overrides.
+pub fn last_of_each_key(budget: &str) -> String {
+    let mut items: Vec<&str> = Vec::new();
+    for item in budget.split(',') {
+        items.retain(|earlier| earlier.split('=').next() != item.split('=').next());
+        items.push(item);
+    }
+    items.join(",")
+}
+
 /// How far a node's clock is ahead by `skew`.
 pub fn skew_ms(program: &Program, node: u16) -> i64 {
     program.skews_ms.iter().find(|(of, _)| *of == node).map_or(0, |(_, ms)| *ms)

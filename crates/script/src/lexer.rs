@@ -2,6 +2,7 @@
 //! text that is half written.
 
 use crate::error::TextRange;
+use crate::literals::number_value;
 use crate::tagged::{MARKS, NAMES};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,7 +58,9 @@ fn token(text: &str, first: char) -> (TokenKind, usize) {
         return (TokenKind::Comment, run(|c| c == '\n'));
     }
     if first.is_ascii_digit() {
-        return (TokenKind::Number, run(|c| !c.is_ascii_digit()));
+        let word = run(|c| !c.is_ascii_alphanumeric() && c != '_');
+        let is_one = number_value(&text[..word]).is_some();
+        return (TokenKind::Number, if is_one { word } else { run(|c| !c.is_ascii_digit()) });
     }
     if first.is_ascii_alphabetic() || first == '_' {
         return (TokenKind::Name, run(|c| !c.is_ascii_alphanumeric() && c != '_'));

@@ -10,6 +10,25 @@ pub fn is_word(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(fits)
 }
 
+/// The value of a number such as `30_000`. With a unit, as in `30s`, it is in ms.
+pub fn number_value(text: &str) -> Option<i64> {
+    let (sign, text) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
+    let length = text.bytes().take_while(|byte| byte.is_ascii_digit() || *byte == b'_').count();
+    let unit = match &text[length..] {
+        _ if !text.as_bytes().first()?.is_ascii_digit() => return None,
+        "" | "ms" => 1,
+        "s" => 1_000,
+        "min" => 60_000,
+        "h" => 3_600_000,
+        _ => return None,
+    };
+    let mut value: i64 = 0;
+    for digit in text.bytes().take(length).filter(u8::is_ascii_digit) {
+        value = value.checked_mul(10)?.checked_add(sign * i64::from(digit - b'0'))?;
+    }
+    value.checked_mul(unit)
+}
+
 /// One of a rule's values as a script writes it: a word in quotes, anything else as it is.
 pub fn literal(value: &str) -> String {
     let is_text = value.starts_with(|first: char| first.is_ascii_alphabetic());

@@ -74,6 +74,8 @@ pub struct Program {
     pub(super) tolerances: Vec<Tolerance>,
     /// The items of the `search` line that name nodes, each after a comma: `,crash=1 of Worker`.
     pub(super) targeted_faults: String,
+    /// The keys of `search` and `tolerate` that repeat an earlier one.
+    pub(super) repeated_keys: Vec<TextRange>,
 }
 
 /// What a script assumes about its network and clocks.

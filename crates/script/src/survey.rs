@@ -4,28 +4,29 @@ use crate::error::{ScriptError, TextRange};
 use crate::program::{Expr, ExprKind, Operator, Program, Statement, StatementKind, TIMER_MS_MAX};
 use crate::value::Value;
 
-/// Whether the script sends a message to `me`, or to a fixed node or list that has a handler for it
-/// and may be its sender. A recipient that is computed does not count.
-pub fn sends_to_itself(program: &Program) -> bool {
-    let mut is_found = false;
-    each_statement(program, &mut |statement| {
-        let StatementKind::Send { message, to: Some(to), .. } = &statement.kind else { return };
-        let is_sender = |value: &Value| {
-            matches!(value, Value::Node(node) if program.reacts_to(node.id, *message)
-                && program.sends.contains(&(program.role_of[usize::from(node.id)], *message)))
-        };
-        is_found |= match &to.kind {
-            ExprKind::Me => true,
-            ExprKind::Constant(to) => is_sender(to) || to.items().iter().flatten().any(is_sender),
-            _ => false,
-        };
-    });
-    is_found
+/// The errors with which a script can still be read, so that its released links open.
+pub fn tolerated_errors(program: &Program) -> Vec<ScriptError> {
+    [overlong_timers(program), repeated_keys(program)].concat()
 }
 
-/// The errors of the constant durations that no timer can have. Such a script can still be read, so
-/// that its links open: it halts once it starts that timer.
-pub fn overlong_timers(program: &Program) -> Vec<ScriptError> {
+/// The errors of the keys that `search` or `tolerate` has twice.
+pub fn repeated_keys(program: &Program) -> Vec<ScriptError> {
+    let errors = program.repeated_keys.iter().map(|range| {
+        let key = range.of(&program.text);
+        let mut en = format!("\"{key}\" is stated twice: give it one count");
+        let mut zh = format!("“{key}”重复出现：请只写一个次数");
+        let is_of_search = program.text[range.end as usize..].trim_start().starts_with('=');
+        if is_of_search && matches!(key, "crash" | "pause") {
+            en += &format!(", as in {key}=2 of Worker or Hub");
+            zh += &format!("，例如 {key}=2 of Worker or Hub");
+        }
+        ScriptError::new(*range, en, zh)
+    });
+    errors.collect()
+}
+
+/// The errors of the constant durations that no timer can have. A node halts at such a timer.
+fn overlong_timers(program: &Program) -> Vec<ScriptError> {
     let mut found: Vec<(TextRange, i64)> = Vec::new();
     let mut check = |duration: &Expr| {
         found.extend(

@@ -96,6 +96,7 @@ pub enum AssumptionKind<'a> {
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Tolerance<'a> {
+    pub range: TextRange,
     pub fault: FaultKind,
     pub most: Option<Expr<'a>>,
     pub role: Option<Name<'a>>,

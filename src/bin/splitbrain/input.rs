@@ -19,6 +19,7 @@ use splitbrain_render::display::without_query;
 
 use crate::error::{CliError, file_error, invalid};
 use crate::output::note;
+use crate::sweep::input::{link_of, split_file};
 use crate::sweep::roles;
 use crate::test::links::{misplaced_file, misplaced_link};
 use crate::trace::TraceInput;
@@ -72,8 +73,13 @@ pub struct RawInput<'a> {
 }
 
 impl<'a> RawInput<'a> {
-    /// Reads a file or standard input; any other argument is its own content.
+    /// Reads a file or standard input; any other argument is its own content. A file with keys, as
+    /// in `lease.sb?fixed=true`, becomes a link.
     pub fn read(argument: &'a str, bytes_max: usize) -> Result<RawInput<'a>, CliError> {
+        if split_file(argument).is_some() {
+            let bytes = link_of(argument)?.0.into_bytes();
+            return Ok(RawInput { argument, name: String::new(), bytes });
+        }
         // A named pipe counts as a file, for `<(command)`.
         let is_file = fs::metadata(argument).is_ok_and(|metadata| !metadata.is_dir())
             || argument.ends_with(".json")

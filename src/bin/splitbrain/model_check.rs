@@ -18,7 +18,7 @@ use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
-use splitbrain::sim::world::action::UNBOUNDED;
+use splitbrain::script::{self, internal::repeated_keys};
 
 use crate::error::{CliError, invalid};
 use crate::progress::Progress;
@@ -58,7 +58,14 @@ pub struct Allowed {
 
 /// The budget that the user gave, or else that of a script's `search` line.
 pub fn budget(given: Option<&str>, scenario: &Scenario) -> Result<Option<Allowed>, CliError> {
-    let own = own_scripts::script_of(scenario).and_then(own_scripts::search_line);
+    let text = own_scripts::script_of(scenario).filter(|_| given.is_none());
+    if let Some(program) = text.and_then(script::program)
+        && let Some(error) = repeated_keys(&program).first()
+    {
+        let [message, _] = error.with_place(&program.text);
+        return Err(invalid(message));
+    }
+    let own = text.and_then(own_scripts::search_line);
     let parsed = given.or(own.as_deref()).map(str::parse).transpose().map_err(invalid)?;
     Ok(parsed.map(|budget| Allowed { budget, is_given: given.is_some() }))
 }
@@ -212,40 +219,24 @@ impl Findings {
                 format!("undecided after {} states {scope}", result.states)
             }
             _ if matches!(result.verdict, Verdict::NotChecked(_)) => {
-                let advice = self.advice(result, explanation).join(", or ");
-                if advice.is_empty() { evidence } else { format!("{evidence}; {advice}") }
+                match advice(result, explanation) {
+                    Some(advice) => format!("{evidence}; {advice}"),
+                    None => evidence,
+                }
             }
             Some(scope) if result.run.is_none() => format!("{evidence}, {scope}"),
             _ => evidence,
         }
     }
+}
 
-    /// What could still give an open property its verdict.
-    fn advice(&self, result: &PropertyResult, explanation: &Explanation) -> Vec<&'static str> {
-        let budget = self.details.budget;
-        let is_goal = result.expectation == Expectation::Eventually;
-        let grows = explanation.growth.is_some();
-        let is_at_states = result.verdict == Verdict::NotChecked(Unchecked::StateLimit);
-        // Cutting runs short leaves a goal open, and time bounds only what timers drive.
-        let can_cut = grows && !is_goal;
-        let has_free_timers =
-            budget.counts.benign.timers == UNBOUNDED && budget.bounds.until_us.is_none();
-        let all = [
-            (
-                grows && explanation.longest_miss.is_some(),
-                "look for a livelock in the run that misses the goal",
-            ),
-            (grows && is_goal, "bound the variable in the design"),
-            (
-                can_cut && self.details.implied.is_script && self.extent.pruned == 0,
-                "add a \"limit\" line if it has no bound",
-            ),
-            (can_cut && has_free_timers, "bound the time with until=MS"),
-            (is_at_states && !(grows && is_goal), "raise --limit"),
-            (is_at_states && !grows && !budget.to_string().is_empty(), "reduce the budget"),
-        ];
-        all.into_iter().filter_map(|(helps, advice)| helps.then_some(advice)).collect()
+/// What could still give an open property its verdict. It never suggests a smaller search, which
+/// could pass by leaving the bug out.
+fn advice(result: &PropertyResult, explanation: &Explanation) -> Option<&'static str> {
+    if explanation.growth.is_some() && explanation.longest_miss.is_some() {
+        return Some("look for a livelock in the run that misses the goal");
     }
+    (result.verdict == Verdict::NotChecked(Unchecked::StateLimit)).then_some("raise --limit")
 }
 
 /// Keeps a report from printing the same steps for several properties.

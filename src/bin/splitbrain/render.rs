@@ -126,7 +126,7 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     };
     options.check().map_err(invalid)?;
     let targets = targets(args)?;
-    let input = if options.is_plot() || sweep::input::split_file(&args.scenario).is_some() {
+    let input = if options.is_plot() {
         Input::Experiment(sweep::input::read(&args.scenario, None)?)
     } else {
         args.trace.read(&args.scenario)?

@@ -39,8 +39,8 @@ fn verdict(script: &str, options: &[&str]) -> Value {
 fn a_queue_of_requests_is_named_and_lifting_it_finds_the_overdraft() {
     let queued = design("two-withdrawals");
     let (status, told) = on_script("check", &queued, &[]);
-    let first = told.lines().next().unwrap();
-    assert!(status == 0 && first.contains("to Api are served one at a time (to lift: "), "{told}");
+    let head = "holds with no faults\n  assumed: requests to Api are served one at a time (for a";
+    assert!(status == 0 && told.contains(head), "{told}");
     assert!(
         lift(&explored(&queued, &[]), "request-queue").unwrap().contains("concurrent requests")
     );
@@ -58,7 +58,7 @@ fn a_queue_of_requests_is_named_and_lifting_it_finds_the_overdraft() {
 fn the_outbox_of_reliable_links_is_named_and_lifting_it_finds_the_dual_write() {
     let reliable = design("save-then-publish");
     let (status, told) = on_script("check", &reliable, &[]);
-    assert!(status == 0 && told.lines().next().unwrap().contains("on disk atomically"), "{told}");
+    assert!(status == 0 && told.lines().nth(1).unwrap().contains("on disk atomically"), "{told}");
     assert_eq!(
         lift(&explored(&reliable, &[]), "reliable-links"),
         Some("remove \"network reliable\"")
@@ -125,7 +125,7 @@ fn a_link_without_the_key_me_keeps_its_run() {
 #[test]
 fn an_error_is_printed_once() {
     for (script, words) in [
-        ("node A { timer t(30s) { } }", "without a unit"),
+        ("node A { timer t(30 s) { } }", "without a space"),
         ("const day = 86400000\nnode A { timer t(10 * day) { } }", "at most a week"),
         ("node A { let n = 0\n on start { n = 1 / n } }\nsearch timer=0", "division by zero"),
     ] {
@@ -163,7 +163,7 @@ mod thorough {
         let script = design("tombstone");
         let (_, told) = on_script("check", &script, &["--limit", "30000"]);
         assert!(
-            told.contains("in a random run") && !told.contains("acked keeps growing"),
+            told.contains("in a random run") && !told.contains("acked was still growing"),
             "{told}"
         );
         let found = &explored(&script, &["--limit", "30000"])["properties"][0];

@@ -152,7 +152,7 @@ fn the_properties_of_a_script_are_checked_in_every_schedule_that_it_allows() {
     let told = told(&output);
     let begins = format!(
         "lease.sb:{line}: writes come in the order of the lock\n    \
-         violated after 15 steps in another interleaving: splitbrain run '"
+         violated after 15 steps: splitbrain run '"
     );
     let (_, rest) = told.split_once(&begins).unwrap_or_else(|| panic!("{begins}: {told}"));
     let run = rest.split('\'').next().expect("a link");

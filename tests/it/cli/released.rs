@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Deserializer, Value};
 use sha1::{Digest, Sha1};
 
-use crate::cli::commands::{PROGRAM, output_of};
+use crate::cli::commands::{PROGRAM, output_of, printed};
 
 const CALLS: &str = "tests/compat/cli.jsonl";
 const FILES: &str = "tests/compat/cli";
@@ -56,7 +56,7 @@ fn replay(call: &Call, program: &str, folder: &Path) -> Call {
     command.args(&call.args).current_dir(folder).env_remove("GITHUB_ACTIONS");
     let output = output_of(&mut command, &stdin.unwrap_or_default());
     let recorded = |bytes: Vec<u8>| {
-        let text = without_epoch(&String::from_utf8(bytes).expect("text"));
+        let text = without_epoch(&without_local_messages(String::from_utf8(bytes).expect("text")));
         let text = without_measurements(&if call.reworded { without_prose(&text) } else { text });
         match (call.status_only, call.extended) {
             (true, _) => String::new(),
@@ -83,6 +83,15 @@ fn names(folder: &Path) -> impl Iterator<Item = String> {
 fn without_epoch(text: &str) -> String {
     let epoch = Regex::new(r#"(\?c=\w+\.)\w+|(&e=|"made": ")\d+"#).expect("a pattern");
     epoch.replace_all(text, "$1$2").into_owned()
+}
+
+/// A new link to a script has gained the key `me`, without which it is the released link.
+fn without_local_messages(text: String) -> String {
+    if !text.starts_with("own?") || !text.contains("&me=local") {
+        return text;
+    }
+    let added = Regex::new(r"c=[^&]+&|&me=local|&e=\S+").expect("a pattern");
+    printed(&["link", "encode", added.replace_all(&text, "").trim()], "")
 }
 
 /// JSON without its fields of prose, and of other text the lines and names that programs parse.

@@ -105,7 +105,7 @@ fn a_request_comes_as_late_as_a_violation_needs_it_and_no_later_than_time_allows
                 on request { start quick; short = true }\n timer quick(10) { short = false }\n\
                 timer long(100) { bad = short } }\nask A\nalways \"ok\": !A.bad\nsearch timer=3";
     let (_, told) = checked("late.sb", text);
-    assert!(told.contains("2 steps in another interleaving: splitbrain run"), "{told}");
+    assert!(told.contains("2 steps: splitbrain run"), "{told}");
     let never = "node A { let n = 0, bad = false\n every quick(10) { n += 1 }\n\
                  every long(100) { bad = n == 1 } }\nalways \"ok\": !A.bad\nsearch timer=2";
     let (passes, told) = checked("late.sb", never);

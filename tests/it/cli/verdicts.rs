@@ -250,7 +250,7 @@ mod thorough {
             let file = file.to_str().expect("a path");
             let (status, told) = run(&format!("check {file} --set fixed=true"));
             assert_eq!(status, 0, "{told}");
-            assert!(told.contains("searched with") && told.contains("holds: checked"), "{told}");
+            assert!(told.contains(": holds with") && told.contains("holds: checked"), "{told}");
             assert_eq!(run(&format!("check {file}")).0, 1, "{file}");
             let results = properties(file);
             let is_refuted = |it: &&Value| it["verdict"] == "violated" && it["kind"] != "sometimes";
@@ -271,18 +271,20 @@ mod thorough {
     #[test]
     fn verdicts_at_the_edges_of_the_model_are_right() {
         let rows = fs::read_to_string(format!("{DESIGNS}/edges/expected.tsv")).unwrap();
+        let mut wrong = String::new();
         for row in rows.lines() {
             let [file, line, statuses, pattern] = row.split('\t').collect::<Vec<_>>()[..] else {
                 panic!("{row}")
             };
             let (status, told) =
                 run(&line.replace("{}", &format!("@edges/{file}")).replace('\'', ""));
-            assert!(
-                statuses.contains(&status.to_string())
-                    && Regex::new(pattern).unwrap().is_match(&told),
-                "{row}: {status}\n{told}"
-            );
+            if !statuses.contains(&status.to_string())
+                || !Regex::new(pattern).unwrap().is_match(&told)
+            {
+                wrong += &format!("{row}: {status}\n{told}\n");
+            }
         }
+        assert!(wrong.is_empty(), "{wrong}");
     }
 
     #[test]

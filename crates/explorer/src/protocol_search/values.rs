@@ -347,7 +347,7 @@ impl<P: Protocol> Values<P> {
 
     pub fn growth(&self) -> Option<Growth> {
         let nodes: Vec<_> = self.nodes.values.iter().map(|(id, node)| (*id, &**node)).collect();
-        growth::find(&self.model.protocol, &nodes, &self.observers.values)
+        growth::find(&self.model, &nodes, &self.observers.values)
     }
 }
 

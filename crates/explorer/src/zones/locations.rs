@@ -100,7 +100,7 @@ impl<P: Protocol> Locations<P> {
         }
         let nodes = owners.into_iter().zip(&self.nodes.values);
         let nodes: Vec<_> = nodes.filter_map(|(id, node)| Some((id?, &**node))).collect();
-        growth::find(&self.model.protocol, &nodes, &self.observers.values)
+        growth::find(&self.model, &nodes, &self.observers.values)
     }
 
     pub fn location_of(&self, state: &State<P>) -> Option<u32> {

@@ -14,7 +14,7 @@ use crate::measures::availability::Availability;
 use crate::measures::elections::Elections;
 use crate::measures::failover::Failover;
 use crate::measures::requests::{RequestLog, last_fault};
-use crate::measures::row::NOT_APPLICABLE;
+use crate::measures::row::{GUESSED_REQUESTS, NOT_APPLICABLE};
 use crate::measures::stale::stale_reads;
 use crate::measures::subject::{quorum_in, servers_in};
 use crate::measures::traffic::Traffic;
@@ -246,10 +246,11 @@ impl<P: ProtocolView> Measurement<P> {
         let skipped =
             self.wanted.iter().filter(|measure| cutoff.is_none() && !self.applies(**measure));
         let skipped = skipped.map(|measure| format!("{NOT_APPLICABLE}{}", measure.key()));
+        let guess = self.watchers.requests.has_guessed.then(|| GUESSED_REQUESTS.to_string());
         Row {
             values: self.wanted.iter().map(|measure| (*measure, value(*measure))).collect(),
             violated: ids(&verdicts.violated),
-            unchecked: [ids(&verdicts.unchecked), skipped.collect()].concat(),
+            unchecked: [ids(&verdicts.unchecked), skipped.chain(guess).collect()].concat(),
             is_unsafe: verdicts
                 .violated
                 .iter()

@@ -89,6 +89,8 @@ pub(super) struct RequestLog<P: Protocol> {
     operations: LaneLog,
     /// Whether a request of a client outside of the cluster has read a key.
     has_read: bool,
+    /// Whether a response was paired with the oldest of several requests that it could belong to.
+    pub(super) has_guessed: bool,
 }
 
 impl<P: ProtocolView> RequestLog<P> {
@@ -107,6 +109,7 @@ impl<P: ProtocolView> RequestLog<P> {
             answered: 0,
             operations: LaneLog::default(),
             has_read: false,
+            has_guessed: false,
         }
     }
 
@@ -140,12 +143,14 @@ impl<P: ProtocolView> RequestLog<P> {
                 } else {
                     responses(event).count()
                 };
-                self.pair(node, event, &vec![Outcome::Ok; count]);
+                self.pair(node, event, &vec![Outcome::Ok; count], false);
             }
             Clients::Others => {
                 let outcomes =
                     responses(event).map(|response| protocol.completion(response).outcome);
-                self.pair(node, event, &outcomes.collect::<Vec<_>>());
+                let may_overlap = (protocol.script())
+                    .is_some_and(|script| script.restrictions().queuing_nodes >> node.0 & 1 == 0);
+                self.pair(node, event, &outcomes.collect::<Vec<_>>(), may_overlap);
             }
         }
     }
@@ -162,8 +167,9 @@ impl<P: ProtocolView> RequestLog<P> {
         upcoming.remove(position)
     }
 
-    /// Pairs the responses of an event with the node's open requests, the oldest first.
-    fn pair(&mut self, node: NodeId, event: &Event<P>, outcomes: &[Outcome]) {
+    /// Pairs the responses of an event with the node's open requests, the oldest first. Unless they
+    /// `may_overlap`, the node begins each when the previous one ends.
+    fn pair(&mut self, node: NodeId, event: &Event<P>, outcomes: &[Outcome], may_overlap: bool) {
         let received = self.receive(node, event);
         let Some(Queues { open, .. }) = self.queues.get_mut(&node) else { return };
         match (&event.kind, received) {
@@ -172,8 +178,9 @@ impl<P: ProtocolView> RequestLog<P> {
             (EventKind::Asked { .. }, Some(request)) => {
                 let is_immediate = self.clients == Clients::Others && !outcomes.is_empty();
                 open.insert(if is_immediate { 0 } else { open.len() }, request);
+                self.progress[request].begun = may_overlap.then_some(event.time);
             }
-            _ => {}
+            _ => self.has_guessed |= may_overlap && (1..open.len()).contains(&outcomes.len()),
         }
         let mut outcomes = outcomes.iter();
         while let Some(oldest) = open.front() {

@@ -6,6 +6,8 @@ use crate::measures::Measure;
 
 /// Marks the key of a measure in [`Row::unchecked`].
 pub(super) const NOT_APPLICABLE: &str = "measure:";
+/// The entry of [`Row::unchecked`] for a run in which a response may belong to another request.
+pub(super) const GUESSED_REQUESTS: &str = "guess:requests";
 
 /// Why the measures of a run are void.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -30,7 +32,8 @@ pub struct Row {
     /// if [`Measure::Broken`] was asked for: without it, a run may stop early.
     pub violated: Vec<String>,
     /// The ids of the properties that the run did not exercise, or left undecided. They are
-    /// followed by `measure:KEY` for each measure that does not apply to the run.
+    /// followed by `measure:KEY` for each measure that does not apply to the run, and by
+    /// `guess:requests` if [`Row::has_guessed_requests`].
     pub unchecked: Vec<String>,
     /// Whether a safety property is among the violated ones.
     pub is_unsafe: bool,
@@ -47,6 +50,11 @@ impl Row {
     /// statistics leave it out.
     pub fn applies(&self, measure: Measure) -> bool {
         self.unchecked.iter().all(|id| id.strip_prefix(NOT_APPLICABLE) != Some(measure.key()))
+    }
+
+    /// Whether a response was taken to end the oldest of several overlapping requests.
+    pub fn has_guessed_requests(&self) -> bool {
+        self.unchecked.iter().any(|id| id == GUESSED_REQUESTS)
     }
 
     /// Whether the measure was taken.

@@ -11,6 +11,17 @@ use crate::model_check::report::{CheckReport, Expectation, Method};
 use crate::model_check::words;
 use crate::protocol_view::ProtocolView;
 
+/// The ids of the assumptions that only a line of the script or a key of the link brings in.
+const WRITTEN_BY_AUTHOR: &[&str] = &[
+    "order",
+    "delay",
+    "crash-targets",
+    "pause-targets",
+    "ordered-writes",
+    "request-order",
+    "limit",
+];
+
 #[non_exhaustive]
 pub struct Assumption {
     /// The name that programs match on.
@@ -32,6 +43,7 @@ pub struct Implied {
     pub orders_requests: bool,
     pub orders_writes: bool,
     pub has_local_messages: bool,
+    pub has_guessed_request: bool,
     /// The node types at which a named request has waited for another, with commas between them.
     pub queuing_types: String,
     /// The same for the operations of register clients.
@@ -65,6 +77,7 @@ impl Implied {
             has_timers: script.has_timers,
             orders_writes: script.orders_writes,
             has_local_messages: script.has_sent_to_itself && protocol.has_local_messages(),
+            has_guessed_request: script.has_guessed_request,
             queuing_types: types(script.queuing_nodes),
             queuing_clients: types(script.queuing_clients),
             ..implied
@@ -89,7 +102,12 @@ impl Assumption {
         let assumed = self.text.get(lang);
         match &self.lift {
             Some(lift) => {
-                text!(lang, "{assumed} (to lift: {})", "{assumed}（解除方法：{}）", lift.get(lang))
+                text!(
+                    lang,
+                    "{assumed} (for a second check: {})",
+                    "{assumed}（可另行检查：{}）",
+                    lift.get(lang)
+                )
             }
             None => assumed.to_string(),
         }
@@ -116,7 +134,22 @@ impl Details {
         all
     }
 
-    /// The same one by one.
+    /// The assumptions that have removed runs although the author did not write them, a line each.
+    /// A violation does not depend on those, but its wording may depend on a guess.
+    pub fn unstated(&self, report: &CheckReport, lang: Lang) -> Vec<String> {
+        let mut all = self.assumed(report);
+        all.retain(|assumption| match assumption.id {
+            "answer-order" => true,
+            _ if assumption.lift.is_none() || report.is_violated() => false,
+            "reliable-links" => self.crashes() > 0,
+            "clocks" => report.bounds.assumptions.drift_permille == 0,
+            "heals" => self.budget.bounds.heals.is_none(),
+            id => !WRITTEN_BY_AUTHOR.contains(&id),
+        });
+        all.iter().map(|it| text!(lang, "assumed: {}", "假设：{}", it.described(lang))).collect()
+    }
+
+    /// All assumptions, one by one.
     pub fn assumed(&self, report: &CheckReport) -> Vec<Assumption> {
         let judges_goal = report.properties.iter().any(|result| {
             result.expectation == Expectation::Eventually && result.verdict != NOT_SELECTED
@@ -267,10 +300,17 @@ impl Details {
                 "each node gets its requests in the given order",
                 "每个节点按给定顺序收到请求"
             );
-            let lift = localized!("check the other orders too", "再检查其他顺序");
+            let lift = localized!("ask in another order", "换一种请求顺序");
             Assumption::new("request-order", text).lifted_by(lift)
         });
-        [queue, sessions, order].into_iter().flatten()
+        let guess = self.implied.has_guessed_request.then(|| {
+            let text = localized!(
+                "an answer ends the oldest open request, which is a guess",
+                "响应结束的是最早的未完成请求，这只是推测"
+            );
+            Assumption::new("answer-order", text)
+        });
+        [queue, sessions, order, guess].into_iter().flatten()
     }
 
     fn limit(&self) -> Option<Assumption> {

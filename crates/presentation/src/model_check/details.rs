@@ -82,8 +82,8 @@ impl Explanation {
         let Some(Growth { variable, values, latest }) = &self.growth else { return evidence };
         text!(
             lang,
-            "{evidence}; {variable} keeps growing ({values} values, the latest {latest})",
-            "{evidence}；{variable} 在不断增长（{values} 个值，最新的是 {latest}）"
+            "{evidence}; {variable} was still growing ({values} values, the latest {latest})",
+            "{evidence}；{variable} 当时仍在增长（{values} 个值，最新的是 {latest}）"
         )
     }
 

@@ -1,8 +1,9 @@
 //! Model checking of a scenario: one verdict for each property, for the command line and the page.
 //!
 //! The stages are, in order: the invariants (`invariants`), liveness under fairness, a script's
-//! `sometimes`, and random runs if the protocol reads clocks or a search has reached its limit.
-//! With arbitrary faults, random runs also help out the search of the invariants (`sampling`).
+//! `sometimes`, and random runs if the protocol reads clocks or a search has reached its limit. At
+//! a limit, a search without faults and random walks come before those. With arbitrary faults,
+//! random runs also help out the search of the invariants (`sampling`).
 
 pub(crate) mod assumptions;
 pub(crate) mod counterexample;

@@ -3,10 +3,13 @@
 //! states, they do not wait for the limit.
 
 use splitbrain_explorer::protocol_model::ProtocolModel;
+use splitbrain_explorer::settings::{Order, Settings, WalkSettings};
 use splitbrain_explorer::timed_search::{TIMED_RUNS, TimedSearch};
 use splitbrain_sim::protocol::Property;
 use splitbrain_sim::scheduler::SimulationConfig;
+use splitbrain_sim::world::action::{ArbitraryBudget, FaultBudget};
 
+use crate::model_check::invariants::FullScope;
 use crate::model_check::report::{PropertyResult, Unchecked, Verdict};
 use crate::protocol_view::ProtocolView;
 
@@ -15,6 +18,44 @@ use crate::protocol_view::ProtocolView;
 pub const HEAD_START_STATES: u64 = 50_000;
 /// A run costs about as much as this many states, so a low limit of states also means few runs.
 const STATES_PER_RUN: u64 = 100;
+
+/// The limit of a [`Probe`], which leaves time for what follows it.
+const PROBE_STATES: u64 = 200_000;
+const WALK_STEPS: u32 = 200;
+
+/// A part of a search that is too large as a whole. Probes go before the random runs.
+pub(super) enum Probe {
+    NoFaults,
+    Walks,
+}
+
+impl Probe {
+    pub const ALL: &[Probe] = &[Probe::NoFaults, Probe::Walks];
+
+    /// The probe's part of a search; `None` if it would only repeat that search.
+    pub fn narrow(
+        &self,
+        (whole, mut settings): (FullScope, Settings),
+        needs_zones: bool,
+    ) -> Option<(FullScope, Settings)> {
+        let (mut scope, arbitrary, mut bounds) = whole;
+        let walks = (settings.states_max / STATES_PER_RUN).min(TIMED_RUNS.into());
+        settings.states_max = settings.states_max.min(PROBE_STATES);
+        match self {
+            Probe::NoFaults => {
+                let has_faults = scope.budget.faults != FaultBudget::NO_FAULTS
+                    || bounds.partitions > 0
+                    || !arbitrary.is_empty();
+                (scope.budget.faults, bounds.partitions) = (FaultBudget::NO_FAULTS, 0);
+                has_faults.then_some(((scope, ArbitraryBudget::default(), bounds), settings))
+            }
+            Probe::Walks => {
+                settings.order = Order::Walks(WalkSettings { walks, steps: WALK_STEPS, seed: 1 });
+                (!needs_zones && walks > 0).then_some((whole, settings))
+            }
+        }
+    }
+}
 
 pub struct Sampling<P: ProtocolView> {
     search: TimedSearch<P>,

@@ -8,7 +8,7 @@ use splitbrain_explorer::settings::{Counts, Order, Reductions, SearchStatus, Set
 use splitbrain_explorer::timed_search::TimedSearch;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ScenarioError;
-use splitbrain_sim::assumptions::{CUTS, CUTS_LAST, ME, ME_LOCAL};
+use splitbrain_sim::assumptions::{CUTS, CUTS_LAST};
 use splitbrain_sim::protocol::Property;
 use splitbrain_sim::scheduler::SimulationConfig;
 
@@ -24,7 +24,7 @@ use crate::model_check::report::{
     ArbitraryBudget, Bounds, CheckReport, Expectation, Extent, FoundRun, FullBudget, Method,
     PropertyResult, SearchBounds, Unchecked, Verdict,
 };
-use crate::model_check::sampling::{self, HEAD_START_STATES, Sampling};
+use crate::model_check::sampling::{self, HEAD_START_STATES, Probe, Sampling};
 use crate::model_check::{Activity, FirstSearch, ModelCheck, warnings};
 use crate::narration::dead_end::mark_loop;
 use crate::protocol_view::ProtocolView;
@@ -47,8 +47,6 @@ const READS_CLOCK: Verdict = Verdict::NotChecked(Unchecked::ReadsClock);
 
 pub struct Stages<P: ProtocolView> {
     subject: Subject<P>,
-    /// The value of [`ME`] in the scenario as it was given.
-    given_me: String,
     setup: SimulationConfig<P>,
     scope: SearchScope,
     settings: Settings,
@@ -59,6 +57,8 @@ pub struct Stages<P: ProtocolView> {
     /// Random runs, which take priority over `stage` while [`Stages::sampled_invariants`] is not
     /// empty.
     sampling: Option<Box<Sampling<P>>>,
+    /// Those that have not been tried.
+    probes: std::slice::Iter<'static, Probe>,
     report: CheckReport,
     /// One for each result of the report.
     explanations: Vec<Explanation>,
@@ -75,6 +75,8 @@ enum Stage<P: ProtocolView> {
     Invariants(Box<Invariants<P>>),
     Liveness(Box<(ProtocolModel<P>, LivenessSearch<P>)>),
     Examples(Box<Invariants<P>>),
+    /// A search of some runs, for invariants whose search has reached its limit.
+    Probe(Box<Invariants<P>>),
     /// Random runs for a protocol that reads clocks.
     RunningClocks(Box<Sampling<P>>),
     /// Random runs for the properties whose searches have reached their limits.
@@ -82,8 +84,7 @@ enum Stage<P: ProtocolView> {
     Ended,
 }
 
-/// Returns the subject with a script's disk as weak as it may be, and with its messages to `me`
-/// local. A prefix has to stay the run that it is, though.
+/// Returns the subject with a script's disk as weak as it may be.
 fn searched<P: ProtocolView>(
     mut subject: Subject<P>,
     scope: SearchScope,
@@ -93,20 +94,21 @@ fn searched<P: ProtocolView>(
     if scope.budget.faults.crashes > 0 || scope.budget.faults.torn_writes > 0 {
         protocol.weaken_disk(params);
     }
-    if protocol.script().is_some() && scope.events == 0 {
-        params.set(&[ME], ME.key, ME_LOCAL).map_err(ScenarioError::Param)?;
-    }
     Ok(subject)
 }
 
 /// The bounds of a script's `search` line.
 fn own_bounds(protocol: &impl ProtocolView) -> SearchBounds {
     let mut bounds = protocol.search_bounds().unwrap_or_default();
-    if let Some(script) = protocol.script()
-        && let Ok(targeted) = script.restrictions().targeted_faults.parse::<SearchBudget>()
-    {
-        bounds.crash_targets = targeted.bounds.crash_targets;
-        bounds.pause_targets = targeted.bounds.pause_targets;
+    let items = protocol.script().map_or("", |script| script.restrictions().targeted_faults);
+    // One by one, because the script of a released link may repeat a key.
+    for item in items.split(',') {
+        let Ok(SearchBudget { bounds: targeted, .. }) = item.parse() else { continue };
+        match item.split_once('=') {
+            Some(("crash", _)) => bounds.crash_targets = targeted.crash_targets,
+            Some(("pause", _)) => bounds.pause_targets = targeted.pause_targets,
+            _ => {}
+        }
     }
     bounds
 }
@@ -135,7 +137,7 @@ impl<P: ProtocolView> Stages<P> {
         let mut stages = Stages {
             is_liveness_brief: protocol.script().is_none() && scope.wanted.is_none(),
             extent: Extent { bounds: own_bounds(protocol), ..Extent::default() },
-            given_me: scenario.params.get(&ME).to_string(),
+            probes: Probe::ALL.iter(),
             is_bounded: protocol.search_bounds().is_some(),
             reach: Reach::default(),
             stage: Stage::Ended,
@@ -260,6 +262,9 @@ impl<P: ProtocolView> Stages<P> {
             let search = Invariants::new(setup, names, self.full_scope(), self.further_settings());
             return Stage::Examples(Box::new(search));
         }
+        if let Some(probe) = self.next_probe() {
+            return probe;
+        }
         let may_find_more = depends_on_clocks(&self.setup, self.scope)
             || self.setup.protocol.reads_clock()
                 && self.report.properties.iter().any(sampling::is_open);
@@ -280,6 +285,29 @@ impl<P: ProtocolView> Stages<P> {
                 Expectation::Eventually => is_script && self.extent.pruned == 0,
                 Expectation::Sometimes => false,
             }
+    }
+
+    fn next_probe(&mut self) -> Option<Stage<P>> {
+        let open = self
+            .properties_with(|it| it.expectation == Expectation::Always && is_at_limit(it.verdict));
+        if open.is_empty() || self.report.is_violated() {
+            return None;
+        }
+        let (model, whole) = (self.model(), (self.full_scope(), self.settings));
+        let (scope, settings) =
+            self.probes.find_map(|probe| probe.narrow(whole, model.needs_zones()))?;
+        let names = open.iter().map(|property| property.name).collect();
+        Some(Stage::Probe(Box::new(Invariants::new(self.setup.clone(), names, scope, settings))))
+    }
+
+    /// Advances a probe by one slice, and returns whether to go on. Only a violation is a verdict.
+    fn advance_probe(&mut self, search: &mut Invariants<P>, states: usize, threads: usize) -> bool {
+        for decided in search.advance(states, threads) {
+            if decided.verdict == Verdict::Violated {
+                self.record(Expectation::Always, decided);
+            }
+        }
+        search.activity().is_some() && !self.report.is_violated()
     }
 
     fn stage_after_limit(&self) -> Stage<P> {
@@ -381,10 +409,6 @@ impl<P: ProtocolView> Stages<P> {
         };
         if let Some(from) = result.run.as_ref().and_then(|found| found.loop_from) {
             mark_loop(&mut scenario.story, from);
-        }
-        // A link has the key only where it matters.
-        if self.setup.protocol.script().is_some_and(|it| !it.restrictions().has_sent_to_itself) {
-            let _ = scenario.params.set(&[ME], ME.key, &self.given_me);
         }
         if decided.verdict == Verdict::Violated {
             self.longest_miss.take_if(|(missed, _)| *missed == position);
@@ -505,7 +529,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
                 Some(search.activity().unwrap_or(untimed))
             }
             Stage::Liveness(_) => Some(Activity::Searching(Method::Fairness)),
-            Stage::RunningClocks(_) | Stage::AfterLimit(_) => {
+            Stage::Probe(_) | Stage::RunningClocks(_) | Stage::AfterLimit(_) => {
                 Some(Activity::Searching(Method::RandomRuns))
             }
             Stage::Ended => None,
@@ -531,6 +555,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
             Stage::Examples(search) => {
                 self.advance_invariants(search, Expectation::Sometimes, (states, threads))
             }
+            Stage::Probe(search) => self.advance_probe(search, states, threads),
             Stage::Liveness(liveness) => {
                 let (model, search) = &mut **liveness;
                 let before = search.total_states();
@@ -649,7 +674,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
 
     fn leave_to_random_runs(&mut self) {
         self.stop(Unchecked::TimeLimit);
-        self.stage = self.stage_after_limit();
+        self.stage = self.next_probe().unwrap_or_else(|| self.stage_after_limit());
     }
 
     fn report(&self) -> &CheckReport {
@@ -670,7 +695,9 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
 
     fn counts(&self) -> Counts {
         match &self.stage {
-            Stage::Invariants(search) | Stage::Examples(search) => search.counts(),
+            Stage::Invariants(search) | Stage::Examples(search) | Stage::Probe(search) => {
+                search.counts()
+            }
             Stage::Liveness(liveness) => liveness.1.counts(),
             Stage::RunningClocks(_) | Stage::AfterLimit(_) | Stage::Ended => Counts::default(),
         }

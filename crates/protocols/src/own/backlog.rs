@@ -97,6 +97,7 @@ impl Turn<'_> {
         self.steps_left -=
             self.protocol.run_handlers(self.me, self.state, trigger, self.steps_left, &mut fx);
         let role = script.role(self.me.0);
+        let mut has_own_request = matches!(trigger, Some(Trigger::Request(_)));
         for effect in fx.take() {
             // Nobody waits for an answer that comes twice, or after a crash.
             let is_answer = matches!(effect, Effect::Reply(_)) && !handlers(role).is_empty();
@@ -104,12 +105,22 @@ impl Turn<'_> {
                 if self.backlog.open.is_empty() {
                     continue;
                 }
-                self.backlog.open.remove(0);
+                self.end_request(std::mem::take(&mut has_own_request));
             }
             self.effects.push(effect);
         }
         if !awaits_answer(role) && !self.is_choosing() {
             self.backlog.open.clear();
+        }
+    }
+
+    /// Ends the request whose handler has answered, which is the latest. An answer from another
+    /// handler does not tell its request, and ends the oldest.
+    fn end_request(&mut self, is_own: bool) {
+        let open = &mut self.backlog.open;
+        let ended = open.remove(if is_own { open.len() - 1 } else { 0 });
+        if !is_own && open.iter().any(|other| *other != ended) {
+            self.protocol.meter.note_guessed_request();
         }
     }
 

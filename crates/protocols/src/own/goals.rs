@@ -17,9 +17,15 @@ pub fn goals(program: &NamedProgram) -> impl Iterator<Item = &Property> {
     program.script.properties.iter().filter(|one| one.kind == PropertyKind::Eventually)
 }
 
-/// Whether nothing is wanted, or nothing yet.
-pub fn is_idle(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> bool {
-    let waits = !program.script.requests.is_empty() && !world.has_asked();
+/// Whether the script makes requests, and the first is yet to come.
+pub fn awaits_request(program: &NamedProgram, world: &dyn WorldView<OwnProtocol>) -> bool {
+    !program.script.requests.is_empty() && !world.has_asked()
+}
+
+/// Whether nothing is wanted, or nothing yet: goals count from the first request on, or once they
+/// have been true.
+pub fn is_idle(program: &NamedProgram, seen: &Memory, world: &dyn WorldView<OwnProtocol>) -> bool {
+    let waits = awaits_request(program, world) && !seen.has_reached_goals_early;
     let awaits_answers = program.awaited.is_some() && world.has_asked();
     waits || goals(program).next().is_none() && !awaits_answers
 }
@@ -74,7 +80,7 @@ pub fn goal(
     world: &dyn WorldView<OwnProtocol>,
 ) -> (Goal, u32) {
     let program = &*protocol.program;
-    if is_idle(program, world) {
+    if is_idle(program, seen, world) {
         return (Goal::Idle, 0);
     }
     let missed = || if is_excused(protocol, world) { Goal::Impossible } else { Goal::Possible };

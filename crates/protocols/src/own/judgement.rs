@@ -132,7 +132,13 @@ impl<'a> Judgement<'a> {
     /// Looks for goals that are unknown, and follows those that have to stay true.
     pub fn judge_goals(&mut self, seen: &mut Memory) {
         let program = self.program;
-        if goals::is_idle(program, self.world) {
+        let is_true = |goal| {
+            let view = goals::view(program, self.world, seen);
+            matches!(goals::truth(goal, &view, self.world, &mut self.steps_left), Ok(true))
+        };
+        seen.has_reached_goals_early = goals::awaits_request(program, self.world)
+            && (seen.has_reached_goals_early || goals::goals(program).all(is_true));
+        if goals::is_idle(program, seen, self.world) {
             return;
         }
         let is_timed = self.world.clock_us(NodeId(0)).is_some();

@@ -20,6 +20,7 @@ pub struct Meter {
     /// The nodes at which a request has waited for another, one bit each.
     queuing: AtomicU64,
     has_sent_to_itself: AtomicBool,
+    has_guessed_request: AtomicBool,
 }
 
 /// The first trouble of one kind with one property, or with all of them.
@@ -90,6 +91,14 @@ impl Meter {
 
     pub fn has_sent_to_itself(&self) -> bool {
         self.has_sent_to_itself.load(Ordering::Relaxed)
+    }
+
+    pub fn note_guessed_request(&self) {
+        self.has_guessed_request.store(true, Ordering::Relaxed);
+    }
+
+    pub fn has_guessed_request(&self) -> bool {
+        self.has_guessed_request.load(Ordering::Relaxed)
     }
 
     pub fn doubt(&self, kind: TroubleKind, property: Option<&str>, error: &ScriptError) {

@@ -59,6 +59,8 @@ pub struct NamedProgram {
     pub(super) chinese: Vec<(&'static str, &'static str)>,
     /// Computed on first use, so that the code that only reads scripts does without it.
     misused: OnceLock<Vec<Misused>>,
+    /// For each role, the indices of the variables in the picture. Computed on first use.
+    pub(super) shown_variables: OnceLock<Vec<Vec<usize>>>,
     pub(super) has_lasting_goal: bool,
     /// The place of the first named request that waits for an answer.
     pub(super) awaited: Option<TextRange>,
@@ -116,6 +118,15 @@ pub fn read_parameter(text: &str) -> Result<Arc<NamedProgram>, ParamError> {
 }
 
 impl NamedProgram {
+    /// The lines behind a property: its own, or every `eventually` for the goal.
+    pub(super) fn declarations_of(&self, property: Property) -> Vec<&script::program::Property> {
+        let meant = self.script.properties.iter().filter(|declared| match declared.kind {
+            PropertyKind::Eventually => property == self.goal.0,
+            _ => declared.name == property.name,
+        });
+        meant.collect()
+    }
+
     /// `None` if there is no room for more names.
     fn new(script: Program) -> Option<NamedProgram> {
         let label = |name: &str| lasting(name).map(Label);
@@ -163,6 +174,7 @@ impl NamedProgram {
             chinese: chinese.chain(of_levels).collect::<Option<_>>()?,
             levels,
             misused: OnceLock::new(),
+            shown_variables: OnceLock::new(),
             has_lasting_goal: has_lasting_goal(&script),
             awaited,
             has_examples_as_properties: false,

@@ -114,7 +114,7 @@ impl<'a, E: Complaint> Parser<'a, E> {
                 );
                 return Err(error.mended_by(word));
             }
-            tolerances.push(Tolerance { fault, most, role });
+            tolerances.push(Tolerance { range, fault, most, role });
             if !self.eat(",") {
                 return Ok(Declaration::Tolerances(tolerances));
             }

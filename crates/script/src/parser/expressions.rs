@@ -2,6 +2,7 @@
 
 use crate::error::{Complaint, TextRange};
 use crate::lexer::TokenKind;
+use crate::literals::number_value;
 use crate::parser::{Parser, habits};
 use crate::tree::{Expr, ExprKind, Name};
 
@@ -193,5 +194,5 @@ impl<'a, E: Complaint> Parser<'a, E> {
 }
 
 fn number<E: Complaint>(digits: &str, range: TextRange) -> Result<i64, E> {
-    digits.parse().map_err(|_| E::at(range, "this number is too large", "这个数太大"))
+    number_value(digits).ok_or_else(|| E::at(range, "this number is too large", "这个数太大"))
 }

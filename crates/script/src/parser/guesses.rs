@@ -5,6 +5,7 @@ use splitbrain_base::lang::StaticText;
 
 use crate::error::{Complaint, ScriptError, TextRange};
 use crate::lexer::{Token, TokenKind};
+use crate::literals::number_value;
 use crate::parser::{Parser, habits};
 
 /// The spellings of each unit of time, and its milliseconds.
@@ -48,28 +49,17 @@ impl<E: Complaint> Parser<'_, E> {
         self.tokens.get(position).map_or("", |token| token.range.of(self.text))
     }
 
-    /// `30s`, `5 min`, `30_000` or `30_000ms`.
+    /// `5 min` or `30sec`.
     fn written_number(&self) -> Option<ScriptError> {
         let number = self.previous().filter(|token| token.kind == TokenKind::Number)?;
-        let suffix = self.word();
-        let unit = suffix.trim_start_matches(|c: char| c == '_' || c.is_ascii_digit());
-        if self.kind() != Some(TokenKind::Name) || self.is_new_line() {
-            return None;
-        }
-        let range = number.range.to(self.range());
-        let digits: String = range.of(self.text).chars().filter(char::is_ascii_digit).collect();
-        let (factor, why) = match UNITS.iter().find(|(spellings, _)| spellings.contains(&unit)) {
-            Some((_, ms)) => {
-                (*ms, StaticText::new("times are in ms, without a unit", "时间以毫秒计，不带单位"))
-            }
-            None if unit.is_empty() => {
-                (1, StaticText::new("numbers have no separators", "数字不带分隔符"))
-            }
-            None => return None,
-        };
-        let value = digits.parse::<i64>().ok()?.checked_mul(factor)?;
-        let [en, zh] = [format!("{}: write {value}", why.en), format!("{}：请写 {value}", why.zh)];
-        Some(ScriptError::new(range, en, zh).mended_by(value))
+        let (_, ms) = UNITS.iter().find(|(spellings, _)| spellings.contains(&self.word()))?;
+        let value = number_value(number.range.of(self.text))?.checked_mul(*ms)?;
+        let error = ScriptError::new(
+            number.range.to(self.range()),
+            format!("a unit is ms, s, min or h, without a space: write {value}"),
+            format!("单位是 ms、s、min 或 h，前面不带空格：请写 {value}"),
+        );
+        (!self.is_new_line()).then(|| error.mended_by(value))
     }
 
     /// Implication, “leads to” and `always eventually`.

@@ -91,7 +91,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
     }
 
     pub(super) fn tolerate(&mut self, tolerances: &[tree::Tolerance<'a>]) -> Result<(), E> {
-        for tree::Tolerance { fault, most, role } in tolerances {
+        for tree::Tolerance { range, fault, most, role } in tolerances {
             let most = most.as_ref().map(|most| self.number(most, 0, TIMER_MS_MAX)).transpose()?;
             let types = || self.program.roles.iter().map(|role| role.name.as_str());
             let role = role.map(|name| {
@@ -101,6 +101,14 @@ impl<'a, E: Complaint> Resolver<'a, E> {
             });
             let most = most.map(|most| most as u32);
             let tolerance = Tolerance { fault: *fault, most, role: role.transpose()? };
+            if self
+                .program
+                .tolerances
+                .iter()
+                .any(|it| (it.fault, it.role) == (*fault, tolerance.role))
+            {
+                self.program.repeated_keys.push(*range);
+            }
             self.program.tolerances.push(tolerance);
         }
         Ok(())
@@ -144,12 +152,15 @@ impl<'a, E: Complaint> Resolver<'a, E> {
         }
         let (mut items, mut has_twin) = (Vec::new(), false);
         let mut fault = "";
-        for (Name { text, range }, count) in budget {
+        for (at, (Name { text, range }, count)) in budget.iter().enumerate() {
             if let ("of" | "or", Some(target)) = (*text, count) {
                 self.target((fault, items.last()), Name { text, range: *range }, target)?;
                 continue;
             }
             fault = text;
+            if budget[..at].iter().any(|(earlier, _)| earlier.text == fault) {
+                self.program.repeated_keys.push(*range);
+            }
             match (*text, count) {
                 (UNTIMED, None) => self.program.assumptions.untimed = true,
                 (UNTIMED, Some(count)) => {

@@ -1,6 +1,7 @@
 //! What clients ask for: `ask P1 "blue", P2 "green" at 5` or `ask C1 write 3, C2 read at 40`.
 
 use crate::error::Complaint;
+use crate::literals::number_value;
 use crate::program::{REQUEST_WORD, Request, Role, WRITTEN_MAX};
 use crate::requests::{find, usage};
 use crate::resolver::Resolver;
@@ -20,15 +21,16 @@ impl<'a, E: Complaint> Resolver<'a, E> {
             None => self.word(node, ask)?,
         };
         let at_ms = match ask.at_ms {
-            Some(time) => {
-                time.text.parse().ok().filter(|ms| *ms <= REQUEST_MS_MAX).ok_or_else(|| {
+            Some(time) => number_value(time.text)
+                .map(|ms| ms as u64)
+                .filter(|ms| *ms <= REQUEST_MS_MAX)
+                .ok_or_else(|| {
                     E::at(
                         time.range,
                         format_args!("the time must be at most {REQUEST_MS_MAX} ms"),
                         format_args!("时间不能晚于 {REQUEST_MS_MAX} 毫秒"),
                     )
-                })?
-            }
+                })?,
             None => 0,
         };
         self.program.requests.push(Request { at_ms, node, word });
@@ -82,7 +84,7 @@ impl<'a, E: Complaint> Resolver<'a, E> {
         if is_read && number.is_none() {
             return Ok(access.text.to_string());
         }
-        let written: Option<i64> = number.and_then(|number| number.text.parse().ok());
+        let written: Option<i64> = number.and_then(|number| number_value(number.text));
         match written.filter(|value| !is_read && (1..=WRITTEN_MAX).contains(value)) {
             Some(value) => Ok(format!("write{value}")),
             None => Err(E::at(

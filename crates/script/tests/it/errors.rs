@@ -36,9 +36,8 @@ const MISTAKES: &[(&str, &str, Option<&str>)] = &[
     ("node A { on start { let «[»a, b] = nodes } }", "there is no destructuring", None),
     ("node A { on start { let a = «await» f() } }", "a handler runs to completion", None),
     // Guesses at the syntax.
-    ("node A { timer t(«30s») { } }", "times are in ms, without a unit", Some("30000")),
-    ("const ttl = «5 min»\nnode A { }", "times are in ms", Some("300000")),
-    ("node A { every t(«30_000») { } }", "numbers have no separators", Some("30000")),
+    ("node A { timer t(«30sec») { } }", "a unit is ms, s, min or h", Some("30000")),
+    ("const ttl = «5 min»\nnode A { }", "a unit is ms, s, min or h, without a", Some("300000")),
     ("node A { }\nalways \"x\": «A.up =>» A.up", "write “a implies b”", Some("!(A.up) ||")),
     ("node A { }\neventually \"x\": A.up «~>» A.up", "write “a leads to b”", None),
     ("node A { }\n«always eventually» \"x\": A.up", "write \"eventually\"", Some("eventually")),

@@ -133,8 +133,13 @@ fn explore(
             Some(model_check::find_property(scenario, property)?)
         }
     };
-    let search =
-        Search { allowed: budget, wanted, states_max: args.limit, liveness: !claim.options.safety };
+    let search = Search {
+        allowed: budget,
+        wanted,
+        states_max: args.limit,
+        seconds: args.time,
+        liveness: !claim.options.safety,
+    };
     let findings = search.run(scenario)?;
     let not_selected = Verdict::NotChecked(Unchecked::NotSelected);
     let results = findings.results().filter(|(result, _)| result.verdict != not_selected);

@@ -22,6 +22,7 @@ use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::input::read_text;
 use crate::model_check::PrintedRuns;
 use crate::output::{is_stdout, json_line};
+use crate::sweep::input::split_file;
 
 const FILE_BYTES_MAX: usize = 256 << 20;
 
@@ -42,7 +43,7 @@ Exit status:
 
 Examples:
   splitbrain check runs.txt
-  splitbrain check lease.sb --set fixed=true --budget crash=1,timer=4
+  splitbrain check 'lease.sb?fixed=true' --budget crash=1,timer=4
   splitbrain check runs.txt lease.sb --junit report.xml";
 
 /// Check runs and scripts against their expected results
@@ -76,11 +77,16 @@ pub struct CheckArgs {
     #[arg(long, value_name = "STATES", default_value_t = search::STATES_MAX)]
     #[arg(value_parser = value_parser!(u32).range(1..))]
     limit: u32,
+    /// Stop the searches of each script after this time
+    #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u64).range(1..))]
+    time: Option<u64>,
+    /// Of a script, check only the property whose name starts with this
+    #[arg(long, value_name = "NAME")]
+    property: Option<String>,
 }
 
 pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     args.budget.as_deref().map(str::parse::<SearchBudget>).transpose().map_err(invalid)?;
-    let annotates = args.github || std::env::var("GITHUB_ACTIONS").is_ok_and(|on| on == "true");
     let prints_junit = args.junit.as_deref().is_some_and(is_stdout);
     if prints_junit && args.json {
         return Err(invalid(
@@ -88,16 +94,20 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
         ));
     }
     let mut suites = Vec::new();
-    for file in &args.files {
+    for argument in &args.files {
+        let file = split_file(argument).map_or(argument.as_str(), |(file, _)| file);
         let text = read_text(file, FILE_BYTES_MAX)?;
         let suite = match file.ends_with(SCRIPT_EXTENSION) {
-            true => script::check(file, &text, args)?,
-            false => list::check(file, &text, args)?,
+            true => script::check(argument, file, &text, args)?,
+            false if args.property.is_some() => {
+                return Err(invalid(format!("--property applies only to scripts, not to {file}")));
+            }
+            false => list::check(argument, &text, args)?,
         };
         match args.json {
             _ if prints_junit => {}
             true => json_line(&SuiteJson::from(&suite), out)?,
-            false => print_suite(&suite, annotates, out)?,
+            false => print_suite(&suite, args, out)?,
         }
         out.flush()?;
         suites.push(suite);
@@ -116,10 +126,13 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
     Ok(if suites.iter().any(fails) { Outcome::Failure } else { Outcome::Success })
 }
 
-fn print_suite(suite: &Suite, annotates: bool, out: &mut impl Write) -> Result<(), CliError> {
+fn print_suite(suite: &Suite, args: &CheckArgs, out: &mut impl Write) -> Result<(), CliError> {
+    let annotates = args.github || std::env::var("GITHUB_ACTIONS").is_ok_and(|on| on == "true");
     let (file, mut printed) = (&suite.file, PrintedRuns::default());
     if let Some(scope) = &suite.scope {
-        writeln!(out, "{file}: searched with {}", scope.text)?;
+        let selected = args.property.as_ref().map_or("", |_| ", for --property");
+        writeln!(out, "{file}: {} with {}{selected}", suite.verdict(), scope.budget)?;
+        scope.unstated.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
     }
     for check in suite.checks.iter().filter(|check| !check.fails() && !check.text.is_empty()) {
         writeln!(out, "  {}: {}", check.name, check.text)?;

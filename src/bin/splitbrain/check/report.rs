@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use serde::Serialize;
+use splitbrain::lang::Lang;
 use splitbrain::presentation::internal::details::{Caution, Explanation};
 use splitbrain::presentation::model_check::report::{PropertyResult, Unchecked, Verdict};
 use splitbrain_draw::figure::write;
@@ -26,9 +27,12 @@ pub struct Suite {
 pub struct Scope {
     pub searched: Searched,
     bounds: BoundsJson,
-    /// The budget and the assumptions.
+    /// The budget, as it follows a verdict.
     #[serde(skip)]
-    pub text: String,
+    pub budget: String,
+    /// The assumptions that the author did not write.
+    #[serde(skip)]
+    pub unstated: Vec<String>,
 }
 
 /// An error in a script.
@@ -64,18 +68,35 @@ pub struct Checked {
     pub error: Option<Located>,
 }
 
+impl Suite {
+    /// The verdict on all its checks, in a word or two.
+    pub fn verdict(&self) -> &'static str {
+        if self.checks.iter().any(|check| check.verdict == Some(Verdict::Violated)) {
+            "violated"
+        } else if self.checks.iter().any(Checked::fails) {
+            "not checked"
+        } else {
+            "holds"
+        }
+    }
+}
+
 impl Scope {
     pub fn new(searched: Searched, findings: &Findings) -> Scope {
-        let text = format!("{}; {}", findings.budget(), findings.assumptions());
-        Scope { searched, bounds: findings.into(), text }
+        let limit = if findings.extent.pruned > 0 { ", within its limit" } else { "" };
+        let unstated = findings.details.unstated(&findings.report, Lang::En);
+        Scope { searched, bounds: findings.into(), budget: findings.budget() + limit, unstated }
     }
 }
 
 impl Checked {
     /// The lines below its text: what was searched, and the counterexample.
     pub fn details<'a>(&'a self, printed: &mut PrintedRuns<'a>) -> Vec<String> {
-        let scope =
-            self.scope.iter().map(|it| format!("searched {} with {}", it.searched, it.text));
+        let scope = self.scope.iter().flat_map(|it| {
+            [format!("searched {} with {}", it.searched, it.budget)]
+                .into_iter()
+                .chain(it.unstated.clone())
+        });
         // Without steps, it would only repeat the text of a violation in the script's own run.
         let repeats_text = |steps: usize| steps == 0 && self.is_property && self.search.is_none();
         let found = self.explanation.run().filter(|it| !repeats_text(it.steps.len()));

@@ -24,6 +24,7 @@ use super::CheckArgs;
 use super::report::{Checked, Located, Scope, Suite};
 use super::search::{self, Search};
 use crate::error::{CliError, invalid};
+use crate::input::read_scenario;
 use crate::model_check::{self, Findings};
 use crate::progress::Progress;
 use crate::searched::Searched;
@@ -32,8 +33,9 @@ use crate::simulation::{Snapshots, simulate};
 const NO_SEARCH: &str = "nothing was model-checked, because there is no \"search\" line: add one, \
      such as \"search crash=1, timer=2\", or pass --budget";
 
-/// Checks the properties of the script in a file.
-pub fn check(file: &str, text: &str, args: &CheckArgs) -> Result<Suite, CliError> {
+/// Checks the properties of the script in a file. `argument` may add the keys of a link to its
+/// name.
+pub fn check(argument: &str, file: &str, text: &str, args: &CheckArgs) -> Result<Suite, CliError> {
     let mut suite = Suite { file: file.to_string(), ..Suite::default() };
     let mistake = |line: usize, text: String| {
         let name = String::from("the script");
@@ -48,20 +50,32 @@ pub fn check(file: &str, text: &str, args: &CheckArgs) -> Result<Suite, CliError
     suite.checks = own_scripts::errors(text).iter().map(located).collect();
     if suite.checks.is_empty() {
         let text = args.constants.in_script(text).map_err(|it| invalid(format!("{file}: {it}")))?;
-        if let Err(error) = check_properties(&text, args, &mut suite) {
+        let scenario = match argument == file {
+            true => own_scripts::scenario(&text)
+                .map_err(|error| invalid(&error.en))
+                .and_then(|scenario| catalog::validate(scenario).map_err(invalid)),
+            false => Ok(args.constants.in_scenario(read_scenario(argument)?.scenario)?),
+        };
+        let wanted = scenario.as_ref().ok().zip(args.property.as_deref());
+        let wanted = wanted.map(|(it, name)| model_check::find_property(it, name)).transpose()?;
+        if let Err(error) = scenario.and_then(|it| check_properties(it, wanted, args, &mut suite)) {
             suite.checks.push(mistake(1, error.to_string()));
         }
     }
     Ok(suite)
 }
 
-fn check_properties(text: &str, args: &CheckArgs, suite: &mut Suite) -> Result<(), CliError> {
-    let scenario = own_scripts::scenario(text).map_err(|error| invalid(&error.en))?;
-    let scenario = catalog::validate(scenario).map_err(invalid)?;
+fn check_properties(
+    scenario: ValidScenario,
+    wanted: Option<usize>,
+    args: &CheckArgs,
+    suite: &mut Suite,
+) -> Result<(), CliError> {
     let budget = model_check::budget(args.budget.as_deref(), &scenario)?;
     let search = budget.map(|allowed| Search {
         allowed,
-        wanted: None,
+        wanted,
+        seconds: args.time,
         states_max: args.limit,
         liveness: true,
     });
@@ -77,13 +91,16 @@ fn check_properties(text: &str, args: &CheckArgs, suite: &mut Suite) -> Result<(
             findings.details.doubts.push(doubt);
         }
     }
-    let lines = own_scripts::property_lines(text);
+    let lines = own_scripts::property_lines(own_scripts::text(&scenario));
     for side in simulate(&scenario, Snapshots::Many, &Progress::start("Simulating"))? {
         let player = &*side.player;
         let at = Moment { applied: player.event_count(), time: scenario.until };
         let views = player.properties(at, Lang::En);
         let checks = player.checks(&views, at);
         for (result, explanation) in findings.results() {
+            if wanted.is_some() && result.verdict == Verdict::NotChecked(Unchecked::NotSelected) {
+                continue;
+            }
             let mut checked = searched_property(result, explanation, &findings);
             if let Some(index) = result.index {
                 let own_run = OwnRun {
@@ -174,15 +191,16 @@ impl OwnRun<'_> {
             checked.line = meant.first().map_or(1, |(_, line)| *line as usize);
             checked.name = Vec::from_iter(meant.iter().map(|(name, _)| name.as_str())).join("; ");
         }
-        if let Some(broken) = broken {
-            let text = format!("violated at {} ms: {}", broken.at, broken.text);
+        // A counterexample of the search is the shorter one.
+        if let Some(broken) = broken.filter(|_| checked.explanation.counterexample.is_none()) {
+            let mut text = format!("violated at {} ms: {}", broken.at, broken.text);
+            text.extend(
+                model_check::bare_link(self.scenario)
+                    .map(|link| format!(": splitbrain run '{link}'")),
+            );
             let setup = catalog::setup_of(self.scenario).map_err(invalid)?;
             let property = player.cluster().properties[view.index].property;
-            // That of the search is the shortest.
-            let found = checked
-                .explanation
-                .counterexample
-                .unwrap_or_else(|| Counterexample::of(setup, property, None));
+            let found = Counterexample::of(setup, property, None);
             let explanation = Explanation { counterexample: Some(found), ..Explanation::default() };
             let verdict = Some(Verdict::Violated);
             return Ok(Checked {

@@ -1,10 +1,12 @@
 //! The model checker as `check` uses it: within fixed limits, so that every machine gets the same
-//! verdicts.
+//! verdicts unless `--time` is given.
+
+use std::time::Duration;
 
 use splitbrain::catalog;
 use splitbrain::explorer::settings::Settings;
 use splitbrain::presentation::internal::details::Explanation;
-use splitbrain::presentation::model_check::report::{Expectation, Method, PropertyResult, Verdict};
+use splitbrain::presentation::model_check::report::{Method, PropertyResult, Verdict};
 use splitbrain::presentation::model_check::words;
 use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::validate::ValidScenario;
@@ -20,6 +22,7 @@ pub struct Search {
     /// See [`SearchScope::wanted`].
     pub wanted: Option<usize>,
     pub states_max: u32,
+    pub seconds: Option<u64>,
     pub liveness: bool,
 }
 
@@ -35,7 +38,8 @@ impl Search {
         let mut check = catalog::model_check(scenario, scope, settings).map_err(invalid)?;
         self.allowed.apply(&mut *check)?;
         check.select_liveness(self.liveness);
-        model_check::finish(&mut *check, &Pace::default());
+        let time = self.seconds.map(Duration::from_secs);
+        model_check::finish(&mut *check, &Pace { time, ..Pace::default() });
         Ok(Findings::of(&*check))
     }
 }
@@ -44,11 +48,7 @@ impl Search {
 pub fn describe(result: &PropertyResult, explanation: &Explanation, findings: &Findings) -> String {
     let (verdict, evidence) = (words::verdict(result).en, findings.evidence(result, explanation));
     let has_steps = result.run.as_ref().is_some_and(|run| !run.steps.is_empty());
-    let is_goal = result.expectation == Expectation::Eventually;
     let mut text = match result.verdict {
-        Verdict::Violated if has_steps && !is_goal => {
-            format!("{verdict} {evidence} in another interleaving")
-        }
         Verdict::NotChecked(_) => format!("{verdict}: {evidence}"),
         _ if result.run.is_none() || result.method == Method::Fairness => {
             format!("{verdict}: {evidence}")

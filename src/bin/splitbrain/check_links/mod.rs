@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use splitbrain::presentation::comparison;
 use splitbrain_import::is_utf16;
-use splitbrain_render::open::{Opened, names_file, open_file, open_link};
+use splitbrain_render::open::{Opened, named_file, open_file, open_link};
 use splitbrain_render::run::mismatch;
 
 use crate::check_links::finder::{Finder, Found, Text};
@@ -123,7 +123,7 @@ fn collect_links(
     let mut finder = Finder::new(base);
     read(&mut finder, Text { content: &text, first_line: 1 });
     for Found { line, payload } in finder.into_found() {
-        let file = names_file(&payload).then(|| path.with_file_name("").join(&payload));
+        let file = named_file(&payload).map(|file| path.with_file_name("").join(file));
         links.push(Link { place: format!("{}:{line}", path.display()), payload, file });
     }
     Ok(())

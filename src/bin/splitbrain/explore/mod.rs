@@ -16,6 +16,7 @@ use splitbrain::explorer::reference_specs::{self, MODELS};
 use splitbrain::explorer::settings::{BLOCK, Order, Settings, WalkSettings};
 use splitbrain::presentation::model_check::report::{CheckReport, Unchecked, Verdict};
 
+use crate::args::note_repeats;
 use crate::constants::Constants;
 use crate::error::{CliError, Outcome, invalid};
 use crate::model_check::Pace;
@@ -33,9 +34,8 @@ Exit status with --check:
 Examples:
   splitbrain explore paxos.forget --budget crash=1
   splitbrain explore commit.dare --budget timer=1 --property atomicity --from 20
-  splitbrain explore lease.sb --set fixed=true --check
   splitbrain explore --code multipaxos q1=1
-  splitbrain explore --model 2pc n=7 --symmetry
+  splitbrain explore --model 2pc n=7
   splitbrain explore";
 
 /// Model-check a scenario or a reference model: try every interleaving
@@ -94,25 +94,25 @@ pub struct ExploreArgs {
     every_state: bool,
 
     /// Use symmetry reduction: merge states that differ only in node names
-    #[arg(long, help_heading = "Reference models")]
+    #[arg(long, hide = true)]
     symmetry: bool,
 
     /// Search depth-first, which reaches deep states sooner
-    #[arg(long, help_heading = "Strategy")]
+    #[arg(long, hide = true)]
     depth_first: bool,
     /// Take this many random walks instead
-    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(long, value_name = "N", value_parser = positive(), hide = true)]
     walks: Option<u32>,
     /// The length of each random walk
-    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(long, value_name = "N", value_parser = positive(), hide = true)]
     #[arg(default_value_t = 200)]
     steps: u32,
     /// The seed of the random walks
-    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(long, value_name = "N", value_parser = positive(), hide = true)]
     #[arg(default_value_t = 1)]
     seed: u32,
     /// The number of threads; the result does not depend on it [default: all cores]
-    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Strategy")]
+    #[arg(long, value_name = "N", value_parser = positive(), help_heading = "Limits")]
     threads: Option<u32>,
 
     /// Stop after this many states
@@ -142,6 +142,7 @@ pub fn explore(args: &ExploreArgs, out: &mut impl Write) -> Result<Outcome, CliE
         }
         (target, settings) = (stand_in.model, stand_in.settings.to_vec());
     }
+    note_repeats(args.params.iter().filter_map(|param| Some(param.split_once('=')?.0.into())));
     settings.extend(args.params.iter().map(String::as_str));
     // With a budget, a model's name means the protocol of the same name.
     let outcome = match reference_specs::find(target)

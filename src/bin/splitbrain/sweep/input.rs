@@ -23,7 +23,7 @@ pub fn split_file(argument: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns the link that an argument stands for, and whether it is the argument's own text.
-fn link_of(argument: &str) -> Result<(String, bool), CliError> {
+pub fn link_of(argument: &str) -> Result<(String, bool), CliError> {
     let (source, pairs) = split_file(argument).unwrap_or((argument, ""));
     let raw = RawInput::read(source, TRACE_BYTES_MAX)?;
     let detected = raw.detect();

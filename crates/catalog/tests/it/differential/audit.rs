@@ -1,4 +1,4 @@
-//! Checks the events of a run against a design's bounds. It follows `docs/model-checking.md`, and
+//! Checks the events of a run against a design's bounds. It follows `docs/own-protocols.md`, and
 //! shares no code with the explorer.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -89,7 +89,8 @@ impl ImportedHistory {
     }
 
     /// Suggests an option if the value that violates a level was never written, and may be one that
-    /// the system uses for an initial state or for nothing. Also names the fields that were not read.
+    /// the system uses for an initial state or for nothing. Also names the fields that were not
+    /// read.
     pub fn hint(&self, proof: &Proof) -> Option<LocalizedText> {
         let operations = &self.history.operations;
         let culprit = &operations[proof.operation];

@@ -214,8 +214,8 @@ impl<'a> Pass<'a> {
         &mut self.layers[position - self.first]
     }
 
-    /// The keys on which operations may have to precede the next response: its own, and those of the
-    /// predecessors that operations on such keys wait for. Empty if the machine has no keys.
+    /// The keys on which operations may have to precede the next response: its own, and those of
+    /// the predecessors that operations on such keys wait for. Empty if the machine has no keys.
     fn urgent_keys(&mut self, from: &Configuration) -> Vec<u32> {
         let Timeline { completed, timeouts, .. } = self.timeline;
         let Some(own) = self.machine.key(completed[from.position].action) else {

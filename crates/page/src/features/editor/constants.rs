@@ -3,6 +3,7 @@
 use splitbrain_catalog::internal::SCRIPTS;
 use splitbrain_catalog::own_scripts::Constant;
 use splitbrain_draw::memo::memo;
+use splitbrain_script::internal::number_value;
 use yew::prelude::*;
 
 use crate::features::editor::strings as words;
@@ -59,7 +60,7 @@ fn control(props: &ConstantsProps, constant: &Constant) -> Option<Html> {
         let labelled_by = label.clone().into();
         switch(&SwitchProps { on, alarming: false, id, labelled_by, disabled, on_flip })
     } else {
-        let value = constant.value.parse::<i64>().ok()?.to_string();
+        let value = number_value(&constant.value)?.to_string();
         let platform = ui.platform.clone();
         let onchange = Callback::from(move |event: Event| {
             if let Some(value) = platform.fitting_value(&event) {

@@ -20,6 +20,7 @@ use splitbrain_experiment::vary::{Variable, VariableKind};
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_presentation::player::{ClusterInfo, ParamControl};
 use splitbrain_scenario::comparison;
+use splitbrain_sim::assumptions::{CUTS, ME};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
@@ -91,6 +92,8 @@ impl Form {
     pub fn new(experiment: &ValidExperiment) -> Form {
         let player = catalog::open(&experiment.scenario).ok();
         let mut variables = catalog::variables(&experiment.scenario).unwrap_or_default();
+        // Links need these keys, but they are no choice of a design.
+        variables.retain(|it| ![CUTS.key, ME.key].contains(&it.key.as_str()));
         variables.retain(|Variable { key, kind, .. }| match (kind, &player) {
             (VariableKind::Param(spec), Some(player)) => {
                 player.param_control(spec.key) != ParamControl::Unused

@@ -203,8 +203,8 @@ pub fn with(bounds: FaultBudget, lang: Lang) -> String {
     }
 }
 
-/// The bounds of a search in a sentence.
-pub fn bounds(task: &Task, lang: Lang) -> String {
+/// The bounds of a search and what it assumes beyond them, a sentence each.
+pub fn bounds(task: &Task, lang: Lang) -> Vec<String> {
     let budget = task.request.budget;
     let faults = match allowed(budget, lang) {
         None => text!(lang, "Bounds: no faults", "界限：没有故障"),
@@ -212,13 +212,8 @@ pub fn bounds(task: &Task, lang: Lang) -> String {
             text!(lang, "Bounds: at most {allowed} ({budget})", "界限：至多 {allowed}（{budget}）")
         }
     };
-    let check = &task.report.check;
-    // The assumptions come with the first report.
-    if check.properties.is_empty() {
-        return sentence(&faults, lang);
-    }
-    let semicolon = if lang == Lang::En { "; " } else { "；" };
-    sentence(&[faults, task.report.details.assumptions(check, lang)].join(semicolon), lang)
+    let unstated = task.report.details.unstated(&task.report.check, lang);
+    [faults].iter().chain(&unstated).map(|line| sentence(line, lang)).collect()
 }
 
 /// `violated · after 12 steps`

@@ -69,7 +69,11 @@ pub fn verdicts(ui: &UiContext, task: &Task, has_editor: bool) -> Html {
                     { for warnings.iter().map(|one| warning(ui, one, has_editor)) }
                 </ul>
             }
-            <p class="hint bounds">{ words::bounds(task, ui.lang) }</p>
+            <div class="hint bounds">
+                for line in words::bounds(task, ui.lang) {
+                    <div>{ line }</div>
+                }
+            </div>
         </>
     }
 }

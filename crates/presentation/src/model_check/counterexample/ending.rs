@@ -28,7 +28,6 @@ pub fn verdict<P: ProtocolView>(run: &Run<P>, property: Property, why: &Localize
 #[derive(Default)]
 pub struct Goals {
     goals: Vec<Watched>,
-    were_true_together: bool,
     is_in_loop: bool,
 }
 
@@ -53,7 +52,6 @@ impl Goals {
         let states = script
             .map(|script| script.goal_states(run.observer(), run.latest().world()))
             .unwrap_or_default();
-        self.were_true_together |= states.iter().all(|state| state.is_true == Some(true));
         self.goals.resize_with(states.len(), Watched::default);
         for (goal, state) in self.goals.iter_mut().zip(states) {
             let is_true = state.is_true == Some(true);
@@ -89,15 +87,6 @@ impl Goals {
         if self.goals.is_empty() {
             let text = run.setup().protocol.goal_text(run.latest().world(), run.goal());
             sentences.push(Sentence(sentence(&localized!("the goal: {}", "目标：{}", text))));
-        }
-        let has_been_true = |goal: &Watched| goal.is_true || goal.lost_at.is_some();
-        if self.goals.len() > 1 && !self.were_true_together && self.goals.iter().all(has_been_true)
-        {
-            sentences.push(Sentence(localized!(
-                "Each goal is true at some time, but they are never true together. If once is enough, \
-                 keep it in a “remember”.",
-                "每个目标都曾为真，但从未同时为真。如果达到一次就够，请用“remember”记住它。"
-            )));
         }
         sentences.extend(lasting_faults(run).into_iter().map(Sentence));
         sentences

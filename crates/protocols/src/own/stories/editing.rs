@@ -12,7 +12,7 @@ type WithConstants = fn(&str, &[(&str, &str)], Compute) -> Result<String, Script
 
 struct Editing {
     errors: fn(&str, Compute) -> Vec<ScriptError>,
-    overlong_timers: fn(&Program) -> Vec<ScriptError>,
+    tolerated_errors: fn(&Program) -> Vec<ScriptError>,
     with_constants: WithConstants,
 }
 
@@ -20,7 +20,7 @@ chunk! {
     /// Both put errors into words, which a script that only runs has no need of.
     static EDITING: Editing = "editor" beside(MISTAKES.file, "9") of Editing {
         errors: script::mistakes,
-        overlong_timers: script::internal::overlong_timers,
+        tolerated_errors: script::internal::tolerated_errors,
         with_constants: script::constants::with_constants,
     };
 }
@@ -28,7 +28,7 @@ chunk! {
 /// Returns the errors of a script in the order of its text, or none if it is valid.
 pub fn errors(text: &str) -> Vec<ScriptError> {
     let first = match (read(text), EDITING.get()) {
-        (Ok(program), Some(editing)) => return (editing.overlong_timers)(&program.script),
+        (Ok(program), Some(editing)) => return (editing.tolerated_errors)(&program.script),
         (Ok(_), None) => return Vec::new(),
         (Err(first), _) => first,
     };

@@ -10,7 +10,7 @@ use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topi
 use splitbrain_scenario::internal::script::{follow, follow_assumptions, requests};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_script::error::{LineStarts, ScriptError};
-use splitbrain_script::internal::{sends_to_itself, targeted_faults};
+use splitbrain_script::internal::{last_of_each_key, replace_value, targeted_faults};
 use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
 pub use splitbrain_script::{LANGUAGE_VERSION, is_script};
 use splitbrain_sim::assumptions::{ME, ME_LOCAL};
@@ -50,13 +50,8 @@ fn scripted(text: &str, off: &[&str]) -> Scenario {
 /// The scenario of a script, with the requests that it asks for.
 pub fn scenario(text: &str) -> Result<Scenario, ScriptError> {
     let mut scenario = as_stored(text)?;
-    keep_local(&mut scenario, sends_to_itself(&read(text)?.script));
+    build::set(&mut scenario, OwnProtocol::PARAMS, ME.key, ME_LOCAL);
     Ok(scenario)
-}
-
-/// Sets whether the script's messages to `me` are local. Other scripts' links do without the key.
-fn keep_local(scenario: &mut Scenario, is_local: bool) {
-    build::set(scenario, OwnProtocol::PARAMS, ME.key, if is_local { ME_LOCAL } else { ME.default });
 }
 
 /// The same as stories have it: stored links start from those, and don't have the key [`ME`].
@@ -74,6 +69,9 @@ fn frozen(mut scenario: Scenario, id: &'static str, earlier: &str) -> Scenario {
     let Ok(program) = read(text(&scenario)) else { return scenario };
     let rules = program.script.appearance.rules.iter();
     let off: Vec<&str> = rules.filter(|it| !it.is_on).map(|it| it.name.as_str()).collect();
+    if let Ok(old) = read(earlier) {
+        follow_assumptions(&mut scenario.network, &program.script, &old.script);
+    }
     build::set(&mut scenario, OwnProtocol::PARAMS, TEXT, earlier);
     switch(&mut scenario, &off);
     Scenario { base: Some(id), ..scenario }
@@ -94,15 +92,21 @@ fn replace(scenario: &mut Scenario, old: &str, new: &str) {
 
 /// The scenario after a change of its script. Its requests stay until the script asks for others,
 /// and its duration and network until the script needs others. A duration set by hand is never
-/// shortened.
+/// shortened. A change beyond its constants makes it a new script, whose messages to `me` are
+/// local.
 pub fn with_text(scenario: &Scenario, text: &str) -> Result<Scenario, ScriptError> {
     let mut changed = followed(scenario, text)?;
-    let [before, now] = [self::text(scenario), text]
-        .map(|text| read(text).is_ok_and(|program| sends_to_itself(&program.script)));
-    if before != now {
-        keep_local(&mut changed, now);
+    if without_constants(self::text(scenario)) != without_constants(text) {
+        build::set(&mut changed, OwnProtocol::PARAMS, ME.key, ME_LOCAL);
     }
     Ok(changed)
+}
+
+/// A script without the values of its constants.
+fn without_constants(text: &str) -> String {
+    let mut rest = text.to_string();
+    constants(text).iter().rev().for_each(|constant| replace_value(&mut rest, constant, ""));
+    rest
 }
 
 /// [`with_text`] with the key [`ME`] as it is.
@@ -181,18 +185,18 @@ pub fn script_of(scenario: &Scenario) -> Option<&str> {
 
 /// What the script wants a search of every schedule to allow, such as `crash=1,timer=2`.
 pub fn budget(text: &str) -> Option<String> {
-    read(text).ok()?.script.search.clone()
+    read(text).ok()?.script.search.as_deref().map(last_of_each_key)
 }
 
 /// The whole `search` line as a budget: [`budget`] with `partition`, `heal`, `until` and `of`.
 pub fn search_line(text: &str) -> Option<String> {
     let script = &read(text).ok()?.script;
     let assumed = script.assumptions;
-    // What follows `until` can still bound the timers.
     let items = [
         assumed.until_ms.map(|ms| format!("until={ms}")),
         assumed.heals.map(|count| format!("heal={count}")),
         Some(format!("partition={},{}", assumed.partitions, script.search.as_ref()?)),
     ];
-    Some(Vec::from_iter(items.into_iter().flatten()).join(",") + targeted_faults(script))
+    let line = Vec::from_iter(items.into_iter().flatten()).join(",") + targeted_faults(script);
+    Some(last_of_each_key(&line))
 }

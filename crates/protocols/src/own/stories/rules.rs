@@ -5,7 +5,7 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_script::internal::literal;
 
 use crate::own::program::read;
-use crate::own::stories::{shown, text, with_text};
+use crate::own::stories::{followed, shown, text};
 
 /// A `rule` of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +46,7 @@ pub fn switch(scenario: &mut Scenario, off: &[&str]) {
         let value = listed.map_or_else(|| (!is_off).to_string(), |value| literal(value));
         changed.replace_range(rule.range.start as usize..rule.range.end as usize, &value);
     }
-    if let Ok(changed) = with_text(scenario, &changed) {
+    if let Ok(changed) = followed(scenario, &changed) {
         *scenario = changed;
     }
 }
