@@ -36,7 +36,7 @@ pub mod narration {
     pub use crate::narration::cued::*;
     pub use crate::narration::last_note::*;
     pub use crate::narration::traffic::matters;
-    pub use crate::narration::words::names;
+    pub use crate::narration::words::{names, property_name};
 }
 pub mod notation {
     pub use crate::notation::*;
@@ -53,6 +53,7 @@ pub mod script_words {
 pub mod script_view {
     pub use crate::script::run::*;
     pub use crate::script::unknown::*;
+    pub use crate::script::variables::*;
     pub use crate::script::view::*;
 }
 pub mod search {

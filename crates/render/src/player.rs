@@ -5,6 +5,7 @@ use splitbrain_base::text;
 use splitbrain_draw::figure::player::{self as drawn, Frame, PlayerFigure, SavedPlayer};
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_layout::{Size, text_width};
+use splitbrain_presentation::internal::narration::property_name;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::{Moment, Player};
@@ -89,8 +90,9 @@ impl<'a> Playing<'a> {
             side.player.script().is_none() && side.player.ring(None, Moment::default()).is_some()
         };
         let of = match display.view.as_str() {
-            "spacetime" | "table" => FigureKind::Spacetime,
+            "spacetime" => FigureKind::Spacetime,
             view if view != "topology" && self.sides.iter().all(has_ring) => FigureKind::Ring,
+            "table" => FigureKind::Spacetime,
             _ => FigureKind::Cluster,
         };
         let alone = first.scenario.filter(|_| self.sides.len() == 1);
@@ -134,6 +136,7 @@ impl<'a> Playing<'a> {
             return None;
         }
         let moments = self.narration.notes.iter().map(|note| note.moment);
+        let moments = moments.chain(self.narration.violation.as_ref().map(|it| it.moment));
         let wider = |widest: String, note: String| {
             if text_width(&note, 1.0) > text_width(&widest, 1.0) { note } else { widest }
         };
@@ -165,7 +168,8 @@ fn first_violation(player: &dyn Player, at: Moment, lang: Lang) -> Option<String
     let reached = player.violations(lang).into_iter().filter(|found| found.event < at.applied);
     let violation = reached.min_by_key(|found| found.event)?;
     let property = player.cluster().properties.get(violation.property)?;
-    let (name, at) = (property.text.name(lang), violation.at);
+    let name = property_name(player.cluster(), violation.property);
+    let (name, at) = (name.get(lang), violation.at);
     Some(match property.property.kind {
         PropertyKind::Safety => text!(
             lang,

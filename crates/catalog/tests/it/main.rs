@@ -22,6 +22,7 @@ mod protocol_search;
 mod rewording;
 mod roles;
 mod rule_texts;
+mod script_variables;
 mod search_jobs;
 mod simulation;
 mod state_texts;

@@ -13,6 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::cluster::CaptionStyle;
 use splitbrain_layout::internal::{Routes, Trail, interrupted, label_boxes, routed_flights};
 use splitbrain_layout::stage::areas::Crack;
 use splitbrain_layout::stage::flights::{Flight, Traffic};
@@ -22,6 +23,7 @@ use splitbrain_layout::stage::{Link, Stage, StagePlan, captions};
 use splitbrain_layout::{Rect, Size};
 use splitbrain_presentation::cluster_view::{ClientStatus, ClusterView};
 use splitbrain_presentation::internal::notation::Labels;
+use splitbrain_presentation::internal::script_view::ShownVariable;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
@@ -63,6 +65,8 @@ pub struct ClusterProps {
     /// The fields of the picture's labels. They change only together with it.
     #[prop_or_default]
     pub labels: Rc<Labels>,
+    #[prop_or_default]
+    pub variables: Rc<Vec<ShownVariable>>,
     /// Draws the outlines of Byzantine nodes.
     #[prop_or_default]
     pub byzantine: Option<DrawByzantine>,
@@ -118,6 +122,7 @@ impl PartialEq for ClusterProps {
             && Rc::ptr_eq(&self.cluster, &other.cluster)
             && Rc::ptr_eq(&self.picture, &other.picture)
             && self.view == other.view
+            && self.variables == other.variables
             && self.byzantine.is_some() == other.byzantine.is_some()
             && self.named == other.named
             && self.selected_node == other.selected_node
@@ -273,7 +278,11 @@ fn plan(props: &ClusterProps, size: (f64, f64)) -> StagePlan {
 }
 
 fn texts(props: &ClusterProps) -> Vec<NodeText> {
-    node_texts(&props.cluster, &props.picture, &props.view, props.lang)
+    let mut texts = node_texts(&props.cluster, &props.picture, &props.view, props.lang);
+    for variable in props.variables.iter() {
+        texts[variable.node.index()].lines.push((variable.text.clone(), CaptionStyle::Chip));
+    }
+    texts
 }
 
 fn class(props: &ClusterProps, motion: &Motion) -> Classes {
@@ -345,6 +354,7 @@ fn nodes_props(props: &ClusterProps, stage: &Rc<Stage>, scene: &Scene) -> NodesP
     NodesProps {
         stage: stage.clone(),
         nodes: scene.nodes.clone(),
+        variables: props.variables.clone(),
         tones: props.view.groups.iter().map(shapes::tone).collect(),
         named: props.named.clone(),
         selected: props.selected_node,

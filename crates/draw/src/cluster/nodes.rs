@@ -7,6 +7,7 @@ use splitbrain_layout::stage::Stage;
 use splitbrain_layout::stage::node_text::NodeText;
 use splitbrain_layout::stage::nodes::{Line, PlacedNode};
 use splitbrain_layout::{Point, Rect};
+use splitbrain_presentation::internal::script_view::{Emphasis, ShownVariable};
 use splitbrain_presentation::player::Status;
 use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_sim::protocol::NodeId;
@@ -31,6 +32,7 @@ const DOTS: &str = "M-5.5 0h.5M0 0h.5M5.5 0h.5";
 pub struct NodesProps {
     pub stage: Rc<Stage>,
     pub nodes: Rc<Vec<PlacedNode>>,
+    pub variables: Rc<Vec<ShownVariable>>,
     /// The class of each group's area.
     pub tones: Vec<&'static str>,
     pub named: Rc<Vec<NodeId>>,
@@ -127,7 +129,7 @@ fn node(props: &NodesProps, node: &PlacedNode) -> Html {
             { signs(stage, node) }
             <g transform={translation(Point::new(-node.at.x, -node.at.y))}>
                 { badge(node) }
-                { for node.lines.iter().map(label_line) }
+                { for node.lines.iter().map(|line| label_line(line, chip_class(props, id, line))) }
             </g>
         </g>
     };
@@ -209,7 +211,25 @@ fn badge(node: &PlacedNode) -> Html {
     }
 }
 
-fn label_line(line: &Line) -> Html {
+/// The class that emphasizes a variable, or else colours a value.
+fn chip_class(props: &NodesProps, node: NodeId, line: &Line) -> Option<&'static str> {
+    let shown = &line.label.text;
+    let is_meant =
+        |text: &str| shown.strip_suffix('…').map_or(text == shown, |it| text.starts_with(it));
+    match props
+        .variables
+        .iter()
+        .find(|it| it.node == node && is_meant(&it.text))
+        .map(|it| it.emphasis)
+    {
+        Some(Emphasis::Changed) => Some("v-blue"),
+        Some(Emphasis::Lost) => Some("v-lost"),
+        Some(Emphasis::Violating) => Some("v-red v-wrong"),
+        Some(Emphasis::Plain) | None => value_class(shown),
+    }
+}
+
+fn label_line(line: &Line, chip_class: Option<&'static str>) -> Html {
     let rect = line.label.rect;
     let text = |class: &'static str| sized_text(&line.label, class, line.font_px, &line.detail);
     let plate = || path("plate", rounded(rect, -1.5, 6.0));
@@ -218,7 +238,7 @@ fn label_line(line: &Line) -> Html {
         Some(CaptionStyle::Plain) => text("caption"),
         Some(CaptionStyle::Trouble) => text("caption trouble"),
         Some(CaptionStyle::Chip) => html! {
-            <g class={classes!("value", value_class(&line.label.text))}>{ plate() }{ text("") }</g>
+            <g class={classes!("value", chip_class)}>{ plate() }{ text("") }</g>
         },
         Some(CaptionStyle::Lock) => html! {
             <g class="lock">

@@ -19,7 +19,7 @@ use splitbrain_layout::{Rect, Size};
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::grid::{GridChoice, has_grid};
-use splitbrain_presentation::internal::script_words::worded_picture;
+use splitbrain_presentation::internal::script_words::{variables, worded_picture};
 use splitbrain_presentation::internal::table::Table;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
@@ -204,6 +204,7 @@ impl Figure<'_> {
             picture: Rc::new(translated.unwrap_or(picture)),
             view: Rc::new(view),
             labels,
+            variables: Rc::new(variables(self.player, self.at)),
             byzantine: Some(cluster::byzantine::layer as cluster::byzantine::DrawByzantine),
             still: true,
             size: (self.width, height),

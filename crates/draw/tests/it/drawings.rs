@@ -210,6 +210,7 @@ fn cluster_props(size: (f64, f64)) -> ClusterProps {
         glide: None,
         byzantine: None,
         labels: Rc::default(),
+        variables: Rc::default(),
         named: Rc::default(),
         surface: paper(),
         lang: Lang::En,

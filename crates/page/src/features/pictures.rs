@@ -10,12 +10,13 @@ use splitbrain_draw::memo::memo;
 use splitbrain_draw::scrubber::{self, ScrubberProps};
 use splitbrain_draw::spacetime::consequence::{DrawConsequence, Marks};
 use splitbrain_draw::spacetime::lane_layer::LaneLayer;
-use splitbrain_draw::spacetime::{SpacetimeProps, spacetime};
+use splitbrain_draw::spacetime::{MARKS_MAX, SpacetimeProps, spacetime};
 use splitbrain_draw::violation_shares::violation_shares;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::content::Revealed;
 use splitbrain_presentation::diagram::hideable::Hideable;
 use splitbrain_presentation::grid::has_grid;
+use splitbrain_presentation::internal::script_words;
 use splitbrain_presentation::narration::schedule::TimeScale;
 use splitbrain_presentation::player::{MessageEnd, Picture};
 use splitbrain_sim::time::Time;
@@ -99,6 +100,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
         picture: picture.clone(),
         view: Rc::new(view),
         labels,
+        variables: Rc::new(script_words::variables(&**player, at)),
         byzantine: context.loaded.lanes.map(|views| views.byzantine),
         named: model.story.named.clone(),
         selected_node,
@@ -176,7 +178,10 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
 fn lanes(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, side, .. } = *context;
     let whole = model.end_of(run);
-    let until = end_of_events(model).filter(|_| !model.is_endless()).unwrap_or(whole).min(whole);
+    // A stall lies after the last event, and the playhead goes there.
+    let shows_whole = model.is_endless() || derived.dead_end.is_some();
+    let until = end_of_events(model).filter(|_| !shows_whole).unwrap_or(whole).min(whole);
+    let until = if model.playback.playing { until } else { until.max(run.playhead.time) };
     let (selected, selected_message) = match model.selection.current {
         Selection::Event(event) if context.has_focus() => (Some(event), None),
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
@@ -247,7 +252,9 @@ fn time_scale(model: &Model) -> TimeScale {
     let is_plain = model.lanes.shows_idle_time
         || model.lanes.shown.contains(Hideable::Heartbeats)
         || model.story.is_in_plain_time()
-        || model.run().is_some_and(Run::shows_beliefs);
+        || model.run().is_some_and(Run::shows_beliefs)
+        // The pace folds only what is near the playhead.
+        || model.is_imported() && model.run().is_some_and(|run| run.events as usize > MARKS_MAX);
     if is_plain { TimeScale::default() } else { model.playback.pace.scale.clone() }
 }
 

@@ -26,6 +26,7 @@ use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use crate::script::variables::ShownVariable;
 use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
 use crate::stripe::Stripe;
 use crate::table::{Checks, Table, TableView};
@@ -224,6 +225,18 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
 
     fn goal_states(&self, seen: &OrDefault, world: World) -> Vec<GoalState> {
         with(seen, |seen| self.typed_script().goal_states(seen, &TypedWorld::new(world)))
+    }
+
+    fn variables(
+        &self,
+        [after, before]: [World; 2],
+        seen: &OrDefault,
+        violated: &[Property],
+    ) -> Vec<ShownVariable> {
+        let script = self.typed_script();
+        with(seen, |seen| {
+            script.variables([&TypedWorld::new(after), &TypedWorld::new(before)], seen, violated)
+        })
     }
 
     fn has_two_goals(&self) -> bool {

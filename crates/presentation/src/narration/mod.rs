@@ -113,6 +113,12 @@ pub(crate) fn tell_run_with(
     if let Some(violation) = &mut violation {
         // Play stops once for the violation and the author's note on it.
         let at = violation.moment;
+        // A counterexample ends with its violation, even if more happens at the same time.
+        for note in
+            notes.iter_mut().filter(|note| note.moment.time == at.time && markers::is_found(story))
+        {
+            note.moment = note.moment.min(at);
+        }
         let note = notes.iter().map(|note| note.moment).find(|moment| *moment >= at);
         violation.moment =
             note.filter(|moment| moment.time.since(at.time) <= NOTE_LAG_US).unwrap_or(at);

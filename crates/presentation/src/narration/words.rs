@@ -67,21 +67,20 @@ pub fn at_time(time: Time, text: &LocalizedText) -> LocalizedText {
 }
 
 /// A property's name, in quotes if its words would run into the sentence.
-pub(crate) fn property_name(cluster: &ClusterInfo, property: usize) -> LocalizedText {
+pub fn property_name(cluster: &ClusterInfo, property: usize) -> LocalizedText {
     let text = cluster.properties[property].text;
     let name = LocalizedText::new(text.name(Lang::En), text.name(Lang::Zh));
-    if name.en.contains(' ') { localized!("“{}”", "“{}”", name) } else { name }
+    if name.en.contains(' ') || name.en.starts_with(|it: char| it.is_ascii_lowercase()) {
+        localized!("“{}”", "“{}”", name)
+    } else {
+        name
+    }
 }
 
 /// The text with a space before its Chinese, if that begins with Latin letters.
 pub(crate) fn spaced(text: &LocalizedText) -> LocalizedText {
     let gap = if text.zh.starts_with(|it: char| it.is_ascii()) { " " } else { "" };
     localized!("{}", "{gap}{}", text)
-}
-
-/// Whether a sentence has a single clause, so that an appended "again" applies to all of it.
-pub(crate) fn is_one_clause(sentence: &str) -> bool {
-    !sentence.contains([',', ':'])
 }
 
 #[cfg(test)]

@@ -45,7 +45,7 @@ impl<P: ProtocolView> Playback<P> {
             if last.property == ANSWERED.property && goal.property.kind == PropertyKind::Liveness)
     }
 
-    fn goal_index(&self) -> usize {
+    pub(super) fn goal_index(&self) -> usize {
         self.cluster.properties.len().saturating_sub(1 + usize::from(self.has_two_goals()))
     }
 

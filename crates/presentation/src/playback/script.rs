@@ -8,11 +8,13 @@ use splitbrain_sim::world::World;
 use crate::allowance::Allowance;
 use crate::lanes::At;
 use crate::playback::Playback;
+use crate::playback::properties::first_stall;
 use crate::player::Moment;
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::{MarkedNote, Marks, NoteMark};
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, ScriptRun, Transactions};
+use crate::script::variables::ShownVariable;
 
 /// The most marks, and the most messages with words, that the diagram of a run has.
 const MARKS_MAX: usize = 2_000;
@@ -23,6 +25,7 @@ pub(super) struct ScriptMethods<P: ProtocolView> {
     fault_remark: fn(&Playback<P>, u32) -> Option<LocalizedText>,
     conclusion: fn(&Playback<P>, Moment) -> Option<LocalizedText>,
     open_goals: fn(&Playback<P>, u32) -> Option<OpenGoals>,
+    variables: fn(&Playback<P>, Moment) -> Option<Vec<ShownVariable>>,
     transactions: fn(&Playback<P>, u32) -> Option<Transactions<'_>>,
 }
 
@@ -32,6 +35,7 @@ impl<P: ProtocolView> ScriptMethods<P> {
         fault_remark: Playback::remark_on_fault,
         conclusion: Playback::script_ending_at,
         open_goals: Playback::open_goals_after,
+        variables: Playback::variables_at,
         transactions: Playback::recorded_transactions,
     };
 }
@@ -75,12 +79,31 @@ impl<P: ProtocolView> ScriptRun for Playback<P> {
         (self.analysis()?.script.open_goals)(self, at.applied)
     }
 
+    fn variables(&self, at: Moment) -> Option<Vec<ShownVariable>> {
+        (self.analysis()?.script.variables)(self, at)
+    }
+
     fn transactions(&self, count: u32) -> Option<Transactions<'_>> {
         (self.analysis()?.script.transactions)(self, count)
     }
 }
 
 impl<P: ProtocolView> Playback<P> {
+    fn variables_at(&self, at: Moment) -> Option<Vec<ShownVariable>> {
+        let script = self.protocol().script()?;
+        let mut violated = Vec::new();
+        for (event, found) in &self.run.trace().observations {
+            violated
+                .extend(found.violates.filter(|it| *event < at.applied && !violated.contains(it)));
+        }
+        if first_stall(&self.run).is_some_and(|(_, stalled, _)| stalled <= at.time) {
+            violated.push(self.cluster.properties[self.goal_index()].property);
+        }
+        Some(self.run.with_state_at(at.applied, |sim, before| {
+            script.variables([sim.world(), before], self.run.observer(), &violated)
+        }))
+    }
+
     /// The text of a message: in its script's words, if it has any.
     pub(super) fn message_text(&self, message: &P::Message, lang: Lang) -> String {
         match self.protocol().script().and_then(|script| script.message_words(message, lang)) {

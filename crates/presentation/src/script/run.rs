@@ -9,6 +9,7 @@ use crate::history::{Edn, Outcome};
 use crate::player::Moment;
 use crate::script::marks::Marks;
 use crate::script::requests::FormsByNode;
+use crate::script::variables::ShownVariable;
 
 /// A transaction that a script has recorded with `history`.
 pub struct RecordedTransaction {
@@ -70,6 +71,7 @@ pub trait ScriptRun {
     /// What the script says of its run, which has settled by this moment.
     fn conclusion(&self, at: Moment) -> Option<LocalizedText>;
     fn open_goals(&self, at: Moment) -> Option<OpenGoals>;
+    fn variables(&self, at: Moment) -> Option<Vec<ShownVariable>>;
     /// What the script records with `history` in its first `count` events.
     fn transactions(&self, count: u32) -> Option<Transactions<'_>>;
 }

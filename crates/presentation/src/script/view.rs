@@ -13,6 +13,7 @@ use crate::cluster_info::PropertyText;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
 use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use crate::script::variables::ShownVariable;
 
 /// The reasons why a single run can leave a script's property unchecked.
 pub const NEITHER_TRUE_NOR_FALSE: StaticText =
@@ -75,6 +76,8 @@ pub struct Restrictions<'a> {
     /// The same for the operations of register clients.
     pub queuing_clients: u64,
     pub has_sent_to_itself: bool,
+    /// An answer has ended the oldest of several different requests.
+    pub has_guessed_request: bool,
     pub has_timers: bool,
     /// The script says `writes ordered`.
     pub orders_writes: bool,
@@ -86,6 +89,15 @@ pub trait ScriptView<P: Protocol = Self> {
     fn doubts(&self) -> Vec<Doubt>;
 
     fn goal_states(&self, seen: &P::Observer, world: &dyn WorldView<P>) -> Vec<GoalState>;
+
+    /// The variables to draw. `worlds` are those after and before the last event, and `violated`
+    /// has the properties that the run has violated by then.
+    fn variables(
+        &self,
+        worlds: [&dyn WorldView<P>; 2],
+        seen: &P::Observer,
+        violated: &[Property],
+    ) -> Vec<ShownVariable>;
 
     /// Whether the script has both named requests that wait for answers and an `eventually`. The
     /// simulator knows them as one goal, and a playback tells them apart.

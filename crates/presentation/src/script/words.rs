@@ -6,8 +6,9 @@ use splitbrain_sim::request_text::RequestText;
 
 use crate::cluster_view::ClusterView;
 use crate::picture::CROWD;
-use crate::player::{Picture, Player};
+use crate::player::{Moment, Picture, Player};
 use crate::script::requests::FormsByNode;
+use crate::script::variables::ShownVariable;
 
 /// Returns a copy of the picture with a script's messages in Chinese, and translates them in its
 /// `view`. `None` if there is nothing to translate.
@@ -26,6 +27,11 @@ pub fn worded_picture(
         }
     }
     Some(picture)
+}
+
+/// The variables in the picture of a script.
+pub fn variables(player: &dyn Player, at: Moment) -> Vec<ShownVariable> {
+    player.script().and_then(|script| script.variables(at)).unwrap_or_default()
 }
 
 pub fn forms_by_node(player: &dyn Player) -> FormsByNode {

@@ -9,7 +9,7 @@ use crate::localized;
 use crate::narration::causes::with_causes;
 use crate::narration::markers;
 use crate::narration::own_notes;
-use crate::narration::words::sentence;
+use crate::narration::words::{property_name, sentence};
 use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
 
 pub const IN_EVERY_SCHEDULE: StaticText = markers::FOUND;
@@ -50,7 +50,8 @@ pub fn tell(
         // It is prose, not a list of values, and the narration may go on after it.
         evidence = sentence(&evidence);
     }
-    let verdict = localized!("Violated: {}. {}", "违反：{}。{}", name, evidence);
+    let quoted = property_name(player.cluster(), found.property);
+    let verdict = localized!("Violated: {}. {}", "违反：{}。{}", quoted, evidence);
     notes.push(StoryNote { at: found.at, text: verdict });
     Story {
         title: title(name),

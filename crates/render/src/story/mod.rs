@@ -16,27 +16,44 @@ use crate::display::moment_at;
 /// The most notes of one instant that a figure shows together.
 const TOGETHER_MAX: usize = 3;
 
-/// The time at which a picture tells most of the run: the last note before a violation, or else the
-/// first consequence of a fault, or else the last note. A fault that was added to a story
-/// comes before the story's own faults, and before a violation that it follows.
+/// The time at which a picture tells most of the run: its violation, or else the first consequence
+/// of a fault, the author's last note, or the last flight of a message. A built-in protocol's story
+/// stops one note short of its violation. A fault that was added to a story comes before the
+/// story's own faults, and before a violation that it follows.
 pub fn telling_time(narration: &Narration, player: &dyn Player) -> Option<Time> {
-    let times = || narration.notes.iter().map(|note| note.moment.time);
+    let authored = narration.notes.iter().rfind(|note| note.by_author);
+    // By the time of a generated ending, nothing happens any more.
+    let ending = narration.notes.last().filter(|note| !note.by_author);
+    let notes = &narration.notes[..narration.notes.len() - usize::from(ending.is_some())];
+    let times = || notes.iter().map(|note| note.moment.time);
     let events = player.fault_outcomes().into_iter().filter_map(|outcome| outcome.event);
     let faults = events.filter_map(|event| Some((event, player.outline(event)?.time)));
     // What is broken from the start is the setting.
     let faults: Vec<(u32, Time)> = faults.filter(|(_, time)| *time > Time::ZERO).collect();
     let added = narration.difference.and_then(|first| faults.iter().find(|it| it.0 >= first));
-    let before_violation = narration.violation.as_ref().and_then(|violation| {
-        let time = times().rfind(|time| *time < violation.moment.time)?;
-        added.is_none_or(|(_, added)| time >= *added).then_some(time)
-    });
+    let violated = narration.violation.as_ref().map(|violation| violation.moment.time);
+    let violation = match player.script() {
+        Some(_) => violated.or_else(|| Some(player.violations(Lang::En).first()?.at)),
+        None if authored.is_some() => times().rfind(|time| Some(*time) < violated),
+        None => violated,
+    };
+    let violation = violation.filter(|time| added.is_none_or(|(_, added)| time >= added));
     let consequence = added.or(faults.first()).and_then(|(_, fault)| {
         // The first note from then on tells the fault itself.
         let told = times().find(|time| time >= fault)?;
         times().find(|time| *time > told && faults.iter().all(|(_, other)| other != time))
     });
-    let choices = [before_violation, consequence, times().next_back()];
+    let flight = ending.and_then(|note| last_flight(player, note.moment));
+    let choices = [violation, consequence, flight, times().next_back()];
     choices.into_iter().flatten().find(|time| *time > Time::ZERO)
+}
+
+/// The time at which the last message to arrive before `end` is halfway.
+fn last_flight(player: &dyn Player, end: Moment) -> Option<Time> {
+    (0..end.applied).rev().find_map(|event| {
+        let sent = player.message(player.event_messages(event).0?)?.sent_at;
+        Some(sent + player.outline(event)?.time.since(sent) / 2)
+    })
 }
 
 /// The moment of [`telling_time`]; without notes, that of the middle event.
@@ -50,6 +67,13 @@ pub fn telling_moment(narration: &Narration, player: &dyn Player) -> Moment {
 pub fn note_at(narration: &Narration, at: Moment, lang: Lang) -> String {
     let mut reached = narration.notes.iter().rev().filter(|note| note.moment <= at).peekable();
     let latest = reached.peek().map(|note| note.moment.time);
+    // Unless an author has written one, a violation has no note, and the previous one is outdated.
+    if let Some(violation) = &narration.violation
+        && violation.moment <= at
+        && latest < Some(violation.moment.time)
+    {
+        return violation.headline.get(lang).to_string();
+    }
     let together = reached.take_while(|note| Some(note.moment.time) == latest).take(TOGETHER_MAX);
     let mut texts: Vec<&str> = together.map(|note| note.text.get(lang)).collect();
     texts.reverse();

@@ -6,7 +6,7 @@ use crate::localized;
 use crate::narration::Note;
 use crate::narration::highlights::{Highlight, Highlights, REMEMBERED, Rank};
 use crate::narration::reading::lead_length;
-use crate::narration::words::{at_time, is_one_clause, joined, sentence};
+use crate::narration::words::{at_time, joined, sentence};
 
 /// The least real time for which a generated note is shown.
 pub const NOTE_MS_MIN: f64 = 4_000.0;
@@ -147,8 +147,8 @@ fn without_repetition(
         lead = match of.rank {
             Rank::Request | Rank::Step => return None,
             Rank::Timeout if is_known(&again) || !of.others.is_empty() => return None,
-            _ if is_known(&again) || !is_one_clause(&bare.en) => at_time(of.at.time, &lead),
-            _ => again,
+            Rank::Timeout => again,
+            _ => at_time(of.at.time, &lead),
         };
     }
     // Each outcome is a new fact, even if it has the same words as an earlier one.

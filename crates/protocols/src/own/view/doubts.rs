@@ -6,7 +6,7 @@ use splitbrain_presentation::internal::marks::NoteMark;
 use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::internal::script_view::{
     Cause, Doubt, GoalState, MessageWords, OpenGoals, RecordedTransaction, Restrictions,
-    ScriptView, StatedFaultModel,
+    ScriptView, ShownVariable, StatedFaultModel,
 };
 use splitbrain_script::error::{TextRange, position};
 use splitbrain_script::internal::{
@@ -15,12 +15,12 @@ use splitbrain_script::internal::{
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::Role;
 use splitbrain_sim::fault::TimedFault;
-use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
+use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
 use super::history::recorded;
 use super::warnings::quoted;
-use super::{fault_remarks, named_forms, shown};
+use super::{fault_remarks, named_forms, shown, variables};
 use crate::own::history::Checker;
 use crate::own::history::observer::take_records;
 use crate::own::judgement::EVIDENCE_STEPS_MAX;
@@ -86,7 +86,7 @@ impl ScriptView for OwnProtocol {
             let view = goals::view(program, world, seen);
             let truth = goals::truth(goal, &view, world, &mut steps_left).ok();
             // A goal cannot be missed before anything is wanted, but it can be true.
-            let is_true = truth.filter(|is_true| *is_true || !goals::is_idle(program, world));
+            let is_true = truth.filter(|is_true| *is_true || !goals::is_idle(program, seen, world));
             let evidence = match is_true {
                 Some(false) => view.evidence(&goal.condition, &mut evidence_steps_left),
                 _ => LocalizedText::default(),
@@ -108,6 +108,15 @@ impl ScriptView for OwnProtocol {
             }
         });
         states.chain(answered).collect()
+    }
+
+    fn variables(
+        &self,
+        worlds: [&dyn WorldView<OwnProtocol>; 2],
+        seen: &Memory,
+        violated: &[Property],
+    ) -> Vec<ShownVariable> {
+        variables::shown(&self.program, worlds, seen, violated)
     }
 
     fn has_two_goals(&self) -> bool {
@@ -151,6 +160,7 @@ impl ScriptView for OwnProtocol {
             queuing_nodes: queuing & !clients,
             queuing_clients: queuing & clients,
             has_sent_to_itself: self.meter.has_sent_to_itself(),
+            has_guessed_request: self.meter.has_guessed_request(),
             has_timers: script.has_timers(),
             orders_writes: script.assumptions.reordered_writes == Some(false),
         }

@@ -17,6 +17,7 @@ mod remarks;
 mod shown;
 mod table;
 mod texts;
+mod variables;
 mod variables_read;
 mod warnings;
 
@@ -55,7 +56,7 @@ use crate::own::formulas::View;
 use crate::own::history::levels;
 use crate::own::history::observer::HAS_READ;
 use crate::own::values::{MESSAGE_BYTES_MAX, said};
-use crate::own::{Finding, Message, Note, OwnProtocol, SCRIPT_RUNS, State, TEXT, goals};
+use crate::own::{Finding, Memory, Message, Note, OwnProtocol, SCRIPT_RUNS, State, TEXT, goals};
 use crate::register_clients::PROGRESS;
 use crate::register_clients::view as clients;
 use crate::view::unchecked;
@@ -227,7 +228,7 @@ impl ProtocolView for OwnProtocol {
         world: &dyn WorldView<OwnProtocol>,
     ) -> Vec<(NodeId, &'static str)> {
         let view = View::new(&self.program, world, seen);
-        variables_read::variables_read(&self.program, property, view)
+        variables_read::read_by(&self.program, &self.program.declarations_of(property), view)
     }
 
     fn look(&self, me: NodeId, state: Option<&State>, disk: &Vec<Value>) -> NodeAppearance {
@@ -283,7 +284,7 @@ impl ProtocolView for OwnProtocol {
 
     fn goal_text(&self, world: &dyn WorldView<OwnProtocol>, goal: Goal) -> LocalizedText {
         match goal {
-            Goal::Idle if goals::is_idle(&self.program, world) => {
+            Goal::Idle if goals::is_idle(&self.program, &Memory::default(), world) => {
                 localized!("no goal yet", "尚无目标")
             }
             Goal::Idle => localized!("the goal is neither true nor false", "目标既非真也非假"),

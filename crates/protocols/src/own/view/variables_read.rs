@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 
 use splitbrain_script::interpreter::{self, ClusterView, PROPERTY_STEPS_MAX};
-use splitbrain_script::program::{Formula, PropertyKind};
+use splitbrain_script::program::{Formula, Property};
 use splitbrain_script::value::{Node, Value};
-use splitbrain_sim::protocol::{NodeId, Property};
+use splitbrain_sim::protocol::NodeId;
 
 use crate::own::formulas::View;
 use crate::own::program::NamedProgram;
@@ -52,9 +52,9 @@ impl ClusterView for Recorder<'_> {
 }
 
 /// The variables in the order in which they are read, then those behind each `remember`.
-pub fn variables_read(
+pub fn read_by(
     program: &NamedProgram,
-    property: Property,
+    properties: &[&Property],
     view: View,
 ) -> Vec<(NodeId, &'static str)> {
     let script = &program.script;
@@ -63,15 +63,7 @@ pub fn variables_read(
     // A formula that fails has still read something.
     let mut read =
         |formula: &Formula| drop(interpreter::judge(script, formula, &recorder, &mut steps_left));
-    for declared in &script.properties {
-        let is_meant = match declared.kind {
-            PropertyKind::Eventually => property == program.goal.0,
-            _ => declared.name == property.name,
-        };
-        if is_meant {
-            read(&declared.condition);
-        }
-    }
+    properties.iter().for_each(|declared| read(&declared.condition));
     for index in recorder.remembered.take() {
         read(&script.remembered[usize::from(index)].next);
     }

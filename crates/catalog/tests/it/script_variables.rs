@@ -1,0 +1,48 @@
+//! The variables that an undecorated script shows at its nodes.
+
+use splitbrain_catalog::own_scripts;
+use splitbrain_presentation::internal::script_view::Emphasis::{self, *};
+use splitbrain_presentation::internal::script_words::variables;
+use splitbrain_presentation::player::Moment;
+use splitbrain_scenario_testkit::runs::finished;
+use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::time::Time;
+
+const SCRIPT: &str = "node A {
+  disk kept = 1_500ms + 2s
+  let long = [100, 200, 300, 400, 500], hidden = 0, n = 0
+  on request { n += 1 }
+}
+always \"few\": A.n != 2
+ask A at 10, A at 20, A at 30
+";
+
+fn shown(script: &str, ms: u64) -> Vec<(String, Emphasis)> {
+    let mut scenario = own_scripts::scenario(script).unwrap();
+    scenario
+        .faults
+        .push(TimedFault { at: Time::from_ms(40), fault: Fault::Crash { node: NodeId(0) } });
+    let (run, time) = (finished(&scenario), Time::from_ms(ms));
+    let all = variables(&*run, Moment { applied: run.events_until(time), time }).into_iter();
+    all.map(|it| (it.text.replace('\u{a0}', " "), it.emphasis)).collect()
+}
+
+#[test]
+fn what_a_property_reads_comes_first_and_is_marked_while_it_violates_it() {
+    let (kept, long) = (("kept = 3500", Plain), ("long = [100, 200, 300, …", Plain));
+    for (ms, expected) in [
+        (10, [("n = 1", Changed), kept, long]),
+        (20, [("n = 2", Violating), kept, long]),
+        (30, [("n = 3", Changed), kept, long]),
+        (40, [("n", Lost), kept, ("long", Lost)]),
+    ] {
+        assert_eq!(shown(SCRIPT, ms), expected.map(|(text, emphasis)| (text.into(), emphasis)));
+    }
+}
+
+#[test]
+fn a_caption_or_a_table_takes_their_place() {
+    assert_eq!(shown(&SCRIPT.replace("  on", "  caption n\n  on"), 10), []);
+    assert_eq!(shown(&format!("{SCRIPT}table \"T\": [[\"n\"], [A.n]]"), 10), []);
+}

@@ -1,0 +1,123 @@
+//! The variables that a node shows in the picture, unless its script says what to show.
+
+use splitbrain_presentation::internal::script_view::{Emphasis, ShownVariable};
+use splitbrain_script::display::listed;
+use splitbrain_script::internal::holding;
+use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
+use splitbrain_script::lexer::tokens;
+use splitbrain_script::program::{Program, Property as Declared, PropertyKind, Role, Storage};
+use splitbrain_script::value::Value;
+use splitbrain_sim::protocol::{NodeId, Property};
+use splitbrain_sim::sort::sort_by_number;
+use splitbrain_sim::world_view::WorldView;
+
+use super::variables_read::read_by;
+use crate::own::formulas::View;
+use crate::own::program::NamedProgram;
+use crate::own::{Memory, OwnProtocol};
+
+const SHOWN_MAX: usize = 3;
+const VALUE_BYTES_MAX: usize = 16;
+
+type World<'a> = &'a dyn WorldView<OwnProtocol>;
+
+/// See `ScriptView::variables`.
+pub fn shown(
+    program: &NamedProgram,
+    [world, before]: [World; 2],
+    seen: &Memory,
+    violated: &[Property],
+) -> Vec<ShownVariable> {
+    let script = &program.script;
+    let by_role = program.shown_variables.get_or_init(|| chosen(script));
+    if by_role.iter().all(Vec::is_empty) {
+        return Vec::new();
+    }
+    let culprits = culprits(program, world, seen, violated);
+    let mut shown = Vec::new();
+    for (id, role) in (0..).zip(&script.role_of) {
+        let node = NodeId(id);
+        for index in by_role[usize::from(*role)].iter().copied() {
+            let name = program.role(id).variables[index];
+            let [now, earlier] = [world, before].map(|it| value(program, it, node, index));
+            let emphasis = match &now {
+                None => Emphasis::Lost,
+                Some(_) if culprits.contains(&(node, name)) => Emphasis::Violating,
+                Some(_) if now != earlier => Emphasis::Changed,
+                Some(_) => Emphasis::Plain,
+            };
+            // A label would break at an ordinary space.
+            let value = now.map(|it| listed(&[it], VALUE_BYTES_MAX).replace(' ', "\u{a0}"));
+            let text = value.map_or(name.to_string(), |value| format!("{name} = {value}"));
+            shown.push(ShownVariable { node, text, emphasis });
+        }
+    }
+    shown
+}
+
+/// For each role, the indices of the variables to show. A formula reads a variable behind a dot, so
+/// those in a property come first, then those in other formulas.
+fn chosen(script: &Program) -> Vec<Vec<usize>> {
+    let tokens = tokens(&script.text);
+    let members = tokens.windows(2).filter(|pair| pair[0].range.of(&script.text) == ".");
+    let (in_properties, elsewhere): (Vec<_>, Vec<_>) =
+        members.map(|pair| pair[1].range).partition(|member| {
+            let mut conditions = script.properties.iter().map(|it| it.condition.value.range);
+            conditions.any(|range| (range.start..range.end).contains(&member.start))
+        });
+    let of_role = |role: &Role| {
+        let is_decorated =
+            role.caption.is_some() || role.badge.is_some() || holding(role).is_some();
+        if is_decorated || script.appearance.table.is_some() {
+            return Vec::new();
+        }
+        let mut indices: Vec<usize> = (0..role.variables.len()).collect();
+        sort_by_number(&mut indices, |index| {
+            let mut read = in_properties.iter().chain(&elsewhere);
+            let first = read.position(|it| it.of(&script.text) == role.variables[*index].name);
+            first.map_or(u128::MAX, |first| first as u128)
+        });
+        indices.truncate(SHOWN_MAX);
+        indices
+    };
+    script.roles.iter().map(of_role).collect()
+}
+
+/// A variable in the node's memory, or on its disk while it is down; `None` if a crash took it.
+fn value(program: &NamedProgram, world: World, id: NodeId, index: usize) -> Option<Value> {
+    let node = world.node(id);
+    match node.state {
+        Some(state) => state.variables.get(index).cloned(),
+        None if program.script.role(id.0).variables[index].storage == Storage::Memory => None,
+        None => program.with_disk(id.0, None, node.synced).get(index).cloned(),
+    }
+}
+
+/// The variables behind the properties that have been violated and are not known to be true again.
+fn culprits(
+    program: &NamedProgram,
+    world: World,
+    seen: &Memory,
+    violated: &[Property],
+) -> Vec<(NodeId, &'static str)> {
+    let mut steps_left = PROPERTY_STEPS_MAX;
+    let mut is_true = |declared: &Declared| {
+        let view = View::new(program, world, seen);
+        let truth = view.truth(&declared.condition, &mut steps_left);
+        declared.kind != PropertyKind::Final
+            && matches!(truth, Ok(true))
+            && !view.has_read_past.get()
+    };
+    let declared = violated.iter().flat_map(|property| program.declarations_of(*property));
+    let broken: Vec<&Declared> = declared.filter(|it| !is_true(it)).collect();
+    let read = read_by(program, &broken, View::new(program, world, seen));
+    // A count reads every node, but its evidence names only those that it has counted.
+    let view = View::new(program, world, seen);
+    let evidence: String =
+        broken.iter().map(|it| view.evidence(&it.condition, &mut steps_left).en).collect();
+    let is_witness = |(node, name): &(NodeId, &str)| {
+        evidence.contains(&format!("{}.{name} ", program.script.node(node.0)))
+    };
+    let has_witness = |name| read.iter().any(|other| other.1 == name && is_witness(other));
+    read.iter().copied().filter(|it| is_witness(it) || !has_witness(it.1)).collect()
+}
