@@ -253,6 +253,29 @@ mod thorough {
     use super::*;
 
     #[test]
+    fn every_topic_works_on_a_slower_network_or_says_that_its_timeouts_are_too_short() {
+        // The other topics retry until they succeed.
+        let limits_ms = [("generals", 20), ("storm", 40)];
+        for sandbox in catalog::internal::sandboxes() {
+            let limit = limits_ms.iter().find(|(name, _)| *name == sandbox.name);
+            for ms in [1, 5, 17, 20, 30, 40, 60, 150] {
+                let link = format!("{}?net=f{ms}000&until=8000", sandbox.name);
+                let scenario = runs::open(&link);
+                let has_failed = !runs::finished(&scenario).violations(Lang::En).is_empty();
+                assert!(!has_failed || limit.is_some_and(|(_, most)| ms > *most), "{link}");
+                let said = ending(&told(&scenario)).en.clone();
+                assert_eq!(said.contains("timeouts are too short"), has_failed, "{link}: {said}");
+            }
+        }
+        for (link, is_too_short) in
+            [("raft.sandbox?net=f100000", true), ("storm?net=f60000&sheds=false", false)]
+        {
+            let told = told(&runs::open(&format!("{link}&until=8000")));
+            assert_eq!(ending(&told).en.contains("too short"), is_too_short, "{link}");
+        }
+    }
+
+    #[test]
     fn every_time_and_value_that_is_stated_is_found_in_the_two_runs() {
         let mut scenarios = Vec::new();
         for seed in 0..12 {

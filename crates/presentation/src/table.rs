@@ -38,13 +38,27 @@ pub enum Tone {
     Plotted(i64),
 }
 
+/// A row whose cells are all plotted.
+pub struct PlottedRow<'a> {
+    pub heading: &'a LocalizedText,
+    /// The number of each cell, with the heading of its column.
+    pub numbers: Vec<(Option<&'a LocalizedText>, i64)>,
+}
+
 impl Table {
-    /// The heading and the number of each row that is plotted.
-    pub fn plotted(&self) -> impl Iterator<Item = (&LocalizedText, i64)> {
-        self.rows.iter().filter_map(|(heading, cells)| match cells[..] {
-            [Cell(_, Tone::Plotted(number))] => Some((heading, number)),
-            _ => None,
+    pub fn plotted(&self) -> impl Iterator<Item = PlottedRow<'_>> {
+        self.rows.iter().filter(|(_, cells)| !cells.is_empty()).filter_map(|(heading, cells)| {
+            let numbers = cells.iter().zip(1..).map(|(Cell(_, tone), column)| match tone {
+                Tone::Plotted(number) => Some((self.columns.get(column), *number)),
+                _ => None,
+            });
+            Some(PlottedRow { heading, numbers: numbers.collect::<Option<_>>()? })
         })
+    }
+
+    /// Whether a plot has several curves, which need more room than a card has.
+    pub fn has_large_plot(&self) -> bool {
+        self.plotted().any(|row| row.numbers.len() > 1)
     }
 }
 

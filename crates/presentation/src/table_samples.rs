@@ -4,6 +4,7 @@ use splitbrain_sim::time::Time;
 
 use crate::allowance::Allowance;
 use crate::player::{Moment, Player};
+use crate::table::Table;
 
 /// The most samples of a run. Each takes a short replay.
 const SAMPLES_MAX: u64 = 120;
@@ -12,7 +13,7 @@ const STEP_MIN_US: u64 = 1_000;
 #[derive(Default)]
 pub struct TableSamples {
     step_us: u64,
-    /// At each multiple of the step, the number of each plotted row.
+    /// At each multiple of the step, the number of each plotted cell.
     taken: Vec<Vec<i64>>,
 }
 
@@ -29,12 +30,12 @@ impl TableSamples {
         let times = (self.taken.len() as u64..).map(|nth| Time(nth * step_us));
         for time in times.take_while(|time| *time <= now && allowance.is_left()) {
             let table = player.table(Moment { applied: player.events_until(time), time });
-            let numbers = table.iter().flat_map(|table| table.plotted().map(|(_, number)| number));
-            self.taken.push(numbers.collect());
+            let cells = table.iter().flat_map(Table::plotted).flat_map(|row| row.numbers);
+            self.taken.push(cells.map(|(_, number)| number).collect());
         }
     }
 
-    /// The points of one plot until `now`, as time and value. `nth` counts only the rows of the
+    /// The points of one curve until `now`, as time and value. `nth` counts only the cells of the
     /// table that are plotted, from 0.
     pub fn curve(&self, nth: usize, now: Time) -> Vec<(Time, i64)> {
         let times = (0..).map(|index| Time(index * self.step_us)).take_while(|time| *time <= now);

@@ -14,7 +14,7 @@ pub struct Rewrite {
 }
 
 /// In the order of epochs.
-pub const REWRITES: [Rewrite; 2] = [
+pub const REWRITES: [Rewrite; 3] = [
     Rewrite {
         epoch: 5,
         suffix: ".epoch4",
@@ -29,6 +29,12 @@ pub const REWRITES: [Rewrite; 2] = [
         stories: "spanner commitwait orset lwwset tombstones offsets commitfirst rebalance \
             dualwrite",
         sandboxes: "spanner crdt consumer outbox",
+    },
+    Rewrite {
+        epoch: 7,
+        suffix: ".epoch6",
+        stories: "inflight shard freeze clients midmove storm budget shedding",
+        sandboxes: "inflight shard storm",
     },
 ];
 

@@ -1,6 +1,6 @@
 // What a sandbox offers of its protocol: its failures, its table, and the runs that need its rules.
 import assert from "node:assert/strict";
-import { axe, button, open, openTab, reach, simulated, state } from "../acts.mjs";
+import { axe, button, noOverflow, open, openTab, reach, simulated, state } from "../acts.mjs";
 import { BASE } from "../server.mjs";
 
 /** The protocol, the failure, a word of its story's title, and the rules that it turns off. */
@@ -157,6 +157,20 @@ export default [
       }
     },
   },
+  ...[[1280, 720], [360, 640]].map(([width, height]) => ({
+    name: `sandboxes: the storm plots its load against the capacity, large and beside its note, at ${width} px`,
+    tab: { width, height },
+    async run(tab) {
+      await open(tab, "own.storm");
+      await tab.press("End");
+      await tab.until("the overload", () => /Sent [56]\d.*Capacity 40.*Useful work 0/.test(document.querySelector(".plotted")?.textContent));
+      assert.equal(await tab.count(".plotted .curve"), 3);
+      assert.ok(await tab.evaluate(() => document.querySelector(".plotted svg").clientHeight > 150));
+      await shows(tab, ".told-note", /sustain the overload/);
+      await noOverflow(tab, "the plot");
+      await axe(tab);
+    },
+  })),
   {
     name: "files: a dropped folder is named in an error",
     async run(tab) {

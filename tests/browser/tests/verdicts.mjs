@@ -66,6 +66,7 @@ search crash=1, restart=0`;
 /** Opens a script and checks it with the keyboard. */
 async function check(tab, text) {
   await open(tab, linkTo(text));
+  if (await tab.count(".narrow")) await tab.click("role=tab|Script");
   await tab.find(".palette button, .narrow .search-box");
   await tab.click("#script");
   await tab.press("Control+Enter");

@@ -50,7 +50,7 @@ fn of(payload: &str, lang: Lang) -> Vec<String> {
         let whose = match comparison::count(&scenario) {
             1 => String::new(),
             _ if lang == Lang::En => format!("side {}: ", index + 1),
-            _ => format!("第 {} 边：", index + 1),
+            _ => format!("方案 {}：", index + 1),
         };
         let violations = side.player.violations(lang).into_iter();
         let subject = scenario.base.and_then(catalog::entry).and_then(|it| it.lesson.property);

@@ -43,7 +43,7 @@ fn every_script_of_a_topic_has_a_name_of_its_own() {
         assert_eq!(Some(topic_name(sandbox.topic)), sandbox_of(sandbox.topic).map(|it| it.name));
         let start = open(name);
         assert!(own_scripts::rules(own_scripts::text(&start)).iter().all(|rule| rule.is_on));
-        assert!(["&e=5", "&e=6"].iter().any(|epoch| link_of(&start).ends_with(epoch)));
+        assert!(["&e=5", "&e=6", "&e=7"].iter().any(|epoch| link_of(&start).ends_with(epoch)));
         for id in sandbox.stories.iter().chain([&name]) {
             assert_eq!(open(&format!("{id}.sandbox")), start, "{id}");
         }
@@ -69,7 +69,7 @@ fn the_constants_of_any_script_are_keys() {
 
 #[test]
 fn a_side_with_the_same_script_is_written_by_its_constants() {
-    let mut scenario = open(&with_script("word=b&q=none&beside=same-acks-1-seed-4.same"));
+    let mut scenario = open(&with_script("me=local&word=b&q=none&beside=same-acks-1-seed-4.same"));
     let text = own_scripts::text(&scenario).to_string();
     let changed = own_scripts::with_constants(&text, &[("acks", "1"), ("seed", "4")]).unwrap();
     let params = |text: &str| own_scripts::scenario(text).unwrap().params;

@@ -6,7 +6,7 @@ mod frame;
 mod heat_map;
 mod line;
 mod line_labels;
-mod over_time;
+pub(crate) mod over_time;
 mod scale;
 mod scene;
 

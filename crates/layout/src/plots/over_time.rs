@@ -1,4 +1,4 @@
-//! A number over the time of a run.
+//! Numbers over the time of a run.
 
 use splitbrain_presentation::measures::Unit;
 use splitbrain_sim::time::Time;
@@ -10,10 +10,17 @@ use crate::{Point, Rect, Size};
 
 /// The least room for the ticks on the left, so that plots above each other share their time axis.
 const TICKS_WIDTH_MIN: f64 = 22.0;
+/// The number of line styles.
+pub const LINE_STYLES: usize = 5;
 
 /// Lays out a curve in the line style `style`, on a time axis that reaches `until`.
 pub fn over_time(curve: &[(Time, i64)], until: Time, style: usize, size: Size) -> Scene {
-    let highest = curve.iter().map(|(_, number)| *number).fold(1, i64::max);
+    curves_over_time(&[curve], until, style, size)
+}
+
+/// Lays out curves on the same axes, in the line styles from `style` on.
+pub fn curves_over_time(curves: &[&[(Time, i64)]], until: Time, style: usize, size: Size) -> Scene {
+    let highest = curves.iter().copied().flatten().map(|(_, number)| *number).fold(1, i64::max);
     let values = Scale::linear(0.0, highest as f64, Unit::Count, 2.0);
     let times = Scale::linear(0.0, until.us() as f64, Unit::Micros, 5.0);
     let ticks = values.ticks();
@@ -24,10 +31,12 @@ pub fn over_time(curve: &[(Time, i64)], until: Time, style: usize, size: Size) -
     scene.y_axis(&area, &ticks);
     let ticks = times.ticks().into_iter().map(|(share, text)| (x(share), text + " ms"));
     scene.x_axis(area.bottom, &ticks.collect::<Vec<_>>());
-    let points = curve.iter().map(|(time, number)| {
-        let share = values.share(*number as f64).max(0.0);
-        Point::new(x(times.share(time.us() as f64)), area.bottom - share * area.height())
-    });
-    scene.curves.push(Series { style, points: points.collect() });
+    for (curve, style) in curves.iter().zip(style..) {
+        let points = curve.iter().map(|(time, number)| {
+            let share = values.share(*number as f64).max(0.0);
+            Point::new(x(times.share(time.us() as f64)), area.bottom - share * area.height())
+        });
+        scene.curves.push(Series { style: style % LINE_STYLES, points: points.collect() });
+    }
     scene
 }

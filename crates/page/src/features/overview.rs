@@ -70,7 +70,7 @@ fn draw(props: &OverviewProps) -> Html {
         None if player.lanes().operations.is_empty() => holdings(player, props.at),
         None => operations(player, props.at),
     };
-    table::draw(props.lang, &table, Html::default(), Html::default())
+    table::draw(props.lang, &table, Html::default(), None)
 }
 
 fn name(player: &dyn Player, node: NodeId) -> LocalizedText {

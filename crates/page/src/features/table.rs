@@ -20,13 +20,22 @@ pub fn card(context: &RenderContext) -> Html {
         return Html::default();
     };
     let button = context.editor().map(|editor| (editor.toggle)(context)).unwrap_or_default();
-    let curves = context.editor().map(|editor| (editor.curves)(context)).unwrap_or_default();
+    let curves = (!table.has_large_plot()).then(|| curves(context));
     memo(
-        |(lang, table, button, curves): &(Lang, Rc<Table>, Html, Html)| {
+        |(lang, table, button, curves): &(Lang, Rc<Table>, Html, Option<Html>)| {
             draw(*lang, table, button.clone(), curves.clone())
         },
         (context.ui.lang, table, button, curves),
     )
+}
+
+/// Whether the table's plots take the place of the timeline.
+pub fn has_large_plot(context: &RenderContext) -> bool {
+    context.derived.table.as_ref().is_some_and(|table| table.has_large_plot())
+}
+
+pub fn curves(context: &RenderContext) -> Html {
+    context.editor().map(|editor| (editor.curves)(context)).unwrap_or_default()
 }
 
 fn cell(lang: Lang, Cell(text, tone): &Cell, colspan: Option<String>) -> Html {
@@ -45,7 +54,7 @@ fn cell(lang: Lang, Cell(text, tone): &Cell, colspan: Option<String>) -> Html {
 }
 
 /// If all rows are plotted, their `curves` take the table's place.
-pub fn draw(lang: Lang, table: &Table, button: Html, curves: Html) -> Html {
+pub fn draw(lang: Lang, table: &Table, button: Html, curves: Option<Html>) -> Html {
     // Screen readers would announce an empty heading, such as that of the corner.
     let head = |text: &str| {
         if text.is_empty() {
@@ -64,6 +73,8 @@ pub fn draw(lang: Lang, table: &Table, button: Html, curves: Html) -> Html {
         let cells = cells.iter().map(|one| cell(lang, one, span.clone()));
         html! { <tr><th>{ name.get(lang) }</th>{ for cells }</tr> }
     });
+    let has_numbers =
+        curves.is_none() || table.rows.is_empty() || table.plotted().count() < table.rows.len();
     let columns = table.columns.iter().map(|name| head(name.get(lang)));
     html! {
         <section class="mechanism" tabindex="0" aria-label={table.title.get(lang).to_string()}>
@@ -71,7 +82,7 @@ pub fn draw(lang: Lang, table: &Table, button: Html, curves: Html) -> Html {
             if !table.phases.is_empty() {
                 <table class="phases"><tbody>{ for phases }</tbody></table>
             }
-            if table.rows.is_empty() || table.plotted().count() < table.rows.len() {
+            if has_numbers {
                 <table class={(table.rows.len() > ROOMY_ROWS_MAX).then_some("dense")}>
                     if !table.columns.is_empty() {
                         <thead><tr>{ for columns }</tr></thead>

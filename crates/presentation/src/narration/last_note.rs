@@ -25,6 +25,8 @@ pub struct EndingContext<'a> {
     /// The point of the lesson's step that the run is.
     pub point: Option<StaticText>,
     pub consequence: Option<&'a Consequence>,
+    /// The run has no fault, and goes well at the usual latency, which is lower.
+    pub is_slower: bool,
     /// The run's position, if it is one side of a comparison.
     pub side: Option<usize>,
     /// The time of the last progress on any side.
@@ -67,6 +69,13 @@ pub fn last_note(
             _ => joined(&text, &consequence.text),
         };
         time = time.max(consequence.difference.time());
+    }
+    if context.is_slower && outcome.is_failure() {
+        let why = localized!(
+            "The timeouts are too short for this latency.",
+            "对这个延迟来说，超时太短了。"
+        );
+        text = joined(&text, &why);
     }
     let moment = Moment { applied: player.events_until(time), time };
     Note { moment, text, by_author: answer.is_some() }

@@ -60,6 +60,21 @@ pub(super) enum Outcome {
     Settled,
 }
 
+impl Outcome {
+    /// Whether the run has gone wrong for good.
+    pub(super) fn is_failure(&self) -> bool {
+        matches!(
+            self,
+            Outcome::Violated { .. }
+                | Outcome::Waiting { .. }
+                | Outcome::Unanswered(_)
+                | Outcome::Livelock
+                | Outcome::GoalMissed(_)
+                | Outcome::Unavailable(_)
+        )
+    }
+}
+
 /// Why requests cannot be served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Obstacle {

@@ -10,8 +10,9 @@ use super::{Folder, Story, constant, id_part, scenario};
 const TOPIC: &str = "topic.toml";
 /// The stories that older links start from, with their scripts in `scripts` beside it.
 const FROZEN: &str = "frozen/epoch4.toml";
-/// The scripts that epoch 6 has changed, as they were. Their stories and sandboxes are the same.
-const EPOCH_5: &str = "frozen/epoch5";
+/// The directories beside it with the scripts that the next epoch has changed, as they were. Their
+/// stories and sandboxes are the same.
+const EARLIER_SCRIPTS: [&str; 2] = ["epoch5", "epoch6"];
 /// The stories of those scripts that epoch 5 did not have.
 const SINCE_EPOCH_6: [&str; 1] = ["slowpoll"];
 const MODULE: &str = "crate::own::stories";
@@ -32,7 +33,7 @@ impl Topics {
         for directory in list.strings()? {
             let path = folder.path.join(directory).join(TOPIC);
             let file = Value::read(&path)?;
-            file.allow(&["name", "summary", "stories", "sandbox"])?;
+            file.allow(&["name", "summary", "group", "stories", "sandbox"])?;
             let stories = file.require("stories")?;
             let first = stories.list()?.first().ok_or_else(|| stories.expected("a story"))?;
             let id = format!("own.{}", first.string()?);
@@ -127,23 +128,30 @@ impl Topics {
             entries += &start(&id, &format!("frozen_{name}"));
         }
         for (sandbox, _) in self.sandboxes()? {
-            let (name, script) = (sandbox.require("name")?.string()?, string(sandbox, "script"));
-            let path = folder.path.join(EPOCH_5).join(script.unwrap_or_default());
-            if !path.is_file() {
-                continue;
-            }
-            let stories = folder.stories.iter().filter(|story| script_of(story, folder) == script);
-            let stories = stories.filter(|story| !SINCE_EPOCH_6.contains(&story.name.as_str()));
-            let stories =
-                stories.map(|it| (format!("own.{}", it.name), format!("make_{}", it.name)));
-            for (id, make) in stories.chain([(name.to_string(), format!("sandbox_{name}"))]) {
-                let id = format!("{id}.epoch5");
-                let copy = format!("|| {MODULE}::frozen({make}(), {id:?}, include_str!({path:?}))");
-                entries += &start(&id, &copy);
+            for epoch in EARLIER_SCRIPTS {
+                entries += &frozen_copies(sandbox, epoch, folder)?;
             }
         }
         Ok(code + &constant("FROZEN", "Entry", &entries))
     }
+}
+
+/// Returns the entries of a sandbox and its stories with their script of `epoch`, if that differs.
+fn frozen_copies(sandbox: &Value, epoch: &str, folder: &Folder) -> Result<String> {
+    let (name, script) = (sandbox.require("name")?.string()?, string(sandbox, "script"));
+    let path = folder.path.join("frozen").join(epoch).join(script.unwrap_or_default());
+    if !path.is_file() {
+        return Ok(String::new());
+    }
+    let stories = folder.stories.iter().filter(|story| script_of(story, folder) == script);
+    let stories = stories.filter(|story| !SINCE_EPOCH_6.contains(&story.name.as_str()));
+    let stories = stories.map(|it| (format!("own.{}", it.name), format!("make_{}", it.name)));
+    let copies =
+        stories.chain([(name.to_string(), format!("sandbox_{name}"))]).map(|(id, make)| {
+            let id = format!("{id}.{epoch}");
+            start(&id, &format!("|| {MODULE}::frozen({make}(), {id:?}, include_str!({path:?}))"))
+        });
+    Ok(copies.collect())
 }
 
 fn string<'a>(table: &'a Value, key: &str) -> Option<&'a str> {

@@ -10,7 +10,7 @@ use splitbrain_presentation::internal::narration::add_note;
 use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::narration::highlights::Highlights;
 
-use crate::story::consequence::Rerun;
+use crate::story::consequence::{Rerun, goes_well_when_faster};
 use crate::story::subject::{Subject, story_faults};
 
 /// What a run's ending needs besides the run.
@@ -19,6 +19,8 @@ pub struct Explanation {
     /// The point of the lesson's step that the run is.
     pub point: Option<StaticText>,
     pub rerun: Option<Rc<Rerun>>,
+    /// Only its latency sets the run apart from one that goes well.
+    pub is_slower: bool,
 }
 
 /// Explains a run, and adds a note on the first reaction to its fault.
@@ -37,6 +39,7 @@ async fn explain(subject: &Subject, highlights: &Highlights, notes: &mut Vec<Not
     if let Some(event) = rerun.as_ref().and_then(|it| it.reaction) {
         add_note(notes, &**run.player.borrow(), highlights, event);
     }
+    let is_slower = goes_well_when_faster(&run.scenario).await.unwrap_or(false);
     let step = lesson_steps(&run.script).into_iter().find(|step| step.is(&run.script));
-    Explanation { point: step.map(|step| step.point), rerun }
+    Explanation { point: step.map(|step| step.point), rerun, is_slower }
 }

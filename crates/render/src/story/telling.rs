@@ -162,7 +162,7 @@ fn ending_note(
     subject: &Subject,
     endings: &[Ending],
     narration: &Narration,
-    Explanation { point, rerun }: &Explanation,
+    Explanation { point, rerun, is_slower }: &Explanation,
     is_changed: bool,
 ) -> Option<Note> {
     let ending = endings.get(subject.side)?;
@@ -186,6 +186,7 @@ fn ending_note(
         change: subject.change.as_ref().filter(|_| is_changed),
         point: *point,
         consequence: rerun.as_ref().and_then(|rerun| rerun.consequence.as_ref()),
+        is_slower: *is_slower,
         side: (endings.len() > 1).then_some(subject.side),
         all_sides: news,
     };

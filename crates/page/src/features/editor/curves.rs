@@ -15,8 +15,10 @@ use yew::prelude::*;
 use crate::state::model::SharedPlayer;
 use crate::ui::context::{RenderContext, UiContext};
 
-/// In px. The width holds until the card is measured.
+/// The size in px of a plot in a card. The width holds until that is measured.
 const SIZE: Size = Size { width: 320.0, height: 92.0 };
+/// The room in px above a large plot, for a legend that may wrap.
+const LEGEND_HEIGHT: f64 = 40.0;
 
 struct CurvesProps {
     ui: UiContext,
@@ -56,16 +58,24 @@ pub fn curves(context: &RenderContext) -> Html {
 fn use_curves(props: &CurvesProps) -> Html {
     let CurvesProps { ui, player, generation, table, now, until, .. } = props;
     let element = use_node_ref();
-    let (width, _) = use_size(&ui.surface, &element, (SIZE.width, 0.0));
+    let (width, room) = use_size(&ui.surface, &element, (SIZE.width, 0.0));
     let samples =
         use_memo((*generation, Rc::as_ptr(player)), |_| RefCell::new(TableSamples::default()));
     let mut samples = samples.borrow_mut();
     samples.extend(&**player.borrow(), *now, *until);
-    let rows = table.plotted().enumerate().map(|(nth, (heading, number))| {
-        let mut curve = samples.curve(nth, *now);
-        curve.push((*now, number));
-        (heading.get(ui.lang), curve)
-    });
-    let rows: Vec<_> = rows.collect();
-    html! { <div ref={element}>{ plots::curves(&rows, *until, Size { width, ..SIZE }) }</div> }
+    let mut rows = Vec::new();
+    let mut nth = 0;
+    for row in table.plotted() {
+        let mut curves = Vec::new();
+        for (name, number) in row.numbers {
+            let mut curve = samples.curve(nth, *now);
+            curve.push((*now, number));
+            curves.push((name.map_or("", |name| name.get(ui.lang)), curve));
+            nth += 1;
+        }
+        rows.push((row.heading.get(ui.lang), curves));
+    }
+    let share = room / rows.len() as f64 - LEGEND_HEIGHT;
+    let height = if table.has_large_plot() { share.max(SIZE.height) } else { SIZE.height };
+    html! { <div ref={element}>{ plots::curves(&rows, *until, Size { width, height }) }</div> }
 }

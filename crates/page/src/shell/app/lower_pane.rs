@@ -1,10 +1,10 @@
-//! The pane below the note: the space-time diagram, or a table in its place.
+//! The pane below the note: the space-time diagram, or a table or a plot in its place.
 
 use yew::prelude::*;
 
 use crate::features::comparison::sides;
 use crate::features::lanes::chips::chips;
-use crate::features::{pictures, ring};
+use crate::features::{pictures, ring, table};
 use crate::shell::app::strings as words;
 use crate::state::options::{Layer, View};
 use crate::state::panels::{LowerPane, PanelMsg};
@@ -46,7 +46,7 @@ fn options(context: &RenderContext, contexts: &[RenderContext]) -> Html {
             if !context.model.story.is_story() && !context.model.lists_trace_events() {
                 { switch(context) }
             }
-            if shown(context) == LowerPane::Diagram {
+            if shown(context) == LowerPane::Diagram && !shows_plot(context) {
                 { chips(contexts) }
             }
         </>
@@ -88,10 +88,20 @@ fn shown(context: &RenderContext) -> LowerPane {
     }
 }
 
+/// Whether a plot takes the diagram's place. A comparison keeps its diagrams.
+pub fn shows_plot(context: &RenderContext) -> bool {
+    context.model.runs.len() == 1 && table::has_large_plot(context)
+}
+
 fn content(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     match shown(context) {
         LowerPane::Comparison => algorithms(context),
         LowerPane::Log => events(context),
+        LowerPane::Diagram if shows_plot(context) => html! {
+            <section class="pane plotted" aria-label={context.ui.t(words::PLOT)}>
+                { table::curves(context) }
+            </section>
+        },
         LowerPane::Diagram => sides::diagrams(contexts),
     }
 }
@@ -104,8 +114,9 @@ fn switch(context: &RenderContext) -> Html {
     let choice = |pane, label| {
         Choice::new(label, pane == shown(context), PanelMsg::LowerPanePicked { pane })
     };
+    let diagram = if shows_plot(context) { words::PLOT } else { strings::DIAGRAM };
     let mut choices =
-        vec![choice(LowerPane::Diagram, strings::DIAGRAM), choice(LowerPane::Log, strings::LOG)];
+        vec![choice(LowerPane::Diagram, diagram), choice(LowerPane::Log, strings::LOG)];
     if context.derived.ring.picture.is_some() {
         choices.insert(0, choice(LowerPane::Comparison, ring::strings::COMPARISON));
     }

@@ -20,8 +20,14 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let story = &model.story;
     let offered = sheets(context);
-    let is_users = context.shown_editor().is_some() && !story.is_story() || model.has_test();
-    let first = if is_users { Sheet::Source } else { Sheet::Cluster };
+    // An example or an exercise is opened to be edited, and a shared script to be watched.
+    let opened = model.edits.undo.first().map_or(run.edited(), |first| first.scenario.shared());
+    let is_example = opened.base.is_some() || opened.params == Default::default();
+    let is_users =
+        is_example && context.shown_editor().is_some() && !story.is_story() || model.has_test();
+    let shows_plot = lower_pane::shows_plot(context);
+    let watched = if shows_plot { Sheet::Diagram } else { Sheet::Cluster };
+    let first = if is_users { Sheet::Source } else { watched };
     let find = |wanted: Sheet| offered.iter().copied().find(|(sheet, _)| *sheet == wanted);
     let wanted = if model.panels.inspects { Some(Sheet::Details) } else { model.panels.sheet };
     let (shown, name) = find(wanted.unwrap_or(first)).unwrap_or((Sheet::Cluster, strings::PICTURE));
@@ -40,10 +46,10 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     });
     let has_note = story.writing.is_some()
         || shown == Sheet::Cluster
-        || story.is_story() && shown == Sheet::Diagram;
+        || (story.is_story() || shows_plot) && shown == Sheet::Diagram;
     // A story is played from its note.
     let plays_by_note = story.mode == Mode::Story && !story.notes().is_empty();
-    let has_transport = !plays_by_note || shown != Sheet::Cluster;
+    let has_transport = !plays_by_note || ![Sheet::Cluster, watched].contains(&shown);
     html! {
         <>
             <main class="run">
@@ -85,10 +91,11 @@ fn sheets(context: &RenderContext) -> Vec<(Sheet, StaticText)> {
     } else {
         strings::PICTURE
     };
+    let diagram = if lower_pane::shows_plot(context) { words::PLOT } else { words::TIMELINE };
     let sheets = [
         source.map(|label| (Sheet::Source, label)),
         Some((Sheet::Cluster, picture)),
-        Some((Sheet::Diagram, words::TIMELINE)),
+        Some((Sheet::Diagram, diagram)),
         Some((Sheet::Details, words::DETAILS)),
         model.has_tools().then_some((Sheet::Edits, words::BREAK_IT)),
     ];

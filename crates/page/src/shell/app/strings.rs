@@ -9,6 +9,7 @@ words! {
     CHECKS: "Checks", "检查";
     DETAILS: "Details", "详情";
     CLOSE_DETAILS: "Close details", "关闭详情";
+    PLOT: "Plot", "曲线图";
     TIMELINE: "Timeline", "时间线";
     TIMELINE_OPTIONS: "Timeline options", "时间线选项";
     BREAK_IT: "Break it", "制造故障";

@@ -6,15 +6,20 @@ mod fault;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
+use splitbrain_catalog::internal::bare_base;
 use splitbrain_draw::spacetime::consequence::Marks;
+use splitbrain_experiment::vary::mean_us;
 use splitbrain_presentation::internal::narration::{
     Consequence, Difference, Observations, matters,
 };
 use splitbrain_presentation::player::{EventCategory, FaultOutcome, Moment, Player};
+use splitbrain_presentation::settling::{EndState, settling};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
+use splitbrain_sim::world::network::Network;
 
 use crate::story::subject::SharedPlayer;
 use crate::story::telling::pause;
@@ -55,6 +60,24 @@ impl Rerun {
         let marks = consequence.as_ref().and_then(|it| marks(&it.difference));
         Some(Rerun { without, consequence, marks, reaction })
     }
+}
+
+/// Whether a scenario settles without a violation at the latency of its sandbox. `None` unless its
+/// own is higher, and it has that sandbox's settings and no fault.
+pub(crate) async fn goes_well_when_faster(scenario: &Scenario) -> Option<bool> {
+    let Network { default: link, links } = &scenario.network;
+    if !scenario.faults.is_empty() || !links.is_empty() || link.loss_ppm > 0 {
+        return None;
+    }
+    let sandbox = catalog::sandbox(bare_base(scenario).unwrap_or(scenario.protocol))?;
+    let usual = sandbox.network.default.latency;
+    if scenario.params != sandbox.params || mean_us(link.latency) <= mean_us(usual) {
+        return None;
+    }
+    let mut faster = scenario.clone();
+    faster.network.default.latency = usual;
+    let player = simulated(&faster).await?;
+    Some(settling(&*player)?.state == EndState::Settled && player.violations(Lang::En).is_empty())
 }
 
 async fn observations(player: &SharedPlayer) -> Observations {
