@@ -2,7 +2,7 @@
 //! protocol's code. `crates/page/src/state/story_index.rs` reads these tables.
 
 use crate::Files;
-use crate::sections::{Listed, Section, sections};
+use crate::sections::{Listed, Section, Text, sections};
 use crate::stories::value::{Result, Value};
 use crate::stories::{budget, note_texts};
 
@@ -10,8 +10,16 @@ use crate::stories::{budget, note_texts};
 /// which the next message arrives.
 const NOTE_SECONDS: f64 = 4.0;
 const WORD_SECONDS: f64 = 0.3;
+/// The values of `group`, in the gallery's order, with their headings.
+const GROUPS: [(&str, Text); 5] = [
+    ("consensus", ("Consensus", "共识")),
+    ("transactions", ("Transactions", "事务")),
+    ("replication", ("Replication", "复制")),
+    ("scaling", ("Sharding and load", "分片与负载")),
+    ("coordination", ("Time and coordination", "时间与协调")),
+];
 
-/// Returns the constants `STORY_INDEX`, `FRONT_DOOR`, `SUMMARIES` and `CHALLENGE_BUDGETS`.
+/// Returns `STORY_INDEX`, `GROUPS`, `FRONT_DOOR`, `SUMMARIES` and `CHALLENGE_BUDGETS`.
 pub fn tables(files: &Files) -> Result<String> {
     let sections = sections(files)?;
     let [mut index, mut summaries, mut budgets] = [const { String::new() }; 3];
@@ -27,18 +35,36 @@ pub fn tables(files: &Files) -> Result<String> {
             }
         }
     }
-    let front_door = front_door(&sections)?;
+    let (front_door, groups) = (front_door(&sections)?, groups(&sections)?);
     Ok(format!(
         "pub const STORY_INDEX: &str = {index:?};\n\
+         pub const GROUPS: &[(StaticText, &[&str])] = &[\n{groups}];\n\
          pub const FRONT_DOOR: &str = {front_door:?};\n\
          pub const SUMMARIES: &str = {summaries:?};\n\
          pub const CHALLENGE_BUDGETS: &[(&str, FaultBudget)] = &[\n{budgets}];\n"
     ))
 }
 
-/// The number of stories, then the rows of the index for paths and challenges, without any text.
+/// A row for each group: its heading, and the ids of its sections.
+fn groups(sections: &[Section]) -> Result<String> {
+    let names = GROUPS.map(|(name, _)| name);
+    let mut members = GROUPS.map(|_| Vec::new());
+    for section in sections {
+        let Some(group) = section.group else { continue };
+        let name = group.string()?;
+        let at = names.iter().position(|known| *known == name);
+        members[at.ok_or_else(|| group.unknown("group", name, &names))?].push(&section.id);
+    }
+    let rows = GROUPS.iter().zip(members);
+    Ok(rows
+        .map(|((_, heading), ids)| format!("(StaticText::new{heading:?}, &{ids:?}),\n"))
+        .collect())
+}
+
+/// The number of listed stories, then the index's rows for paths and challenges, without any text.
 fn front_door(sections: &[Section]) -> Result<String> {
-    let count: usize = sections.iter().map(|section| section.stories.len()).sum();
+    let stories = sections.iter().flat_map(|section| &section.stories);
+    let count = stories.filter(|story| kind(story) != "unlisted").count();
     let sequels = sections.iter().filter_map(|section| section.protocol.file.get("leads_to"));
     let sequels = sequels.map(Value::string).collect::<Result<Vec<_>>>()?;
     let mut rows = format!("{count}\n");
@@ -51,7 +77,7 @@ fn front_door(sections: &[Section]) -> Result<String> {
         for story in &section.stories {
             let is_on_other_path =
                 story.story.file.get("sweep").is_some() || sequels.contains(&story.id.as_str());
-            if has_card && kind(story) != "more" || is_on_other_path {
+            if has_card && matches!(kind(story), "path" | "challenge") || is_on_other_path {
                 rows += &row(&[&story.id, kind(story), &seconds(story)?, "", ""]);
             }
         }
@@ -60,9 +86,11 @@ fn front_door(sections: &[Section]) -> Result<String> {
 }
 
 fn kind(story: &Listed) -> &'static str {
+    let is_true = |value: &Value| matches!(value.boolean(), Ok(true));
     match (story.story.file.get("challenge"), story.step) {
         (Some(_), _) => "challenge",
         (None, Some(_)) => "path",
+        (None, None) if story.story.file.get("unlisted").is_some_and(is_true) => "unlisted",
         (None, None) => "more",
     }
 }

@@ -15,6 +15,8 @@ pub struct Section<'a> {
     pub name: Text<'a>,
     pub question: Text<'a>,
     pub answer: Text<'a>,
+    /// The heading under which the gallery lists it.
+    pub group: Option<&'a Value>,
     /// Other names that lead to its first story.
     pub names: Vec<&'a str>,
     /// Those of its path come first, in the path's order.
@@ -60,6 +62,7 @@ pub fn sections(files: &Files) -> Result<Vec<Section<'_>>> {
                 name,
                 question: name,
                 answer: pair(topic.require("summary")?)?,
+                group: topic.get("group"),
                 names: Vec::new(),
                 stories: in_order(&protocol.id, stories.collect(), &path),
                 protocol,
@@ -73,6 +76,7 @@ pub fn sections(files: &Files) -> Result<Vec<Section<'_>>> {
             name: pair(file.require("name")?)?,
             question: pair(file.require("question")?)?,
             answer: pair(file.require("answer")?)?,
+            group: file.get("group"),
             names: names.map_or(Ok(vec![]), Value::strings)?,
             stories: in_order(&protocol.id, others, &path),
             protocol,

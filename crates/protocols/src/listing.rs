@@ -4,6 +4,7 @@
 //! | table | has |
 //! | --- | --- |
 //! | [`ORDER`] | the ids of protocols in the order of the gallery; any others follow |
+//! | [`GROUPS`] | the headings of the gallery, each with the ids of its sections |
 //! | [`SEQUELS`] | protocols whose paths lead on to another protocol's story, with that story |
 //! | [`CARDS`] | the cards of the front page |
 //! | [`FAILURES`] | the characteristic failures of all protocols |

@@ -31,6 +31,20 @@ export default [
     },
   },
   {
+    name: "gallery: it fits in five screens, and a link to a list unfolds that",
+    tab: { width: 1280, height: 720 },
+    async run(tab) {
+      for (const lang of ["en", "zh"]) {
+        await visit(tab, `?lang=${lang}`, "#gallery");
+        const screens = await tab.evaluate(() => document.documentElement.scrollHeight / innerHeight);
+        assert.ok(screens > 1 && screens <= 5, `${lang}: ${screens}`);
+      }
+      assert.equal(await tab.count('a[href="#paxos.peace"]'), 0);
+      await tab.click('.contents a[href="#gallery.incidents"]');
+      await tab.find('[id="gallery.incidents"] details[open]');
+    },
+  },
+  {
     name: "gallery: a story that was seen is marked, and its path goes on with the next",
     async run(tab) {
       await visit(tab, "", "#gallery");

@@ -36,6 +36,8 @@ pub enum Kind {
     Path,
     More,
     Challenge,
+    /// It repeats another story, and only links and the search lead to it.
+    Unlisted,
 }
 
 /// All topics, in the order of the catalog.
@@ -55,7 +57,7 @@ pub fn topics_of_front_door() -> Vec<Topic> {
     read(FRONT_DOOR)
 }
 
-/// The number of all stories, which is the first line of the front page's table.
+/// The number of listed stories, which is the first line of the front page's table.
 pub fn story_count() -> usize {
     FRONT_DOOR.lines().next().and_then(|line| line.parse().ok()).unwrap_or_default()
 }
@@ -78,7 +80,8 @@ fn read(index: &'static str) -> Vec<Topic> {
                     kind: match kind {
                         "path" => Kind::Path,
                         "more" => Kind::More,
-                        _ => Kind::Challenge,
+                        "challenge" => Kind::Challenge,
+                        _ => Kind::Unlisted,
                     },
                     seconds: seconds.parse().unwrap_or_default(),
                     title: StaticText::new(title, title_zh),
@@ -101,6 +104,15 @@ impl Topic {
         let sequel = SEQUELS.iter().find(|(id, _)| *id == self.id);
         self.of_kind(Kind::Path).chain(sequel.and_then(|(_, story)| find(topics, story))).collect()
     }
+}
+
+/// The story that follows on a path of the gallery.
+pub fn next_of_path(id: &str) -> Option<Story> {
+    let topics = topics();
+    let of_topics = topics.iter().map(|topic| topic.path(&topics));
+    of_topics.chain([experiments(&topics)]).find_map(|path: Vec<&Story>| {
+        path.into_iter().skip_while(|story| story.id != id).nth(1).copied()
+    })
 }
 
 /// The stories of [`EXPERIMENT_PATH`], in its order.

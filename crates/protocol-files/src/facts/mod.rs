@@ -21,6 +21,7 @@ const PROTOCOL_KEYS: &[&str] = &[
     "name",
     "question",
     "answer",
+    "group",
     "order",
     "path",
     "leads_to",

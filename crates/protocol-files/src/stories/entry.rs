@@ -7,7 +7,7 @@ use super::{Story, scenario};
 
 const KEYS: &[&str] = &[
     "title", "summary", "lesson", "script", "extends", "off", "set", "nodes", "notes", "source",
-    "sweep", "keywords", "failure",
+    "sweep", "keywords", "failure", "unlisted",
 ];
 /// The ways in which a story asks its question.
 const TASKS: &[&str] = &["experiment", "challenge", "exercise"];

@@ -22,7 +22,8 @@ struct Item<'a> {
     text: String,
 }
 
-pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
+/// The sections, of which only that with the id `open` is unfolded.
+pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str, open: &str) -> Html {
     let all = || {
         topics.iter().flat_map(|topic| topic.stories.iter().map(|story| (story, Some(topic.name))))
     };
@@ -49,7 +50,8 @@ pub fn lists(ui: &UiContext, topics: &[Topic], seen: &str) -> Html {
         (CHALLENGES, [words::CHALLENGES, words::CHALLENGES_TEXT], challenges.collect()),
         (EXERCISES, [words::EXERCISES, words::EXERCISES_TEXT], exercises.collect()),
     ];
-    sections.iter().map(|(id, texts, items)| section(ui, id, *texts, items, seen)).collect()
+    let sections = sections.iter();
+    sections.map(|(id, texts, items)| section(ui, id, *texts, items, seen, *id == open)).collect()
 }
 
 fn section(
@@ -58,6 +60,7 @@ fn section(
     [title, text]: [StaticText; 2],
     items: &[Item],
     seen: &str,
+    is_open: bool,
 ) -> Html {
     let is_solvable = [CHALLENGES, EXERCISES].contains(&id);
     let stories: Vec<&Story> = items.iter().map(|item| item.story).collect();
@@ -92,7 +95,10 @@ fn section(
                     <span class="way">{ words::way(&Progress::of(&stories, seen), ui.lang) }</span>
                 }
             </header>
-            <ul class="story-cards">{ for cards }</ul>
+            <details open={is_open}>
+                <summary>{ words::all_stories(items.len(), ui.lang) }</summary>
+                <ul class="story-cards">{ for cards }</ul>
+            </details>
         </section>
     }
 }

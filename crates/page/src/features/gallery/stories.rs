@@ -2,7 +2,7 @@
 //! of real bugs, challenges and exercises.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::ORDER;
+use splitbrain_catalog::internal::listing::{GROUPS, ORDER};
 use splitbrain_draw::memo::memo_with_hooks;
 use yew::functional::Hook;
 use yew::prelude::*;
@@ -58,7 +58,7 @@ fn use_stories(props: &StoriesProps) -> Html {
     });
     let mut topics = topics();
     let place = |id| ORDER.iter().position(|known| *known == id).unwrap_or(ORDER.len());
-    topics.sort_by_key(|topic| (topic.id == OWN, place(topic.id)));
+    topics.sort_by_key(|topic| (group_of(topic), topic.id == OWN, place(topic.id)));
     let path = |topic: &Topic| path(props, topic);
     html! {
         <main>
@@ -74,13 +74,18 @@ fn use_stories(props: &StoriesProps) -> Html {
             { contents(ui, &topics) }
             <div class="paths">
                 <div>{ for topics.iter().map(path) }</div>
-                { lists(ui, &topics, seen) }
+                { lists(ui, &topics, seen, section) }
             </div>
         </main>
     }
 }
 
-/// Links to all sections.
+/// The index of a topic's heading in [`GROUPS`], or that table's length if it has none.
+fn group_of(topic: &Topic) -> usize {
+    GROUPS.iter().take_while(|(_, ids)| !ids.contains(&topic.id)).count()
+}
+
+/// Links to all sections, under their headings.
 fn contents(ui: &UiContext, topics: &[Topic]) -> Html {
     let link = |(section, title): (&str, StaticText)| {
         html! { <li><a href={section_address(section)}>{ ui.t(title) }</a></li> }
@@ -92,17 +97,19 @@ fn contents(ui: &UiContext, topics: &[Topic]) -> Html {
         (CHALLENGES, words::CHALLENGES),
         (EXERCISES, words::EXERCISES),
     ];
-    html! {
-        <nav class="contents" aria-label={ui.t(words::SECTIONS)}>
-            <ul>{ for topics.iter().map(|topic| link((topic.id, topic.name))) }</ul>
-            <ul>{ for others.map(link) }</ul>
-        </nav>
-    }
+    let headings = GROUPS.iter().map(|(heading, _)| *heading).chain([words::PRACTICE]);
+    let groups = headings.enumerate().map(|(group, heading)| {
+        let members = topics.iter().filter(|topic| group_of(topic) == group);
+        let lists = others.into_iter().filter(|_| group == GROUPS.len());
+        let links = members.map(|topic| (topic.id, topic.name)).chain(lists).map(link);
+        html! { <><h2>{ ui.t(heading) }</h2><ul>{ for links }</ul></> }
+    });
+    html! { <nav class="contents" aria-label={ui.t(words::SECTIONS)}>{ for groups }</nav> }
 }
 
-/// The section of a protocol: its path, then its other stories.
+/// The section of a protocol: its path beside the next step's thumbnail, then its other stories.
 fn path(props: &StoriesProps, topic: &Topic) -> Html {
-    let StoriesProps { ui, seen, .. } = props;
+    let StoriesProps { ui, seen, came_from, .. } = props;
     // Exercises and designs have sections of their own.
     let apart = [exercises, designs].map(|list| list(std::slice::from_ref(topic))).concat();
     let path: Vec<&Story> =
@@ -110,35 +117,35 @@ fn path(props: &StoriesProps, topic: &Topic) -> Html {
     let progress = Progress::of(&path, seen);
     let steps = path.iter().zip(1..);
     let steps = steps.map(|(story, step)| tile(props, story, Some(step), progress.next));
-    let more: Vec<Html> =
-        topic.of_kind(Kind::More).map(|story| tile(props, story, None, None)).collect();
-    let is_begun = progress.is_under_way();
+    let more: Vec<&Story> = topic.of_kind(Kind::More).collect();
+    let action = if progress.is_under_way() { words::CONTINUE } else { words::START };
     html! {
-        <section class="family" id={section_id(topic.id)} tabindex="-1">
+        <section class="family path" id={section_id(topic.id)} tabindex="-1">
             <header>
                 <h2>{ ui.t(topic.name) }</h2>
                 <p>{ ui.t(summary(&section_id(topic.id))) }</p>
                 <span class="way">{ words::way(&progress, ui.lang) }</span>
-                if let Some(next) = progress.next {
-                    <a
-                        class={classes!("button", is_begun.then_some("primary"))}
-                        href={format!("#{next}")}
-                    >
-                        { ui.t(if is_begun { words::CONTINUE } else { words::START }) }
-                        <span class="hidden">{ ": " }{ ui.t(topic.name) }</span>
-                    </a>
-                }
             </header>
-            <ol class="tales">{ for steps }</ol>
+            if let Some(next) = progress.next.or(path.first().map(|story| story.id)) {
+                <a class="cover" href={format!("#{next}")}>
+                    { small_picture(next) }
+                    <span class="hidden">{ ui.t(action) }{ ": " }{ ui.t(topic.name) }</span>
+                </a>
+            }
+            <ol class="steps">{ for steps }</ol>
             if !more.is_empty() {
-                <h3>{ ui.t(words::MORE_STORIES) }</h3>
-                <ul class="tales">{ for more }</ul>
+                <details open={more.iter().any(|story| Some(story.id) == *came_from)}>
+                    <summary>{ words::more_stories(more.len(), ui.lang) }</summary>
+                    <ul class="tales">
+                        { for more.iter().map(|story| tile(props, story, None, None)) }
+                    </ul>
+                </details>
             }
         </section>
     }
 }
 
-/// A story with its thumbnail, and with its number if it is a step of the path.
+/// A story with its number if it is a step of the path, or else with its thumbnail.
 fn tile(props: &StoriesProps, story: &Story, step: Option<usize>, next: Option<&str>) -> Html {
     let StoriesProps { ui, seen, came_from, .. } = props;
     let is_seen = has_seen(seen, story.id);
@@ -155,19 +162,24 @@ fn tile(props: &StoriesProps, story: &Story, step: Option<usize>, next: Option<&
                 {class} id={format!("story-{}", story.id)} href={format!("#{}", story.id)}
                 aria-current={(*came_from == Some(story.id)).then_some("page")}
             >
-                { small_picture(story.id) }
                 if let Some(step) = step {
                     <span class="step">{ step }</span>
-                }
-                <div>
                     <b>{ ui.t(story.title) }</b>
-                    <small>
-                        { words::minutes(minutes(story.seconds), ui.lang) }
-                        if is_seen {
-                            { " · " }<span class="done">{ ui.t(words::SEEN) }</span>
-                        }
-                    </small>
-                </div>
+                    if is_seen {
+                        <span class="hidden">{ " · " }{ ui.t(words::SEEN) }</span>
+                    }
+                } else {
+                    { small_picture(story.id) }
+                    <div>
+                        <b>{ ui.t(story.title) }</b>
+                        <small>
+                            { words::minutes(minutes(story.seconds), ui.lang) }
+                            if is_seen {
+                                { " · " }<span class="done">{ ui.t(words::SEEN) }</span>
+                            }
+                        </small>
+                    </div>
+                }
             </a>
         </li>
     }

@@ -32,8 +32,16 @@ words! {
     CONTINUE: "Continue", "继续";
     SEEN: "Seen", "已看完";
     SOLVED: "Solved", "已完成";
-    MORE_STORIES: "More stories", "更多讲解";
+    PRACTICE: "Cases and practice", "案例与练习";
     NEXT: "Next:", "下一个：";
+}
+
+pub fn more_stories(count: usize, lang: Lang) -> String {
+    text!(lang, "More stories ({count})", "更多讲解（{count}）")
+}
+
+pub fn all_stories(count: usize, lang: Lang) -> String {
+    text!(lang, "Show all ({count})", "显示全部（{count}）")
 }
 
 pub fn minutes(count: u32, lang: Lang) -> String {
@@ -44,6 +52,7 @@ pub fn minutes(count: u32, lang: Lang) -> String {
 pub fn way(progress: &Progress, lang: Lang) -> String {
     let Progress { seen, all: stories, minutes_left: minutes, .. } = *progress;
     match seen {
+        0 if stories == 1 => text!(lang, "{minutes} min", "{minutes} 分钟"),
         0 => text!(lang, "{stories} stories, {minutes} min", "{stories} 个讲解，{minutes} 分钟"),
         seen if seen == stories => text!(lang, "All seen", "已全部看完"),
         seen => text!(

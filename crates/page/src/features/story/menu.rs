@@ -53,11 +53,12 @@ fn items(props: &MenuProps) -> Html {
     let of_protocol = || topics.iter().find(|topic| topic.id == protocol);
     let topic = topics.iter().find(has_story).or_else(of_protocol);
     let stories = topic.into_iter().flat_map(|topic| &topic.stories);
-    let stories = stories.filter(|story| story.kind != Kind::Challenge).map(|story| {
-        let current = is_open(story.id).then_some("page");
-        let href = format!("#{}", story.id);
-        html! { <a {href} aria-current={current}>{ ui.t(story.title) }</a> }
-    });
+    let stories =
+        stories.filter(|story| matches!(story.kind, Kind::Path | Kind::More)).map(|story| {
+            let current = is_open(story.id).then_some("page");
+            let href = format!("#{}", story.id);
+            html! { <a {href} aria-current={current}>{ ui.t(story.title) }</a> }
+        });
     let sandbox = topic.map_or(props.protocol, |topic| topic.id);
     let sandbox = of_script.or(sandbox_of(sandbox)).map_or(sandbox, |sandbox| sandbox.name);
     let docs = ui.platform.docs().filter(|_| !props.chapter.is_empty());
