@@ -5,7 +5,7 @@ import { PROTOCOL_CHUNKS } from "./protocol-chunks.mjs";
 /** What shares code with this chunk is in the first download, because every protocol needs most of it. */
 const FIRST = "paxos";
 const FRONT_PAGE = ["backup", "start"];
-/** What a figure may need before its reader shows intent: for its picture, and for other views. */
+/** What a figure may need before its reader edits: for its picture, and for other views. */
 const FOR_PICTURES = [...PROTOCOL_CHUNKS, "scripts", "logs", "grid"];
 const FOR_VIEWS = ["lanes", "experiment", "trace_import"];
 const FOR_SCRIPTS = ["own", "scripts", "editor", "frozen"];

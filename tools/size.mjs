@@ -11,7 +11,7 @@ import { gzipSync } from "node:zlib";
 const VISITS = [
   ["a figure before its first picture", ["paxos"], 326_600],
   ["a figure that is only watched", ["paxos", "viewing"], 612_000],
-  ["a figure once its reader shows intent", ["paxos", "viewing", "editing"]],
+  ["a figure once its reader edits", ["paxos", "viewing", "editing"]],
   ["the page before its first picture", ["paxos", "full_page"], 464_600],
   ["the front page before its first picture", ["backup", "start"], 440_000],
 ];

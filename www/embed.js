@@ -32,16 +32,13 @@
     en: ["Could not load", "the page was opened from disk, not over HTTP"],
     zh: ["无法加载", "请通过 HTTP 打开"],
   };
-  /**
-   * For each kind of figure, the height that is reserved without an image, and the least height in
-   * which it can be used. Percentages are of the width.
-   */
+  /** For each kind of figure, the height that is reserved without an image. Percentages are of the width. */
   const HEIGHTS = {
-    player: ["calc(clamp(320px, 50%, 460px) + 150px)", "380px"],
-    diagram: ["clamp(250px, 50%, 460px)", "180px"],
-    full: ["760px", "760px"],
-    "player experiment": ["590px", "520px"],
-    "diagram experiment": ["470px", "380px"],
+    player: "calc(clamp(320px, 50%, 460px) + 150px)",
+    diagram: "clamp(250px, 50%, 460px)",
+    full: "760px",
+    "player experiment": "590px",
+    "diagram experiment": "470px",
   };
   const SHEET = `
     :host { display: block; margin: 1em 0; }
@@ -50,8 +47,8 @@
     iframe { position: absolute; inset: 0; width: 100%; height: 100%; border: 0; visibility: hidden; }
     img { display: block; width: 100%; object-fit: contain; }
     button { position: absolute; left: 12px; bottom: 5px; width: 40px; height: 40px; padding: 0 0 0 3px; border: 2px solid #fff;
-      border-radius: 50%; background: #1c2330; color: #fff; font: 15px/1 sans-serif; cursor: pointer; }
-    .waiting { cursor: pointer; }
+      border-radius: 50%; background: #1c2330; color: #fff; font: 15px/1 sans-serif; }
+    button, .waiting { cursor: pointer; }
     progress { position: absolute; left: 0; bottom: -2px; width: 100%; height: 10px; }
     p { position: absolute; inset: auto 0 50px; margin: 0; padding: 8px 12px; background: #1c2330; color: #fff; font: 14px/1.4 sans-serif; }
     .scaled iframe { inset: 50%; width: var(--width); height: var(--height); transform: translate(-50%, -50%) scale(var(--scale)); }
@@ -245,11 +242,10 @@
       const height = Number.parseInt(this.getAttribute("height"), 10);
       const { query, run } = this.#link();
       const kind = query.get("ui") + (/[?&](runs|vary|measure|goal)=/.test(run) ? " experiment" : "");
-      const heights = HEIGHTS[kind] ?? HEIGHTS[query.get("ui")] ?? HEIGHTS.full;
-      const isPlayer = kind === "player" || kind === "diagram";
-      const [reserved, least] = height > 0 ? [`${height}px`, `${height}px`] : [heights[0], isPlayer && this.#needed ? `${this.#needed}px` : heights[1]];
+      const usual = HEIGHTS[kind] ?? HEIGHTS[query.get("ui")] ?? HEIGHTS.full;
+      const [reserved, least] = height > 0 ? [`${height}px`, `${height}px`] : [usual, `${this.#needed ?? 0}px`];
       // The player has the layout of its image, so it is scaled as that is.
-      const image = isPlayer && this.#frame && this.querySelector("[data-image] img");
+      const image = (kind === "player" || kind === "diagram") && this.#frame && this.querySelector("[data-image] img");
       const size = image ? measure(image) : {};
       const lengths = { reserved, least, width: `${size.width}px`, height: `${size.height}px`, scale: size.scale };
       for (const name in lengths) box.style.setProperty(`--${name}`, lengths[name]);
@@ -307,7 +303,7 @@
 
     /** Loads the program when the reader points at the image or focuses it, and plays at a click. */
     #expectReader(signal) {
-      const on = (kind, act) => this.addEventListener(kind, act, { signal });
+      const on = (kind, act, capture) => this.addEventListener(kind, act, { signal, capture });
       const prepare = () => this.hasAttribute("loading") || !this.#hasImage() || this.#open();
       let hover;
       on("pointermove", ({ pointerType, movementX, movementY }) => {
@@ -318,8 +314,10 @@
       on("focusin", prepare);
       on("click", (event) => {
         const link = event.target.closest("a");
-        const isForLink = link && (!link.querySelector("img") || event.ctrlKey || event.metaKey || event.shiftKey);
-        if (isForLink || !this.#box.matches(".waiting, .loading")) return;
+        if ((link && !link.querySelector("img")) || !this.#box.matches(".waiting, .loading")) return;
+        // Captured and stopped, or a lightbox would enlarge the image in front of the player.
+        event.stopPropagation();
+        if (link && (event.ctrlKey || event.metaKey || event.shiftKey)) return;
         event.preventDefault();
         if (this.#isCueing && !this.#download.why) return;
         if (this.#download.why && !this.#isStarted) this.#reopen();
@@ -334,7 +332,7 @@
           // The keyboard follows the button that has gone. After a pointer's click, the keys stay with the page.
           if (event.detail === 0) this.#frame?.focus();
         });
-      });
+      }, true);
     }
 
     /** The run, and its display options. A whole link has both, and attributes override its options. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { ROOT } from "../native.mjs";
 import { BASE, GZIP } from "../server.mjs";
-import { button, open, openTab, PICTURE, reach, simulated, state } from "../acts.mjs";
+import { button, node, open, openTab, PAUSE, PICTURE, reach, simulated, state } from "../acts.mjs";
 
 const DIALOG = "dialog[open]";
 const AGAIN = "[role=alert] >> role=button|Try again";
@@ -34,15 +34,54 @@ export default [
     },
   },
   {
-    name: "chunks: a figure fetches the means to edit when its reader shows intent, and not before",
+    name: "chunks: a figure fetches the means to edit when its reader edits, and then offers Undo",
+    tab: { width: 688, height: 500 },
     async run(tab) {
-      await open(tab, "paxos.duel?seed=42", "?embed=1&ui=player");
-      await tab.evaluate(() => window.splitbrain.play());
+      await open(tab, "paxos.crash", "?embed=1&ui=player");
+      // The next test holds these to their budget.
+      const watched = fetched(tab);
+      await tab.click(".transport >> role=button|Play");
       await reach(tab, "playing", (now) => now.time > 0);
-      assert.ok(!fetched(tab).some((name) => ["editing", "shared_editing", "clients"].includes(name)), fetched(tab).join(" "));
-      assert.equal(tab.requests.filter((url) => url.endsWith(".css")).length, 1);
+      await tab.click(PAUSE);
+      await tab.drag("[role=slider]", [0.5, 0.5], [0.2, 0.5]);
+      await tab.page.mouse.move(300, 150, { steps: 20 });
+      await tab.page.mouse.click(4, 60);
       await tab.press("Tab");
-      await reach(tab, "the download", (now) => now.drawn && fetched(tab).includes("editing"));
+      await tab.frames(10);
+      assert.deepEqual(fetched(tab), watched);
+      assert.equal(tab.requests.filter((url) => url.endsWith(".css")).length, 1);
+      const faults = () => tab.evaluate(async () => JSON.stringify((await window.splitbrain.getScenario()).faults));
+      let deliver;
+      const delivered = new Promise((resolve) => (deliver = resolve));
+      await tab.page.route(/\/editing-/, (route) => delivered.then(() => route.continue()));
+      await tab.click(node("A2"));
+      assert.equal(await tab.text(".foot [role=status]"), "Loading…");
+      deliver();
+      await tab.find(".menu >> role=button|Crash");
+      const before = await faults();
+      await tab.click(".menu >> role=button|Crash");
+      await simulated(tab);
+      assert.notEqual(await faults(), before);
+      await tab.until("a scrubber that ends at the last note", () => document.querySelector("[role=slider]").ariaValueMax < 2000);
+      await tab.click(button("Undo"));
+      assert.equal(await faults(), before);
+    },
+  },
+  {
+    name: "chunks: the front page fetches ahead at intent, and not where the reader saves data",
+    tab: { shared: false },
+    async run(tab) {
+      const isAhead = () => fetched(tab).some((name) => ["editing", "full_page", "figure"].includes(name));
+      for (const savesData of [false, true]) {
+        if (savesData) await tab.page.addInitScript(() => Object.defineProperty(navigator.connection, "saveData", { value: true }));
+        tab.requests.length = 0;
+        await tab.goto(`${BASE}?saves=${savesData}`);
+        await simulated(tab);
+        assert.ok(!isAhead(), fetched(tab).join(" "));
+        await tab.press("Tab");
+        await tab.frames(10);
+        await reach(tab, "the downloads", (now) => now.drawn && isAhead() !== savesData);
+      }
     },
   },
   {

@@ -130,7 +130,7 @@ export default [
     },
   },
   {
-    name: "deployment: a figure says nothing of what it fetched ahead, and goes on when it is edited",
+    name: "deployment: a figure whose editing code is gone reloads, and goes on with the edit",
     tab: { width: 1024, height: 800 },
     async run(tab, { server }) {
       await tab.goto("/elements.html");
@@ -142,9 +142,6 @@ export default [
       // Until then it is still fetching what it needs, and would reload for that.
       await tab.until("the whole figure", () => window.splitbrain.getState().link && window.splitbrain.getState().drawn, null, frame);
       deploy(server);
-      await tab.point("#one").then(({ x, y }) => tab.page.mouse.move(x, y, { steps: 3 }));
-      await tab.until("the failure", () => document.querySelector("link[data-gone=true]") && window.splitbrain.getState().drawn, null, frame);
-      assert.equal(await frame.evaluate(() => document.querySelectorAll("[role=alert]").length), 0);
       const faults = await tab.evaluate(async () => {
         await document.getElementById("one").inject({ crash: { node: "A1" } });
         return (await document.getElementById("one").getScenario()).faults;

@@ -71,6 +71,9 @@ fn a_figure_whose_height_is_given_has_no_overlap() {
 }
 
 mod thorough {
+    use splitbrain::presentation::grid::has_grid;
+    use splitbrain::presentation::narration::reading::named_nodes;
+    use splitbrain_draw::figure::FigureKind;
     use splitbrain_render::options::{LANGS, Options, View};
 
     use super::*;
@@ -79,6 +82,29 @@ mod thorough {
     fn least_font(svg: &str) -> f64 {
         let sizes = svg.split(" font-size=\"").skip(1).filter_map(|rest| rest.split('"').next());
         sizes.filter_map(|size| size.trim_end_matches("px").parse().ok()).fold(16.0, f64::min)
+    }
+
+    /// A grid has no room for names, and the rows of a comparison have no nodes.
+    fn assert_phone_shows_what_is_told(playing: &Playing, figure: &PlayerFigure, story: &str) {
+        let [side] = &figure.sides[..] else { return };
+        let cluster = side.player.cluster();
+        let size = Size::new(WIDTHS[0], figure.height(WIDTHS[0]));
+        let layout = figure.scene(size, &playing.frame(Default::default())).layout;
+        assert!(layout.panes.iter().any(|pane| !pane.has_bits), "{story}");
+        assert!(layout.band.is_some_and(|band| band.bottom <= 640.0), "{story}: {layout:?}");
+        if has_grid(cluster) || figure.of != FigureKind::Cluster {
+            return;
+        }
+        let options = Options { view: Some(View::Player), width: 327, ..Options::default() };
+        let end = moment_at(side.player, playing.end);
+        let svg = playing.draw(Some(end), &options, ("", ""), Drawings::ALL).expect("drawn").svg;
+        // Only a node's name is centred on its shape, and so has no `x`.
+        let names: Vec<&str> = svg.split("<text").filter(|text| text.starts_with(" y=")).collect();
+        for node in playing.narration.notes.iter().flat_map(|it| named_nodes(&it.text.en, cluster))
+        {
+            let name = format!(">{}<", cluster.nodes[node.index()].name);
+            assert!(names.iter().any(|text| text.contains(&name)), "{story}: {name}");
+        }
     }
 
     #[test]
@@ -103,6 +129,7 @@ mod thorough {
                         assert!(placed.all(|it| it.is_some_and(|it| it.scale > 0.93)), "{what}");
                     }
                 }
+                assert_phone_shows_what_is_told(playing, figure, entry.id);
                 // The plugins draw 360 px for a phone's column of 327.
                 let options =
                     Options { view: Some(View::Player), width: 360, lang, ..Options::default() };

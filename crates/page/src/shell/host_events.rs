@@ -16,7 +16,6 @@ use crate::state::faults::FaultMsg;
 use crate::state::model::{Model, Run};
 use crate::state::msg::Msg;
 use crate::state::options::Layer;
-use crate::state::settings::Layout;
 
 /// The height in CSS pixels of a figure that shows the whole page.
 const WHOLE: u32 = 760;
@@ -61,7 +60,10 @@ pub fn since(
     let height = match (model.experiment(), model.run()) {
         (Some(experiment), _) => {
             add_runless_events(last, model, experiment.title.get(model.settings.lang), &mut events);
-            experiment_height(model)
+            match model.layer() {
+                Layer::Full => WHOLE,
+                Layer::Player | Layer::Diagram => model.experiments.height.unwrap_or(last.height),
+            }
         }
         (None, Some(run)) => {
             add_run_events(last, model, run, &mut events);
@@ -176,21 +178,6 @@ fn height(last: &mut HostSnapshot, model: &Model, drawings: Drawings) -> u32 {
         Layer::Full => WHOLE,
         _ if last.measured.replace(key) == Some(key) => last.height,
         Layer::Player | Layer::Diagram => figure::source::height(model, drawings),
-    }
-}
-
-/// The height in CSS pixels that suits an embedded experiment: its plot, and room for labels,
-/// buttons and the summary, which wrap where it is narrow.
-fn experiment_height(model: &Model) -> u32 {
-    let plot = ((model.settings.width * 0.4) as u32).clamp(190, 270);
-    let (labels, summary) = match model.settings.layout {
-        Layout::Narrow => (240, 160),
-        Layout::Medium | Layout::Wide => (200, 120),
-    };
-    match model.layer() {
-        Layer::Diagram => plot + labels,
-        Layer::Player => plot + labels + summary,
-        Layer::Full => WHOLE,
     }
 }
 

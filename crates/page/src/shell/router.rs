@@ -4,7 +4,7 @@
 use crate::features::notices::update::refuse_edit;
 use crate::features::{notices, open, panels, playback, search, settings};
 use crate::shell::chunks::{
-    CODE, DEFERRED, EXPERIMENT, TRACE_IMPORT, VIEWING, editing, loaded, open_test,
+    CODE, DEFERRED, EDITING, EXPERIMENT, TRACE_IMPORT, VIEWING, editing, loaded, open_test,
 };
 use crate::state::edits::EditMsg;
 use crate::state::experiments::ExperimentMsg;
@@ -14,6 +14,7 @@ use crate::state::msg::{Cmd, Msg, Outcome};
 use crate::state::options::Layer;
 use crate::state::playback::PlaybackMsg;
 use crate::state::ring::RingMsg;
+use crate::state::selection::SelectionMsg;
 use crate::state::sharing::ExportMsg;
 use crate::state::story::StoryMsg;
 
@@ -29,7 +30,10 @@ pub fn update(model: &mut Model, msg: Msg) -> Vec<Cmd> {
     if let Some(viewing) = VIEWING.get() {
         (viewing.check_provenance)(model);
     }
-    outcome.unwrap_or_else(|file| vec![Cmd::Fetch { file, then: Box::new(msg) }])
+    outcome.unwrap_or_else(|file| {
+        model.notices.has_awaited_editing |= file == EDITING.file;
+        vec![Cmd::Fetch { file, then: Box::new(msg) }]
+    })
 }
 
 fn route(model: &mut Model, msg: &Msg) -> Outcome {
@@ -82,6 +86,8 @@ fn route(model: &mut Model, msg: &Msg) -> Outcome {
         (Msg::Playback(msg), _) => play(model, msg.clone()),
         (Msg::Ring(msg), _) => (editing()?.ring)(model, msg.clone()),
         (Msg::Search(msg), _) => follow_up(search::update::update(model, msg.clone()), model),
+        // Nothing can be selected before that chunk is here.
+        (Msg::Selection(SelectionMsg::Deselected), _) if editing().is_err() => Vec::new(),
         (Msg::Selection(msg), _) => (editing()?.selection)(model, msg.clone()),
         (Msg::Settings(msg), _) => settings::update::update(model, msg.clone()),
         (Msg::Side(msg), _) => (editing()?.sides)(model, msg.clone()),

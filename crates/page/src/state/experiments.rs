@@ -13,6 +13,8 @@ pub struct Experiments {
     /// The state of the chunk `experiment`, type-erased; `None` until an experiment is opened.
     pub state: Option<Box<dyn Any>>,
     pub shown: ShownExperiment,
+    /// The height in CSS pixels that the figure needs; `None` until it is drawn.
+    pub height: Option<u32>,
 }
 
 /// What the address bar, the Share dialog and scripts know of the experiment.
@@ -39,6 +41,10 @@ pub enum ExperimentMsg {
     Returned,
     /// A figure has scrolled into view.
     Seen,
+    /// A figure needs this height, in CSS pixels.
+    Measured {
+        height: u32,
+    },
     Edited {
         field: Field,
         text: String,

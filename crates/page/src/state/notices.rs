@@ -9,6 +9,8 @@ pub struct Notices {
     pub problem: Option<Problem>,
     pub banner: Option<LocalizedText>,
     pub failed_download: Option<FailedDownload>,
+    /// Whether a message has had to wait for the chunk `editing`.
+    pub has_awaited_editing: bool,
     /// The sentence for screen readers.
     pub announcement: String,
 }

@@ -17,7 +17,6 @@ use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::state::model::SharedPlayer;
-use crate::state::story_index::Story;
 
 /// How much of the page is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -125,8 +124,6 @@ pub struct GalleryFacts {
     pub lesson: Lesson,
     pub source: Option<&'static Source>,
     pub experiment: Option<&'static ExperimentStory>,
-    /// The story that follows on the path.
-    pub next: Option<Story>,
     /// Whether the reader is asked to break something, so that the tools are shown from the start.
     pub is_challenge: bool,
     pub is_exercise: bool,
@@ -138,7 +135,6 @@ impl Default for GalleryFacts {
             lesson: Lesson::NONE,
             source: None,
             experiment: None,
-            next: None,
             is_challenge: false,
             is_exercise: false,
         }

@@ -169,7 +169,6 @@ pub struct EditingViews {
     pub after_end: DrawSide,
     /// The next step of a lesson.
     pub try_next: DrawSide,
-    pub keep_running: DrawSide,
     pub consequence: DrawConsequence,
     /// The menu under the title.
     pub title_menu: DrawSide,

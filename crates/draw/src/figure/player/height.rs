@@ -1,13 +1,14 @@
 //! The height at which nothing in a figure has to be scaled down or left out.
 
 use splitbrain_layout::Size;
+use splitbrain_presentation::internal::script_words::variables;
 use splitbrain_presentation::player::Moment;
 
 use crate::figure::FigureKind;
 use crate::figure::player::fit::PICTURE_MIN;
 use crate::figure::player::layout::TRANSPORT_HEIGHT;
 use crate::figure::player::stage::Card;
-use crate::figure::player::{Layout, Pane, PlayerFigure, band, logs, rows, table};
+use crate::figure::player::{Layout, NARROW, Pane, PlayerFigure, band, logs, rows, table};
 
 /// A height at which everything has room.
 const AMPLE: f64 = 12_000.0;
@@ -18,8 +19,9 @@ const LANE_HEIGHT: f64 = 52.0;
 const AROUND_LANES: f64 = 118.0;
 /// The same for the nodes of a picture, with their labels.
 const NODE_HEIGHT: f64 = 10.0;
+const VARIABLE_HEIGHT: f64 = 20.0;
 const AROUND_NODES: f64 = 198.0;
-/// A figure grows for so many nodes.
+/// A figure grows for so many nodes, and as many variables.
 const NODES_MAX: usize = 12;
 
 /// The height of most players of this width, which `www/embed.js` reserves.
@@ -60,7 +62,10 @@ impl PlayerFigure<'_> {
                 }
         });
         let of_rows = layout.rows.map(|room| room.height() - rows::height(self, width));
-        AMPLE - layout.panes.iter().map(of_pane).chain(of_card).chain(of_rows).fold(AMPLE, f64::min)
+        // A picture above a card has a fixed height.
+        let is_fixed = width < NARROW && layout.card.is_some();
+        let panes = layout.panes.iter().filter(|pane| pane.has_bits || !is_fixed);
+        AMPLE - panes.map(of_pane).chain(of_card).chain(of_rows).fold(AMPLE, f64::min)
     }
 }
 
@@ -71,7 +76,9 @@ fn pane_spare(figure: &PlayerFigure, pane: &Pane, at: Moment) -> f64 {
         _ if pane.has_bits => figure.placement(pane, at).map_or(0.0, |it| it.size.height),
         FigureKind::Spacetime => AROUND_LANES + LANE_HEIGHT * nodes as f64,
         FigureKind::Cluster | FigureKind::Ring => {
-            (AROUND_NODES + NODE_HEIGHT * nodes as f64).max(PICTURE_MIN.height)
+            let variables = variables(figure.sides[pane.side].player, at).len().min(NODES_MAX);
+            (AROUND_NODES + NODE_HEIGHT * nodes as f64 + VARIABLE_HEIGHT * variables as f64)
+                .max(PICTURE_MIN.height)
         }
     };
     pane.room.height() - needed

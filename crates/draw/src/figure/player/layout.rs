@@ -18,6 +18,9 @@ const LINK_WIDTH: f64 = 26.0;
 /// The share of the width that a card has.
 const CARD_SHARE: f64 = 0.48;
 const BITS_SHARE: f64 = 0.64;
+/// The height of a picture above a card. With its note, it fits the screen of a phone.
+const NARROW_PICTURE_HEIGHT: f64 = 340.0;
+const CARD_HEIGHT_MIN: f64 = 80.0;
 const CHIP_HEIGHT: f64 = 22.0;
 const HEADING_HEIGHT: f64 = 42.0;
 
@@ -59,6 +62,9 @@ impl Layout {
         let Size { width, height } = size;
         let mut layout = Layout::default();
         let mut room = Rect::new(0.0, 0.0, width, height);
+        layout.chips = chips(&figure.rules_off, &room);
+        let top = layout.chips.last().map_or(0.0, |chip| chip.bottom);
+        room.top = top;
         let mut take = |height: f64| {
             room.bottom -= height;
             Rect::new(0.0, room.bottom, width, height)
@@ -68,11 +74,19 @@ impl Layout {
         }
         // The picture comes first where room is short.
         let spare = (height - TRANSPORT_HEIGHT - PICTURE_MIN.height).max(band::LOW);
-        let band = figure.band_height(width).filter(|_| height >= 260.0);
-        layout.band = band.map(|wanted| take(wanted.min(spare)));
+        let band = figure.band_height(width).filter(|_| height >= 260.0).map(|it| it.min(spare));
+        // On a phone the card goes below the note, and has the height that the others leave.
+        if let Some(card) = card.filter(|_| width < NARROW) {
+            let bottom = layout.transport.map_or(height, |it| it.bar.top);
+            let left = bottom - top - NARROW_PICTURE_HEIGHT - band.unwrap_or(0.0);
+            if left >= CARD_HEIGHT_MIN {
+                layout.add_card(card, inset(&take(left), GAP, GAP));
+            }
+        }
+        layout.band = band.map(take);
         match figure.sides.len() {
             _ if figure.has_rows => layout.rows = Some(room),
-            1 => layout.add_single(figure, room, card),
+            1 => layout.add_single(figure, room, card.filter(|_| width >= NARROW)),
             _ => layout.add_sides(figure, &room),
         }
         layout
@@ -84,23 +98,22 @@ impl Layout {
         self.band.filter(band::has_foot).as_ref().map(band::foot)
     }
 
-    fn add_single(&mut self, figure: &PlayerFigure, mut room: Rect, card: Option<&Card>) {
-        self.chips = chips(&figure.rules_off, &room);
-        room.top = self.chips.last().map_or(room.top, |chip| chip.bottom);
-        let is_narrow = room.width() < NARROW;
-        // A phone shows bits and logs in place of the picture, and no other table.
-        let Some(card) = card.filter(|card| !is_narrow || !matches!(card, Card::Table(_))) else {
-            return self.add_picture(figure, 0, room);
-        };
-        let has_bits = matches!(card, Card::Bits);
-        let share = if has_bits { BITS_SHARE } else { CARD_SHARE };
-        let mut edge = inset(&room, GAP, GAP);
-        if !is_narrow {
-            edge.left = (room.width() * (1.0 - share)).floor().max(PICTURE_MIN.width);
-            self.add_picture(figure, 0, Rect { right: edge.left, ..room });
-        }
-        if has_bits {
-            self.panes.push(Pane { side: 0, has_bits, room: inset(&edge, 6.0, 6.0), legend: 0.0 });
+    fn add_single(&mut self, figure: &PlayerFigure, room: Rect, card: Option<&Card>) {
+        let Some(card) = card else { return self.add_picture(figure, 0, room) };
+        let share = if matches!(card, Card::Bits) { BITS_SHARE } else { CARD_SHARE };
+        let left = (room.width() * (1.0 - share)).floor().max(PICTURE_MIN.width);
+        self.add_picture(figure, 0, Rect { right: left, ..room });
+        self.add_card(card, Rect { left, ..inset(&room, GAP, GAP) });
+    }
+
+    fn add_card(&mut self, card: &Card, edge: Rect) {
+        if matches!(card, Card::Bits) {
+            self.panes.push(Pane {
+                side: 0,
+                has_bits: true,
+                room: inset(&edge, 6.0, 6.0),
+                legend: 0.0,
+            });
         }
         self.card = Some(edge);
     }

@@ -12,6 +12,7 @@ use crate::state::editor::EditorMsg;
 use crate::state::explorer::{Explorer, Task};
 use crate::state::gallery::has_seen;
 use crate::state::model::Run;
+use crate::state::story_index::next_of_path;
 use crate::ui::context::RenderContext;
 
 /// Draws an exercise's question, properties and verdict above the script. Empty for other scripts.
@@ -35,7 +36,7 @@ pub fn exercise(context: &RenderContext, script: &str) -> Html {
     let verdict = is_searched.then(|| verdict(&model.explorer, script, holds(&hold)));
     let is_proved = verdict == Some(words::SOLVED);
     let was_solved = run.edited().base.is_some_and(|id| has_seen(&model.gallery.seen, id));
-    let next = model.story.facts.next.filter(|_| was_solved);
+    let next = run.edited().base.filter(|_| was_solved).and_then(next_of_path);
     let begun = run.edited().base.and_then(|id| begun(&model.editor.exercises_begun, id));
     let begun = begun.filter(|begun| begun.text != script && draft.is_none());
     html! {

@@ -2,6 +2,7 @@
 //! in one, or a single plot as a figure.
 
 use splitbrain_draw::memo::{memo, memo_with_hooks};
+use splitbrain_draw::surface::use_size;
 use splitbrain_experiment::limits::{RUNS_MAX, TOTAL_RUNS_MAX};
 use splitbrain_experiment::tuner::Tuner;
 use yew::functional::Hook;
@@ -26,11 +27,21 @@ use crate::state::story::Mode;
 use crate::ui::context::UiContext;
 use crate::ui::strings;
 
+/// The pixels that a figure needs for its borders, and because measured sizes are rounded down.
+const FIGURE_SLACK: u32 = 4;
+
 #[derive(PartialEq)]
 struct ArrivalProps {
     ui: UiContext,
     /// Whether the reader comes back from one of the runs.
     is_return: bool,
+}
+
+#[derive(PartialEq)]
+struct FigureProps {
+    ui: UiContext,
+    body: Html,
+    controls: Html,
 }
 
 pub fn page(ui: &UiContext, model: &Model) -> Html {
@@ -255,34 +266,58 @@ fn figure(ui: &UiContext, model: &Model, state: &State) -> Html {
     let job = state.job.borrow();
     let is_player = model.layer() == Layer::Player;
     let report = job.tuner.as_ref().and_then(Tuner::report);
+    let body = html! {
+        <>
+            <h1 class="hidden">{ ui.localized(&model.experiments.shown.title) }</h1>
+            { one_plot(ui, state, is_player) }
+            if is_player {
+                { band(ui, state) }
+                if let Some(report) = report {
+                    <p class="tuned">
+                        <b>{ report.headline().get(ui.lang).to_string() }</b>
+                        for sentence in report.sentences() {
+                            { " " }{ sentence.get(ui.lang).to_string() }
+                        }
+                    </p>
+                }
+                { failed_runs(ui, state) }
+            }
+        </>
+    };
+    let controls = html! {
+        <>
+            if job.status == Status::Done {
+                { open_button(ui, state) }
+                <span class="grow" />
+            } else {
+                { control(ui, &job) }
+                { progress(ui, &job) }
+            }
+            { open_full(ui, model) }
+        </>
+    };
+    let parts = FigureProps { ui: ui.clone(), body, controls };
+    memo_with_hooks("measured".into(), |props, ctx| use_measured(props).run(ctx), parts)
+}
+
+/// Draws the parts of a figure and reports their height, which depends on how the text wraps.
+#[hook]
+fn use_measured(props: &FigureProps) -> Html {
+    let body = use_node_ref();
+    let foot = use_node_ref();
+    let body_size = use_size(&props.ui.surface, &body, (0.0, 0.0));
+    let foot_size = use_size(&props.ui.surface, &foot, (0.0, 0.0));
+    let measured = (body_size.1 + foot_size.1) as u32;
+    let send = props.ui.send.clone();
+    use_effect_with(measured, move |_| {
+        if measured > 0 {
+            send.emit(ExperimentMsg::Measured { height: measured + FIGURE_SLACK }.into());
+        }
+    });
     html! {
         <>
-            <main>
-                <h1 class="hidden">{ ui.localized(&model.experiments.shown.title) }</h1>
-                { one_plot(ui, state, is_player) }
-                if is_player {
-                    { band(ui, state) }
-                    if let Some(report) = report {
-                        <p class="tuned">
-                            <b>{ report.headline().get(ui.lang).to_string() }</b>
-                            for sentence in report.sentences() {
-                                { " " }{ sentence.get(ui.lang).to_string() }
-                            }
-                        </p>
-                    }
-                    { failed_runs(ui, state) }
-                }
-            </main>
-            <footer class="transport">
-                if job.status == Status::Done {
-                    { open_button(ui, state) }
-                    <span class="grow" />
-                } else {
-                    { control(ui, &job) }
-                    { progress(ui, &job) }
-                }
-                { open_full(ui, model) }
-            </footer>
+            <main><div ref={body} class="figure-body">{ props.body.clone() }</div></main>
+            <footer ref={foot} class="transport">{ props.controls.clone() }</footer>
         </>
     }
 }

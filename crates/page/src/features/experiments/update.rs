@@ -21,6 +21,10 @@ pub fn update(model: &mut Model, msg: ExperimentMsg) -> Outcome {
             let experiment = state.experiment();
             return Ok(open::visit(model, experiment));
         }
+        ExperimentMsg::Measured { height } => {
+            model.experiments.height = Some(height);
+            return Ok(Vec::new());
+        }
         ExperimentMsg::Progressed => state.refresh(),
         // The message waited for a chunk, and the user has since left the view.
         _ if !is_shown => return Ok(Vec::new()),

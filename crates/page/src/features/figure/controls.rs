@@ -7,11 +7,15 @@ use yew::prelude::*;
 
 use crate::features::figure::view::place;
 use crate::features::playback::strings::TRANSPORT;
+use crate::features::story::keep_running;
 use crate::features::story::strings::{NOTE_BACK, NOTE_NEXT};
+use crate::state::edits::EditMsg;
 use crate::state::playback::PlaybackMsg;
 use crate::ui::context::{RenderContext, UiContext};
 use crate::ui::controls::icon::{Icon, picture};
 use crate::ui::strings;
+
+const LOADING: StaticText = StaticText::new("Loading…", "加载中…");
 
 pub struct Controls {
     ui: UiContext,
@@ -22,15 +26,21 @@ pub struct Controls {
     full_address: String,
     /// What to try once the run has ended.
     keep_running: Html,
+    can_undo: bool,
+    /// The reader waits for the code that edits.
+    is_loading: bool,
 }
 
 impl Controls {
     pub fn new(context: &RenderContext) -> Controls {
         let RenderContext { ui, model, run, derived, callbacks, .. } = *context;
+        // An edit makes a run as long as it takes to prove that nothing more happens.
+        let last_note = model.story.notes().last().filter(|_| model.is_users_run());
+        let told = last_note.map_or(run.until(), |note| note.moment.time);
         let props = yew::props!(ScrubberProps {
             surface: ui.surface.clone(),
             lang: ui.lang,
-            until: run.until(),
+            until: if model.is_endless() { run.until() } else { told.max(run.playhead.time) },
             time: run.playhead.time,
             glide: context.gliding(|views| views.gliding_handle),
             unit: run.cluster.unit,
@@ -45,9 +55,13 @@ impl Controls {
             is_playing: model.playback.playing,
             scrubber: scrubber(props),
             clock: clock(derived.clock, run.cluster.unit),
+            can_undo: !model.edits.undo.is_empty(),
+            is_loading: model.notices.has_awaited_editing
+                && context.loaded.editing.is_none()
+                && model.notices.failed_download.is_none(),
             full_address: context.full_address(),
             keep_running: if has_ended {
-                context.editing(|views| views.keep_running)
+                keep_running::button(context)
             } else {
                 html! {}
             },
@@ -75,11 +89,15 @@ impl Controls {
                         if frame.violation.is_empty() {
                             <div class="try-next">{ self.keep_running.clone() }</div>
                         }
+                        { self.edit_status() }
                         if is_wide {
                             { step(Icon::Back, NOTE_BACK, -1) }
                             { step(Icon::On, NOTE_NEXT, 1) }
                         }
                     </div>
+                }
+                if foot.is_none() {
+                    <div class="foot corner">{ self.edit_status() }</div>
                 }
                 <footer class="transport" aria-label={ui.t(TRANSPORT)}>
                     { self.button("tbtn play", icon, label, PlaybackMsg::PlayToggled) }
@@ -88,6 +106,20 @@ impl Controls {
                 <div class="on-bar" style={place(&transport.track)}>{ self.scrubber.clone() }</div>
                 <b class="on-bar" style={place(&transport.clock)}>{ &self.clock }</b>
             </>
+        }
+    }
+
+    /// A sign that the first edit waits for its code, or the button that takes an edit back.
+    fn edit_status(&self) -> Html {
+        let ui = &self.ui;
+        html! {
+            if self.is_loading {
+                <b role="status">{ ui.t(LOADING) }</b>
+            } else if self.can_undo {
+                <button type="button" onclick={ui.on_click(EditMsg::Undone)}>
+                    { ui.t(strings::UNDO) }
+                </button>
+            }
         }
     }
 

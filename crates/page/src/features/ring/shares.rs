@@ -95,7 +95,10 @@ pub(super) fn width(part: u64, longest: u64) -> String {
 
 /// The second part is invisible but for its end, which marks the fair share.
 fn bar(lang: Lang, share: &Share, longest: u32) -> Html {
-    let [own, fair] = [share.ppm, share.fair_ppm].map(|ppm| width(ppm.into(), longest.into()));
+    // The compositor can animate a scale, but not a width.
+    let own =
+        format!("width:100%;scale:{}% 1", u64::from(share.ppm) * 100 / u64::from(longest.max(1)));
+    let fair = width(share.fair_ppm.into(), longest.into());
     html! {
         <span class="bar" aria-hidden="true">
             <i style={own} />

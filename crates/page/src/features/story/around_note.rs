@@ -14,7 +14,7 @@ use crate::state::model::Dialog;
 use crate::state::msg::Msg;
 use crate::state::panels::Dropdown;
 use crate::state::story::{StoryMsg, ViolationStage};
-use crate::state::story_index::minutes;
+use crate::state::story_index::{minutes, next_of_path};
 use crate::ui::context::RenderContext;
 use crate::ui::controls::dropdown::dropdown;
 use crate::ui::strings;
@@ -106,7 +106,7 @@ pub fn ended(context: &RenderContext) -> Html {
                     { ui.t(strings::EXPLORE) }
                 </button>
             }
-            if let Some(next) = model.story.facts.next.filter(|_| is_story) {
+            if let Some(next) = context.run.edited().base.filter(|_| is_story).and_then(next_of_path) {
                 <a class="button" href={format!("#{}", next.id)}>
                     { words::next_story(next.title, ui.lang) }{ " " }
                     <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::features::story::note_text::{marked, with_lead};
 use crate::features::story::strings as words;
 use crate::state::msg::Msg;
-use crate::state::panels::Dropdown;
+use crate::state::panels::{Dropdown, PanelMsg, Tab};
 use crate::state::playback::PlaybackMsg;
 use crate::state::settings::Layout;
 use crate::state::story::StoryMsg;
@@ -34,6 +34,12 @@ pub fn band(context: &RenderContext) -> Html {
     let note = model.story.note_now();
     let is_over = model.is_story_over();
     let has_ended = !model.is_endless() && model.is_at_last_note() && !model.has_test();
+    // What led to an ending is in Details, which a phone has as a tab of its own.
+    let why = PanelMsg::TabPicked { tab: Tab::Events };
+    let has_why = model.story.is_at_ending()
+        && model.story.rerun.is_some()
+        && !model.story.is_story()
+        && model.settings.layout != Layout::Narrow;
     html! {
         <section class="told-note" aria-label={ui.t(strings::STORY)}>
             <p data-scroll="y">
@@ -44,6 +50,11 @@ pub fn band(context: &RenderContext) -> Html {
                 }
             </p>
             <div class="acts">
+                if has_why {
+                    <button type="button" class="quiet" onclick={ui.on_click(why)}>
+                        { ui.t(words::WHY) }
+                    </button>
+                }
                 { context.editing(|views| views.try_next) }
                 if has_ended {
                     { context.editing(|views| views.after_end) }

@@ -28,7 +28,6 @@ use crate::features::story::{strings as words, update};
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, PageCmd};
 use crate::state::story::{GalleryFacts, LitKey, StoryState, ViolationStage, text_in_band};
-use crate::state::story_index::{Story, experiments, topics};
 
 /// Brings the notes up to date with the run and the playhead. Narration is incremental: if
 /// `has_time` turns false first, `in_progress` holds its state for the next call. `explain` is
@@ -234,7 +233,6 @@ fn facts(run: &Run) -> GalleryFacts {
         lesson,
         source: run.edited().base.and_then(catalog::source),
         experiment: run.edited().base.and_then(catalog::experiment_story),
-        next: run.edited().base.and_then(next_of_path),
         is_challenge,
         is_exercise,
     }
@@ -248,15 +246,6 @@ fn is_experiment_open(script: &Scenario) -> bool {
         let has_own = script.faults.iter().any(|fault| !changed.faults.contains(fault));
         let has_more = changed.faults.iter().any(|fault| !script.faults.contains(fault));
         !has_own && (!has_rules || has_more)
-    })
-}
-
-/// The story that follows on the path of the gallery.
-fn next_of_path(id: &str) -> Option<Story> {
-    let topics = topics();
-    let of_topics = topics.iter().map(|topic| topic.path(&topics));
-    of_topics.chain([experiments(&topics)]).find_map(|path: Vec<&Story>| {
-        path.into_iter().skip_while(|story| story.id != id).nth(1).copied()
     })
 }
 

@@ -66,8 +66,15 @@ fn on<E: JsCast + 'static>(target: &EventTarget, kind: &str, act: impl Fn(E) + '
 }
 
 /// Tells the store when the user first interacts with the page, so that it prefetches the chunk
-/// `editing`. Merely scrolling past a figure fires none of these events.
+/// `editing`. It does not if the user has asked the browser to save data.
 fn intent(document: &Document, store: &Rc<Store>) {
+    let member = |object, name: &str| js_sys::Reflect::get(&object, &name.into());
+    let saves_data = ["navigator", "connection", "saveData"]
+        .into_iter()
+        .try_fold(js_sys::global().into(), member);
+    if saves_data.is_ok_and(|it| it.as_bool() == Some(true)) {
+        return;
+    }
     for kind in ["pointermove", "pointerdown", "focusin", "keydown"] {
         let store = store.clone();
         on(document, kind, move |_: Event| store.expect_edits());

@@ -92,7 +92,7 @@ chunk! {
         },
     };
 
-    /// Editing, import and export. A figure fetches it only when its reader shows intent.
+    /// Editing, import and export. A figure fetches it only when its reader edits.
     pub static EDITING: Editing = "editing" of Editing {
         views: EditingViews {
             cutting: splitbrain_draw::cluster::gesture::cutting,
@@ -100,7 +100,6 @@ chunk! {
             above_note: story::around_note::above,
             after_end: story::around_note::ended,
             try_next: story::lesson::button,
-            keep_running: story::keep_running::button,
             consequence: splitbrain_draw::spacetime::consequence::draw,
             title_menu: story::menu::menu,
             explanation: features::panels::explanation::with_assumptions,
@@ -167,6 +166,7 @@ chunk! {
             full: full_page::full,
             diagram_or_table: lower_pane::diagram_or_table,
         },
+        styles: styles!("sides"),
         inspection: Inspection::ALL,
         refresh: |derived, model, run| {
             derived::panels::refresh(derived, model, run, open_test(model).map(|it| it.fault_marks))
@@ -395,8 +395,9 @@ pub fn loaded_drawings() -> Drawings {
 }
 
 /// The style sheets of the chunks that have loaded, in the order of the cascade.
-pub fn loaded_styles() -> [Option<Css>; 9] {
+pub fn loaded_styles() -> [Option<Css>; 10] {
     [
+        FULL_PAGE.get().map(|chunk| chunk.styles),
         RING.get().map(|chunk| chunk.styles),
         GRID.get().map(|chunk| chunk.styles),
         START.get().map(|(_, styles)| *styles),

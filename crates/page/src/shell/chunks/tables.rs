@@ -89,6 +89,7 @@ pub struct Editing {
 
 pub struct FullPage {
     pub views: FullPageViews,
+    pub styles: &'static str,
     pub inspection: Inspection<DynProtocol>,
     pub refresh: fn(&mut DerivedState, &Model, &Run) -> bool,
     pub window: fn(&WindowRequest, &dyn Player) -> Content,

@@ -19,7 +19,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     if model.notices.failed_download.is_some() {
         return Vec::new();
     }
-    let is_full = model.layer() == Layer::Full;
+    let is_full = is_full_page(model);
     let has_problem = model.notices.problem.is_some();
     // A figure of the cluster alone has no lanes.
     let has_lanes = is_full || panels::shows_no_picture(model) || model.dialog.is_some();
@@ -57,12 +57,14 @@ fn has_overlay(run: &Run) -> bool {
     !run.player.borrow().lanes().is_empty() || run.script().is_some_and(Script::annotates_diagram)
 }
 
-/// The chunks to prefetch: for printing, and for editing a figure. `has_intent` says whether the
-/// user has pointed at the page or focused it.
+/// The chunks to prefetch: for printing, and for what the front page leads to. `has_intent` says
+/// whether the user has pointed at the page or focused it. A figure prefetches nothing.
 pub fn chunks_ahead(model: &Model, has_intent: bool) -> impl Iterator<Item = &'static File> {
+    let will_edit = model.layer() == Layer::Full && model.is_open() && has_intent;
     let wanted = [
-        (FIGURE.file, model.run().is_some() && needs_full_page(model)),
-        (EDITING.file, model.is_open() && has_intent),
+        (FIGURE.file, model.run().is_some() && is_full_page(model)),
+        (FULL_PAGE.file, will_edit && model.place == Place::Start),
+        (EDITING.file, will_edit),
     ];
     wanted
         .into_iter()
@@ -72,7 +74,10 @@ pub fn chunks_ahead(model: &Model, has_intent: bool) -> impl Iterator<Item = &'s
 
 /// Whether the page shows the diagram, or may save a picture of it.
 fn needs_full_page(model: &Model) -> bool {
-    model.layer() == Layer::Full
-        || panels::shows_no_picture(model)
-        || model.dialog == Some(Dialog::Share)
+    is_full_page(model) || panels::shows_no_picture(model) || model.dialog == Some(Dialog::Share)
+}
+
+/// Whether a run has all its tools. That of the front page is only watched, like a figure.
+fn is_full_page(model: &Model) -> bool {
+    model.layer() == Layer::Full && model.place != Place::Start
 }
