@@ -82,6 +82,11 @@ impl<O: Object> Machine for Product<O> {
         operation.outcome != Outcome::Unknown && operation.action.only_reads()
     }
 
+    fn grows_state(&self, _action: u32) -> bool {
+        // A register's state is one value, and all others are on the heap.
+        std::mem::needs_drop::<O::State>()
+    }
+
     fn key(&self, action: u32) -> Option<u32> {
         Some(self.operations[action as usize].key)
     }

@@ -155,6 +155,10 @@ impl Machine for Collection {
         matches!(self.steps[action as usize], Step::Remove(None) | Step::Length(_))
     }
 
+    fn grows_state(&self, action: u32) -> bool {
+        matches!(self.steps[action as usize], Step::Add(_))
+    }
+
     fn bytes(&self) -> usize {
         self.states.bytes()
     }

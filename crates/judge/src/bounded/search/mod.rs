@@ -41,6 +41,11 @@ pub(crate) trait Machine {
         u32::MAX
     }
 
+    /// Whether repeating the action leads to ever more states, as a push does.
+    fn grows_state(&self, _action: u32) -> bool {
+        false
+    }
+
     /// The object that the action is on, if there are several. Actions on different ones commute.
     fn key(&self, _action: u32) -> Option<u32> {
         None

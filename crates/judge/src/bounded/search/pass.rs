@@ -20,7 +20,8 @@ pub(super) enum Plan {
     /// only in the timed-out operations they used, at most `variants` are kept.
     Explain { penalty: usize, horizon: usize, variants: usize },
     /// Visits all configurations between two positions, with an endless supply of each timed-out
-    /// operation. Operations that are pending at a `start` other than 0 may have taken effect.
+    /// operation that does not grow the state. Operations that are pending at a `start` other
+    /// than 0 may have taken effect.
     Refute { start: usize, end: usize },
 }
 
@@ -286,7 +287,6 @@ impl<'a> Pass<'a> {
     /// Lets one timed-out operation of each group take effect next.
     fn try_timeouts(&mut self, from: &Configuration) {
         let now = self.timeline.completed[from.position].response;
-        let is_counted = matches!(self.plan, Plan::Explain { .. });
         self.used.select(from.used);
         let keys = self.urgent_keys(from);
         for group in self.timeouts_at(from.position).iter().copied() {
@@ -304,7 +304,9 @@ impl<'a> Pass<'a> {
             }
             let state = self.machine.step(timeouts.action, from.state);
             let Some(state) = state.filter(|state| *state != from.state) else { continue };
-            let used = if is_counted { self.used.extend(from.used, group) } else { NOTHING };
+            let is_counted = matches!(self.plan, Plan::Explain { .. })
+                || self.machine.grows_state(timeouts.action);
+            let used = if is_counted { self.used.extend(from.used, group) } else { from.used };
             if !self.visit(Configuration { state, used, ..from.clone() }) && is_counted {
                 self.used.retract();
             }
@@ -367,7 +369,7 @@ impl<'a> Pass<'a> {
     fn remember(&mut self, next: &Configuration) -> bool {
         let variants = match self.plan {
             Plan::Explain { variants, .. } => variants,
-            Plan::Refute { .. } => 1,
+            Plan::Refute { .. } => usize::MAX,
         };
         let layer = &mut self.layers[next.position - self.first];
         let mut key = (next.done.clone(), next.state, 0);
