@@ -22,7 +22,7 @@ const material = (more) => `site_name: Test\nsite_url: ${SITE}\ntheme: {name: ma
 function figureIn(site, page) {
   const html = read(site, page);
   const [figure] = html.match(/<figure.*?<\/figure>/s) ?? assert.fail(html);
-  const addresses = [...figure.matchAll(/ (?:src|srcset|href)="([^"#]+)/g), ...html.matchAll(/="([^"]*embed\.(?:js|css))"/g)];
+  const addresses = [...figure.matchAll(/ (?:src|srcset|href)="([^"#?]+)/g), ...html.matchAll(/="([^"]*embed\.(?:js|css))"/g)];
   assert.ok(addresses.length >= 8, figure);
   for (const [, address] of addresses) {
     const { href } = new URL(address, SITE + page);

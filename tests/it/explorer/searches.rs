@@ -144,7 +144,7 @@ fn complaint(line: &Row) -> Option<String> {
     let known = player.cluster().properties.iter().find(|known| known.is_called(property));
     let title = known.expect("a violated property").title(Lang::En);
     let is_told = story.title.en == format!("Counterexample: {title}")
-        && last.starts_with(&format!("Violated: {title}"))
+        && last.replace(['“', '”'], "").starts_with(&format!("Violated: {title}"))
         && story.notes.iter().all(|note| !note.text.zh.is_empty());
     if !is_told {
         return Some(format!("{payload}: not told: {:?}, {last}", story.title.en));

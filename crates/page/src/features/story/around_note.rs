@@ -78,6 +78,7 @@ pub fn ended(context: &RenderContext) -> Html {
     let is_open = model.story.is_experiment_open && model.story.narration.violation.is_none();
     let is_changed = model.story.is_changed();
     let is_offered = ui.editable && (is_open || !is_changed);
+    let next = context.run.edited().base.filter(|_| is_story).and_then(next_of_path);
     html! {
         <div class="ended">
             if let Some(experiment) = model.story.facts.lesson.experiment.filter(|_| is_offered) {
@@ -106,7 +107,7 @@ pub fn ended(context: &RenderContext) -> Html {
                     { ui.t(strings::EXPLORE) }
                 </button>
             }
-            if let Some(next) = context.run.edited().base.filter(|_| is_story).and_then(next_of_path) {
+            if let Some(next) = next {
                 <a class="button" href={format!("#{}", next.id)}>
                     { words::next_story(next.title, ui.lang) }{ " " }
                     <small>{ gallery::strings::minutes(minutes(next.seconds), ui.lang) }</small>
