@@ -88,16 +88,15 @@ async function scrolls(tab) {
 
 async function prints(tab) {
   await tab.page.emulateMedia({ media: "print" });
-  const shown = await tab.evaluate(() => {
+  // The image for paper has no height until it has loaded.
+  await tab.until("the content in place of the frame", () => {
     const figure = document.querySelector("split-brain");
-    const words = figure.firstElementChild.getBoundingClientRect();
-    return [words.height > 0, figure.shadowRoot.querySelector("iframe").offsetHeight];
+    return figure.firstElementChild.getBoundingClientRect().height > 0 && figure.shadowRoot.querySelector("iframe").offsetHeight === 0;
   });
   // The image for paper has no time, which stands at the end of the controls.
   const isForPaper = async () => !/ ms<\/text><\/g><\/svg>/.test(await (await fetch(getComputedStyle(document.querySelector("split-brain img")).content.slice(5, -2))).text());
   if (await tab.count("split-brain img")) await tab.until("the image for paper", isForPaper);
   await tab.page.emulateMedia({ media: "screen" });
-  assert.deepEqual(shown, [true, 0]);
 }
 
 /** Before it is used, a figure is an image that fills its box, and no program is loaded. */
