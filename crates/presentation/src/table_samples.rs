@@ -13,7 +13,7 @@ const STEP_MIN_US: u64 = 1_000;
 #[derive(Default)]
 pub struct TableSamples {
     step_us: u64,
-    /// At each multiple of the step, the number of each plotted cell.
+    /// The samples, `step_us` apart from time 0. Each has the values of the plotted cells.
     taken: Vec<Vec<i64>>,
 }
 

@@ -84,7 +84,8 @@ mod thorough {
         sizes.filter_map(|size| size.trim_end_matches("px").parse().ok()).fold(16.0, f64::min)
     }
 
-    /// A grid has no room for names, and the rows of a comparison have no nodes.
+    /// Asserts that a phone shows the picture with its note, and each node that a note names.
+    /// Comparisons are skipped, and names are checked only where the cluster is drawn as a graph.
     fn assert_phone_shows_what_is_told(playing: &Playing, figure: &PlayerFigure, story: &str) {
         let [side] = &figure.sides[..] else { return };
         let cluster = side.player.cluster();

@@ -85,7 +85,8 @@ fn without_epoch(text: &str) -> String {
     epoch.replace_all(text, "$1$2").into_owned()
 }
 
-/// A new link to a script has gained the key `me`, without which it is the released link.
+/// A script's link without `me=local`, which the released program did not write. Any other text
+/// is returned unchanged.
 fn without_local_messages(text: String) -> String {
     if !text.starts_with("own?") || !text.contains("&me=local") {
         return text;

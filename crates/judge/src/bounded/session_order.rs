@@ -19,7 +19,7 @@ pub(crate) fn predecessors<A>(operations: &[Operation<A>]) -> Vec<Option<usize>>
     operations.iter().enumerate().map(predecessor).collect()
 }
 
-/// Whether some operation has a predecessor.
+/// Whether two operations of one session overlap, so that real time alone does not order them.
 pub(crate) fn has_overlaps<A>(operations: &[Operation<A>]) -> bool {
     predecessors(operations).iter().any(Option::is_some)
 }

@@ -30,7 +30,7 @@ pub struct Scope {
     /// The budget, as it follows a verdict.
     #[serde(skip)]
     pub budget: String,
-    /// The assumptions that the author did not write.
+    /// The lines below the verdict: what the search assumed although the script does not say so.
     #[serde(skip)]
     pub unstated: Vec<String>,
 }
