@@ -36,5 +36,6 @@ mod story_sources;
 mod story_wording;
 mod swim;
 mod timeouts;
+mod topic_colours;
 mod topic_links;
 mod tuner_oracle;
