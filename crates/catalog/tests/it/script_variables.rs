@@ -46,3 +46,13 @@ fn a_caption_or_a_table_takes_their_place() {
     assert_eq!(shown(&SCRIPT.replace("  on", "  caption n\n  on"), 10), []);
     assert_eq!(shown(&format!("{SCRIPT}table \"T\": [[\"n\"], [A.n]]"), 10), []);
 }
+
+#[test]
+fn a_count_marks_only_what_it_has_counted_however_the_violation_is_worded() {
+    let script = "node A * 2 {\n  let n = 0\n  on request { n += 1 }\n}\nask A2 at 10
+always \"none\": A.count(a => a.n > 0) < 1";
+    for script in [script.to_string(), format!("{script} else \"too many\"")] {
+        let expected = [("n = 0".into(), Plain), ("n = 1".into(), Violating)];
+        assert_eq!(shown(&script, 10), expected, "{script}");
+    }
+}

@@ -3,7 +3,7 @@
 use splitbrain_presentation::internal::script_view::{Emphasis, ShownVariable};
 use splitbrain_script::display::listed;
 use splitbrain_script::internal::holding;
-use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
+use splitbrain_script::interpreter::{self, PROPERTY_STEPS_MAX};
 use splitbrain_script::lexer::tokens;
 use splitbrain_script::program::{Program, Property as Declared, PropertyKind, Role, Storage};
 use splitbrain_script::value::Value;
@@ -113,8 +113,10 @@ fn culprits(
     let read = read_by(program, &broken, View::new(program, world, seen));
     // A count reads every node, but its evidence names only those that it has counted.
     let view = View::new(program, world, seen);
-    let evidence: String =
-        broken.iter().map(|it| view.evidence(&it.condition, &mut steps_left).en).collect();
+    let evidence: String = broken
+        .iter()
+        .map(|it| interpreter::evidence(&program.script, &it.condition, &view, &mut steps_left))
+        .collect();
     let is_witness = |(node, name): &(NodeId, &str)| {
         evidence.contains(&format!("{}.{name} ", program.script.node(node.0)))
     };
