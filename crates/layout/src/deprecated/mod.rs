@@ -7,5 +7,6 @@ pub mod cluster_map;
 pub mod cut_gesture;
 pub mod lane_bars;
 pub mod messages;
+pub mod over_time;
 pub mod partition_line;
 mod scene;

@@ -10,11 +10,14 @@ pub(crate) mod over_time;
 mod scale;
 mod scene;
 
-pub use over_time::over_time;
 pub use scene::{
     BASELINE, Cell, Cursor, DEPTHS, Dot, PlotSpec, Scene, Series, Target, TextRole, hatching,
 };
 use splitbrain_experiment::plot::PlotKind;
+
+#[doc(hidden)]
+#[expect(deprecated, reason = "the released path")]
+pub use crate::deprecated::over_time::over_time;
 
 /// Lays out a plot. Only a heat map with too many cells becomes wider than [`PlotSpec::width`].
 pub fn layout(spec: &PlotSpec) -> Scene {

@@ -13,12 +13,7 @@ const TICKS_WIDTH_MIN: f64 = 22.0;
 /// The number of line styles.
 pub const LINE_STYLES: usize = 5;
 
-/// Lays out a curve in the line style `style`, on a time axis that reaches `until`.
-pub fn over_time(curve: &[(Time, i64)], until: Time, style: usize, size: Size) -> Scene {
-    curves_over_time(&[curve], until, style, size)
-}
-
-/// Lays out curves on the same axes, in the line styles from `style` on.
+/// Lays out curves in the line styles from `style` on, on a time axis that reaches `until`.
 pub fn curves_over_time(curves: &[&[(Time, i64)]], until: Time, style: usize, size: Size) -> Scene {
     let highest = curves.iter().copied().flatten().map(|(_, number)| *number).fold(1, i64::max);
     let values = Scale::linear(0.0, highest as f64, Unit::Count, 2.0);
