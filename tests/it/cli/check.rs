@@ -160,6 +160,6 @@ fn the_properties_of_a_script_are_checked_in_every_schedule_that_it_allows() {
     let annotation = format!("::error file=lease.sb,line={line},title=writes come in the order");
     assert!(told.contains(&annotation), "{told}");
     assert!(told.contains("wrong.sb:3: the script\nwrong.sb:3:14: undefined variable"), "{told}");
-    assert!(told.ends_with("5 properties, 2 not as expected\n"), "{told}");
+    assert!(told.ends_with("4 properties and 1 script error, 2 not as expected\n"), "{told}");
     assert_eq!(output.status.code(), Some(1));
 }

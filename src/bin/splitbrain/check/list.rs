@@ -149,7 +149,7 @@ fn explore(
     let violated = meant.clone().find(|(result, _)| result.verdict == Verdict::Violated);
     let open = meant.clone().find(|(result, _)| matches!(result.verdict, Verdict::NotChecked(_)));
     let states = meant.map(|(result, _)| result.states).max().unwrap_or_default();
-    let clean = format!("no violation in {states} states with {}", findings.budget());
+    let clean = format!("no violation in {states} states");
     let plain = |verdict, text| Checked { verdict: Some(verdict), text, ..Checked::default() };
     let explained = |(result, explanation): (&PropertyResult, &Explanation)| {
         let text =

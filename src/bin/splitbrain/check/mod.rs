@@ -168,9 +168,14 @@ fn print_suite(suite: &Suite, args: &CheckArgs, out: &mut impl Write) -> Result<
 fn print_summary(suites: &[Suite], out: &mut impl Write) -> Result<(), CliError> {
     let checks = || suites.iter().flat_map(|suite| &suite.checks);
     let differ = checks().filter(|check| check.fails()).count();
-    let properties = checks().filter(|check| check.is_property).count();
-    let runs = checks().count() - properties;
-    let counts = [(runs, "run", "runs"), (properties, "property", "properties")];
+    let runs = checks().filter(|check| !check.is_property).count();
+    let properties = checks().filter(|check| check.is_property && check.verdict.is_some()).count();
+    let errors = checks().count() - runs - properties;
+    let counts = [
+        (runs, "run", "runs"),
+        (properties, "property", "properties"),
+        (errors, "script error", "script errors"),
+    ];
     let counts = counts.into_iter().filter(|(count, ..)| *count > 0);
     let counts = counts.map(|(n, one, many)| format!("{n} {}", if n == 1 { one } else { many }));
     Ok(writeln!(out, "{}, {differ} not as expected", Vec::from_iter(counts).join(" and "))?)
