@@ -113,10 +113,18 @@ impl ClientMessages {
             OperationEnd::Abandoned(crash) => crash.event,
             _ => at.applied,
         };
-        let shown = requests
+        let mut shown: Vec<Attempt> = requests
             .into_iter()
-            .map(|request| self.attempt(player, (request, number), &own, (at, heard_until)));
-        Some(Attempts { operation, shown: shown.collect(), left_out })
+            .map(|request| self.attempt(player, (request, number), &own, (at, heard_until)))
+            .collect();
+        if has_unasked_answer(&own, operation.client, (at, heard_until)) {
+            let committed = shown.iter().position(|it| matches!(it.fate, Fate::Committed(..)));
+            let received = shown.iter().position(|it| it.fate == Fate::Received);
+            if let Some(index) = committed.or(received) {
+                shown[index].told = Told::Answer;
+            }
+        }
+        Some(Attempts { operation, shown, left_out })
     }
 
     /// Works out the response to one request and its fate. A reply is attributed to the client's
@@ -177,6 +185,22 @@ impl ClientMessages {
         }
         Attempt { event, time, server, told, fate }
     }
+}
+
+/// Whether the client has heard from a server that none of its requests had reached. A new leader
+/// of Multi-Paxos or Viewstamped Replication answers for the entries that it has inherited.
+fn has_unasked_answer(
+    all: &[(MessageView, LogMessage)],
+    client: NodeId,
+    (at, heard_until): (Moment, u32),
+) -> bool {
+    let delivered_to = |node: NodeId, before: u32| {
+        let is_in_time = move |event: u32| event < before;
+        let messages = all.iter().map(|(message, _)| message);
+        messages.filter(move |it| it.name.to == node && delivery(it, at).is_some_and(is_in_time))
+    };
+    delivered_to(client, heard_until)
+        .any(|reply| delivered_to(reply.name.from, reply.sent_by + 1).next().is_none())
 }
 
 /// The event that has delivered the message, if that was before the moment.

@@ -115,6 +115,14 @@ fn a_write_is_committed_although_its_client_is_told_nothing() {
     assert_eq!(attempts(alone, 900)[0], replaced);
 }
 
+#[test]
+fn a_new_primary_answers_a_request_that_it_never_received() {
+    let link = "vr?net=f10000&until=700&q=100-0-wx1&f=115c2.205d0-3-1";
+    for ms in [325, 700] {
+        assert_eq!(attempts(link, ms)[0].0, Told::Answer, "at {ms} ms");
+    }
+}
+
 /// The table is made of messages, and the lanes of the clients' own states.
 #[test]
 fn the_table_of_clients_agrees_with_their_lanes_in_generated_runs() {
