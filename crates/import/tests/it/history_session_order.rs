@@ -128,6 +128,18 @@ fn keys_that_hold_alone_may_have_no_common_order() {
 }
 
 #[test]
+fn keys_are_checked_together_although_no_read_succeeded() {
+    let calls = |found| {
+        let timed_out = Call { ret: None, ..within_a_tick(2, 0, "read", None) };
+        let [first, second] = [0, 1].map(|it| within_a_tick(it, it, "write", None));
+        let swap = |process, key, found| within_a_tick(process, key, "cas", found);
+        [first, swap(0, 1, found), second, swap(1, 0, None), timed_out]
+    };
+    assert!(status(&calls(None), Model::Register).proof().is_some());
+    assert_eq!(status(&calls(Some(1)), Model::Register), Status::NotDecided);
+}
+
+#[test]
 fn a_read_of_a_counter_or_a_set_has_the_earlier_additions_of_its_client_and_no_later_one() {
     for model in [Model::Counter, Model::Set] {
         for (adds_first, found) in [(true, 1), (true, 0), (false, 1), (false, 0)] {

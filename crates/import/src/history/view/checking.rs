@@ -92,9 +92,13 @@ impl Check<'_> {
         Verdicts { percent: 100, stage: Stage::Done, keys, levels }
     }
 
-    /// Checks the keys together if each holds, but a session's order may connect them.
+    /// Checks the keys together if each holds, even vacuously, but sessions may connect them.
     fn decide_across_keys(&self, running: &Running, budget: &Budget) {
-        let holds = running.verdicts.borrow().keys.iter().all(|key| key.status == Status::Holds);
+        let holds = running.verdicts.borrow().keys.iter().all(|key| match key.status {
+            Status::Holds => true,
+            Status::NotDecided => self.setup.evidence.missing.is_some(),
+            Status::Broken(_) => false,
+        });
         if !holds || self.keys.len() < 2 || !self.setup.source.has_overlapping_sessions {
             return;
         }
@@ -104,7 +108,7 @@ impl Check<'_> {
         let count = self.history.operations.len();
         running.operations.set([0, count, count]);
         let steps = if self.requires_weaker() { steps(count, 1) } else { u64::MAX };
-        let together = budget.within(steps, || judge_across_keys(self, budget));
+        let together = self.with_evidence(budget.within(steps, || judge_across_keys(self, budget)));
         for (key, (_, operations)) in keys.iter_mut().zip(self.keys) {
             if together.status.proof().is_none_or(|proof| operations.contains(&proof.operation)) {
                 *key = together.clone();
