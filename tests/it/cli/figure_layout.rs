@@ -85,7 +85,8 @@ mod thorough {
     }
 
     /// Asserts that a phone shows the picture with its note, and each node that a note names.
-    /// Comparisons are skipped, and names are checked only where the cluster is drawn as a graph.
+    /// Figures of two runs side by side are skipped. Names are checked only in pictures of a
+    /// cluster, and not in the grid that a large cluster becomes, which has no room for them.
     fn assert_phone_shows_what_is_told(playing: &Playing, figure: &PlayerFigure, story: &str) {
         let [side] = &figure.sides[..] else { return };
         let cluster = side.player.cluster();

@@ -13,7 +13,8 @@ const TICKS_WIDTH_MIN: f64 = 22.0;
 /// The number of line styles.
 pub const LINE_STYLES: usize = 5;
 
-/// Lays out curves in the line styles from `style` on, on a time axis that reaches `until`.
+/// A plot of curves on shared axes, from time 0 to `until`. The first curve has the line style
+/// number `style`, and each further curve the next one.
 pub fn curves_over_time(curves: &[&[(Time, i64)]], until: Time, style: usize, size: Size) -> Scene {
     let highest = curves.iter().copied().flatten().map(|(_, number)| *number).fold(1, i64::max);
     let values = Scale::linear(0.0, highest as f64, Unit::Count, 2.0);

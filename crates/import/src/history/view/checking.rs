@@ -92,7 +92,9 @@ impl Check<'_> {
         Verdicts { percent: 100, stage: Stage::Done, keys, levels }
     }
 
-    /// Checks the keys together if each holds, even vacuously, but sessions may connect them.
+    /// Searches for one linearization of all keys, once none has failed alone. Under a coarse
+    /// clock, a client's own order can contradict keys that are each linearizable. A history that
+    /// is undecided for lack of reads or writes can still show that violation.
     fn decide_across_keys(&self, running: &Running, budget: &Budget) {
         let holds = running.verdicts.borrow().keys.iter().all(|key| match key.status {
             Status::Holds => true,
