@@ -145,6 +145,11 @@ pub trait Player: Any {
     fn message_payload(&self, _id: u32) -> Option<String> {
         None
     }
+    /// The label that a message has in flight, which leaves out the codes of its full text.
+    #[doc(hidden)]
+    fn label_in_flight(&self, _id: u32) -> Option<String> {
+        None
+    }
     /// The hash ring as `viewer` sees it, for protocols that have one. `None` lets the protocol
     /// choose the viewer. An unchanged ring is returned as the same pointer.
     fn ring(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Rc<RingPicture>> {

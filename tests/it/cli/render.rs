@@ -44,6 +44,13 @@ fn a_printed_counterexample_has_its_notes_and_its_labelled_steps() {
 }
 
 #[test]
+fn a_request_has_its_name_and_its_value_apart() {
+    let script =
+        "node A { let x = none; on request propose(value) { x = value } }\nask A propose(\"blue\")";
+    assert!(printed(&["render", "-"], script).contains(">request propose blue<"));
+}
+
+#[test]
 fn two_messages_on_one_way_have_two_arrows() {
     let script = "node A { on start { send Hi() to B; send Hi() to B } }\nnode B { on Hi() { } }\nnetwork delay 10..10";
     let svg = printed(&["render", "-"], script);

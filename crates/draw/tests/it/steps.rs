@@ -6,6 +6,7 @@ use splitbrain_draw::lanes::layer_at;
 use splitbrain_draw::spacetime::aim::{Aim, Target, target};
 use splitbrain_draw::spacetime::laid_out::LaidOut;
 use splitbrain_layout::diagram::ArrowEnd;
+use splitbrain_presentation::internal::steps::Meaning;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
 
@@ -56,6 +57,24 @@ fn lanes_name_values_decisions_and_ballots() {
             assert!(scene.bars.iter().any(|bar| bar.text(0.0).contains(text)), "{link}: {text}");
         }
     }
+}
+
+fn lines(link: &str, meaning: Meaning) -> Vec<String> {
+    let steps = drawn(link, 720.0).steps.clone().expect("steps").steps;
+    let lines = steps.short.iter().flat_map(|run| &run.labels).flat_map(|label| &label.lines);
+    lines.filter(|line| line.1 == meaning).map(|line| line.0.clone()).collect()
+}
+
+#[test]
+fn a_message_has_the_label_that_it_has_in_flight() {
+    assert_eq!(lines("commit.transfer", Meaning::Message)[0], "Prepare T1");
+}
+
+#[test]
+fn each_server_shows_the_entry_that_it_stores() {
+    let stored = lines("raft", Meaning::Value);
+    assert_eq!(stored, ["log[2]: x=1, term 1"; 3]);
+    assert!(lines("raft", Meaning::LostValue).is_empty());
 }
 
 #[test]

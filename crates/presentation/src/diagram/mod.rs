@@ -3,6 +3,7 @@
 pub mod content;
 pub mod hideable;
 pub(crate) mod holdings;
+mod log_changes;
 pub mod overview;
 pub(crate) mod step_labels;
 pub(crate) mod steps;

@@ -6,16 +6,18 @@ use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;
 
 use crate::diagram::content::Content;
+use crate::diagram::log_changes::missing_from;
 use crate::identity::fingerprint;
+use crate::logs::ServerLog;
 use crate::narration::words::property_name;
 use crate::player::{
     EventCategory, LossReason, Mark, MessageEnd, MessageView, Moment, Player, ViolationView,
 };
 use crate::remark::RemarkKind;
 use crate::roles::MessageClass;
-use crate::script::words::{told, variables};
+use crate::script::words::{spaced, told, variables};
 
-/// The most changed variables that one step lists.
+/// The most changed variables or entries that one step lists.
 const CHANGES_MAX: usize = 4;
 /// Equal messages share a label if they are sent within so many labels of each other.
 const SHARED_WITHIN: usize = 3;
@@ -45,7 +47,7 @@ pub enum Meaning {
     Message,
     /// What a node holds from now on.
     Value,
-    /// A variable that a crash has taken.
+    /// A value that a node no longer holds: a variable lost in a crash, or a removed log entry.
     LostValue,
     Fault,
     Violation,
@@ -62,6 +64,8 @@ pub(super) struct Labeller<'a> {
     labels: Vec<StepLabel>,
     /// The variables of each node, as it started and as they were last seen.
     variables: Vec<Option<[Variables; 2]>>,
+    /// The replicated log of each node, as it was last seen.
+    logs: Vec<Option<ServerLog>>,
     /// The nodes that show all their variables, because their script chooses nothing else.
     undecorated: Vec<NodeId>,
     /// The variables that a violated property reads.
@@ -79,6 +83,7 @@ impl<'a> Labeller<'a> {
             lang,
             labels: Vec::new(),
             variables: vec![None; player.cluster().nodes.len()],
+            logs: vec![None; player.cluster().nodes.len()],
             undecorated: variables(player, Moment::default()).iter().map(|it| it.node).collect(),
             culprits: violations.iter().flat_map(|found| player.variables_read(found)).collect(),
             seen: Vec::new(),
@@ -89,8 +94,13 @@ impl<'a> Labeller<'a> {
     pub fn add(&mut self, mark: &Mark) -> bool {
         let player = self.player;
         let (received, sent) = player.event_messages(mark.event);
-        let mut effects = self.changes(mark);
-        effects.extend(self.remarks(mark).into_iter().map(|text| (text, Meaning::Event)));
+        let mut effects = self.log_changes(mark).unwrap_or_else(|| self.changes(mark));
+        effects.truncate(CHANGES_MAX + 1);
+        effects.iter_mut().skip(CHANGES_MAX).for_each(|(text, _)| *text = "…".into());
+        let has = |meaning| effects.iter().any(|line| line.1 == meaning);
+        let overwrites = has(Meaning::LostValue) && has(Meaning::Value);
+        effects
+            .extend(self.remarks(mark, overwrites).into_iter().map(|text| (text, Meaning::Event)));
         let is_idle = effects.is_empty() && sent.is_empty();
         let cause = self.cause(mark);
         let is_fault = matches!(cause, Some((_, Meaning::Fault)));
@@ -132,7 +142,9 @@ impl<'a> Labeller<'a> {
             EventCategory::Request if !has_bar() => {
                 let request = player.request_word(mark.event)?;
                 match player.script().is_some() {
-                    true => text!(lang, "request {request}", "请求 {request}"),
+                    true => {
+                        text!(lang, "request {}", "请求 {}", spaced(player, mark.node, request))
+                    }
                     false => told(player, mark.node, request, lang),
                 }
             }
@@ -145,15 +157,18 @@ impl<'a> Labeller<'a> {
     }
 
     /// An event's note and its responses. Built-in protocols have a note on nearly every step,
-    /// so only their outcomes are kept.
-    fn remarks(&self, mark: &Mark) -> Vec<String> {
+    /// so only their outcomes are kept. A step that `overwrites` entries has them struck out.
+    fn remarks(&self, mark: &Mark, overwrites: bool) -> Vec<String> {
         let Labeller { player, lang, .. } = *self;
         let mut notes = Vec::new();
         if player.script().is_some() {
             notes.extend(mark.label.clone());
         } else {
-            let is_minor =
-                |kind| matches!(kind, RemarkKind::Answer | RemarkKind::Campaign | RemarkKind::Step);
+            let is_minor = |kind| match kind {
+                RemarkKind::Answer | RemarkKind::Campaign | RemarkKind::Step => true,
+                RemarkKind::Loss => overwrites,
+                _ => false,
+            };
             for remark in player.remarks(mark.event).into_iter().filter(|it| !is_minor(it.kind)) {
                 notes.extend(if remark.is_sentence {
                     Some(remark.text)
@@ -177,8 +192,11 @@ impl<'a> Labeller<'a> {
         let at = |applied| script.values(mark.node, applied).unwrap_or_default();
         let now = at(mark.event + 1);
         let [first, before] = self.variables[mark.node.index()].get_or_insert_with(|| {
-            let first = at(mark.event + u32::from(mark.kind == EventCategory::Start));
-            [first.clone(), first]
+            let is_start = mark.kind == EventCategory::Start;
+            let first = at(mark.event + u32::from(is_start));
+            // A start that sends is a step, and has set every variable.
+            let is_step = is_start && !self.player.event_messages(mark.event).1.is_empty();
+            [first.clone(), if is_step { Vec::new() } else { first }]
         });
         let (values, meaning) = match mark.kind {
             EventCategory::Crash => {
@@ -195,10 +213,28 @@ impl<'a> Labeller<'a> {
         let (read, others): (Variables, Variables) =
             values.into_iter().partition(|(name, _)| self.culprits.contains(&(mark.node, name)));
         let others = others.into_iter().filter(|_| self.undecorated.contains(&mark.node));
-        let shown = read.into_iter().chain(others).take(CHANGES_MAX + 1);
-        let mut lines = Vec::from_iter(shown.map(|(name, it)| (format!("{name} = {it}"), meaning)));
-        lines.iter_mut().skip(CHANGES_MAX).for_each(|(text, _)| *text = "…".into());
-        lines
+        read.into_iter()
+            .chain(others)
+            .map(|(name, it)| (format!("{name} = {it}"), meaning))
+            .collect()
+    }
+
+    /// The entries that an event takes from its node's log, and adds; `None` without such a log.
+    fn log_changes(&mut self, mark: &Mark) -> Option<Lines> {
+        let Labeller { player, lang, .. } = *self;
+        let at = Moment { applied: mark.event + 1, time: mark.time };
+        let logs = player.cluster().has_terms().then(|| player.logs(at))??;
+        let now = logs.servers.into_iter().find(|log| log.node == mark.node)?;
+        let before = &mut self.logs[mark.node.index()];
+        let mut lines = Lines::new();
+        if let Some(before) = before {
+            let taken = missing_from(Some(&now), before, logs.keeps_terms, lang);
+            lines.extend(taken.into_iter().map(|entry| (entry, Meaning::LostValue)));
+        }
+        let added = missing_from(before.as_ref(), &now, logs.keeps_terms, lang);
+        lines.extend(added.into_iter().map(|entry| (entry, Meaning::Value)));
+        *before = Some(now);
+        Some(lines)
     }
 
     /// The labels of the events up to `last`, and of the messages in `content`.
@@ -254,7 +290,9 @@ fn message_line(player: &dyn Player, sent: &MessageView, lang: Lang) -> Option<(
                 None => name.into(),
             }
         }
-        None => sent.label.clone(),
+        // A script's label in flight is cut short.
+        None if player.script().is_some() => sent.label.clone(),
+        None => player.label_in_flight(sent.id)?,
     };
     let fate = match sent.end {
         _ if sent.corrupt => text!(lang, "corrupted", "损坏"),

@@ -405,6 +405,10 @@ impl<P: ProtocolView> Player for Playback<P> {
         self.protocol().message_payload(&self.run.trace().messages.get(id as usize)?.message)
     }
 
+    fn label_in_flight(&self, id: u32) -> Option<String> {
+        Some(self.protocol().message_label(&self.run.trace().messages.get(id as usize)?.message))
+    }
+
     fn ring(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {
         self.run.with_state_at(at.applied, |sim, _| {
             let viewer = viewer.map(|node| self.original(node));

@@ -137,7 +137,11 @@ impl ProtocolView for HashRing {
     }
 
     fn label(&self, message: &Message, _: Lang) -> Option<Label> {
-        Some(message.label())
+        Some(roles::label(message))
+    }
+
+    fn message_label(&self, message: &Message) -> String {
+        roles::label(message).to_string()
     }
 
     fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {

@@ -1,5 +1,6 @@
 //! The hash ring: the roles of nodes, the classes of messages and what they carry.
 
+use splitbrain_base::internal::Label;
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_sim::protocol::NodeId;
 
@@ -38,4 +39,16 @@ pub fn payload(message: &Message) -> Option<String> {
         Message::Transfer { keys, .. } => Some(quantity(*keys, "key")),
         _ => None,
     }
+}
+
+/// A message's label in a picture. It counts arcs, whose positions only the inspector lists.
+pub fn label(message: &Message) -> Label {
+    let (name, count, noun) = match message {
+        Message::Fetch { arcs } => ("Fetch", arcs.arcs().len() as u64, "arc"),
+        Message::Check { arcs, .. } => ("Check", arcs.arcs().len() as u64, "arc"),
+        Message::Holds { arcs, .. } => ("Holds", arcs.arcs().len() as u64, "arc"),
+        Message::Transfer { keys, .. } => ("Transfer", *keys, "key"),
+        other => return other.label(),
+    };
+    Label::new(&format_args!("{name} {}", quantity(count, noun)))
 }
