@@ -22,7 +22,7 @@ const LANE: f64 = 76.0;
 const LANE_MIN: f64 = 34.0;
 /// The least height of a figure, which leaves few lanes room for labels of several lines.
 const HEIGHT_MIN: f64 = 250.0;
-/// The rounds in which an axis is widened for cramped labels, and for those that cover others.
+/// The rounds in which an axis is widened for cramped labels, and for those that are crowded out.
 const ROUNDS: usize = 6;
 const ROUNDS_MAX: usize = 16;
 /// The share of a figure's labels that may be cramped before its time runs down.
@@ -129,20 +129,21 @@ fn fitted(source: &Source, run: &ShortRun, until: Time) -> LaidOut {
     };
     let rank = |diagram: &LaidOut| {
         let (texts, excess) = (diagram.step_texts.iter(), diagram.axes.end - source.axes.end);
-        let covering = texts.clone().filter(|text| text.covers_text()).count();
-        (covering, excess > 0.0, texts.map(|text| text.cost).sum::<f64>() + excess / 2.0)
+        let crowded_out = texts.clone().filter(|text| text.is_crowded_out()).count();
+        (crowded_out, excess > 0.0, texts.map(|text| text.cost).sum::<f64>() + excess / 2.0)
     };
     let mut axis = first_axis(run, until, source.axes.down);
     let mut latest = lay_out(&axis);
     let mut best = latest.clone();
     for round in 0..ROUNDS_MAX {
-        let needs_room = if round < ROUNDS { StepText::is_cramped } else { StepText::covers_text };
+        let needs_room =
+            if round < ROUNDS { StepText::is_cramped } else { StepText::is_crowded_out };
         let before = axis.clone();
         for text in latest.step_texts.iter().filter(|text| needs_room(text)) {
             let time = latest.axes.time_at(text.at);
             // The room is missing either after the step or before it.
             let time = if round % 3 == 1 { Time(time.us().saturating_sub(1)) } else { time };
-            axis.widen(time, if text.covers_text() { 4 } else { 2 });
+            axis.widen(time, if text.is_crowded_out() { 4 } else { 2 });
         }
         if axis == before {
             break;

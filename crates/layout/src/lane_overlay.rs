@@ -39,6 +39,11 @@ impl Overlay {
         Overlay::shortening(axes, shown, marks, order, ShortHolding::LastField)
     }
 
+    /// The centres of the numbers on linearization points and on a proof's lines.
+    pub(crate) fn numbers(&self) -> impl Iterator<Item = Point> {
+        self.order.iter().map(|(at, _)| *at).chain(self.proof.iter().map(|line| line.number_at()))
+    }
+
     pub(crate) fn shortening(
         axes: &Axes,
         shown: &Shown,

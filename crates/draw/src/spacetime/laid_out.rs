@@ -83,7 +83,7 @@ impl LaidOut {
             lang,
         };
         let mut scene = annotated_scene(&input, &annotations);
-        let step_texts = short.map(|(label, run)| label(&mut scene, axes, run));
+        let step_texts = short.map(|(label, run)| label(&mut scene, &overlay, axes, run));
         LaidOut {
             overlay: Rc::new(overlay),
             annotations: Rc::new(annotations),

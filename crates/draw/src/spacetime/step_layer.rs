@@ -7,6 +7,7 @@ use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::bars::Bar;
 use splitbrain_layout::diagram::scene::Scene;
 use splitbrain_layout::internal::StepText;
+use splitbrain_layout::lane_overlay::Overlay;
 use splitbrain_presentation::internal::steps::{ShortRun, Steps};
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
@@ -20,7 +21,7 @@ pub struct StepDrawing {
     /// The axes of a short run that ends at this time, in a box of this size, and whether that is
     /// in a figure. They may be longer than the box.
     pub axes: fn(&Source, Time, Size, bool) -> Option<Axes>,
-    pub label: fn(&mut Scene, &Axes, &ShortRun) -> Vec<StepText>,
+    pub label: fn(&mut Scene, &Overlay, &Axes, &ShortRun) -> Vec<StepText>,
     /// Draws so many of the labels.
     pub draw: fn(&(LaidOut, usize)) -> Html,
 }

@@ -194,9 +194,7 @@ impl Scene {
                 obstacles.add_mark(dot.at, DOT);
             }
         }
-        let numbers = overlay.order.iter().map(|(at, _)| *at);
-        let numbers = numbers.chain(overlay.proof.iter().map(|line| line.number_at()));
-        for at in numbers.chain(self.markers.iter().map(|(at, _)| *at)) {
+        for at in overlay.numbers().chain(self.markers.iter().map(|(at, _)| *at)) {
             obstacles.add_mark(at, MARKER);
         }
         overlay.proof.iter().for_each(|line| obstacles.add_line(&line.points));

@@ -13,6 +13,7 @@ use crate::diagram::step_axis::add_ticks;
 use crate::diagram::texts::TextStyle;
 use crate::diagram::{Arrow, ArrowEnd, DotShape};
 use crate::label_placer::{Anchor, Label};
+use crate::lane_overlay::Overlay;
 use crate::wrapping::wrapped;
 use crate::{Point, Rect, shorten, text_width};
 
@@ -24,7 +25,8 @@ const IN_MARGIN: f64 = 68.0;
 /// The costs of a place, besides 1 for each px between the label and its subject.
 const CROSSES_LANE: f64 = 14.0;
 const CROSSES_ARROW: f64 = 30.0;
-const COVERS_BAR: f64 = 45.0;
+const COVERS_BAR: f64 = 80.0;
+const COVERS_FILLED_BAR: f64 = 160.0;
 const COVERS_TEXT: f64 = 1_000.0;
 const AT_OTHER_STEP: f64 = 22.0;
 const BEYOND_OTHER_STEP: f64 = 80.0;
@@ -33,6 +35,9 @@ const PER_BREAK: f64 = 6.0;
 const NEAR: f64 = 16.0;
 /// The distances from its subject at which a label is tried.
 const GAPS: [f64; 5] = [5.0, 11.0, 22.0, 40.0, 64.0];
+/// How far a label that is crowded out may move, and the cost of that.
+const FURTHER_LINES: i32 = 9;
+const PER_PX_FURTHER: f64 = 4.0;
 
 /// A label in its place.
 #[derive(Clone, Debug, PartialEq)]
@@ -56,7 +61,8 @@ impl StepText {
         self.cost >= CROSSES_ARROW + NEAR / 2.0
     }
 
-    pub fn covers_text(&self) -> bool {
+    /// Whether every place beside its subject is taken by another text.
+    pub fn is_crowded_out(&self) -> bool {
         self.cost >= COVERS_TEXT
     }
 
@@ -71,7 +77,12 @@ fn nearest(rect: &Rect, to: Point) -> Point {
 }
 
 /// Adds ticks and markers to the scene, and returns the labels in view in order of appearance.
-pub fn label_steps(scene: &mut Scene, axes: &Axes, run: &ShortRun) -> Vec<StepText> {
+pub fn label_steps(
+    scene: &mut Scene,
+    overlay: &Overlay,
+    axes: &Axes,
+    run: &ShortRun,
+) -> Vec<StepText> {
     add_ticks(scene, axes, &run.times);
     let mut labels = joined(run.labels.iter().cloned().chain(bar_labels(scene, axes, run)));
     labels.retain(|label| !anchors(scene, axes, label).is_empty());
@@ -87,20 +98,25 @@ pub fn label_steps(scene: &mut Scene, axes: &Axes, run: &ShortRun) -> Vec<StepTe
         if is_violation(label) {
             scene.markers.push((at, Marker::Violation));
         }
-        let dots = scene.shapes.dots.iter_mut().filter(|dot| dot.at == at);
+        let is_free = !scene.texts.iter().any(|text| grown(&text.label.rect, 2.0, 2.0).holds(at));
+        let dots = scene.shapes.dots.iter_mut().filter(|dot| dot.at == at && is_free);
         dots.filter(|dot| dot.shape == DotShape::None).for_each(|dot| dot.shape = DotShape::Full);
     }
     // Those with the fewest places choose first.
     sort_by_number(&mut labels, |label| match &label.subject {
-        Subject::Node(_) => 0,
-        Subject::Messages(ids) => ids.len() as u128,
+        Subject::Node(_) => u128::from(is_small(label)),
+        Subject::Messages(ids) => 1 + ids.len() as u128,
         Subject::Run => u128::MAX,
     });
-    let mut space = Space::new(scene, axes, &labels);
+    let mut space = Space::new(scene, overlay, axes, &labels);
     let placed = labels.iter().filter_map(|it| space.place(it, &anchors(scene, axes, it)));
     let mut texts: Vec<StepText> = placed.collect();
     sort_by_number(&mut texts, |text| (text.since * 100.0) as u128);
     texts
+}
+
+fn is_small(label: &StepLabel) -> bool {
+    matches!(&label.lines[..], [(text, it)] if text_width(text, font_px(*it)) < 2.0 * IN_MARGIN)
 }
 
 fn is_violation(label: &StepLabel) -> bool {
@@ -148,8 +164,14 @@ fn bar_labels(scene: &mut Scene, axes: &Axes, run: &ShortRun) -> Vec<StepLabel> 
 /// Makes one label of those with the same subject and time. A violation is its last line.
 fn joined(labels: impl Iterator<Item = StepLabel>) -> Vec<StepLabel> {
     let mut all: Vec<StepLabel> = Vec::new();
+    let mut labels = Vec::from_iter(labels);
+    sort_by_number(&mut labels, |label| label.time.us().into());
     for label in labels {
-        match all.iter_mut().find(|it| it.time == label.time && it.subject == label.subject) {
+        // A fault follows its step by 1 µs. With a label of its own, it could be read first.
+        let is_fault = label.lines[0].1 == Meaning::Fault && !is_violation(&label);
+        let is_at_once =
+            |earlier: &StepLabel| label.time.since(earlier.time) <= u64::from(is_fault);
+        match all.iter_mut().rfind(|it| is_at_once(it) && it.subject == label.subject) {
             Some(known) => {
                 known.lines.extend(label.lines);
                 known.lines.dedup();
@@ -196,16 +218,20 @@ struct Space<'a> {
 }
 
 impl<'a> Space<'a> {
-    fn new(scene: &Scene, axes: &'a Axes, labels: &[StepLabel]) -> Space<'a> {
+    fn new(scene: &Scene, overlay: &Overlay, axes: &'a Axes, labels: &[StepLabel]) -> Space<'a> {
         let arrows = &scene.shapes.arrows;
         let texts = scene.texts.iter().chain(&scene.axis_labels).map(|text| text.label.rect);
-        let markers = scene.markers.iter().map(|(at, _)| Rect::around(*at, MARKER, MARKER));
+        let markers = scene.markers.iter().map(|(at, _)| *at).chain(overlay.numbers());
+        let markers = markers.map(|at| Rect::around(at, MARKER, MARKER));
         let lost = arrows.iter().filter(|arrow| arrow.end == ArrowEnd::Lost);
         let signs = markers.chain(lost.map(|arrow| Rect::around(arrow.to, 8.0, 8.0)));
         let mut boxes = Vec::from_iter(texts.chain(signs).map(|rect| (rect, COVERS_TEXT)));
         // A lane that runs along a label strikes it out.
         let factor = if axes.down { 0.5 } else { 2.0 };
-        boxes.extend(scene.pieces.iter().map(|piece| (piece.rect, COVERS_BAR * factor)));
+        boxes.extend(scene.pieces.iter().map(|piece| match scene.bars[piece.bar].kind {
+            BarKind::Leader { .. } => (piece.rect, COVERS_FILLED_BAR),
+            _ => (piece.rect, COVERS_BAR * factor),
+        }));
         let lanes = scene.names.iter().map(|it| axes.on_lane(it.0, (axes.start, axes.end), 1.0));
         boxes.extend(lanes.map(|rect| (rect, CROSSES_LANE * factor)));
         let cracks =
@@ -246,7 +272,34 @@ impl<'a> Space<'a> {
                 }
             }
         }
-        self.boxes.push((grown(&best.as_ref()?.rect, 4.0, 1.0), COVERS_TEXT));
+        let mut best = best?;
+        if let Some(rect) = best.is_crowded_out().then(|| self.further_off(&best, &plot)).flatten()
+        {
+            let rows = Vec::from_iter(best.rows.iter().map(|(row, it)| (row.text.clone(), *it)));
+            (best.rows, best.rect) = (aligned(&rows, &rect, best.at), rect);
+        }
+        self.boxes.push((grown(&best.rect, 4.0, 1.0), COVERS_TEXT));
+        Some(best)
+    }
+
+    /// The best free place in a label's wider surroundings. A longer axis does not help at the edge
+    /// of a view, or after zooming out.
+    fn further_off(&self, text: &StepText, plot: &Rect) -> Option<Rect> {
+        let (at, width, height) = (text.at, text.rect.width(), text.rect.height());
+        let reach = LINE * f64::from(FURTHER_LINES);
+        let near = self.near(&[(at, None)], (width + reach, height + reach));
+        let offsets = || (-FURTHER_LINES..=FURTHER_LINES).map(|nth| LINE * f64::from(nth));
+        let (mut best, mut limit) = (None, COVERS_TEXT);
+        for x in offsets() {
+            for y in offsets() {
+                let centre = Point::new(at.x + x, at.y + y);
+                let rect = moved_into(&Rect::around(centre, width, height), plot);
+                let distance = PER_PX_FURTHER * nearest(&rect, at).distance(at);
+                if let Some(cost) = near.cost(&rect, at, distance, limit) {
+                    (best, limit) = (Some(rect), cost);
+                }
+            }
+        }
         best
     }
 
