@@ -12,7 +12,7 @@ const VISITS = [
   ["a figure before its first picture", ["paxos"], 335_000],
   ["a figure that is only watched", ["paxos", "viewing"], 615_000],
   ["a figure once its reader edits", ["paxos", "viewing", "editing"]],
-  ["the page before its first picture", ["paxos", "full_page"], 474_000],
+  ["the page before its first picture", ["paxos", "full_page"], 476_000],
   ["the front page before its first picture", ["backup", "start"], 440_000],
 ];
 /** A story of each protocol's chunk, and what its figure fetches besides `viewing` while it is only watched. */

@@ -47,6 +47,9 @@ const END_MIN: Time = Time(40_000);
 /// The width of a test's initial view, in message flight times, because its messages may take only
 /// microseconds.
 const TEST_FLIGHTS_IN_VIEW: u64 = 30;
+/// The time that an endless run's timeline extends past its last step. It is short, because the
+/// nodes' final values stay hidden until the playhead has crossed it.
+const MARGIN_US: u64 = 20_000;
 
 pub fn cluster(context: &RenderContext) -> Html {
     let RenderContext { model, run, derived, .. } = *context;
@@ -191,12 +194,7 @@ pub fn diagram_called(context: &RenderContext, name: AttrValue) -> Html {
 
 fn lanes(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, derived, callbacks, side, .. } = *context;
-    // The axis of a short run ends at its last step, and has the rest of the run in its margin.
-    let until = if derived.is_short || model.is_endless() {
-        run.until()
-    } else {
-        end_of_events(model).unwrap_or(run.until()).min(model.end_of(run))
-    };
+    let until = end_of_axis(context);
     let (selected, selected_message) = match model.selection.current {
         Selection::Event(event) if context.has_focus() => (Some(event), None),
         Selection::Message(message) if context.has_focus() => (None, Some(message)),
@@ -247,6 +245,16 @@ fn lanes(context: &RenderContext) -> Html {
         on_seek: callbacks.on_seek.clone(),
     });
     ui.draw_queue.draw(spacetime(props))
+}
+
+/// Returns the time at which the diagram ends. The axis of a short run has all that follows its
+/// last step in its margin, which must not change whenever an endless run grows.
+fn end_of_axis(RenderContext { model, run, derived, .. }: &RenderContext) -> Time {
+    match derived.steps.as_ref().and_then(|layer| layer.steps.short.as_ref()) {
+        Some(short) if model.is_endless() => run.until().min(short.last() + MARGIN_US),
+        _ if derived.is_short || model.is_endless() => run.until(),
+        _ => end_of_events(model).unwrap_or(run.until()).min(model.end_of(run)),
+    }
 }
 
 /// Returns the marks of what the reader's fault has changed, while the ending says so.

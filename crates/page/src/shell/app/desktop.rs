@@ -15,6 +15,7 @@ use crate::state::model::RunSource;
 use crate::state::story::{Mode, StoryMsg};
 use crate::ui::context::RenderContext;
 use crate::ui::controls::icon::{Icon, picture};
+use crate::ui::derived::steps::has_tall_timeline;
 use crate::ui::strings;
 
 pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
@@ -24,7 +25,7 @@ pub fn page(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let has_details_column = model.is_imported() && model.panels.has_details_open();
     let timeline = || lower_pane::timeline(context, contexts);
     let events = || context.imported_trace(|views| views.events);
-    let is_tall = context.derived.is_short || teaches_in_timeline(context);
+    let is_tall = has_tall_timeline(context.derived, model, run) || teaches_in_timeline(context);
     html! {
         <>
             <main class={classes!("run", is_tall.then_some("tall-timeline"))}>

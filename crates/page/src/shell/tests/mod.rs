@@ -18,6 +18,7 @@ mod servers;
 mod sides;
 mod story;
 mod text_scenario;
+mod timeline;
 mod twins;
 
 use splitbrain_base::lang::Lang;

@@ -17,7 +17,6 @@ use splitbrain_draw::spacetime::FaultMark;
 use splitbrain_draw::spacetime::step_layer::StepLayer;
 use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::costs::Costs;
-use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::internal::table::Table;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
@@ -74,12 +73,14 @@ pub struct DerivedState {
     /// The run, and whether it is told as a story.
     overview_key: Option<(RunKey, bool)>,
     pub overview: Rc<Overview>,
-    /// The key of the overview, whether the run may be drawn by its steps, and what chips show.
-    steps_key: Option<((RunKey, bool), bool, HideableSet)>,
+    steps_key: Option<steps::StepsKey>,
     pub steps: Option<StepLayer>,
-    /// Whether the run is drawn by its steps. It stays while an edited run is simulated, so that
-    /// the timeline keeps its height.
+    /// Whether the timeline is spaced by steps instead of time. After an edit, it keeps its old
+    /// value until the new run is simulated to its end.
     pub is_short: bool,
+    /// Whether the timeline has the height for steps. An edit does not take that away, or the nodes
+    /// would move under the pointer.
+    has_tall_timeline: bool,
     pub log: Rc<LogPage>,
     culprits_key: Option<(RunKey, usize)>,
     /// The events that cause the violation being explained.
