@@ -6,6 +6,7 @@ use splitbrain_draw::lanes::layer_at;
 use splitbrain_draw::spacetime::aim::{Aim, Target, target};
 use splitbrain_draw::spacetime::laid_out::LaidOut;
 use splitbrain_layout::diagram::ArrowEnd;
+use splitbrain_layout::internal::StepText;
 use splitbrain_presentation::internal::steps::Meaning;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
@@ -31,12 +32,15 @@ fn assert_labelled(link: &str, width: f64) -> bool {
     for (line, _) in run.labels.iter().flat_map(|label| &label.lines) {
         assert!(written.contains(&line.replace(' ', "")), "{link} at {width}: {line}");
     }
-    for (index, text) in texts.iter().enumerate() {
-        let covered = texts[..index].iter().find(|other| other.rect.overlaps(&text.rect));
-        assert_eq!(covered, None, "{link} at {width}: {text:?}");
-    }
+    assert_eq!(overlapping(texts), None, "{link} at {width}");
     assert_eq!(diagram.axes.size.width, width, "{link}");
     true
+}
+
+fn overlapping(texts: &[StepText]) -> Option<(&StepText, &StepText)> {
+    texts.iter().enumerate().find_map(|(index, text)| {
+        Some((texts[..index].iter().find(|other| other.rect.overlaps(&text.rect))?, text))
+    })
 }
 
 #[test]
@@ -75,6 +79,30 @@ fn each_server_shows_the_entry_that_it_stores() {
     let stored = lines("raft", Meaning::Value);
     assert_eq!(stored, ["log[2]: x=1, term 1"; 3]);
     assert!(lines("raft", Meaning::LostValue).is_empty());
+}
+
+#[test]
+fn an_overwritten_entry_is_struck_out() {
+    let stored = lines("raft.figure8", Meaning::Value);
+    let lost = lines("raft.figure8", Meaning::LostValue);
+    assert!(lost.iter().any(|entry| entry.ends_with("term 2")), "{lost:?}");
+    assert!(lost.iter().all(|entry| stored.contains(entry)), "{lost:?} of {stored:?}");
+}
+
+#[test]
+fn a_fault_right_after_a_step_is_the_last_line_of_its_label() {
+    let texts = drawn("paxos?q=5-0-blue&f=5001uc0", 720.0).step_texts;
+    let meanings = Vec::from_iter(texts[0].rows.iter().map(|(_, meaning)| *meaning));
+    assert!(matches!(meanings[..], [Meaning::Event, .., Meaning::Fault]), "{texts:?}");
+}
+
+#[test]
+fn labels_that_zooming_out_crowds_out_move_further_off() {
+    let mut source = (*drawn("commit.transfer", 1_600.0)).clone();
+    source.axes.view.span *= 20.0;
+    let texts = LaidOut::new(source).step_texts;
+    assert!(texts.iter().any(StepText::is_crowded_out));
+    assert_eq!(overlapping(&texts), None);
 }
 
 #[test]
