@@ -22,6 +22,8 @@ const LINE: f64 = 14.0;
 const ROWS_MAX: usize = 5;
 /// The width of a label that fits beside an outer lane on a phone.
 const IN_MARGIN: f64 = 68.0;
+/// The least space between labels in one row. With less, they read as one.
+const BETWEEN_LABELS: f64 = 10.0;
 /// The costs of a place, besides 1 for each px between the label and its subject.
 const CROSSES_LANE: f64 = 14.0;
 const CROSSES_ARROW: f64 = 30.0;
@@ -278,7 +280,7 @@ impl<'a> Space<'a> {
             let rows = Vec::from_iter(best.rows.iter().map(|(row, it)| (row.text.clone(), *it)));
             (best.rows, best.rect) = (aligned(&rows, &rect, best.at), rect);
         }
-        self.boxes.push((grown(&best.rect, 4.0, 1.0), COVERS_TEXT));
+        self.boxes.push((grown(&best.rect, BETWEEN_LABELS, 1.0), COVERS_TEXT));
         Some(best)
     }
 

@@ -92,22 +92,26 @@ impl<'a> Labeller<'a> {
 
     /// Labels an event. Returns whether it shows anything that earlier ones have not.
     pub fn add(&mut self, mark: &Mark) -> bool {
-        let player = self.player;
+        let Labeller { player, lang, .. } = *self;
         let (received, sent) = player.event_messages(mark.event);
         let mut effects = self.log_changes(mark).unwrap_or_else(|| self.changes(mark));
         effects.truncate(CHANGES_MAX + 1);
         effects.iter_mut().skip(CHANGES_MAX).for_each(|(text, _)| *text = "…".into());
         let has = |meaning| effects.iter().any(|line| line.1 == meaning);
         let overwrites = has(Meaning::LostValue) && has(Meaning::Value);
-        effects
-            .extend(self.remarks(mark, overwrites).into_iter().map(|text| (text, Meaning::Event)));
+        if mark.kind == EventCategory::Crash && has(Meaning::LostValue) {
+            effects.insert(0, (text!(lang, "not on disk:", "未写入磁盘："), Meaning::Event));
+        }
+        // As lines of their own, two remarks that are wrapped would read as one sentence.
+        let remarks = self.remarks(mark, overwrites).join(&text!(lang, "; ", "；"));
+        effects.extend((!remarks.is_empty()).then_some((remarks, Meaning::Event)));
         let is_idle = effects.is_empty() && sent.is_empty();
         let cause = self.cause(mark);
         let is_fault = matches!(cause, Some((_, Meaning::Fault)));
         if is_fault || mark.kind == EventCategory::Request {
             self.seen.clear();
         }
-        let lines: Lines = cause.into_iter().chain(effects).collect();
+        let mut lines: Lines = cause.into_iter().chain(effects).collect();
         let messages = received.into_iter().chain(sent).filter_map(|id| player.message(id));
         let messages = Vec::from_iter(messages.map(|it| (it.name.from, it.name.to, it.label)));
         let texts = Vec::from_iter(lines.iter().map(|(text, _)| text));
@@ -116,6 +120,9 @@ impl<'a> Labeller<'a> {
         let is_empty = texts.is_empty() && messages.is_empty() && mark.label.is_none();
         let is_new = !is_empty && !self.seen.contains(&step);
         self.seen.extend(is_new.then_some(step));
+        if is_new && is_idle && self.has_no_effect(mark) {
+            lines.push((text!(lang, "no effect", "无影响"), Meaning::Event));
+        }
         if !lines.is_empty() && (is_new || !is_idle) {
             self.labels.push(StepLabel {
                 time: mark.time,
@@ -124,6 +131,18 @@ impl<'a> Labeller<'a> {
             });
         }
         is_new
+    }
+
+    /// Whether a message leaves a node that shows all its variables exactly as it was. A bare
+    /// arrowhead would not tell that, and an ignored retry is a common bug.
+    fn has_no_effect(&self, mark: &Mark) -> bool {
+        let Labeller { player, lang, .. } = *self;
+        // Labels shorten long values, and so can miss a change.
+        let state = |applied| player.debug_state(mark.node, Moment { applied, time: mark.time });
+        mark.kind == EventCategory::Deliver
+            && self.undecorated.contains(&mark.node)
+            && player.event(mark.event, lang).is_some_and(|event| event.details.is_empty())
+            && state(mark.event) == state(mark.event + 1)
     }
 
     /// What brings an event about, unless an arrow or a bar shows that.
