@@ -13,6 +13,7 @@ use crate::player::{Playing, Side};
 use crate::plot::{self, Results};
 use crate::run::Run;
 use crate::trace::Trace;
+use crate::words::rules_off;
 
 pub enum Subject {
     Run(Run),
@@ -78,7 +79,10 @@ impl Subject {
         let at = timeline.at.map(|time| moment_at(player, time.min(end))).or(of_link);
         let title = self.title(options.lang);
         if !options.is_player() {
-            let svg = one_drawing(&timeline, at.unwrap_or(moment_at(player, end)), title, options)?;
+            let scenario = sides.first().and_then(|side| side.scenario);
+            let rules = scenario.map(|it| rules_off(it, player, options.lang)).unwrap_or_default();
+            let at = at.unwrap_or(moment_at(player, end));
+            let svg = one_drawing(&timeline, at, title, &rules, options)?;
             return Ok(Picture { svg, description: String::new() });
         }
         let untold = Narration::default();
@@ -118,6 +122,7 @@ fn one_drawing(
     timeline: &Timeline,
     at: Moment,
     title: &str,
+    rules_off: &[String],
     options: &Options,
 ) -> Result<String, String> {
     let Timeline { noun, player, from, payload, .. } = *timeline;
@@ -140,6 +145,7 @@ fn one_drawing(
         lang: options.lang,
         theme: options.theme,
         title,
+        rules_off,
         payload,
     };
     figure.svg().ok_or_else(|| format!("this {noun} has no ring to render"))

@@ -29,7 +29,7 @@ pub fn value_words(lang: Lang, param: &ParamText, value: &str) -> String {
 }
 
 /// Each rule that is off, with its value if it has several.
-pub(crate) fn rules_off(scenario: &Scenario, player: &dyn Player, lang: Lang) -> Vec<String> {
+pub fn rules_off(scenario: &Scenario, player: &dyn Player, lang: Lang) -> Vec<String> {
     let off = |title: &str| text!(lang, "{title} off", "{title} 已关闭");
     let of_protocol = player.cluster().rules_off(&scenario.params).map(|rule| {
         let title = rule.title.get(lang);

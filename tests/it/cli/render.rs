@@ -41,6 +41,7 @@ fn a_printed_counterexample_has_its_notes_and_its_labelled_steps() {
     for text in ["request go", "timer dead", "(lost)", "stored = false", "✗", "line-through"] {
         assert!(svg.contains(text), "{text}");
     }
+    assert!(svg.contains("not on disk:"));
 }
 
 #[test]
@@ -48,6 +49,34 @@ fn a_request_has_its_name_and_its_value_apart() {
     let script =
         "node A { let x = none; on request propose(value) { x = value } }\nask A propose(\"blue\")";
     assert!(printed(&["render", "-"], script).contains(">request propose blue<"));
+}
+
+#[test]
+fn a_message_has_no_effect_only_if_it_changes_nothing_at_all() {
+    let has_no_effect = |handler: &str| {
+        let long = "x".repeat(300);
+        let script = format!(
+            "node A {{ on request {{ send Hi() to B }} }}
+             node B {{
+               let count = 0, items = [\"{long}\"]
+               on Hi() {{ {handler} }}
+               timer later(900) {{ }}
+             }}
+             ask A"
+        );
+        printed(&["render", "-"], &script).contains(">no effect<")
+    };
+    assert!(has_no_effect("") && has_no_effect("count = 0"));
+    for handler in ["count = 1", "start later", "items.push(1)"] {
+        assert!(!has_no_effect(handler), "{handler}");
+    }
+}
+
+#[test]
+fn a_diagram_names_the_rules_that_are_off() {
+    let diagram = |link| printed(&["render", link], "");
+    assert!(diagram("paxos.late?promise=break").contains("Changed rules: Honor promises off"));
+    assert!(!diagram("paxos.late").contains("Changed rules"));
 }
 
 #[test]

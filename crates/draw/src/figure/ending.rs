@@ -1,5 +1,5 @@
-//! The lines below a diagram: a script's roles, and what is violated and why. An imported
-//! counterexample has its state, its loop and its verdict there.
+//! The lines below a diagram: a script's roles, the rules that are off, and what is violated and
+//! why. An imported counterexample has its state, its loop and its verdict there.
 
 use splitbrain_base::text;
 use splitbrain_layout::Size;
@@ -27,6 +27,10 @@ pub fn draw(figure: &Figure, diagram: Size, is_alone: bool) -> (Html, f64) {
             _ => format!("{}: {}", nodes[0].name, nodes[0].role.get(lang)),
         });
         lines.push(Vec::from_iter(roles).join(" · "));
+    }
+    if !figure.rules_off.is_empty() {
+        let rules = figure.rules_off.join(" · ");
+        lines.push(text!(lang, "Changed rules: {rules}", "更改的规则：{rules}"));
     }
     if is_alone && ending.is_none() {
         for found in player.violations(lang).iter().filter(|found| found.at <= at.time) {

@@ -137,6 +137,8 @@ pub struct Figure<'a> {
     /// One of [`THEMES`].
     pub theme: &'static str,
     pub title: &'a str,
+    /// The rules that the scenario breaks, in words.
+    pub rules_off: &'a [String],
     /// The payload of the link to the run.
     pub payload: &'a str,
 }

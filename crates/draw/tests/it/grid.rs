@@ -42,8 +42,20 @@ fn messages(player: &dyn Player) -> Vec<MessageView> {
 fn figure(player: &dyn Player, of: FigureKind, ms: u64, grid: GridChoice, lang: Lang) -> String {
     let (at, from, shown) = (moment(player, ms), Time::ZERO, Default::default());
     let (theme, title, payload) = (THEMES[usize::from(lang == Lang::Zh)], "", "");
-    let figure =
-        Figure { of, player, at, from, shown, grid, width: WIDTH, lang, theme, title, payload };
+    let figure = Figure {
+        of,
+        player,
+        at,
+        from,
+        shown,
+        grid,
+        width: WIDTH,
+        lang,
+        theme,
+        title,
+        rules_off: &[],
+        payload,
+    };
     let svg = figure.svg().expect("a picture");
     elements(&svg);
     assert!(["var(", "color-mix", "class=", "NaN", "inf"].iter().all(|it| !svg.contains(it)));

@@ -48,6 +48,7 @@ fn svg(player: &dyn Player, time: Time) -> String {
         lang,
         theme,
         title: "",
+        rules_off: &[],
         payload: "",
     }
     .svg()

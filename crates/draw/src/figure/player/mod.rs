@@ -118,6 +118,7 @@ impl PlayerFigure<'_> {
             lang: self.lang,
             theme: "",
             title: "",
+            rules_off: &[],
             payload: "",
         }
     }

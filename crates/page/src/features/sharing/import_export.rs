@@ -9,6 +9,7 @@ use splitbrain_presentation::export::{self, Format};
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_render::options::Options;
 use splitbrain_render::player::{Playing, Side};
+use splitbrain_render::words::rules_off;
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file;
 use splitbrain_scenario::internal::text::{LINK_KEY, script_file};
@@ -258,6 +259,7 @@ fn picture(
         } else {
             title
         },
+        rules_off: &rules_off(&run.scenario, &**player, model.settings.lang),
         payload: &payload,
     };
     let Some(svg) = figure.svg_with(drawings) else { return Vec::new() };

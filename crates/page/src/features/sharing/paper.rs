@@ -4,6 +4,7 @@
 use splitbrain_draw::figure::write::escaped;
 use splitbrain_draw::figure::{Drawings, Figure, FigureKind, WIDTH};
 use splitbrain_presentation::player::Moment;
+use splitbrain_render::words::rules_off;
 use splitbrain_sim::time::Time;
 
 use crate::features::comparison::sides;
@@ -46,6 +47,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
             lang: model.settings.lang,
             theme: "light",
             title: "",
+            rules_off: &rules_off(&run.scenario, &**player, model.settings.lang),
             payload: "",
         };
         // No link is kept in it.
