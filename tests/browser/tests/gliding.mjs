@@ -93,6 +93,17 @@ export default [
   ...pausing,
   ...resting,
   {
+    name: "gliding: messages stay clear of the note, which would else need a bitmap of its own",
+    async run(tab) {
+      await glide(tab, "pbft", "?speed=0.1");
+      const gap = await tab.evaluate(() => {
+        const [marks, note] = [".cluster .gliding", ".told-note"].map((it) => document.querySelector(it).getBoundingClientRect());
+        return note.top - marks.bottom;
+      });
+      assert.ok(gap >= 2, `${gap} px`);
+    },
+  },
+  {
     name: "gliding: a moving message can be clicked",
     everywhere: true,
     async run(tab) {
