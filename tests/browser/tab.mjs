@@ -283,6 +283,8 @@ export class Tab {
         const place = inView ? "nearest" : "center";
         element.scrollIntoView({ block: place, inline: place });
         const box = element.getBoundingClientRect();
+        // A popup waits above the window until it has been measured.
+        if (box.bottom < 0) return null;
         return { x: box.left + box.width * at[0], y: box.top + box.height * at[1] };
       },
       { selector, at },

@@ -145,6 +145,7 @@ export default [
       const line = '  every t(10) { n += 1; note "a line that is long enough to wrap in the column" }';
       await open(tab, linkTo(`node A {\n  let n = 40\n${line}\n}`), "?t=15");
       assert.match(await tab.text(".ran-values"), /Line 3: .*41/);
+      await tab.find(".code .values");
       const covered = await tab.evaluate(() => {
         const editor = document.querySelector(".editor");
         const values = document.querySelector(".code .values");
