@@ -8,7 +8,7 @@ use crate::glide::{self, Glide, translate};
 use crate::spacetime::SpacetimeProps;
 use crate::spacetime::laid_out::LaidOut;
 use crate::spacetime::playhead::{
-    self as still, arrows_in_flight, halves, on_arrow, pill, traveller,
+    arrows_in_flight, grip, halves, now_line, on_arrow, pill, traveller,
 };
 use crate::svg::translation;
 
@@ -38,9 +38,11 @@ fn playhead(glide: &Glide, props: &SpacetimeProps, diagram: &LaidOut, times: &[T
         let place = |time: &Time| axes.place(axes.along(*time).min(axes.end), 0.0);
         let places: Vec<Point> = times.iter().map(place).collect();
         let to_origin = translation(Point::default().along(places[0], -1.0));
-        let shapes = still::playhead(axes, props.time, &pill);
-        let shapes = html! { <g transform={to_origin}>{ shapes }</g> };
-        marks.push(glide.mark("playhead".into(), &places, shapes));
+        // As one mark, they would be a large and mostly empty bitmap to blend in every frame.
+        for (key, shape) in [("line", now_line(axes, props.time)), ("grip", grip(&pill))] {
+            let shape = html! { <g class="playhead" transform={to_origin.clone()}>{ shape }</g> };
+            marks.push(glide.mark(key.into(), &places, shape));
+        }
     }
     for (arrow, _) in arrows_in_flight(diagram, props.time) {
         let place = |time: &Time| on_arrow(axes, arrow, axes.along(*time));

@@ -73,17 +73,24 @@ pub fn time_axis(diagram: &LaidOut, shown: &[usize]) -> Html {
 
 /// A line, with the time in a pill.
 pub fn playhead(axes: &Axes, time: Time, pill: &Label) -> Html {
+    html! { <g class="playhead">{ now_line(axes, time) }{ grip(pill) }</g> }
+}
+
+pub fn now_line(axes: &Axes, time: Time) -> Html {
     let now = axes.along(time);
     let breadth = if axes.down { axes.size.width } else { axes.size.height };
+    html! { <path class="now" d={line(axes.place(now, 12.0), axes.place(now, breadth))} /> }
+}
+
+pub fn grip(pill: &Label) -> Html {
     html! {
-        <g class="playhead">
-            <path class="now" d={line(axes.place(now, 12.0), axes.place(now, breadth))} />
+        <>
             <rect
                 class="grip" x={px(pill.rect.left)} y={px(pill.rect.top)} rx="6"
                 width={px(pill.rect.width())} height={px(PILL_HEIGHT)}
             />
             { moving_text(pill, classes!("now-time"), true) }
-        </g>
+        </>
     }
 }
 
