@@ -63,7 +63,7 @@ package_npm() {
     cp package/*.js package/*.ts package/README.md "$folder"
     # Outside static/, which sites publish.
     mkdir "$folder/plugins"
-    cp package/plugins/renderer.mjs "$RENDERER" "$folder/plugins"
+    cp package/plugins/{renderer,steps}.mjs "$RENDERER" "$folder/plugins"
     tools/licenses.mjs "$folder"
     cp www/embed.d.ts "$folder/index.d.ts"
     copy_offline "$folder/offline.htm"
