@@ -22,8 +22,9 @@ const LANE: f64 = 76.0;
 const LANE_MIN: f64 = 34.0;
 /// The least height of a figure, which leaves few lanes room for labels of several lines.
 const HEIGHT_MIN: f64 = 250.0;
-/// The rounds in which an axis is widened for cramped labels, and for those that are crowded out.
+/// The number of times that an axis is widened for labels that are hard to read.
 const ROUNDS: usize = 6;
+/// The most times that it is widened in all, while some label has no free place beside its step.
 const ROUNDS_MAX: usize = 16;
 /// The share of a figure's labels that may be cramped before its time runs down.
 const CRAMPED_SHARE_MAX: f64 = 0.15;

@@ -22,7 +22,7 @@ const LINE: f64 = 14.0;
 const ROWS_MAX: usize = 5;
 /// The width of a label that fits beside an outer lane on a phone.
 const IN_MARGIN: f64 = 68.0;
-/// The least space between labels in one row. With less, they read as one.
+/// The least horizontal gap between two labels, in px. Closer ones read as a single label.
 const BETWEEN_LABELS: f64 = 10.0;
 /// The costs of a place, besides 1 for each px between the label and its subject.
 const CROSSES_LANE: f64 = 14.0;

@@ -17,7 +17,7 @@ use crate::remark::RemarkKind;
 use crate::roles::MessageClass;
 use crate::script::words::{spaced, told, variables};
 
-/// The most changed variables or entries that one step lists.
+/// The most changed variables or log entries that the label of one step lists.
 const CHANGES_MAX: usize = 4;
 /// Equal messages share a label if they are sent within so many labels of each other.
 const SHARED_WITHIN: usize = 3;
@@ -238,7 +238,8 @@ impl<'a> Labeller<'a> {
             .collect()
     }
 
-    /// The entries that an event takes from its node's log, and adds; `None` without such a log.
+    /// The lines that name the entries which an event removes from its node's replicated log or
+    /// adds to it; `None` if the node has no such log.
     fn log_changes(&mut self, mark: &Mark) -> Option<Lines> {
         let Labeller { player, lang, .. } = *self;
         let at = Moment { applied: mark.event + 1, time: mark.time };
