@@ -35,6 +35,7 @@ mod story_notes;
 mod story_sources;
 mod story_wording;
 mod swim;
+mod time_limit;
 mod timeouts;
 mod topic_colours;
 mod topic_links;

@@ -135,6 +135,17 @@ impl<P: ProtocolView> Invariants<P> {
         self.search.as_ref()?.1.growth()
     }
 
+    /// The method and the number of states in which the search in progress has checked an
+    /// invariant; `None` if it has not, or if it may have found a violation.
+    pub fn checked_so_far(&self, name: &str) -> Option<(Method, u64)> {
+        let (model, search) = self.search.as_ref()?;
+        let index = model.properties.iter().position(|known| *known == name)?;
+        let is_clean = search.status() != SearchStatus::StoppedAtViolation
+            && !self.doubts.contains_key(name)
+            && !model.has_skipped(index);
+        is_clean.then(|| (search.method(), search.counts().distinct))
+    }
+
     /// The state of the search in progress.
     pub fn current(&self) -> Option<FirstSearch> {
         let (_, search) = self.search.as_ref()?;

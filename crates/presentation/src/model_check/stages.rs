@@ -452,6 +452,20 @@ impl<P: ProtocolView> Stages<P> {
         search.activity().is_some()
     }
 
+    /// Records how far an interrupted search has come, for the properties that it leaves open.
+    fn record_progress(&mut self, search: &Invariants<P>, expectation: Expectation) {
+        let growth = search.growth();
+        for (position, result) in self.report.properties.iter_mut().enumerate() {
+            if result.expectation != expectation || result.verdict != UNFINISHED {
+                continue;
+            }
+            self.explanations[position].growth = growth.clone().map(Into::into);
+            if let Some(checked) = search.checked_so_far(self.properties[position].name) {
+                (result.method, result.states) = checked;
+            }
+        }
+    }
+
     fn conclude_liveness(
         &mut self,
         model: &ProtocolModel<P>,
@@ -650,22 +664,15 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
     }
 
     fn stop(&mut self, why: Unchecked) {
-        let stage = std::mem::replace(&mut self.stage, Stage::Ended);
-        let (expectation, growth) = match stage {
-            _ if why != Unchecked::TimeLimit => (Expectation::Always, None),
-            Stage::Invariants(search) => (Expectation::Always, search.growth()),
-            Stage::Examples(search) => (Expectation::Sometimes, search.growth()),
+        match std::mem::replace(&mut self.stage, Stage::Ended) {
+            _ if why != Unchecked::TimeLimit => {}
+            Stage::Invariants(search) => self.record_progress(&search, Expectation::Always),
+            Stage::Examples(search) => self.record_progress(&search, Expectation::Sometimes),
             Stage::Liveness(mut liveness) if !self.is_liveness_brief => {
                 let (model, search) = &mut *liveness;
                 self.conclude_liveness(model, search, Liveness::NotChecked(why));
-                (Expectation::Eventually, None)
             }
-            _ => (Expectation::Always, None),
-        };
-        for (result, explanation) in self.report.properties.iter().zip(&mut self.explanations) {
-            if result.expectation == expectation && result.verdict == UNFINISHED {
-                explanation.growth = growth.clone().map(Into::into);
-            }
+            _ => {}
         }
         self.warn();
         self.sampling = None;
