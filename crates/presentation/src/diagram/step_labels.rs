@@ -94,17 +94,7 @@ impl<'a> Labeller<'a> {
     pub fn add(&mut self, mark: &Mark) -> bool {
         let Labeller { player, lang, .. } = *self;
         let (received, sent) = player.event_messages(mark.event);
-        let mut effects = self.log_changes(mark).unwrap_or_else(|| self.changes(mark));
-        effects.truncate(CHANGES_MAX + 1);
-        effects.iter_mut().skip(CHANGES_MAX).for_each(|(text, _)| *text = "…".into());
-        let has = |meaning| effects.iter().any(|line| line.1 == meaning);
-        let overwrites = has(Meaning::LostValue) && has(Meaning::Value);
-        if mark.kind == EventCategory::Crash && has(Meaning::LostValue) {
-            effects.insert(0, (text!(lang, "not on disk:", "未写入磁盘："), Meaning::Event));
-        }
-        // As lines of their own, two remarks that are wrapped would read as one sentence.
-        let remarks = self.remarks(mark, overwrites).join(&text!(lang, "; ", "；"));
-        effects.extend((!remarks.is_empty()).then_some((remarks, Meaning::Event)));
+        let effects = self.effects(mark);
         let is_idle = effects.is_empty() && sent.is_empty();
         let cause = self.cause(mark);
         let is_fault = matches!(cause, Some((_, Meaning::Fault)));
@@ -131,6 +121,23 @@ impl<'a> Labeller<'a> {
             });
         }
         is_new
+    }
+
+    /// The lines that say what an event does at its node: its changes, and then its remarks.
+    fn effects(&mut self, mark: &Mark) -> Lines {
+        let lang = self.lang;
+        let mut effects = self.log_changes(mark).unwrap_or_else(|| self.changes(mark));
+        effects.truncate(CHANGES_MAX + 1);
+        effects.iter_mut().skip(CHANGES_MAX).for_each(|(text, _)| *text = "…".into());
+        let has = |meaning| effects.iter().any(|line| line.1 == meaning);
+        let overwrites = has(Meaning::LostValue) && has(Meaning::Value);
+        if mark.kind == EventCategory::Crash && has(Meaning::LostValue) {
+            effects.insert(0, (text!(lang, "not on disk:", "未写入磁盘："), Meaning::Event));
+        }
+        // As lines of their own, two remarks that are wrapped would read as one sentence.
+        let remarks = self.remarks(mark, overwrites).join(&text!(lang, "; ", "；"));
+        effects.extend((!remarks.is_empty()).then_some((remarks, Meaning::Event)));
+        effects
     }
 
     /// Whether a message leaves a node that shows all its variables exactly as it was. A bare
@@ -188,12 +195,10 @@ impl<'a> Labeller<'a> {
                 RemarkKind::Loss => overwrites,
                 _ => false,
             };
+            // An event has one label, however many of its notes matter.
+            let mut label = mark.label.clone();
             for remark in player.remarks(mark.event).into_iter().filter(|it| !is_minor(it.kind)) {
-                notes.extend(if remark.is_sentence {
-                    Some(remark.text)
-                } else {
-                    mark.label.clone()
-                });
+                notes.extend(if remark.is_sentence { Some(remark.text) } else { label.take() });
             }
         }
         let mut remarks = Vec::from_iter(notes.iter().map(|note| note.get(lang).to_string()));
