@@ -80,6 +80,25 @@ fn a_diagram_names_the_rules_that_are_off() {
 }
 
 #[test]
+fn only_a_poor_hash_function_is_a_changed_rule() {
+    let is_changed = |hash: &str| {
+        let link = format!("ring.first?hash={hash}");
+        printed(&["render", &link, "--view", "spacetime"], "").contains("Changed rules")
+    };
+    assert!(is_changed("poor"));
+    for hash in ["md5", "sha1", "xxh64", "murmur3"] {
+        assert!(!is_changed(hash), "{hash}");
+    }
+}
+
+#[test]
+fn a_step_with_two_notes_has_its_label_once() {
+    let scenario = "scenario commit n=2\nC1: transfer 150 from Checking to Savings";
+    let svg = printed(&["render", "-"], scenario);
+    assert_eq!(svg.matches("insufficient").count(), 1, "{svg}");
+}
+
+#[test]
 fn two_messages_on_one_way_have_two_arrows() {
     let script = "node A { on start { send Hi() to B; send Hi() to B } }\nnode B { on Hi() { } }\nnetwork delay 10..10";
     let svg = printed(&["render", "-"], script);
