@@ -56,7 +56,9 @@ impl Point {
     }
 
     pub fn distance(self, other: Point) -> f64 {
-        libm::hypot(self.x - other.x, self.y - other.y)
+        // IEEE 754 fixes a square root's result, and pixels need no guard against overflow.
+        let (dx, dy) = (self.x - other.x, self.y - other.y);
+        (dx * dx + dy * dy).sqrt()
     }
 
     /// The point `by` px away along the unit vector `direction`.
