@@ -35,6 +35,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
     let last = player.event_count().checked_sub(1);
     let last = last.and_then(|last| player.event(last, model.settings.lang));
     let end = last.map_or(Time::ZERO, |event| event.time).min(model.end_of(run));
+    let rules = rules_off(&run.scenario, &**player, model.settings.lang);
     let figure = |of: FigureKind, at: Moment| {
         let figure = Figure {
             of,
@@ -47,7 +48,7 @@ fn pictures(model: &Model, run: &Run, drawings: Drawings) -> String {
             lang: model.settings.lang,
             theme: "light",
             title: "",
-            rules_off: &rules_off(&run.scenario, &**player, model.settings.lang),
+            rules_off: &rules,
             payload: "",
         };
         // No link is kept in it.
