@@ -8,11 +8,15 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::model_check::report::Verdict::{self, Holds, Violated};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::scheduler::Simulation;
 use splitbrain_testkit::chance::Chance;
 
+use super::audit::Audit;
 use super::design::Design;
 use super::{check, seeds};
 
+/// The seed of a design whose counterexample fires three timers on a budget of one.
+const EXCEEDS_TIMERS: u64 = 178_815_585;
 const STATES_MAX: u64 = 3_000;
 const SCRIPT_RUNS: &str = "The script runs";
 
@@ -43,6 +47,29 @@ fn verdicts(design: &Design) -> Verdicts {
     check.report().properties.iter().map(|it| (it.name.clone(), it.verdict)).collect()
 }
 
+/// The budget of timers that covers the counterexample to an invariant. Its replay also fires the
+/// timers that the untimed search left pending, and a pass says nothing about such a longer run.
+fn timers_to_violate(design: &Design, name: &str) -> u32 {
+    let check = check(design, STATES_MAX, true);
+    let results = &check.report().properties;
+    let (_, found) = check.runs().iter().find(|(at, _)| results[*at].name == name).unwrap();
+    let setup = catalog::setup_of(found).unwrap();
+    let (mut simulation, mut run) = (Simulation::new(&setup), Run::new(setup.clone()));
+    let mut audit = Audit::default();
+    while run.step(|_, _, _, _| {}) {
+        audit.watch(design, &simulation.step(&setup).unwrap()).unwrap();
+        let mut violated = run.trace().observations.iter().filter_map(|(_, it)| it.violates);
+        if violated.any(|property| property.name == name) {
+            return audit.timers.max(design.timers);
+        }
+    }
+    panic!("the counterexample does not violate {name}:\n{}", design.text());
+}
+
+fn holds_with(design: &Design, name: &str, timers: u32) -> bool {
+    verdicts(&Design { timers, ..design.clone() })[name] == Holds
+}
+
 fn rewritten(design: &Design, rewrite: impl FnMut(&String) -> String) -> Design {
     Design { lines: design.lines.iter().map(rewrite).collect(), ..design.clone() }
 }
@@ -56,7 +83,7 @@ fn crashing(chance: &mut Chance) -> Design {
 /// Runs a comparison for each seed, and requires that some of them were not in vain.
 fn for_each_design(compare: impl Fn(&Design, &mut Chance) -> Result<bool, String>) {
     let mut telling = 0;
-    for seed in seeds() {
+    for seed in seeds().chain([EXCEEDS_TIMERS]) {
         let chance = &mut Chance::new(seed);
         let design = crashing(chance);
         match compare(&design, chance) {
@@ -103,8 +130,16 @@ mod thorough {
             });
             let (plain, unknown) = (verdicts(design), verdicts(&changed));
             for (name, form) in &forms {
-                let may_hold = *form < 2 && plain[name] != Violated;
-                if unknown[name] == Violated || unknown[name] == Holds && !may_hold {
+                let is_wrong = match (unknown[name], plain[name]) {
+                    (Violated, _) => true,
+                    (Holds, _) if *form >= 2 => true,
+                    (Holds, Violated) if name == "goal" => true,
+                    (Holds, Violated) => {
+                        holds_with(&changed, name, timers_to_violate(design, name))
+                    }
+                    _ => false,
+                };
+                if is_wrong {
                     return Err(format!("{name} as {} is {:?}", NEVER_FALSE[*form], unknown[name]));
                 }
             }
@@ -119,7 +154,9 @@ mod thorough {
                 rewritten(design, |line| line.replace("on N(v) {", "on N(v) { let z = 1 / 0"));
             let verdicts = verdicts(&halting);
             let halts = verdicts[SCRIPT_RUNS] == Violated;
-            match verdicts.iter().find(|(_, verdict)| halts && **verdict == Holds) {
+            let timers = || timers_to_violate(&halting, SCRIPT_RUNS);
+            let mut passes = verdicts.iter().filter(|(_, verdict)| halts && **verdict == Holds);
+            match passes.find(|(name, _)| holds_with(&halting, name, timers())) {
                 Some((name, _)) => Err(format!("{name} holds although a node halts")),
                 None => Ok(halts),
             }
