@@ -9,6 +9,7 @@ use splitbrain_scenario::comparison;
 use splitbrain_scenario::numbering::Numbering;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::fault::{Fault, TimedFault};
+use splitbrain_sim::protocol::NodeId;
 
 use crate::state::model::{Model, Run};
 
@@ -24,6 +25,26 @@ fn of(scenario: &Scenario) -> Option<Numbering> {
 pub fn in_script(run: &Run, timed: TimedFault) -> TimedFault {
     let side = Numbering::new(run.cluster.originals().len(), &run.scenario.faults);
     of(run.edited()).and_then(|script| side.fault_in(&script, &timed)).unwrap_or(timed)
+}
+
+/// Returns a message's receiver at the playhead. The trace names its last one, which may be a twin
+/// that does not exist yet.
+pub fn receiver_now(run: &Run, last: NodeId) -> NodeId {
+    let exists = || run.player.borrow().byzantine(run.playhead).twin(last).is_some();
+    run.cluster.original_of(last).filter(|_| !exists()).unwrap_or(last)
+}
+
+/// Returns the fault with its message named as at the playhead.
+pub fn named_now(run: &Run, mut fault: Fault) -> Fault {
+    if let Fault::Drop { message }
+    | Fault::Delay { message, .. }
+    | Fault::Duplicate { message }
+    | Fault::Corrupt { message }
+    | Fault::Lie { message, .. } = &mut fault
+    {
+        message.to = receiver_now(run, message.to);
+    }
+    fault
 }
 
 /// Returns the cluster whose node numbering the shared scenario's faults use.

@@ -6,7 +6,7 @@ use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::features::edits::update::{edit_and_grow, play_out, take};
-use crate::features::faults::numbering::{in_script, keeping_twins};
+use crate::features::faults::numbering::{in_script, keeping_twins, named_now};
 use crate::features::faults::offer::next_request;
 use crate::features::faults::timing::edit_time;
 use crate::features::selection::in_flight;
@@ -76,7 +76,8 @@ pub fn inject(model: &mut Model, fault: Fault) -> Vec<Cmd> {
 fn inject_all(model: &mut Model, faults: Vec<Fault>) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let timed = |fault| in_script(run, TimedFault { at: edit_time(model, Some(&fault)), fault });
-    let faults: Vec<TimedFault> = faults.into_iter().map(timed).collect();
+    let faults = faults.into_iter().map(|fault| named_now(run, fault));
+    let faults: Vec<TimedFault> = faults.map(timed).collect();
     let selected = model.selection.current;
     let is_sent = in_flight::selected(model).is_some();
     let mut cmds =

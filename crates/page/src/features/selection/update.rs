@@ -115,6 +115,7 @@ fn click_message(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd>
     let Some(run) = model.run() else { return Vec::new() };
     let Some(view) = run.player.borrow().message(message) else { return Vec::new() };
     let name = view.name;
+    let (from, to) = (name.from, faults::numbering::receiver_now(run, name.to));
     let is_dropped = matches!(view.end, MessageEnd::Lost { reason: LossReason::Dropped, .. });
     let fault = match if model.editable() { model.selection.tool } else { Tool::Select } {
         Tool::Drop if is_dropped && !is_in_flight(&view, run.playhead) => return Vec::new(),
@@ -122,8 +123,8 @@ fn click_message(model: &mut Model, message: u32, at: Option<Point>) -> Vec<Cmd>
         Tool::Delay => Fault::Delay { message: name, by_us: DELAY_US },
         Tool::Duplicate => Fault::Duplicate { message: name },
         Tool::Corrupt => Fault::Corrupt { message: name },
-        Tool::Cut => Fault::Cut { a: name.from, b: name.to },
-        Tool::Slow => Fault::SlowLink { from: name.from, to: name.to, extra_us: DELAY_US },
+        Tool::Cut => Fault::Cut { a: from, b: to },
+        Tool::Slow => Fault::SlowLink { from, to, extra_us: DELAY_US },
         _ => return select_with_menu(model, Selection::Message(message), at),
     };
     if model.selection.tool.is_for_messages() {

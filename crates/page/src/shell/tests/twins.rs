@@ -1,5 +1,7 @@
 //! The tool that makes a twin, and the numbers of twins across edits.
 
+use splitbrain_presentation::player::EventCategory;
+
 use super::*;
 
 const RAFT: &str = "raft?until=280&q=5-2-timeout.110-0-wx1.110-1-wx2";
@@ -53,4 +55,20 @@ fn a_click_on_a_twin_names_it_as_the_larger_side_does() {
     update(&mut model, Msg::Selection(SelectionMsg::ToolPicked { tool: Tool::Crash }));
     click(&mut model, 5);
     assert_eq!(faults(&model)[1], Fault::Crash { node: NodeId(7) });
+}
+
+#[test]
+fn a_fault_hits_a_message_that_a_later_twin_would_take_over() {
+    for tool in [Tool::Drop, Tool::Delay, Tool::Duplicate, Tool::Corrupt, Tool::Cut, Tool::Slow] {
+        let mut model = opened("paxos?net=f10000&f=12y2-0");
+        seek(&mut model, 8);
+        assert_eq!(run(&model).player.borrow().message(0).unwrap().name.to, NodeId(5));
+        update(&mut model, Msg::Selection(SelectionMsg::ToolPicked { tool }));
+        update(&mut model, Msg::Selection(SelectionMsg::MessageClicked { message: 0, at: None }));
+        assert_eq!(faults(&model).len(), 2, "{tool:?}");
+        seek(&mut model, 20);
+        let player = run(&model).player.borrow();
+        let event = player.outline(player.fault_outcomes()[0].event.unwrap()).unwrap();
+        assert_ne!(event.kind, EventCategory::Missed, "{tool:?}");
+    }
 }
