@@ -64,6 +64,34 @@ fn generated(seed: u64, until: Time) -> Scenario {
     scenario
 }
 
+/// Whether all members have left, so that keys have nowhere to go. The last one refuses to leave,
+/// but only if it knows that it is the last.
+fn ends_without_members(scenario: &Scenario) -> bool {
+    let setup = registry::setup::<HashRing>(scenario).expect("a valid scenario");
+    let mut sim = Simulation::new(&setup);
+    while sim.step(&setup).is_some() {}
+    (0..setup.protocol.count()).map(NodeId).all(|id| {
+        let state = WorldView::node(sim.world(), id).state;
+        state.is_some_and(|state| !state.own(&setup.protocol, id).is_member())
+    })
+}
+
+#[test]
+fn only_members_that_do_not_know_of_each_other_can_all_leave() {
+    let link = |at: u64| format!("ring?n=2&spare=0&q=100-0-leave.{at}-1-leave&until=1000");
+    assert!(ends_without_members(&open(&link(100))));
+    assert!(!ends_without_members(&open(&link(500))));
+}
+
+/// The limit that the chapter states: nobody gossips to a node that has left.
+#[test]
+fn a_node_that_has_left_hears_of_a_return_only_through_a_member() {
+    let link = "ring?n=3&spare=0&r=3&gossip=100&net=f5000&until=6000\
+                &q=15-1-leave.25-2-leave.140-2-join";
+    assert_eq!(violated(&open(&format!("{link}&f=200c0"))), [CONVERGENCE]);
+    assert!(violated(&open(&format!("{link}&f=200c0.1000r0"))).is_empty());
+}
+
 /// Each answer `KEY stored as VERSION` of the run, and whether the observer told of a write that
 /// was overwritten by one which did not know it.
 fn told_of_writes(player: &dyn Player) -> (Vec<String>, bool) {
@@ -370,7 +398,9 @@ mod thorough {
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
             let link = link_of(&scenario);
             assert!(
-                matches!(goal.verdict, Verdict::Holds),
+                matches!(goal.verdict, Verdict::Holds)
+                    || matches!(goal.verdict, Verdict::Impossible)
+                        && ends_without_members(&scenario),
                 "{:?} in {link}: {}",
                 goal.verdict,
                 goal.text

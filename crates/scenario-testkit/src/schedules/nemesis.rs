@@ -102,7 +102,13 @@ impl<'a> Nemesis<'a> {
             let over = at + self.duration_us(400);
             faults.extend(self.timed([(at, begins), (over, ends)]));
         }
-        let end = [Fault::HealEverything].into_iter().chain(self.lasting());
+        let mut lasting = self.lasting();
+        if self.model.workload == Workload::Ring {
+            // Nodes that have left hear of each other only through a member, and all but the first
+            // may leave.
+            lasting.retain(|fault| *fault != Fault::Crash { node: NodeId(0) });
+        }
+        let end = [Fault::HealEverything].into_iter().chain(lasting);
         faults.extend(end.map(|fault| TimedFault { at: self.healed, fault }));
         faults
     }
