@@ -51,8 +51,10 @@ fn goes_on(link: &str, behind: &str) -> bool {
     // Chinese input methods write these in full width.
     let behind = behind.replace('＝', "=").replace('＆', "&");
     let mut words = behind.split(ends_link);
-    if words.clone().any(|word| word.starts_with("c=") || word.contains("?c=")) {
-        // The checksum of a link that the page made.
+    let joined: String = behind.chars().filter(|character| is_of_links(*character)).collect();
+    let has_checksum = |text: &str| text.starts_with("c=") || text.contains("?c=");
+    // A link that the page made has a checksum, and its line may be wrapped within that key.
+    if words.clone().any(has_checksum) || has_checksum(&joined) {
         return true;
     }
     let next = words.next().unwrap_or_default();

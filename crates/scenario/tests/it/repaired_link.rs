@@ -180,6 +180,8 @@ fn a_link_by_hand_is_found_unless_its_end_is_in_doubt() {
         "https://example.org/#paxos?f=900c2 .1500x0-1",
         "https://example.org/#paxos?f=900c2.\n1500x0-1",
         "https://example.org/#paxos.duel\"c=N.05Q1I4I&e=1.2d66757b",
+        "https://example.org/#paxos.duel\"c\n=N.05Q1I4I&e=1.2d66757b",
+        "https://example.org/#paxos\"duel?c\n=N.05Q1I4I&e=1.2d66757b",
     ];
     for text in torn {
         assert_eq!(opened(text), None, "{text}");
