@@ -123,7 +123,8 @@ impl<'a> Labeller<'a> {
         is_new
     }
 
-    /// The lines that say what an event does at its node: its changes, and then its remarks.
+    /// The lines of an event's label that follow its cause: the variables or log entries that it
+    /// changes, then the node's notes and responses.
     fn effects(&mut self, mark: &Mark) -> Lines {
         let lang = self.lang;
         let mut effects = self.log_changes(mark).unwrap_or_else(|| self.changes(mark));

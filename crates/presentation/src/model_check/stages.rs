@@ -452,7 +452,8 @@ impl<P: ProtocolView> Stages<P> {
         search.activity().is_some()
     }
 
-    /// Records how far an interrupted search has come, for the properties that it leaves open.
+    /// Records, for each property that is undecided when time runs out, the number of states
+    /// checked and any variable that kept growing.
     fn record_progress(&mut self, search: &Invariants<P>, expectation: Expectation) {
         let growth = search.growth();
         for (position, result) in self.report.properties.iter_mut().enumerate() {

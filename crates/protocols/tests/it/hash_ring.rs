@@ -83,7 +83,8 @@ fn only_members_that_do_not_know_of_each_other_can_all_leave() {
     assert!(!ends_without_members(&open(&link(500))));
 }
 
-/// The limit that the chapter states: nobody gossips to a node that has left.
+/// A known stall: B and C leave, C joins again, and A crashes before B hears of that. Nobody
+/// gossips to a node that has left, so the views differ until A restarts.
 #[test]
 fn a_node_that_has_left_hears_of_a_return_only_through_a_member() {
     let link = "ring?n=3&spare=0&r=3&gossip=100&net=f5000&until=6000\

@@ -15,7 +15,8 @@ use super::audit::Audit;
 use super::design::Design;
 use super::{check, seeds};
 
-/// The seed of a design whose counterexample fires three timers on a budget of one.
+/// The seed of a random script that is searched with `timer=1`, and whose counterexample fires
+/// three timers when the simulator replays it.
 const EXCEEDS_TIMERS: u64 = 178_815_585;
 const STATES_MAX: u64 = 3_000;
 const SCRIPT_RUNS: &str = "The script runs";

@@ -34,7 +34,8 @@ pub fn receiver_now(run: &Run, last: NodeId) -> NodeId {
     run.cluster.original_of(last).filter(|_| !exists()).unwrap_or(last)
 }
 
-/// Returns the fault with its message named as at the playhead.
+/// Returns the fault with its message addressed to the original node, if the twin that will
+/// receive it does not exist at the playhead. The fault would otherwise find no message.
 pub fn named_now(run: &Run, mut fault: Fault) -> Fault {
     if let Fault::Drop { message }
     | Fault::Delay { message, .. }
