@@ -8,7 +8,7 @@ use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_scenario::comparison::{self, Part};
 use splitbrain_scenario::registry::ProtocolInfo;
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
 use splitbrain_sim::params::ParamKind;
 
@@ -35,6 +35,7 @@ pub struct ValidExperiment(Arc<Checked>);
 struct Checked {
     experiment: Experiment,
     extras: Extras,
+    own_requests: Vec<TimedRequest>,
     grid: Grid,
     /// One for each setting, and then the present one.
     templates: Vec<Template>,
@@ -108,10 +109,12 @@ impl ValidExperiment {
             &template::payload(experiment.scenario.clone(), infos)?,
         );
         Limit::SCENARIO_BYTES.check(link.len() as u64)?;
+        let own_requests = own_requests(&experiment, &parts, infos)?;
         let infos = infos.to_vec();
         Ok(ValidExperiment(Arc::new(Checked {
             experiment,
             extras,
+            own_requests,
             grid,
             templates,
             measures,
@@ -132,6 +135,12 @@ impl ValidExperiment {
     #[doc(hidden)]
     pub fn extras(&self) -> &Extras {
         &self.0.extras
+    }
+
+    /// The scenario's requests, without the samples that the load replaces.
+    #[doc(hidden)]
+    pub fn own_requests(&self) -> &[TimedRequest] {
+        &self.0.own_requests
     }
 
     /// For each side, the numbers that are the same in all its settings.
@@ -257,18 +266,40 @@ pub(crate) fn measures_of(experiment: &Experiment) -> impl Iterator<Item = Measu
 /// The sides. A load replaces the protocol's sample requests, so no setting needs their clients.
 fn parts(experiment: &Experiment, protocols: &dyn Protocols) -> Result<Vec<Part>, ExperimentError> {
     let (scenario, infos) = (&experiment.scenario, protocols.infos());
-    let samples = (validate::well_formed(scenario, infos)?.plain)().requests;
-    let has_samples = scenario.requests == samples
-        || samples.iter().filter(|it| !notes::forces_timeout(it)).eq(&scenario.requests);
+    let replaces_samples = replaces_samples(experiment, infos)?;
     let mut parts = comparison::parts(scenario, infos)?;
     for part in &mut parts {
         part.scenario = template::without_own_story(part.scenario.clone(), infos);
-        if has_samples && experiment.load.is_some() {
+        if replaces_samples {
             let clients = Clients::of(&part.scenario, protocols)?;
             part.scenario.requests.retain(|request| !clients.could_send(request));
         }
     }
     Ok(parts)
+}
+
+/// Whether there is a load, and the scenario's requests are only the protocol's samples.
+fn replaces_samples(
+    experiment: &Experiment,
+    infos: &[ProtocolInfo],
+) -> Result<bool, ExperimentError> {
+    let scenario = &experiment.scenario;
+    let samples = (validate::well_formed(scenario, infos)?.plain)().requests;
+    let has_samples = scenario.requests == samples
+        || samples.iter().filter(|it| !notes::forces_timeout(it)).eq(&scenario.requests);
+    Ok(has_samples && experiment.load.is_some())
+}
+
+fn own_requests(
+    experiment: &Experiment,
+    parts: &[Part],
+    infos: &[ProtocolInfo],
+) -> Result<Vec<TimedRequest>, ExperimentError> {
+    let mut requests = experiment.scenario.requests.clone();
+    if replaces_samples(experiment, infos)? {
+        requests.retain(|it| parts.iter().any(|part| part.scenario.requests.contains(it)));
+    }
+    Ok(requests)
 }
 
 /// Gives the nodes that aimed faults name by number their numbers in a setting.

@@ -30,7 +30,7 @@ pub fn results(
         "runs": experiment.runs,
         "deadline_ms": experiment.extras().deadline_ms,
         "regions": experiment.extras().regions.map(|it| json!({ "count": it.count, "latency_ms": it.latency_ms })),
-        "own_requests": Value::from_iter(experiment.scenario.requests.iter().map(print_request)),
+        "own_requests": Value::from_iter(experiment.own_requests().iter().map(print_request)),
         "own_faults": Value::from_iter(experiment.scenario.faults.iter().map(print_fault)),
         "first_seed": experiment.scenario.seed,
         "settings": Value::from_iter(summary.settings.iter().map(|it| setting(experiment, it))),

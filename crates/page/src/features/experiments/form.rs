@@ -20,6 +20,7 @@ use splitbrain_experiment::vary::{Variable, VariableKind};
 use splitbrain_presentation::measures::{Measure, Unit};
 use splitbrain_presentation::player::{ClusterInfo, ParamControl};
 use splitbrain_scenario::comparison;
+use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::assumptions::{CUTS, ME};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::time::Time;
@@ -43,6 +44,8 @@ pub struct Form {
     /// error.
     pub draft: Experiment,
     pub extras: Extras,
+    /// The scenario's requests that the load leaves in the runs.
+    pub own_requests: Vec<TimedRequest>,
     pub protocol: StaticText,
     pub cluster: Option<Rc<ClusterInfo>>,
     pub measures: Vec<Measure>,
@@ -111,6 +114,7 @@ impl Form {
             other_sides: other_sides.collect(),
             draft: experiment.to_experiment(),
             extras: experiment.extras().clone(),
+            own_requests: experiment.own_requests().to_vec(),
             cluster: player.as_ref().map(|player| Rc::new(player.cluster().clone())),
             protocol: player.map_or(id, |player| player.cluster().protocol),
             measures: experiment.measures().to_vec(),
@@ -194,7 +198,10 @@ impl Form {
                 self.set_fault_detail(field, row, text)?
             }
             Field::OwnFault(row) => remove(&mut draft.scenario.faults, row),
-            Field::OwnRequest(row) => remove(&mut draft.scenario.requests, row),
+            Field::OwnRequest(row) => {
+                remove(&mut self.own_requests, row);
+                draft.scenario.requests = self.own_requests.clone();
+            }
             Field::Regions | Field::LatencyBetween | Field::LatencyWithin => {
                 self.set_regions(field, text)?
             }

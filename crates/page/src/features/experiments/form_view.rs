@@ -208,7 +208,7 @@ fn load(fields: &Fields) -> Html {
     let ui = fields.ui;
     let load = fields.form.draft.load;
     let steady = ("steady".to_string(), ui.t(words::STEADY).to_string());
-    let requests = &fields.form.draft.scenario.requests;
+    let requests = &fields.form.own_requests;
     let none = if requests.is_empty() { words::NONE } else { words::NO_FURTHER_REQUESTS };
     let offers = fields.or_none(none, [steady].into_iter());
     html! {

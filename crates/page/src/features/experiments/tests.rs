@@ -253,6 +253,14 @@ fn the_scenarios_own_requests_and_faults_can_be_removed() {
 }
 
 #[test]
+fn samples_are_not_listed_while_a_load_replaces_them() {
+    let mut model = opened("register?load=50-30&runs=2&measure=latency", Options::default());
+    assert!(state(&model).form.own_requests.is_empty());
+    edit(&mut model, Field::Load, "");
+    assert!(!state(&model).form.own_requests.is_empty());
+}
+
+#[test]
 fn regions_reach_the_link_and_every_run() {
     let mut model = opened(ELECTIONS, Options::default());
     edit(&mut model, Field::Regions, "2");
