@@ -53,7 +53,9 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
     let cluster = Rc::new(player.cluster().clone());
     let view = View::between(figure.from.min(at.time), at.time);
     let overview = Overview::new(player, false);
-    let events = player.violations(lang).into_iter().flat_map(|found| found.culprits).collect();
+    let violations = player.violations(lang);
+    let violation = violations.iter().map(|it| it.event).filter(|event| *event < at.applied).max();
+    let events = violations.into_iter().flat_map(|found| found.culprits).collect();
     let pinned = figure.grid.pinned.clone();
     let revealed = Revealed { parts: figure.shown, events, pinned, ..Revealed::default() };
     let times = (view.from_time(), view.to_time());
@@ -64,7 +66,7 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
     let plan = LanePlan::of(&cluster, &overview, &content);
     let size = Size::new(figure.width, plan.height(LANE));
     let on_bars = lanes.as_ref().map(LaneLayer::on_bars).unwrap_or_default();
-    LaidOut::new(Source {
+    let source = Source {
         id: AttrValue::Static("figure"),
         lang,
         axes: Axes { view, ..plan.axes(&cluster, size, false, MARGIN) },
@@ -75,7 +77,8 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
         highlight: Highlight { on_bars, ..Highlight::default() },
         lanes,
         held: Some(held_bars::layer(player, lang)),
-    })
+    };
+    LaidOut::with_violation(source, violation)
 }
 
 /// What the colours of the messages in the window stand for: their terms, or else their types.

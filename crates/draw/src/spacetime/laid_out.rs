@@ -55,6 +55,11 @@ pub struct LaidOut {
 
 impl LaidOut {
     pub fn new(source: Source) -> LaidOut {
+        LaidOut::with_violation(source, None)
+    }
+
+    /// A diagram with a cross at the event `violation`, unless a client's response has the cross.
+    pub(crate) fn with_violation(source: Source, violation: Option<u32>) -> LaidOut {
         let Source { lang, cluster, overview, content, plan, axes, highlight, lanes, .. } = &source;
         let overlay = |lanes: &LaneLayer| {
             // A lane that hidden nodes share shows only the ends of messages.
@@ -65,6 +70,9 @@ impl LaidOut {
         let (mut overlay, annotations) = lanes.as_ref().map(overlay).unwrap_or_default();
         if let Some(held) = &source.held {
             overlay.bars.extend((held.bars)(&held.holdings, &source));
+        }
+        if let Some(mark) = content.window.marks.iter().find(|mark| Some(mark.event) == violation) {
+            overlay.violation.get_or_insert(axes.point(mark.time, mark.node.index()));
         }
         let (order, lang) = (&plan.order[..], *lang);
         let input = SceneInput {

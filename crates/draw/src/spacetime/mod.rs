@@ -153,7 +153,7 @@ pub struct SpacetimeProps {
     /// Events to outline, because a violation rests on them.
     #[prop_or_default]
     pub culprits: Rc<Vec<u32>>,
-    /// The event of the latest violation up to the playhead. Its lane is scrolled into view.
+    /// The event of the latest violation up to the playhead, to mark and scroll into view.
     #[prop_or_default]
     pub violation: Option<u32>,
     /// Where a counterexample to liveness gets stuck or begins to loop.
@@ -274,7 +274,9 @@ fn use_spacetime(props: &SpacetimeProps) -> Html {
     let content =
         use_memo((wanted, props.revision), |(wanted, _)| props.window.emit(wanted.clone()));
     let source = source(props, &content, size, view);
-    let diagram = use_memo(source, |source| LaidOut::new(source.clone()));
+    let diagram = use_memo((source, props.violation), |(source, violation)| {
+        LaidOut::with_violation(source.clone(), *violation)
+    });
     let (surface, scroller) = (props.surface.clone(), element.clone());
     use_effect_with(culprits_in_view(props, &diagram, size), move |corner| {
         corner.inspect(|corner| surface.scroll_to(&scroller, corner.x, corner.y));
