@@ -5,9 +5,10 @@ use std::fs;
 
 use splitbrain::catalog;
 use splitbrain::scenario::scenario::Scenario;
-use splitbrain::sim::fault::TimedFault;
+use splitbrain::sim::fault::{Fault, TimedFault};
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::Lang;
+use splitbrain_draw::symbols::CROSS;
 use splitbrain_presentation::internal::narration::{refusal_of, suspects};
 use splitbrain_presentation::internal::refusal::Rule;
 use splitbrain_presentation::narration::ViolationStory;
@@ -50,6 +51,35 @@ fn transcript(scenario: &Scenario, lang: Lang) -> String {
 fn a_refusal_has_a_row_in_the_timeline() {
     let svg = printed(&["render", &format!("{FOLDER}/stale-candidate.scenario")], "");
     assert!(svg.contains("S2 denies S3 its vote") && svg.contains("restriction)"));
+}
+
+#[test]
+fn a_lost_broadcast_names_only_its_own_receivers() {
+    let text = "scenario pbft\nC1: write x = 1\ndrop every Prepare from S2 to S1 S3\n\
+                drop every Prepare from S3 to S1 S4";
+    let resolved = resolve(Source { text, script: None, keys: Default::default() });
+    let mut scenario = resolved.ok().unwrap().scenario.to_scenario();
+    scenario.faults.truncate(4);
+    scenario.faults.sort_by_key(|timed| match timed.fault {
+        Fault::Drop { message } => (message.from, message.to),
+        _ => unreachable!(),
+    });
+    // S2's second loss comes after S3's loss to S4, and before its loss to S1.
+    scenario.faults[1..].rotate_right(1);
+    for timed in &mut scenario.faults[1..] {
+        timed.at = timed.at + 1;
+    }
+    let notes = transcript(&scenario, Lang::En);
+    assert!(notes.contains("S2’s Prepare to S1 and S3 is lost"), "{notes}");
+    assert!(notes.contains("S3’s Prepare to S1 and S4 is lost"), "{notes}");
+}
+
+#[test]
+fn the_axis_of_time_marks_a_violation() {
+    for (link, crosses) in [("own.commitwait", 1), ("own.commitwait?waits=true", 0)] {
+        let svg = printed(&["render", link, "--view", "spacetime"], "");
+        assert_eq!(svg.matches(CROSS).count(), crosses, "{link}");
+    }
 }
 
 #[test]

@@ -7,7 +7,7 @@ use splitbrain_sim::time::Time;
 
 use crate::byzantine::Byzantine;
 use crate::cluster_info::ClusterNode;
-use crate::groups::{Group, groups_with_twins};
+use crate::groups::Group;
 use crate::lanes::{ClientOperation, OperationEnd};
 use crate::picture::{CROWD, InFlightMessage, NodeLook, Outline, Picture, SentMessage};
 use crate::player::{Moment, Player};
@@ -120,7 +120,7 @@ impl ClusterView {
             }
         };
         let byzantine = player.byzantine(at);
-        let mut groups = groups_with_twins(picture, &roles, &player.quorums(at), &byzantine);
+        let mut groups = player.groups(picture, at);
         sort_by_number(&mut groups, |group| mean_x(player, group));
         ClusterView {
             time: at.time,

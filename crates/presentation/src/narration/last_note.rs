@@ -79,7 +79,7 @@ pub fn last_note(
         .chain(noticed)
         .chain(others)
         .fold(end.activity.last_progress, Time::max);
-    let mut time = true_from(player, &state, end, told);
+    let mut time = true_from(player, &state, end, told, is_available);
     let is_unavailable = context.is_available == Some(false)
         && (outcome.is_at_rest() || matches!(outcome, Outcome::Harmless(_)));
     if is_unavailable {
@@ -144,16 +144,22 @@ fn adds_to(outcome: &Outcome, difference: &Difference, is_bare: bool) -> bool {
 /// Finds an early time after `from` at which the run already has its outcome, so that the reader
 /// need not watch the idle time that proves it. The gap doubles with each probe, and the end of the
 /// run is the fallback.
-fn true_from(player: &dyn Player, last: &FinalState, end: &Settling, from: Time) -> Time {
-    let outcome = choose(player, last, end, Purpose::default());
+fn true_from(
+    player: &dyn Player,
+    last: &FinalState,
+    end: &Settling,
+    from: Time,
+    is_available: bool,
+) -> Time {
+    let purpose = Purpose { is_available, ..Purpose::default() };
+    let outcome = choose(player, last, end, purpose);
     if matches!(outcome, Outcome::CutShort { .. } | Outcome::MemoryLimit | Outcome::LengthLimit(_))
     {
         return last.at.time;
     }
     let is_true = |time: &Time| {
         let at = Moment { applied: player.events_until(*time), time: *time };
-        choose(player, &FinalState::at(player, &end.activity, at), end, Purpose::default())
-            == outcome
+        choose(player, &FinalState::at(player, &end.activity, at), end, purpose) == outcome
     };
     // Each look runs a script again.
     let looks = if player.script().is_some() { 1 } else { u32::BITS };

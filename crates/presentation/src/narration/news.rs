@@ -2,23 +2,27 @@
 
 use splitbrain_sim::protocol::NodeId;
 
-use crate::player::{EventCategory, MessageEnd, Player};
+use crate::player::{EventCategory, MessageEnd, MessageView, Player};
 use crate::refusal::{Refusal, Rule, Weight};
 use crate::settling::{EndState, Settling};
 
 /// The most messages that are searched for the previous one of a kind on a link.
 const SEARCHED_MAX: u32 = 500;
 
+/// The message that a fault drops in `event`, if one does.
+pub(crate) fn dropped_message(player: &dyn Player, event: u32) -> Option<MessageView> {
+    let outline = player.outline(event)?;
+    if !outline.is_fault || outline.kind != EventCategory::Lost {
+        return None;
+    }
+    player.message(player.event_messages(event).0?)
+}
+
 /// If a fault drops a message in `event`, returns the previous event in which one dropped a message
 /// of that kind on that link, unless another has got through since.
 pub(crate) fn previous_loss(player: &dyn Player, event: u32) -> Option<u32> {
-    let is_drop = |event| {
-        player.outline(event).is_some_and(|it| it.is_fault && it.kind == EventCategory::Lost)
-    };
-    if !is_drop(event) {
-        return None;
-    }
-    let lost = player.message(player.event_messages(event).0?)?;
+    let is_drop = |event| dropped_message(player, event).is_some();
+    let lost = dropped_message(player, event)?;
     let earlier = (lost.id.saturating_sub(SEARCHED_MAX)..lost.id).rev();
     let on_link = earlier.filter(|id| player.message_ends(*id) == player.message_ends(lost.id));
     for message in on_link.filter_map(|id| player.message(id)).filter(|it| it.kind == lost.kind) {

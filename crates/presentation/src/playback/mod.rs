@@ -44,6 +44,7 @@ use crate::checks::Check;
 use crate::cluster_info::Hue;
 use crate::costs::Costs;
 use crate::facts::Facts;
+use crate::groups::{Group, groups_with_twins};
 use crate::history::ClientAct;
 use crate::identity::EventIdentity;
 use crate::lanes::{At, Clients, Lanes};
@@ -375,6 +376,18 @@ impl<P: ProtocolView> Player for Playback<P> {
 
     fn quorums(&self, at: Moment) -> Vec<Quorum> {
         self.run.with_state_at(at.applied, |sim, _| self.protocol().quorums(sim.world()))
+    }
+
+    fn groups(&self, picture: &Picture, at: Moment) -> Vec<Group> {
+        let mut groups =
+            groups_with_twins(picture, &self.roles(at), &self.quorums(at), &self.byzantine(at));
+        // A Byzantine quorum is 2f + 1, which only happens to equal a majority of four.
+        if self.protocol().measure_view().byzantine_max().is_some() {
+            for group in &mut groups {
+                group.is_majority = false;
+            }
+        }
+        groups
     }
 
     fn byzantine(&self, at: Moment) -> Byzantine {

@@ -50,7 +50,6 @@ impl<P: ProtocolView> Playback<P> {
     /// new leader's no-op, which is no news itself.
     fn inherited_commit(&self, event: u32, commitment: &P::Finding) -> Option<Remark> {
         let time = self.outline(event)?.time;
-        let before = self.logs(Moment { applied: event, time })?.committed;
         let logs = self.logs(Moment { applied: event + 1, time })?;
         let last = logs.committed;
         let is_of_client = |index: &u32| {
@@ -61,6 +60,7 @@ impl<P: ProtocolView> Playback<P> {
         if is_of_client(&last) {
             return None;
         }
+        let before = self.logs(Moment { applied: event, time })?.committed;
         let index = (before + 1..last).rfind(is_of_client)?;
         let (command, later) = (logs.committed_at(index)?, logs.committed_at(last)?);
         Some(RemarkKind::Outcome.says(localized!(

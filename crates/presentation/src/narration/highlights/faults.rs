@@ -12,9 +12,9 @@ use crate::lanes::At;
 use crate::localized;
 use crate::narration::highlights::leaders::{Suspect, noun};
 use crate::narration::highlights::{Highlight, Highlights, Rank, byzantine};
-use crate::narration::news::previous_loss;
+use crate::narration::news::{dropped_message, previous_loss};
 use crate::narration::words::{ms, name, names};
-use crate::player::{EventCategory, FaultOutcome, Moment, Player, Status};
+use crate::player::{FaultOutcome, Moment, Player, Status};
 use crate::roles::{NodeRole, RoleStyle};
 
 /// The titles of a fault: as injected by the reader ("You …"), and as part of the scenario.
@@ -68,6 +68,8 @@ impl Highlights {
             };
             let merged = all.iter().filter(|outcome| outcome.event.is_some_and(is_merged));
             faults = merged.map(|outcome| &outcome.fault).collect();
+            // Another sender's losses may lie between them.
+            faults.retain(|fault| share_highlight(fault, &last.fault));
         }
         let Titles(own, plain) = titles(player, &faults, at);
         let before = Connectivity::at(player, Moment { applied: first, time: at.time });
@@ -121,18 +123,14 @@ impl Highlights {
         }
         let from = self.until(previous).len();
         if let Some(first) = self.list.get_mut(from).filter(|it| it.detail.is_empty()) {
-            first.detail = localized!("This loss repeats", "之后同样的消息还会丢失");
+            first.detail = localized!("More such losses follow", "之后同样的消息还会丢失");
         }
     }
 }
 
 /// The sender and the time of sending of the message that a fault drops in `event`.
 fn dropped_send(player: &dyn Player, event: u32) -> Option<(NodeId, Time)> {
-    let outline = player.outline(event)?;
-    if !outline.is_fault || outline.kind != EventCategory::Lost {
-        return None;
-    }
-    let message = player.message(player.event_messages(event).0?)?;
+    let message = dropped_message(player, event)?;
     Some((message.name.from, message.sent_at))
 }
 

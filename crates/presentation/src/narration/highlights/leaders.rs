@@ -162,7 +162,7 @@ pub fn date_takeover(highlights: &mut Highlights, takeover: &Takeover, cause: &S
     let later = ms(takeover.at.time.since(fault.at));
     let since = localized!("{later} ms after {}", "距{}已过 {later} ms", cause.text);
     let how = if how.is_empty() {
-        localized!("It took over {}", "此时{}", since)
+        localized!("The change comes {}", "此时{}", since)
     } else {
         localized!("{}, {}", "{}，此时{}", how, since)
     };

@@ -117,7 +117,7 @@ fn narrate_event(notes: &mut Vec<Note>, event: &[&Highlight]) {
     let refusal = order[1..].iter().find(|index| event[**index].refusal.is_some());
     let text = match refusal.or(second.filter(|second| adds(event[**second].rank))) {
         // The cause comes before its effect.
-        Some(second) if *second < order[0] => {
+        Some(second) if *second < order[0] || is_timeout_behind(event[*second], best) => {
             joined(&sentence(&event[*second].title), &best.text())
         }
         Some(second) => joined(&best.text(), &sentence(&event[*second].title)),
@@ -126,6 +126,11 @@ fn narrate_event(notes: &mut Vec<Note>, event: &[&Highlight]) {
     if let Some(text) = without_repetition(notes, text, best, event) {
         notes.push(Note { moment: best.moment(), text, by_author: false });
     }
+}
+
+/// Whether `cause` is the timeout that leads to the refusal `effect` in the same event.
+fn is_timeout_behind(cause: &Highlight, effect: &Highlight) -> bool {
+    cause.rank == Rank::Timeout && cause.refusal.is_none() && effect.refusal.is_some()
 }
 
 /// Removes the sentences that recent notes already contain, and marks a repeated first sentence

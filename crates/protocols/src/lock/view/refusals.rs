@@ -48,7 +48,9 @@ pub fn refusal(lock: &DistributedLock, step: &NodeStep<DistributedLock>) -> Opti
 /// Always false for a queue, where a valid Release also leaves it held, by the next client.
 fn ignores_release(lock: &DistributedLock, step: &NodeStep<DistributedLock>) -> bool {
     let Some(Message::Release { token }) = step.received else { return false };
+    if lock.kind == Kind::Queue {
+        return false;
+    }
     let Some(State::LockNode(node)) = (step.state)() else { return false };
-    lock.kind != Kind::Queue
-        && node.places.iter().any(|place| !place.is_closed && place.token != *token)
+    node.places.iter().any(|place| !place.is_closed && place.token != *token)
 }

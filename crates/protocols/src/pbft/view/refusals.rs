@@ -24,6 +24,7 @@ pub fn refusal(step: &NodeStep<Pbft>) -> Option<Refusal> {
             "rejects view {view}, because the ViewChange messages do not justify its NewView",
             "拒绝进入视图 {view}，因为 NewView 与 ViewChange 消息对不上"
         )),
+        Note::Enters { .. } => return carried_requests(step),
         Note::RepliesDiffer(sender) => Rule::switch("replies", "1").major(localized!(
             "waits for more replies, because that of {sender} conflicts with another",
             "发现 {sender} 的响应与别的不一致，于是继续等待"
@@ -36,4 +37,26 @@ pub fn refusal(step: &NodeStep<Pbft>) -> Option<Refusal> {
         }
         _ => return None,
     })
+}
+
+/// What the `ViewChange` messages oblige a new primary to propose. `None` at a backup.
+fn carried_requests(step: &NodeStep<Pbft>) -> Option<Refusal> {
+    let state = (step.state)()?;
+    let signed = state.replica()?.record.new_view.as_ref()?;
+    if signed.by != step.node {
+        return None;
+    }
+    let new_view = &signed.body;
+    if new_view.view_changes.iter().all(|change| change.body.prepared.is_empty()) {
+        return Some(Rule::fixed("View change", "视图变更").minor(localized!(
+            "carries no request over, because no ViewChange in its quorum shows a prepared one",
+            "不沿用任何请求，因为它收集的 ViewChange 里没有已准备的请求"
+        )));
+    }
+    let last = new_view.pre_prepares.last()?.body;
+    let (digest, sequence) = (last.digest, last.sequence);
+    Some(Rule::switch("carry", "off").minor(localized!(
+        "must keep {digest} at sequence number {sequence}, because a ViewChange shows it prepared",
+        "必须把 {digest} 留在序号 {sequence}，因为有 ViewChange 表明它已准备"
+    )))
 }
