@@ -29,6 +29,8 @@ export interface State extends Place {
   simulated: Micros;
   finished: boolean;
   playing: boolean;
+  /** Whether the page has finished drawing this state. */
+  drawn: boolean;
   /** The run stays ahead of the playhead: in a sandbox, and after `keepRunning()`. */
   endless: boolean;
   /** How the run ends; `null` while it is simulated or still grows. */
