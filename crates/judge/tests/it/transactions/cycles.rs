@@ -91,7 +91,9 @@ fn dependencies(transactions: &[Transaction]) -> Vec<Dependency> {
                 continue;
             }
             let mut reasons = Vec::new();
-            if one.session == other.session && one.asked < other.asked {
+            // A transaction that has timed out may commit after the client's next one.
+            let has_ended = one.outcome != Outcome::Unknown;
+            if has_ended && one.session == other.session && one.asked < other.asked {
                 reasons.push(Reason::Session);
             }
             if matches!(one.outcome, Outcome::Ok(end) if end < other.asked) {
