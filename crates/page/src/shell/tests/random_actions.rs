@@ -42,9 +42,10 @@ fn seen(run: &Run) -> Vec<String> {
     events.map(|it| format!("{} {} {:?}", it.time, it.text, it.details)).collect()
 }
 
-/// The number of faults without effect up to the playhead.
-fn missed(run: &Run) -> usize {
-    let events = (0..run.playhead.applied).filter_map(|it| run.player.borrow().outline(it));
+/// The number of faults without effect up to `time`.
+fn missed(run: &Run, time: Time) -> usize {
+    let player = run.player.borrow();
+    let events = (0..player.events_until(time)).filter_map(|it| player.outline(it));
     events.filter(|it| it.kind == EventCategory::Missed).count()
 }
 
@@ -52,18 +53,29 @@ fn missed(run: &Run) -> usize {
 fn edit(page: &Page, msg: impl Into<Msg>) {
     let msg = msg.into();
     let (before, was_held) = (page.run(), page.model().playback.is_held);
-    let (shown, edits) = (seen(&before), page.model().edits.undo.len());
-    let (hash, missed_before) = (page.model().trace_hash(), missed(&before));
+    let (mut shown, edits) = (seen(&before), page.model().edits.undo.len());
+    // An edit may land in the next microsecond, behind faults that are there already.
+    let latest = before.playhead.time + 1;
+    let (hash, missed_before) = (page.model().trace_hash(), missed(&before, latest));
+    let partition = page.model().selection.collected.clone();
     page.send(msg.clone());
     if page.model().edits.undo.len() == edits {
         return page.send(NoticeMsg::ProblemClosed);
     }
     let after = page.run();
+    // A further click moves a node across the same partition, which is on the screen.
+    if let (Some((at, old)), Some((now, new))) = (partition, &page.model().selection.collected)
+        && at == *now
+        && old != *new
+    {
+        let cut = shown.iter().rposition(|event| event.starts_with(&format!("{at} cut")));
+        shown.truncate(cut.unwrap_or(shown.len()));
+    }
     let context = format!("{msg:?} at {:?} gives {}", before.playhead, page.link());
     assert_eq!(seen(&after).get(..shown.len()), Some(&shown[..]), "{context}");
     assert!(!(was_held && page.model().playback.playing), "{context}");
     if let Msg::Selection(SelectionMsg::MessageClicked { .. }) = msg {
-        assert_eq!(missed(&after), missed_before, "{context}");
+        assert_eq!(missed(&after, latest), missed_before, "{context}");
         assert_ne!(page.model().trace_hash(), hash, "{context}");
     }
     page.send(EditMsg::Undone);
