@@ -86,7 +86,10 @@ impl<P: ProtocolView> ScriptRun for Playback<P> {
 
     fn values(&self, node: NodeId, applied: u32) -> Option<Vec<(String, String)>> {
         let script = self.protocol().script()?;
-        Some(self.run.with_state_at(applied, |sim, _| script.values(sim.world(), node)))
+        let values = self.run.with_state_at(applied, |sim, _| script.values(sim.world(), node));
+        let length: usize = values.iter().map(|(name, value)| name.len() + value.len()).sum();
+        self.text_steps.update(|steps| steps + length as u64);
+        Some(values)
     }
 
     fn transactions(&self, count: u32) -> Option<Transactions<'_>> {

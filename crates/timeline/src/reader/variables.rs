@@ -42,7 +42,7 @@ impl Reader {
             changed.retain(|it| !now.contains(it) && !known.initial.contains(it));
         } else if now.len() >= known.latest.len() {
             // A node that is down has fewer variables. Its restart will show what it has lost.
-            changed.extend(now.iter().filter(|it| !known.latest.contains(it)).cloned());
+            changed = changes(&known.latest, &now);
             known.latest = now;
         }
         let shows_all = self.undecorated.contains(&node);
@@ -70,6 +70,18 @@ impl Reader {
             step.chips.push(Chip { words, hue: Hue::Ink, is_lost });
         }
     }
+}
+
+/// The entries of `now` that `before` lacks.
+fn changes(before: &Values, now: &Values) -> Values {
+    let mut changed = Values::new();
+    for (index, variable) in now.iter().enumerate() {
+        // Most variables keep their place and value, and a search for each would be quadratic.
+        if before.get(index) != Some(variable) && !before.contains(variable) {
+            changed.push(variable.clone());
+        }
+    }
+    changed
 }
 
 /// Whether a variable only repeats the chip of a new leader, as `isLeader = true` does.
