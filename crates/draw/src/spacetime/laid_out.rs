@@ -58,7 +58,8 @@ impl LaidOut {
         LaidOut::with_violation(source, None)
     }
 
-    /// A diagram with a cross at the event `violation`, unless a client's response has the cross.
+    /// A diagram in which a cross marks `violation`, the event at which a property is violated.
+    /// There is one cross, and a response that violates a consistency guarantee takes priority.
     pub(crate) fn with_violation(source: Source, violation: Option<u32>) -> LaidOut {
         let Source { lang, cluster, overview, content, plan, axes, highlight, lanes, .. } = &source;
         let overlay = |lanes: &LaneLayer| {

@@ -72,7 +72,7 @@ impl Reader {
     }
 }
 
-/// The entries of `now` that `before` lacks.
+/// The variables of a node that are new or have changed since `before`, with their values `now`.
 fn changes(before: &Values, now: &Values) -> Values {
     let mut changed = Values::new();
     for (index, variable) in now.iter().enumerate() {

@@ -44,7 +44,8 @@ pub struct Form {
     /// error.
     pub draft: Experiment,
     pub extras: Extras,
-    /// The scenario's requests that the load leaves in the runs.
+    /// The scenario's requests that every run includes. A generated load replaces the protocol's
+    /// sample requests, so those are then omitted.
     pub own_requests: Vec<TimedRequest>,
     pub protocol: StaticText,
     pub cluster: Option<Rc<ClusterInfo>>,

@@ -42,7 +42,7 @@ fn seen(run: &Run) -> Vec<String> {
     events.map(|it| format!("{} {} {:?}", it.time, it.text, it.details)).collect()
 }
 
-/// The number of faults without effect up to `time`.
+/// The number of injected faults up to `time` that found no node or message to act on.
 fn missed(run: &Run, time: Time) -> usize {
     let player = run.player.borrow();
     let events = (0..player.events_until(time)).filter_map(|it| player.outline(it));

@@ -39,7 +39,8 @@ pub fn refusal(step: &NodeStep<Pbft>) -> Option<Refusal> {
     })
 }
 
-/// What the `ViewChange` messages oblige a new primary to propose. `None` at a backup.
+/// The explanation of what a new primary carries into its view: the last prepared request that it
+/// must propose again, or that there is none. `None` at a backup, or if it skips prepared requests.
 fn carried_requests(step: &NodeStep<Pbft>) -> Option<Refusal> {
     let state = (step.state)()?;
     let signed = state.replica()?.record.new_view.as_ref()?;
