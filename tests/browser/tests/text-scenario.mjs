@@ -6,6 +6,7 @@ import { becomes, script, write } from "../editor-acts.mjs";
 import { BASE } from "../server.mjs";
 
 const input = (name) => readFileSync(new URL(`../../inputs/${name}`, import.meta.url), "utf8");
+const released = (name) => readFileSync(new URL(`../../compat/4e9d69f7/${name}`, import.meta.url), "utf8");
 const PHONE = { width: 390, height: 844 };
 
 async function host(tab, html) {
@@ -57,6 +58,19 @@ export default [
       await simulated(tab);
       assert.match(await tab.text(".telling .told-note p"), /^C1 <dies> after/);
       assert.equal((await state(tab)).hash, hash);
+    },
+  },
+  {
+    name: "text: the embed code of 4e9d69f7 opens the run and the notes of its link, at its time",
+    async run(tab) {
+      await host(tab, released("element.html"));
+      const [element, linked] = await tab.evaluate(async (link) => {
+        const element = await window.figure.getState();
+        await window.figure.load(link);
+        return [element, await window.figure.getState()];
+      }, released("texts/summary.link").trim());
+      const withoutText = ({ link }) => link.split("&scenario.text=")[0];
+      assert.deepEqual([element.hash, element.time, withoutText(element)], [linked.hash, 38_975, withoutText(linked)]);
     },
   },
   {

@@ -22,10 +22,18 @@ const STORED_EPOCH_5: &str = "tests/compat/3cf06460";
 const STORED_EPOCH_6: &str = "tests/compat/4a9cc394";
 const STORED_EPOCH_7: &str = "tests/compat/3761911c";
 const STORED_EPOCH_8: &str = "tests/compat/f178bcb7";
+const STORED_0_5: &str = "tests/compat/4e9d69f7";
 
 fn cases(kind: &str, count: usize) -> Vec<PathBuf> {
-    let releases =
-        [STORED, STORED_EPOCH_4, STORED_EPOCH_5, STORED_EPOCH_6, STORED_EPOCH_7, STORED_EPOCH_8];
+    let releases = [
+        STORED,
+        STORED_EPOCH_4,
+        STORED_EPOCH_5,
+        STORED_EPOCH_6,
+        STORED_EPOCH_7,
+        STORED_EPOCH_8,
+        STORED_0_5,
+    ];
     // A release that kept the test epoch has no tests of its own.
     let entries = releases.iter().flat_map(|it| fs::read_dir(Path::new(it).join(kind))).flatten();
     let cases: Vec<_> = entries.map(|entry| entry.expect("a folder").path()).collect();
@@ -125,44 +133,46 @@ fn links_and_files_of_epoch_8_open_the_runs_whose_hashes_they_carry() {
     assert_same_runs(STORED_EPOCH_8, 4, &["files/commit.json", "files/notes.json"]);
 }
 
-/// Beside each text is the link that the page made of it.
-#[test]
-fn a_text_gives_the_scenario_of_its_link_which_keeps_the_text() {
-    let mut texts = cases("texts", 28);
-    texts.retain(|file| file.extension().is_some_and(|it| it == "scenario"));
-    assert_eq!(texts.len(), 13);
-    for file in texts {
-        let name = file.to_string_lossy();
-        let stored = fs::read_to_string(file.with_extension("link")).expect(&name);
-        let text = fs::read_to_string(&file).expect(&name);
-        assert_eq!(text_of_link(&stored).as_ref(), Some(&text));
-        let decoded = link::decode(&stored, PROTOCOLS).expect(&name);
-        assert_same_run(&decoded, &name);
-        let resolved = link::decode(&printed_of_text(&["link", "encode", &name]), PROTOCOLS);
-        let [now, released] = [resolved.expect(&name), decoded].map(|opened| {
-            let mut scenario = (*opened.scenario).clone();
-            // Generated notes may be reworded.
-            scenario.story.notes.retain(|note| text.contains(&note.text.en));
-            scenario
-        });
-        assert_eq!(now, released, "{name}");
-    }
+/// Checks that the `stored` link has this text, and the scenario that it is `resolved` to now.
+fn assert_text_of_link(text: &str, resolved: &str, stored: &str) {
+    assert_eq!(text_of_link(stored).as_deref(), Some(text));
+    let decoded = link::decode(stored, PROTOCOLS).expect(text);
+    assert_same_run(&decoded, text);
+    let [now, released] = [link::decode(resolved, PROTOCOLS).expect(text), decoded].map(|opened| {
+        let mut scenario = (*opened.scenario).clone();
+        // Generated notes may be reworded.
+        scenario.story.notes.retain(|note| text.contains(&note.text.en));
+        scenario
+    });
+    assert_eq!(now, released, "{text}");
 }
 
 /// Like `printed`, but allows the warning about the stored text in which no value is chosen.
-fn printed_of_text(arguments: &[&str]) -> String {
-    let output = splitbrain(arguments, "");
+fn printed_of_text(arguments: &[&str], input: &str) -> String {
+    let output = splitbrain(arguments, input);
     let warnings = String::from_utf8_lossy(&output.stderr);
-    assert!(output.status.success(), "{warnings}");
+    assert!(output.status.success(), "{input}{warnings}");
     assert!(warnings.lines().all(|line| line.contains("Nothing is checked")), "{warnings}");
     String::from_utf8(output.stdout).expect("text")
 }
 
 #[test]
 fn blocks_with_texts_open() {
-    let report =
-        printed_of_text(&["check-links", &path(Path::new(STORED_EPOCH_8), "texts/blocks.md")]);
+    let blocks = path(Path::new(STORED_EPOCH_8), "texts/blocks.md");
+    let report = printed_of_text(&["check-links", &blocks], "");
     assert!(report.contains("5 links, 0 broken"), "{report}");
+}
+
+/// The file is the embed code that Share gave for the text of that link.
+#[test]
+fn an_element_gives_the_scenario_of_the_text_between_its_tags() {
+    let stored = Path::new(STORED_0_5);
+    let element = path(stored, "element.html");
+    let resolved = printed_of_text(&["link", "encode", &element], "");
+    let text = read(stored, "texts/summary.scenario") + "\n";
+    assert_text_of_link(&text, &resolved, &read(stored, "texts/summary.link"));
+    let report = printed_of_text(&["check-links", &element], "");
+    assert!(report.starts_with("1 link") && report.contains(" 0 broken"), "{report}");
 }
 
 /// Each line of `servers.jsonl` is a released link, with the hashing method and the server lists
@@ -245,6 +255,33 @@ fn experiments_on_topics_keep_their_links_and_so_their_engine() {
 
 mod thorough {
     use super::*;
+
+    /// Beside each text is the link that the page made of it.
+    #[test]
+    fn a_text_gives_the_scenario_of_its_link_which_keeps_the_text() {
+        let mut texts = cases("texts", 38);
+        texts.retain(|file| file.extension().is_some_and(|it| it == "scenario"));
+        assert_eq!(texts.len(), 18);
+        for file in texts {
+            let name = file.to_string_lossy();
+            let stored = fs::read_to_string(file.with_extension("link")).expect(&name);
+            let text = fs::read_to_string(&file).expect(&name);
+            assert_text_of_link(&text, &printed_of_text(&["link", "encode", &name], ""), &stored);
+        }
+    }
+
+    /// Each line of `waits.jsonl` is a text and its link. Together they wait for every verb and
+    /// answer of every protocol. A note follows each wait, so the link has the time of its end.
+    #[test]
+    fn a_wait_for_an_event_of_a_protocol_ends_at_the_same_time() {
+        let lines = read(Path::new(STORED_0_5), "waits.jsonl");
+        assert_eq!(lines.lines().count(), 94);
+        for line in lines.lines() {
+            let stored: Value = serde_json::from_str(line).expect("JSON");
+            let [text, link] = ["text", "link"].map(|key| stored[key].as_str().expect(key));
+            assert_text_of_link(text, &printed_of_text(&["link", "encode", "-"], text), link);
+        }
+    }
 
     #[test]
     fn links_and_shards_of_experiments_give_the_same_summary_and_columns() {
