@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use splitbrain_catalog::PROTOCOLS;
+use splitbrain_scenario::link::{self, Comparison};
 use splitbrain_sim::fault::Fault;
 
 use super::P1;
 use super::headless::{Page, Profile};
-use super::text_scenario::type_text;
+use super::text_scenario::{released, type_text};
 use crate::features::drafts::storage::{self, Work};
 use crate::features::editor::update::draft;
 use crate::state::drafts::{DraftMsg, Item};
@@ -197,9 +199,6 @@ fn released_drafts_open_whole_even_if_the_storage_is_full() {
 /// A broken script, an exercise, a text that runs, one that doesn't, and a fault with half a note.
 #[test]
 fn drafts_of_version_0_4_open_whole() {
-    let json = include_str!("../../../../../tests/compat/f178bcb7/storage.json");
-    let stored: BTreeMap<String, String> =
-        serde_json::from_str(&json.replace("\"splitbrain.", "\"")).expect("JSON");
     let latest_first = [
         &["Half a 注释", "Crash"][..],
         &["crash Nobody"],
@@ -207,7 +206,14 @@ fn drafts_of_version_0_4_open_whole() {
         &["// my answer"],
         &["// 我的 <b>script"],
     ];
-    for (index, parts) in latest_first.into_iter().enumerate() {
+    assert_drafts_open("f178bcb7/storage.json", &latest_first);
+}
+
+/// Opens each draft in a released storage, and looks for these parts of its work.
+fn assert_drafts_open(file: &str, latest_first: &[&[&str]]) {
+    let stored: BTreeMap<String, String> =
+        serde_json::from_str(&released(file).replace("\"splitbrain.", "\"")).expect("JSON");
+    for (index, parts) in latest_first.iter().enumerate() {
         let profile = Rc::<Profile>::default();
         profile.items.replace(stored.clone());
         let page = Page::open_in(&profile, "");
@@ -221,5 +227,35 @@ fn drafts_of_version_0_4_open_whole() {
             assert_eq!(draft(&page.model()).expect("a script").text, text);
             assert_eq!(fields["hidden"], text.len() - script(&page).len());
         }
+        if let Some(note) = &page.model().story.writing {
+            assert_eq!(fields["note_us"], note.at.us());
+        }
+        // A text with an error runs only up to that.
+        if let Some(text) = fields["text"].as_str() {
+            assert_eq!(page.model().text.unlinked(), Some(text));
+            continue;
+        }
+        let run = link::decode(fields["run"].as_str().expect("a link"), PROTOCOLS).expect("a run");
+        let made = run.provenance.expect("a hash");
+        assert_eq!(made.compare_run(&run.scenario, page.model().trace_hash()), Comparison::Same);
+        assert_eq!(page.run().scenario.story, run.scenario.story);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// The kinds of 0.4, with texts that have a summary and a wait, and a note in a story.
+    #[test]
+    fn drafts_of_version_0_5_open_whole() {
+        let latest_first = [
+            &["Half a 注释", "Crash"][..],
+            &["A note in a story"],
+            &["summary Not yet", "wait until A1 dances"],
+            &["summary My 摘要", "wait until R1 commits", "en: \"My note\"", "Crash"],
+            &["// my answer"],
+            &["// 我的 <b>script"],
+        ];
+        assert_drafts_open("4e9d69f7/storage.json", &latest_first);
     }
 }

@@ -2,14 +2,17 @@
 
 use std::fs;
 
+use serde_json::{Value, json};
 use splitbrain_servers::link::decode;
 use splitbrain_testkit::repo_path;
 
 use super::headless::Page;
+use super::text_scenario::released;
 use super::{opened, update};
 use crate::features::servers::state::{Field, ServersMsg, shown};
 use crate::state::model::Place;
 use crate::state::msg::{Cmd, Msg};
+use crate::ui::platform::Platform;
 
 const AFTER: Field = Field::Servers(1);
 
@@ -192,6 +195,32 @@ fn unrecognized_text_enters_no_address_and_no_draft() {
             assert!(profile.items.borrow().is_empty(), "{text}");
         }
     }
+}
+
+/// The file has a tab's storage, and for each entry of its history the fields that were typed.
+#[test]
+fn forms_of_version_0_5_come_back_after_a_reload_and_at_the_bare_address() {
+    let json = released("4e9d69f7/servers-form.json").replace("\"splitbrain.", "\"");
+    let stored: Value = serde_json::from_str(&json).expect("JSON");
+    let open = |payload| {
+        let page = Page::open(payload);
+        let items = serde_json::from_value(stored["session_storage"].clone()).expect("texts");
+        page.platform.session.items.replace(items);
+        page
+    };
+    let fields = |page: &Page| {
+        let all = [Field::Servers(0), AFTER, Field::Method, Field::Pool, Field::Key, Field::Keys];
+        json!(all.map(|field| shown(&page.model()).expect("the view").text(field).to_string()))
+    };
+    let [earlier, latest] = [0, 1].map(|index| &stored["entries"][index]);
+    for entry in [earlier, latest] {
+        let page = open(entry["payload"].as_str().expect("a payload"));
+        page.platform.set_entry_state(entry["state"].as_str().expect("a state"));
+        assert_eq!(fields(&page.reload()), entry["fields"]);
+    }
+    let page = open("gallery");
+    page.follow("servers");
+    assert_eq!(fields(&page), latest["fields"]);
 }
 
 #[test]

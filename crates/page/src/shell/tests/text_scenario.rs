@@ -1,10 +1,14 @@
 //! Editing a run as a text scenario.
 
 use std::collections::BTreeMap;
+use std::fs;
 
+use serde_json::{Value, json};
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::internal::text::link_with_text;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
+use splitbrain_testkit::repo_path;
 
 use super::headless::Page;
 use crate::features::drafts::storage;
@@ -31,6 +35,11 @@ pub fn type_text(page: &Page, text: &str) {
     page.send(TextMsg::Shown);
     page.send(TextMsg::Written { text: text.into() });
     page.rest();
+}
+
+/// A file in `tests/compat/`.
+pub fn released(name: &str) -> String {
+    fs::read_to_string(repo_path("tests/compat").join(name)).expect(name)
 }
 
 fn text(page: &Page) -> String {
@@ -167,6 +176,39 @@ fn an_old_link_keeps_its_stored_notes_and_its_text() {
     assert!(told.iter().eq(page.run().scenario.story.notes.iter().map(|note| &note.text)));
     page.send(TextMsg::Shown);
     assert!(page.model().text.is_written() && !page.html().contains("not the run of this text"));
+}
+
+/// Each line has an address from Share, and what its sender saw. Generated notes are not in it.
+#[test]
+fn addresses_of_version_0_5_open_with_what_was_written_and_their_display_options() {
+    let lines = released("4e9d69f7/addresses.jsonl");
+    assert_eq!(lines.lines().count(), 7);
+    for line in lines.lines() {
+        let stored: Value = serde_json::from_str(line).expect("JSON");
+        let page = Page::visit(stored["address"].as_str().expect("an address"));
+        let (run, model) = (page.run(), page.model());
+        let story = &run.scenario.story;
+        // Only the gallery's texts and generated ones are translated.
+        let is_own = |text: &LocalizedText| text.zh.is_empty() || text.zh == text.en;
+        let written = story.notes.iter().filter(|note| is_own(&note.text));
+        for note in written.clone() {
+            assert!(model.story.notes().iter().any(|told| told.text == note.text), "{line}");
+        }
+        let own = |text: &LocalizedText| is_own(text).then(|| text.en.clone());
+        let mut opened = json!({
+            "address": stored["address"],
+            "hash": format!("{:016x}", model.trace_hash()),
+            "title": own(&story.title),
+            "summary": own(model.story.summary(&story.summary)),
+            "notes": Vec::from_iter(written.map(|note| (note.at.us(), &note.text.en))),
+            "axis": model.asked_axis().map(|axis| axis.key()),
+            "start_us": stored["start_us"].as_u64().map(|_| run.playhead.time.us()),
+        });
+        drop(model);
+        page.send(TextMsg::Shown);
+        opened["text"] = json!(page.model().text.is_written().then(|| text(&page)));
+        assert_eq!(opened, stored);
+    }
 }
 
 /// The commands and the element read the same table.
