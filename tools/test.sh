@@ -156,7 +156,7 @@ LOGS=$ROOT/target/logs
 # Prints a command for each failed test in a step's log, or else the command of the whole step.
 repeats() {
     local name variables= tests=
-    for name in SLOW_TESTS TEST_SEED SPLITBRAIN_CORPUS; do variables+=${!name:+$name=${!name} }; done
+    for name in SLOW_TESTS TEST_SEED SPLITBRAIN_CORPUS CARGO_PROFILE_DEV_OPT_LEVEL; do variables+=${!name:+$name=${!name} }; done
     case $1 in
     quick | thorough) tests=$(sed -nE 's/^test ([^ ]+) (- should panic )?\.\.\. FAILED$/cargo test --workspace -- --include-ignored --exact \1/p' "$LOGS/$1.log") ;;
     browser) tests=$(sed -nE 's/^repeat: //p' "$LOGS/$1.log") ;;
@@ -216,6 +216,11 @@ for step in "${steps[@]}"; do
     declare -F "step_$step" >/dev/null || fail "there is no step \"$step\": tools/test.sh lists them"
 done
 is_among() { [[ " ${*:2} " = *" $1 "* ]]; }
+
+# The steps that play thousands of runs are worth an optimised build, which the others then share.
+for step in thorough browser docs webkit wasmtime; do
+    if is_among $step "${steps[@]}"; then export CARGO_PROFILE_DEV_OPT_LEVEL=${CARGO_PROFILE_DEV_OPT_LEVEL:-1}; fi
+done
 
 mkdir -p "$LOGS"
 OUTCOMES=$(mktemp -d)

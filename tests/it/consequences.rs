@@ -80,61 +80,6 @@ fn each_kind_of_difference_has_its_sentence() {
 }
 
 #[test]
-fn an_ending_says_only_what_is_true_and_matters() {
-    let mut wrong = Vec::new();
-    for (link, expected) in [
-        (
-            "commit.sandbox?f=35c0&until=3000",
-            "T1 is committed. The cluster could not serve another transfer.",
-        ),
-        (
-            "commit.sandbox?f=10c2&until=3000",
-            "T1 is aborted. The cluster could not serve another transfer. The key step is at 155 ms: C1 times out and cannot commit T1, because it has no vote from R2 (Unanimous vote). Without that rule, Atomicity would have been violated.",
-        ),
-        (
-            "commit?n=2&f=26c0.300r0&until=100",
-            "The run stops at 100 ms, while R1 and R2 are blocked.",
-        ),
-        (
-            "commit?n=2&f=26c0.300r0&until=900",
-            "C1 finds no decision on its disk, so it can safely abort. If C1 had not crashed, R1 would have committed T1.",
-        ),
-        (
-            "raft.sandbox?f=20c2&until=3000",
-            "S4 is the leader, and every request is answered. If S1 had not crashed, C1’s write x = 1 would have succeeded 225 ms earlier.",
-        ),
-        ("raft.sandbox?f=400c2.400c3.400c4&until=8000", "With 2 of 5 up, no write can succeed."),
-        ("raft.sandbox?f=400c4&until=8000", "S1 is the leader, and every request is answered."),
-        ("saga.sandbox?f=50c0.200r0&until=3000", "Every trip has finished: 1 complete, 0 aborted."),
-        ("ring.sandbox?f=500c1&until=20000", "All views agree, and every key is on its replicas."),
-        (
-            "ring.sandbox?f=500c0.500c1&until=25000",
-            "3 of 24 keys are unavailable, because only crashed nodes store them.",
-        ),
-        (
-            "isolation.sandbox?f=25c0&until=3000",
-            "The balances are x = 100 and y = -50. If C1 had not crashed, C2 would have reported that its request has failed.",
-        ),
-        ("isolation.sandbox?f=400c2&until=3000", "Without a server, no new request can succeed."),
-        ("kafka.sandbox?f=100x4&until=5000", "The goal “Leader” is not reached."),
-        (
-            "paxos.duel?seed=42&f=900c2",
-            "A majority is up and connected, but no value is chosen. The key step is at 45 ms: A2 rejects “green” in ballot 1·P2, because it has already seen 2·P1 (Honor promises). Without that rule, Agreement would have been violated.",
-        ),
-        (
-            "threephase.sandbox?f=40x2&until=3000",
-            "Atomicity is violated: R1 committed T1, but R2 aborted it.",
-        ),
-    ] {
-        let text = ending(&told(&runs::open(link))).en.clone();
-        if text != expected {
-            wrong.push(format!("{link}: {text}"));
-        }
-    }
-    assert_eq!(wrong, [""; 0]);
-}
-
-#[test]
 fn the_answer_to_a_storys_question_needs_the_whole_run() {
     let entry = catalog::entry("paxos.first").unwrap();
     let mut scenario = (entry.make)();
@@ -300,5 +245,72 @@ mod thorough {
         }
         assert_eq!(wrong, [""; 0]);
         assert_eq!(kinds.len(), KINDS, "{kinds:?}");
+    }
+
+    #[test]
+    fn an_ending_says_only_what_is_true_and_matters() {
+        let mut wrong = Vec::new();
+        for (link, expected) in [
+            (
+                "commit.sandbox?f=35c0&until=3000",
+                "T1 is committed. The cluster could not serve another transfer.",
+            ),
+            (
+                "commit.sandbox?f=10c2&until=3000",
+                "T1 is aborted. The cluster could not serve another transfer. The key step is at 155 ms: C1 times out and cannot commit T1, because it has no vote from R2 (Unanimous vote). Without that rule, Atomicity would have been violated.",
+            ),
+            (
+                "commit?n=2&f=26c0.300r0&until=100",
+                "The run stops at 100 ms, while R1 and R2 are blocked.",
+            ),
+            (
+                "commit?n=2&f=26c0.300r0&until=900",
+                "C1 finds no decision on its disk, so it can safely abort. If C1 had not crashed, R1 would have committed T1.",
+            ),
+            (
+                "raft.sandbox?f=20c2&until=3000",
+                "S4 is the leader, and every request is answered. If S1 had not crashed, C1’s write x = 1 would have succeeded 225 ms earlier.",
+            ),
+            (
+                "raft.sandbox?f=400c2.400c3.400c4&until=8000",
+                "With 2 of 5 up, no write can succeed.",
+            ),
+            ("raft.sandbox?f=400c4&until=8000", "S1 is the leader, and every request is answered."),
+            (
+                "saga.sandbox?f=50c0.200r0&until=3000",
+                "Every trip has finished: 1 complete, 0 aborted.",
+            ),
+            (
+                "ring.sandbox?f=500c1&until=20000",
+                "All views agree, and every key is on its replicas.",
+            ),
+            (
+                "ring.sandbox?f=500c0.500c1&until=25000",
+                "3 of 24 keys are unavailable, because only crashed nodes store them.",
+            ),
+            (
+                "isolation.sandbox?f=25c0&until=3000",
+                "The balances are x = 100 and y = -50. If C1 had not crashed, C2 would have reported that its request has failed.",
+            ),
+            (
+                "isolation.sandbox?f=400c2&until=3000",
+                "Without a server, no new request can succeed.",
+            ),
+            ("kafka.sandbox?f=100x4&until=5000", "The goal “Leader” is not reached."),
+            (
+                "paxos.duel?seed=42&f=900c2",
+                "A majority is up and connected, but no value is chosen. The key step is at 45 ms: A2 rejects “green” in ballot 1·P2, because it has already seen 2·P1 (Honor promises). Without that rule, Agreement would have been violated.",
+            ),
+            (
+                "threephase.sandbox?f=40x2&until=3000",
+                "Atomicity is violated: R1 committed T1, but R2 aborted it.",
+            ),
+        ] {
+            let text = ending(&told(&runs::open(link))).en.clone();
+            if text != expected {
+                wrong.push(format!("{link}: {text}"));
+            }
+        }
+        assert_eq!(wrong, [""; 0]);
     }
 }

@@ -90,16 +90,6 @@ fn redlock_has_no_tokens() {
 }
 
 #[test]
-fn a_story_and_an_image_rest_before_the_aftermath() {
-    for name in ["failover", "three-logs"] {
-        let scenario = typed(name);
-        let run = run(&scenario);
-        assert!(run.rests_at().us() < scenario.until.us() / 2, "{name}: {}", run.rests_at());
-        assert_eq!(run.told(0).schedule.end, run.rests_at(), "{name}");
-    }
-}
-
-#[test]
 fn an_ending_says_if_no_further_request_can_succeed() {
     for (link, is_unavailable) in [
         ("chain.sandbox?until=6000&f=200c5.210c3", true),
@@ -281,5 +271,15 @@ mod thorough {
             }
         }
         assert!(dated >= 10, "only {dated} takeovers are dated");
+    }
+
+    #[test]
+    fn a_story_and_an_image_rest_before_the_aftermath() {
+        for name in ["failover", "three-logs"] {
+            let scenario = typed(name);
+            let run = run(&scenario);
+            assert!(run.rests_at().us() < scenario.until.us() / 2, "{name}: {}", run.rests_at());
+            assert_eq!(run.told(0).schedule.end, run.rests_at(), "{name}");
+        }
     }
 }

@@ -159,76 +159,6 @@ fn set(specs: &[ParamSpec], settings: &str) -> Params {
     params
 }
 
-#[test]
-fn of_commitment() {
-    for n in 1..=4 {
-        let params = |specs| set(specs, &format!("n={n}"));
-        let groups = [("RM", n)];
-        let published = [(4, 4), (12, 8), (34, 13), (96, 19)][n - 1];
-        assert_eq!(orbits(&tcommit::from_params(&params(tcommit::PARAMS)), &groups), published);
-        let published = [(12, 12), (56, 34), (288, 80), (1568, 166)][n - 1];
-        assert_eq!(orbits(&two_phase::from_params(&params(two_phase::PARAMS)), &groups), published);
-    }
-    let backup = two_phase_backup::from_params(&set(two_phase_backup::PARAMS, "n=3"));
-    assert_eq!(orbits(&backup, &[("RM", 3)]).0, 1245);
-    for (broadcast, states) in [("simple", 1832), ("forward", 4284)] {
-        let params = set(acp::PARAMS, &format!("n=2 broadcast={broadcast}"));
-        // The bits of an initial state's index are the votes.
-        let first: First = |index, names| {
-            let (_, order) = &names[0];
-            (0..order.len()).map(|p| (index >> p & 1) << order[p]).sum()
-        };
-        assert_eq!(orbits_from(&acp::from_params(&params), &[("P", 2)], first).0, states);
-    }
-    for n in 1..=3 {
-        let groups = [("RM", n)];
-        let block = two_phase_block::from_params(&set(two_phase_block::PARAMS, &format!("n={n}")));
-        assert_eq!(orbits(&block, &groups).0, [34, 272, 2686][n - 1]);
-        for partition in ["off", "on"] {
-            let params = set(three_phase::PARAMS, &format!("n={n} partition={partition}"));
-            orbits(&three_phase::from_params(&params), &groups);
-        }
-    }
-}
-
-#[test]
-fn of_paxos_commit() {
-    for (n, acceptors, ballots, states) in
-        [(3, 1, 1, 302), (2, 1, 2, 1425), (2, 3, 1, 545), (1, 3, 2, 1461)]
-    {
-        let sizes = format!("n={n} acceptors={acceptors} ballots={ballots}");
-        let model = paxos_commit::from_params(&set(paxos_commit::PARAMS, &sizes)).expect("a model");
-        assert_eq!(orbits(&model, &[("RM", n), ("A", acceptors)]).0, states, "{sizes}");
-    }
-}
-
-#[test]
-fn of_elections_and_the_small_ones() {
-    for (servers, settings, states) in [
-        (2, "terms=2", 55),
-        (3, "terms=1", 65),
-        (3, "terms=1 restarts=on", 144),
-        (3, "terms=2", 1674),
-        (4, "terms=1", 328),
-    ] {
-        let params = set(raft_election::PARAMS, &format!("servers={servers} {settings}"));
-        let model = raft_election::from_params(&params).expect("a model");
-        assert_eq!(orbits(&model, &[("S", servers)]).0, states, "{servers} {settings}");
-    }
-    let leases = set(lease::PARAMS, "clients=3 tokens=3 fencing=off");
-    orbits(&lease::from_params(&leases), &[("C", 3)]);
-    for (threads, lock, published) in
-        [(2, "off", (13, 8)), (3, "off", (84, 22)), (2, "on", (17, 9)), (3, "on", (61, 13))]
-    {
-        let params = set(increment::PARAMS, &format!("threads={threads} lock={lock}"));
-        assert_eq!(orbits(&increment::from_params(&params), &[("", threads)]), published);
-    }
-    let consensus = consensus::from_params(&set(consensus::PARAMS, "values=4"));
-    assert_eq!(orbits(&consensus, &[("v", 4)]), (5, 2));
-    let idle = idle::from_params(&set(idle::PARAMS, "actors=4 crashes=2"));
-    assert_eq!(orbits(&idle, &[("", 4)]), (11, 3));
-}
-
 mod thorough {
     use super::*;
 
@@ -250,5 +180,80 @@ mod thorough {
             assert_eq!(found.0, states);
             assert!(ballots == 1 || found.1 == 77);
         }
+    }
+
+    #[test]
+    fn of_commitment() {
+        for n in 1..=4 {
+            let params = |specs| set(specs, &format!("n={n}"));
+            let groups = [("RM", n)];
+            let published = [(4, 4), (12, 8), (34, 13), (96, 19)][n - 1];
+            assert_eq!(orbits(&tcommit::from_params(&params(tcommit::PARAMS)), &groups), published);
+            let published = [(12, 12), (56, 34), (288, 80), (1568, 166)][n - 1];
+            assert_eq!(
+                orbits(&two_phase::from_params(&params(two_phase::PARAMS)), &groups),
+                published
+            );
+        }
+        let backup = two_phase_backup::from_params(&set(two_phase_backup::PARAMS, "n=3"));
+        assert_eq!(orbits(&backup, &[("RM", 3)]).0, 1245);
+        for (broadcast, states) in [("simple", 1832), ("forward", 4284)] {
+            let params = set(acp::PARAMS, &format!("n=2 broadcast={broadcast}"));
+            // The bits of an initial state's index are the votes.
+            let first: First = |index, names| {
+                let (_, order) = &names[0];
+                (0..order.len()).map(|p| (index >> p & 1) << order[p]).sum()
+            };
+            assert_eq!(orbits_from(&acp::from_params(&params), &[("P", 2)], first).0, states);
+        }
+        for n in 1..=3 {
+            let groups = [("RM", n)];
+            let block =
+                two_phase_block::from_params(&set(two_phase_block::PARAMS, &format!("n={n}")));
+            assert_eq!(orbits(&block, &groups).0, [34, 272, 2686][n - 1]);
+            for partition in ["off", "on"] {
+                let params = set(three_phase::PARAMS, &format!("n={n} partition={partition}"));
+                orbits(&three_phase::from_params(&params), &groups);
+            }
+        }
+    }
+
+    #[test]
+    fn of_paxos_commit() {
+        for (n, acceptors, ballots, states) in
+            [(3, 1, 1, 302), (2, 1, 2, 1425), (2, 3, 1, 545), (1, 3, 2, 1461)]
+        {
+            let sizes = format!("n={n} acceptors={acceptors} ballots={ballots}");
+            let model =
+                paxos_commit::from_params(&set(paxos_commit::PARAMS, &sizes)).expect("a model");
+            assert_eq!(orbits(&model, &[("RM", n), ("A", acceptors)]).0, states, "{sizes}");
+        }
+    }
+
+    #[test]
+    fn of_elections_and_the_small_ones() {
+        for (servers, settings, states) in [
+            (2, "terms=2", 55),
+            (3, "terms=1", 65),
+            (3, "terms=1 restarts=on", 144),
+            (3, "terms=2", 1674),
+            (4, "terms=1", 328),
+        ] {
+            let params = set(raft_election::PARAMS, &format!("servers={servers} {settings}"));
+            let model = raft_election::from_params(&params).expect("a model");
+            assert_eq!(orbits(&model, &[("S", servers)]).0, states, "{servers} {settings}");
+        }
+        let leases = set(lease::PARAMS, "clients=3 tokens=3 fencing=off");
+        orbits(&lease::from_params(&leases), &[("C", 3)]);
+        for (threads, lock, published) in
+            [(2, "off", (13, 8)), (3, "off", (84, 22)), (2, "on", (17, 9)), (3, "on", (61, 13))]
+        {
+            let params = set(increment::PARAMS, &format!("threads={threads} lock={lock}"));
+            assert_eq!(orbits(&increment::from_params(&params), &[("", threads)]), published);
+        }
+        let consensus = consensus::from_params(&set(consensus::PARAMS, "values=4"));
+        assert_eq!(orbits(&consensus, &[("v", 4)]), (5, 2));
+        let idle = idle::from_params(&set(idle::PARAMS, "actors=4 crashes=2"));
+        assert_eq!(orbits(&idle, &[("", 4)]), (11, 3));
     }
 }

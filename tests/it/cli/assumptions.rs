@@ -55,22 +55,6 @@ fn a_queue_of_requests_is_named_and_lifting_it_finds_the_overdraft() {
 }
 
 #[test]
-fn check_and_explore_begin_with_the_same_verdict_line() {
-    for (name, options, expected) in [
-        ("refund", &[][..], "holds with no faults, for requests in the given order"),
-        ("retry-limit", &[], "holds with timer=5, within its limit"),
-        ("deposit", &["--set", "dup=1"], "violated with duplicate=1"),
-        ("deposit", &["--property", "once"], "holds with no faults, for --property"),
-    ] {
-        for command in ["check", "explore"] {
-            let (_, told) = on_script(command, &design(name), options);
-            let first = told.lines().next().and_then(|line| line.split_once("design.sb: "));
-            assert_eq!(first.map(|(_, verdict)| verdict), Some(expected), "{told}");
-        }
-    }
-}
-
-#[test]
 fn an_advised_budget_can_be_pasted() {
     let script = design("billing");
     for (budget, id) in [("crash=1 of Billing", "restarts"), ("cut=1", "heals")] {
@@ -206,5 +190,21 @@ mod thorough {
         let line = told.lines().find(|line| line.contains("look for a livelock")).expect(&told);
         assert!(!line.contains("\"limit\" line") && !line.contains("until=MS"), "{line}");
         assert!(told.contains("the longest run found that ends without the goal"), "{told}");
+    }
+
+    #[test]
+    fn check_and_explore_begin_with_the_same_verdict_line() {
+        for (name, options, expected) in [
+            ("refund", &[][..], "holds with no faults, for requests in the given order"),
+            ("retry-limit", &[], "holds with timer=5, within its limit"),
+            ("deposit", &["--set", "dup=1"], "violated with duplicate=1"),
+            ("deposit", &["--property", "once"], "holds with no faults, for --property"),
+        ] {
+            for command in ["check", "explore"] {
+                let (_, told) = on_script(command, &design(name), options);
+                let first = told.lines().next().and_then(|line| line.split_once("design.sb: "));
+                assert_eq!(first.map(|(_, verdict)| verdict), Some(expected), "{told}");
+            }
+        }
     }
 }

@@ -36,22 +36,6 @@ fn thirty_messages_with_repeated_words_are_all_delivered() {
     assert_eq!(told.matches("* delivers").count(), 60);
 }
 
-/// One handler could not afford to deliver them all.
-#[test]
-fn a_long_backlog_is_delivered_when_its_first_message_arrives() {
-    for (story, to, deliveries) in [("own.broadcast", "N3", 200), ("own.total", "S", 300)] {
-        let requests = (0..100).map(|i| request(5 + 5 * i, "N1", "a")).collect();
-        let faults = json!([
-            {"at_us": 1_000, "cut": {"a": "N2", "b": "N3"}},
-            {"at_us": 8_000, "delay": {"from": "N1", "to": to, "nth": 1, "by_us": 1_000_000}},
-            {"at_us": 2_000_000, "heal_cuts": {}},
-        ]);
-        let told = checked(story, requests, faults);
-        assert_eq!(told.matches("* holds “a” back").count(), 99, "{story}");
-        assert_eq!(told.matches("* delivers").count(), deliveries, "{story}");
-    }
-}
-
 #[test]
 fn a_violation_of_fifo_order_violates_causal_order() {
     for link in ["own.fifo", "own.fifo?causal=true"] {
@@ -75,5 +59,25 @@ fn the_table_marks_what_is_wrong() {
         let svg =
             printed(&["render", story, "--view", "player", "--at", ms, "--width", "1280"], "");
         assert_eq!(svg.matches(&format!(">{cell}<")).count(), count, "{story}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// One handler could not afford to deliver them all.
+    #[test]
+    fn a_long_backlog_is_delivered_when_its_first_message_arrives() {
+        for (story, to, deliveries) in [("own.broadcast", "N3", 200), ("own.total", "S", 300)] {
+            let requests = (0..100).map(|i| request(5 + 5 * i, "N1", "a")).collect();
+            let faults = json!([
+                {"at_us": 1_000, "cut": {"a": "N2", "b": "N3"}},
+                {"at_us": 8_000, "delay": {"from": "N1", "to": to, "nth": 1, "by_us": 1_000_000}},
+                {"at_us": 2_000_000, "heal_cuts": {}},
+            ]);
+            let told = checked(story, requests, faults);
+            assert_eq!(told.matches("* holds “a” back").count(), 99, "{story}");
+            assert_eq!(told.matches("* delivers").count(), deliveries, "{story}");
+        }
     }
 }

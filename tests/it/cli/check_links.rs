@@ -145,21 +145,6 @@ fn lines_found(file: &str, text: &str) -> Vec<usize> {
 }
 
 #[test]
-fn the_blocks_that_the_plugins_draw_are_found_and_no_others() {
-    let cases: Vec<serde_json::Value> =
-        serde_json::from_str(include_str!("../../figures/blocks.json")).expect("the table");
-    for (case, ending) in cases.iter().zip(["\n", "\r\n", "\r"].iter().cycle()) {
-        let lines: Vec<String> = serde_json::from_value(case["lines"].clone()).expect("lines");
-        let link = lines.iter().position(|line| line.contains("paxos.duel")).expect("a link");
-        let text = lines.join(ending).replace("paxos.duel", "https://x.org/#paxos.none");
-        let expected = Vec::from_iter(case.get("drawn").map(|_| link + 1));
-        for file in ["c.md", "c.mdx"] {
-            assert_eq!(lines_found(file, &text), expected, "{}", case["name"]);
-        }
-    }
-}
-
-#[test]
 fn figures_are_found_wherever_a_generator_draws_them() {
     let cases: &[(&str, &str, &[usize])] = &[
         ("a.md", "```splitbrain {height=300}\nhttps://x.org/?t=3#paxso.duel\n```", &[2]),
@@ -232,5 +217,20 @@ mod thorough {
         let files = ["README.md", "docs", "tests/docs"].map(|file| format!("{root}/{file}"));
         let told = printed(&["check-links", &files[0], &files[1], &files[2]], "");
         assert!(told.ends_with(" 0 broken\n"), "{told}");
+    }
+
+    #[test]
+    fn the_blocks_that_the_plugins_draw_are_found_and_no_others() {
+        let cases: Vec<serde_json::Value> =
+            serde_json::from_str(include_str!("../../figures/blocks.json")).expect("the table");
+        for (case, ending) in cases.iter().zip(["\n", "\r\n", "\r"].iter().cycle()) {
+            let lines: Vec<String> = serde_json::from_value(case["lines"].clone()).expect("lines");
+            let link = lines.iter().position(|line| line.contains("paxos.duel")).expect("a link");
+            let text = lines.join(ending).replace("paxos.duel", "https://x.org/#paxos.none");
+            let expected = Vec::from_iter(case.get("drawn").map(|_| link + 1));
+            for file in ["c.md", "c.mdx"] {
+                assert_eq!(lines_found(file, &text), expected, "{}", case["name"]);
+            }
+        }
     }
 }

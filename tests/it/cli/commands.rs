@@ -193,34 +193,6 @@ fn another_engines_link_runs_with_a_warning() {
 }
 
 #[test]
-fn bad_input_is_one_clear_line() {
-    let cases: [(&[&str], &str, &str); 8] = [
-        (
-            &["run", "paxos", "--until", "0"],
-            "",
-            "end of the run: the time in µs 0 is out of range (1 to 1000000000000)",
-        ),
-        (&["run", "pasta"], "", "unknown scenario \"pasta\" (at character 1)"),
-        (
-            &["run", "paxos?f=9c99"],
-            "",
-            "fault 1: node 99 does not exist (there are 5, numbered from 0) (at character 9)",
-        ),
-        (&["run", "-"], "", "the link contains no scenario"),
-        (&["run", "-"], "{\"sead\":\n1}", "this JSON (with sead) is none of the known forms: "),
-        (&["run", "no-such.json"], "", "no-such.json: "),
-        (&["run", "/dev/null/x.json"], "", "/dev/null/x.json: "),
-        (&["run", "logs/none"], "", "logs/none: no such file, and not a valid link"),
-    ];
-    for (arguments, input, sentence) in cases {
-        let said = refused(arguments, input);
-        assert!(said.starts_with(sentence), "{arguments:?}: {said}");
-    }
-    refused(&["link", "decode", "paxos?c=I.0000000&e=1.00000000"], "");
-    refused(&["run", &"x".repeat(100_000)], "");
-}
-
-#[test]
 fn a_closed_pipe_is_no_accident() {
     let mut child = isolated(PROGRAM)
         .args(["run", "paxos?until=60000&p=3&lead=off&backoff=fixed&q=0-0-a.0-1-b.0-2-c"])
@@ -278,5 +250,33 @@ mod thorough {
             let hash = run.trim_end().rsplit(' ').next().unwrap_or_default();
             assert!(payload.ends_with(&hash[..8]), "{payload} {hash}");
         }
+    }
+
+    #[test]
+    fn bad_input_is_one_clear_line() {
+        let cases: [(&[&str], &str, &str); 8] = [
+            (
+                &["run", "paxos", "--until", "0"],
+                "",
+                "end of the run: the time in µs 0 is out of range (1 to 1000000000000)",
+            ),
+            (&["run", "pasta"], "", "unknown scenario \"pasta\" (at character 1)"),
+            (
+                &["run", "paxos?f=9c99"],
+                "",
+                "fault 1: node 99 does not exist (there are 5, numbered from 0) (at character 9)",
+            ),
+            (&["run", "-"], "", "the link contains no scenario"),
+            (&["run", "-"], "{\"sead\":\n1}", "this JSON (with sead) is none of the known forms: "),
+            (&["run", "no-such.json"], "", "no-such.json: "),
+            (&["run", "/dev/null/x.json"], "", "/dev/null/x.json: "),
+            (&["run", "logs/none"], "", "logs/none: no such file, and not a valid link"),
+        ];
+        for (arguments, input, sentence) in cases {
+            let said = refused(arguments, input);
+            assert!(said.starts_with(sentence), "{arguments:?}: {said}");
+        }
+        refused(&["link", "decode", "paxos?c=I.0000000&e=1.00000000"], "");
+        refused(&["run", &"x".repeat(100_000)], "");
     }
 }

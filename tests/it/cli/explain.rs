@@ -32,23 +32,6 @@ fn the_notes_follow_the_run_as_text_and_as_json() {
 }
 
 #[test]
-fn an_ending_is_true_of_all_faults_together() {
-    let five_faults = "raft?n=5&until=2000&q=5-2-timeout.70-0-wx1.150-1-rx.305072u-0-wx2\
-        &f=323546ud2-6-11.324969ud2-5-11.324969ud2-4-11.363305uc2.411149uc6";
-    for (link, expected) in [
-        (five_faults, "S2 denies S3 its pre-vote, because S3’s log is behind"),
-        ("raft.sandbox?until=5000&f=20c2.60c6", "Without the faults, "),
-        ("paxos.sandbox?until=3000&f=100c2.100c3&q=5-0-blue.500-1-green", "“blue” is chosen"),
-        ("shard.sandbox?until=5000&f=169c3", "G2 is still down"),
-        ("backup.sandbox?until=5000&f=25p5", "With S1’s lease expired, no write can succeed."),
-        ("ring.sandbox?r=1&until=20000&f=500c1", "5 of 24 keys are unavailable"),
-    ] {
-        let notes = notes(link, "");
-        assert!(notes.lines().last().unwrap().contains(expected), "{link}\n{notes}");
-    }
-}
-
-#[test]
 fn a_twin_that_follows_a_partition_is_drawn() {
     let link = "pbft.sandbox?until=300&f=45x5.63y2-3";
     assert!(printed(&["render", link, "--view", "spacetime"], "").contains("</svg>"));
@@ -102,4 +85,25 @@ fn three_phase_commit_has_a_third_phase() {
 fn the_ring_shows_shares_and_no_view_of_a_single_node() {
     assert!(player("ring.sandbox?v=24&until=50", "10").contains("%<"));
     assert!(!player("ring.sandbox?f=1500x1&until=6000", "6000").contains("This is B’s view"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn an_ending_is_true_of_all_faults_together() {
+        let five_faults = "raft?n=5&until=2000&q=5-2-timeout.70-0-wx1.150-1-rx.305072u-0-wx2\
+            &f=323546ud2-6-11.324969ud2-5-11.324969ud2-4-11.363305uc2.411149uc6";
+        for (link, expected) in [
+            (five_faults, "S2 denies S3 its pre-vote, because S3’s log is behind"),
+            ("raft.sandbox?until=5000&f=20c2.60c6", "Without the faults, "),
+            ("paxos.sandbox?until=3000&f=100c2.100c3&q=5-0-blue.500-1-green", "“blue” is chosen"),
+            ("shard.sandbox?until=5000&f=169c3", "G2 is still down"),
+            ("backup.sandbox?until=5000&f=25p5", "With S1’s lease expired, no write can succeed."),
+            ("ring.sandbox?r=1&until=20000&f=500c1", "5 of 24 keys are unavailable"),
+        ] {
+            let notes = notes(link, "");
+            assert!(notes.lines().last().unwrap().contains(expected), "{link}\n{notes}");
+        }
+    }
 }

@@ -34,15 +34,6 @@ fn the_last_lines_are_the_counts_and_what_is_violated() {
 }
 
 #[test]
-fn other_orders_than_breadth_first_are_told_by_options() {
-    assert!(result(&["2pc", "n=3", "--depth-first"])[0].starts_with("distinct 288 generated 1146"));
-    let text = printed(&["explore", "paxos", "ballots=3", "--walks", "50", "--steps", "90"], "");
-    assert!(text.contains("stopped at the limit of walks"), "{text}");
-    let payload = ["explore", "commit?n=2&alone=abort", "--budget", "timer=1", "--walks", "500"];
-    assert!(printed(&payload, "").contains("\nviolated Atomicity in "));
-}
-
-#[test]
 fn a_run_that_goes_round_or_ends_too_early_is_a_violation() {
     let text = of_model(&["ping-pong", "max=1"]);
     let run = "a run that violates must-reach-max:\n   1  Ping(0) is lost\n";
@@ -125,5 +116,18 @@ mod thorough {
             let text = printed(&["explore", scenario, "--budget", budget, "--safety"], "");
             assert_eq!(text.lines().last(), Some(counts), "{text}");
         }
+    }
+
+    #[test]
+    fn other_orders_than_breadth_first_are_told_by_options() {
+        assert!(
+            result(&["2pc", "n=3", "--depth-first"])[0].starts_with("distinct 288 generated 1146")
+        );
+        let text =
+            printed(&["explore", "paxos", "ballots=3", "--walks", "50", "--steps", "90"], "");
+        assert!(text.contains("stopped at the limit of walks"), "{text}");
+        let payload =
+            ["explore", "commit?n=2&alone=abort", "--budget", "timer=1", "--walks", "500"];
+        assert!(printed(&payload, "").contains("\nviolated Atomicity in "));
     }
 }

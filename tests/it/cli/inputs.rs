@@ -11,37 +11,6 @@ use super::commands::{printed, splitbrain};
 const RUN: &str = "paxos?until=50&q=none&f=0c2";
 
 #[test]
-fn every_form_of_a_run_gives_that_run_in_a_file_and_on_standard_input() {
-    let kinds: BTreeMap<String, String> =
-        serde_json::from_str(include_str!("../../inputs/kinds.json")).expect("JSON");
-    let folder = tempfile::tempdir().expect("a folder");
-    for command in
-        [&["run"][..], &["render"], &["link", "encode"], &["export", "mermaid"], &["check"]]
-    {
-        let output =
-            |argument: &str, input: &str| splitbrain(&[command, &[argument]].concat(), input);
-        let expected = output("-", &kinds["plain.scenario"]);
-        assert!(!expected.stdout.is_empty(), "{expected:?}");
-        for (name, text) in &kinds {
-            let path = folder.path().join(name);
-            fs::write(&path, text).expect("a file");
-            for found in [output(&path.to_string_lossy(), ""), output("-", text)] {
-                assert_eq!(found.status, expected.status, "{command:?} {name}: {found:?}");
-                // A report names its file and line.
-                assert!(
-                    command == ["check"] || found.stdout == expected.stdout,
-                    "{command:?} {name}"
-                );
-            }
-        }
-    }
-    assert_eq!(
-        printed(&["link", "encode", "-"], &kinds["plain.scenario"]),
-        printed(&["link", "encode", RUN], "")
-    );
-}
-
-#[test]
 fn check_links_reads_the_text_of_an_element_and_finds_a_truncated_link() {
     let folder = tempfile::tempdir().expect("a folder");
     let page = "<split-brain>\n  #why\n  scenario paxos\n  crash A9\n</split-brain>\n\n\
@@ -58,17 +27,52 @@ fn check_links_reads_the_text_of_an_element_and_finds_a_truncated_link() {
     }
 }
 
-/// A row has a file, the arguments, the allowed statuses, and a pattern of the output.
-#[test]
-fn texts_give_what_their_table_expects() {
-    for row in include_str!("../../inputs/expected.tsv").lines() {
-        let [file, arguments, statuses, pattern] = Vec::from_iter(row.split('\t'))[..] else {
-            panic!("four cells: {row}")
-        };
-        let arguments = arguments.replace("{}", &format!("tests/inputs/{file}"));
-        let output = splitbrain(&Vec::from_iter(arguments.split(' ')), "");
-        assert!(statuses.split(',').any(|it| it.parse().ok() == output.status.code()), "{row}");
-        let text = String::from_utf8_lossy(&output.stdout);
-        assert!(Regex::new(pattern).expect(row).is_match(&text), "{row}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_form_of_a_run_gives_that_run_in_a_file_and_on_standard_input() {
+        let kinds: BTreeMap<String, String> =
+            serde_json::from_str(include_str!("../../inputs/kinds.json")).expect("JSON");
+        let folder = tempfile::tempdir().expect("a folder");
+        for command in
+            [&["run"][..], &["render"], &["link", "encode"], &["export", "mermaid"], &["check"]]
+        {
+            let output =
+                |argument: &str, input: &str| splitbrain(&[command, &[argument]].concat(), input);
+            let expected = output("-", &kinds["plain.scenario"]);
+            assert!(!expected.stdout.is_empty(), "{expected:?}");
+            for (name, text) in &kinds {
+                let path = folder.path().join(name);
+                fs::write(&path, text).expect("a file");
+                for found in [output(&path.to_string_lossy(), ""), output("-", text)] {
+                    assert_eq!(found.status, expected.status, "{command:?} {name}: {found:?}");
+                    // A report names its file and line.
+                    assert!(
+                        command == ["check"] || found.stdout == expected.stdout,
+                        "{command:?} {name}"
+                    );
+                }
+            }
+        }
+        assert_eq!(
+            printed(&["link", "encode", "-"], &kinds["plain.scenario"]),
+            printed(&["link", "encode", RUN], "")
+        );
+    }
+
+    /// A row has a file, the arguments, the allowed statuses, and a pattern of the output.
+    #[test]
+    fn texts_give_what_their_table_expects() {
+        for row in include_str!("../../inputs/expected.tsv").lines() {
+            let [file, arguments, statuses, pattern] = Vec::from_iter(row.split('\t'))[..] else {
+                panic!("four cells: {row}")
+            };
+            let arguments = arguments.replace("{}", &format!("tests/inputs/{file}"));
+            let output = splitbrain(&Vec::from_iter(arguments.split(' ')), "");
+            assert!(statuses.split(',').any(|it| it.parse().ok() == output.status.code()), "{row}");
+            let text = String::from_utf8_lossy(&output.stdout);
+            assert!(Regex::new(pattern).expect(row).is_match(&text), "{row}");
+        }
     }
 }

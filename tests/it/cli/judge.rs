@@ -146,29 +146,6 @@ fn what_the_file_does_not_tell_can_be_said() {
 }
 
 #[test]
-fn files_that_are_easy_to_misread_have_their_verdict_or_a_message() {
-    let folder = repo_path("tests/histories/cases");
-    let table = fs::read_to_string(folder.join("expected.tsv")).expect("the table");
-    let mut unused: BTreeSet<String> = fs::read_dir(&folder)
-        .expect("a folder")
-        .map(|entry| entry.expect("a file").file_name().to_string_lossy().into_owned())
-        .collect();
-    for row in table.lines().skip(1) {
-        let [file, arguments, status, text] = row.split('\t').collect::<Vec<_>>()[..] else {
-            panic!("{row}");
-        };
-        let mut command = isolated(PROGRAM);
-        command.args(["judge", file]).args(arguments.split_whitespace()).current_dir(&folder);
-        let output = output_of(&mut command, b"");
-        let printed = String::from_utf8([output.stdout, output.stderr].concat()).expect("text");
-        assert_eq!(output.status.code(), status.parse().ok(), "{row}\n{printed}");
-        assert!(printed.contains(text), "{row}\n{printed}");
-        unused.remove(file);
-    }
-    assert_eq!(Vec::from_iter(unused), ["expected.tsv"]);
-}
-
-#[test]
 fn json_says_what_was_assumed_and_left_out() {
     let log = format!("starting\n{FRESH}0 :invoke :drain nil\n0 :ok :drain nil\n");
     let told = judge(&["--json", "--model", "register"], &log).1;
@@ -244,24 +221,51 @@ fn a_history_that_needs_more_memory_is_undecided() {
     assert_eq!(judge(&["--time", "0"], &history).0, Some(2));
 }
 
-/// The text alone is larger than the limit, so memory runs out before any limit is checked.
-#[test]
-#[cfg(target_os = "linux")]
-fn a_history_that_does_not_fit_in_memory_is_undecided() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let path = folder.path().join("history.txt");
-    let within_100_mb = |copies: usize, option: &str| {
-        fs::write(&path, FRESH.repeat(copies)).expect("a file");
-        let command = format!("ulimit -v 100000 && exec \"$0\" judge {option} - < \"$1\"");
-        let output = isolated("sh").args(["-c", &command, PROGRAM]).arg(&path).output();
-        let output = output.expect("a shell");
-        (output.status.code(), String::from_utf8(output.stdout).expect("text"))
-    };
-    assert_eq!(within_100_mb(1, "").0, Some(0));
-    let copies = 110_000_000 / FRESH.len();
-    let told = String::from("Undecided: the process ran out of memory.\n");
-    assert_eq!(within_100_mb(copies, ""), (Some(3), told));
-    let (status, told) = within_100_mb(copies, "--json");
-    let report: Value = serde_json::from_str(&told).expect("JSON");
-    assert_eq!((status, &report["undecided"]["cause"]), (Some(3), &json!("memory")));
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn files_that_are_easy_to_misread_have_their_verdict_or_a_message() {
+        let folder = repo_path("tests/histories/cases");
+        let table = fs::read_to_string(folder.join("expected.tsv")).expect("the table");
+        let mut unused: BTreeSet<String> = fs::read_dir(&folder)
+            .expect("a folder")
+            .map(|entry| entry.expect("a file").file_name().to_string_lossy().into_owned())
+            .collect();
+        for row in table.lines().skip(1) {
+            let [file, arguments, status, text] = row.split('\t').collect::<Vec<_>>()[..] else {
+                panic!("{row}");
+            };
+            let mut command = isolated(PROGRAM);
+            command.args(["judge", file]).args(arguments.split_whitespace()).current_dir(&folder);
+            let output = output_of(&mut command, b"");
+            let printed = String::from_utf8([output.stdout, output.stderr].concat()).expect("text");
+            assert_eq!(output.status.code(), status.parse().ok(), "{row}\n{printed}");
+            assert!(printed.contains(text), "{row}\n{printed}");
+            unused.remove(file);
+        }
+        assert_eq!(Vec::from_iter(unused), ["expected.tsv"]);
+    }
+
+    /// The text alone is larger than the limit, so memory runs out before any limit is checked.
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn a_history_that_does_not_fit_in_memory_is_undecided() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let path = folder.path().join("history.txt");
+        let within_100_mb = |copies: usize, option: &str| {
+            fs::write(&path, FRESH.repeat(copies)).expect("a file");
+            let command = format!("ulimit -v 100000 && exec \"$0\" judge {option} - < \"$1\"");
+            let output = isolated("sh").args(["-c", &command, PROGRAM]).arg(&path).output();
+            let output = output.expect("a shell");
+            (output.status.code(), String::from_utf8(output.stdout).expect("text"))
+        };
+        assert_eq!(within_100_mb(1, "").0, Some(0));
+        let copies = 110_000_000 / FRESH.len();
+        let told = String::from("Undecided: the process ran out of memory.\n");
+        assert_eq!(within_100_mb(copies, ""), (Some(3), told));
+        let (status, told) = within_100_mb(copies, "--json");
+        let report: Value = serde_json::from_str(&told).expect("JSON");
+        assert_eq!((status, &report["undecided"]["cause"]), (Some(3), &json!("memory")));
+    }
 }

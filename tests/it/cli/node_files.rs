@@ -83,36 +83,6 @@ fn port_of(node: &str, config: &str) -> char {
 }
 
 #[test]
-fn keys_go_and_move_where_the_real_proxies_sent_them() {
-    let recorded = fs::read_to_string("tests/vectors/proxies.txt").expect("the answers");
-    let mut sections = recorded.split("\n== ");
-    let keys = sections.next().and_then(|head| head.lines().last()).expect("the keys");
-    let keys = keys.replace(' ', "\n");
-    let cases: Vec<(&str, &str)> = sections.filter_map(|it| it.split_once('\n')).collect();
-    assert_eq!(cases.len(), 28);
-    let folder = tempfile::tempdir().expect("a folder");
-    let path = |case: usize| folder.path().join(case.to_string()).display().to_string();
-    let run = |arguments: &[&str]| {
-        let output = splitbrain(&[arguments, &["--keys", "-"]].concat(), &keys);
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        String::from_utf8(output.stdout).expect("text")
-    };
-    for (case, (ports, config)) in cases.iter().enumerate() {
-        fs::write(path(case), config).expect("a file");
-        let placed = run(&["place", "--nodes", &path(case)]);
-        let nodes = placed.lines().filter_map(|line| line.rsplit('\t').next());
-        assert_eq!(nodes.map(|node| port_of(node, config)).collect::<String>(), *ports, "{config}");
-        // Each is compared with the first configuration of its proxy.
-        let first = cases.iter().position(|(_, other)| other[..5] == config[..5]).expect("itself");
-        let moved = cases[first].0.chars().zip(ports.chars()).filter(|(old, new)| old != new);
-        let row = format!("ring\t{}\t{}\t", moved.count(), ports.len());
-        let found = run(&["moved", &path(first), &path(case)]);
-        // A socket is another server than the port with its digit.
-        assert!(found.starts_with(&row) || config.contains("/tmp/"), "{config}: {found}");
-    }
-}
-
-#[test]
 fn the_list_has_the_keys_that_place_puts_on_different_servers() {
     let run = |command: String| {
         let command = format!("{command} --keys @keys-500.txt").replace('@', "tests/readers/");
@@ -134,5 +104,44 @@ fn the_list_has_the_keys_that_place_puts_on_different_servers() {
         let listed = run(format!("moved @{before} @{after} {algorithm} --list"));
         assert!(!listed.is_empty());
         assert_eq!(listed, moved.collect::<String>());
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn keys_go_and_move_where_the_real_proxies_sent_them() {
+        let recorded = fs::read_to_string("tests/vectors/proxies.txt").expect("the answers");
+        let mut sections = recorded.split("\n== ");
+        let keys = sections.next().and_then(|head| head.lines().last()).expect("the keys");
+        let keys = keys.replace(' ', "\n");
+        let cases: Vec<(&str, &str)> = sections.filter_map(|it| it.split_once('\n')).collect();
+        assert_eq!(cases.len(), 28);
+        let folder = tempfile::tempdir().expect("a folder");
+        let path = |case: usize| folder.path().join(case.to_string()).display().to_string();
+        let run = |arguments: &[&str]| {
+            let output = splitbrain(&[arguments, &["--keys", "-"]].concat(), &keys);
+            assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+            String::from_utf8(output.stdout).expect("text")
+        };
+        for (case, (ports, config)) in cases.iter().enumerate() {
+            fs::write(path(case), config).expect("a file");
+            let placed = run(&["place", "--nodes", &path(case)]);
+            let nodes = placed.lines().filter_map(|line| line.rsplit('\t').next());
+            assert_eq!(
+                nodes.map(|node| port_of(node, config)).collect::<String>(),
+                *ports,
+                "{config}"
+            );
+            // Each is compared with the first configuration of its proxy.
+            let first =
+                cases.iter().position(|(_, other)| other[..5] == config[..5]).expect("itself");
+            let moved = cases[first].0.chars().zip(ports.chars()).filter(|(old, new)| old != new);
+            let row = format!("ring\t{}\t{}\t", moved.count(), ports.len());
+            let found = run(&["moved", &path(first), &path(case)]);
+            // A socket is another server than the port with its digit.
+            assert!(found.starts_with(&row) || config.contains("/tmp/"), "{config}: {found}");
+        }
     }
 }

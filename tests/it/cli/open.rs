@@ -112,35 +112,6 @@ fn bad_input_writes_no_file() {
 }
 
 #[test]
-fn without_the_page_a_run_plays_by_itself_and_one_line_says_how_to_get_it() {
-    let is_embedded = cfg!(feature = "page")
-        || option_env!("SPLITBRAIN_PAGE").is_some_and(|path| !path.is_empty());
-    let open = |input: &[&str], stdin: &str| {
-        let (folder, arguments) = (Folder::new(), [input, &["-o", "-"]].concat());
-        output_of(folder.open(&arguments).env_remove("SPLITBRAIN_PAGE"), stdin.as_bytes())
-    };
-    if is_embedded {
-        return assert_eq!(stderr(&open(&[], "")), "");
-    }
-    let markup = "// <img src=x>\nnode A { on request { send M() to A } on M() {} }\nask A";
-    for (input, stdin, shown) in [
-        ("paxos.crash", "", "@keyframes"),
-        ("-", markup, "<title>&lt;img src=x&gt;</title>"),
-        ("paxos?runs=5", "", "<svg"),
-    ] {
-        let output = open(&[input], stdin);
-        let html = String::from_utf8_lossy(&output.stdout);
-        assert!(html.contains(shown) && !html.contains("<img"), "{input}: {}", stderr(&output));
-        assert!(stderr(&output).lines().next().is_some_and(|it| it.contains("`--features page`")));
-    }
-    for input in [&[][..], &[RECORDING]] {
-        let output = open(input, "");
-        assert!(output.status.code() == Some(1) && output.stdout.is_empty(), "{output:?}");
-        assert!(stderr(&output).contains("`--features page`"), "{output:?}");
-    }
-}
-
-#[test]
 #[cfg(unix)]
 fn without_a_browser_the_address_of_a_private_file_is_printed() {
     use std::os::unix::fs::PermissionsExt;
@@ -204,5 +175,40 @@ fn a_test_opens_from_its_recording_its_module_or_its_link_with_the_module() {
     ] {
         let output = output_of(&mut folder.open(arguments), b"");
         assert!(!output.status.success() && stderr(&output).contains(cause), "{output:?}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn without_the_page_a_run_plays_by_itself_and_one_line_says_how_to_get_it() {
+        let is_embedded = cfg!(feature = "page")
+            || option_env!("SPLITBRAIN_PAGE").is_some_and(|path| !path.is_empty());
+        let open = |input: &[&str], stdin: &str| {
+            let (folder, arguments) = (Folder::new(), [input, &["-o", "-"]].concat());
+            output_of(folder.open(&arguments).env_remove("SPLITBRAIN_PAGE"), stdin.as_bytes())
+        };
+        if is_embedded {
+            return assert_eq!(stderr(&open(&[], "")), "");
+        }
+        let markup = "// <img src=x>\nnode A { on request { send M() to A } on M() {} }\nask A";
+        for (input, stdin, shown) in [
+            ("paxos.crash", "", "@keyframes"),
+            ("-", markup, "<title>&lt;img src=x&gt;</title>"),
+            ("paxos?runs=5", "", "<svg"),
+        ] {
+            let output = open(&[input], stdin);
+            let html = String::from_utf8_lossy(&output.stdout);
+            assert!(html.contains(shown) && !html.contains("<img"), "{input}: {}", stderr(&output));
+            assert!(
+                stderr(&output).lines().next().is_some_and(|it| it.contains("`--features page`"))
+            );
+        }
+        for input in [&[][..], &[RECORDING]] {
+            let output = open(input, "");
+            assert!(output.status.code() == Some(1) && output.stdout.is_empty(), "{output:?}");
+            assert!(stderr(&output).contains("`--features page`"), "{output:?}");
+        }
     }
 }

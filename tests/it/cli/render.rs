@@ -165,17 +165,6 @@ fn words(svg: &str) -> String {
 }
 
 #[test]
-fn the_player_has_the_picture_the_logs_and_the_note_of_the_links_time() {
-    let svg = player(&["https://example.org/?t=720#raft.figure8"]);
-    for part in ["Crashed", "committed", "y=3", "Then S5 restarts", "violated at", "720 ms"] {
-        assert!(words(&svg).contains(part), "{part}: {}", words(&svg));
-    }
-    assert_eq!(svg, player(&["raft.figure8", "--at", "720"]));
-    assert_eq!(svg, player(&["https://example.org/?t=5#raft.figure8", "--at", "720"]));
-    assert!(words(&player(&["paxos.crash"])).contains("Promised"));
-}
-
-#[test]
 fn without_a_time_the_player_shows_the_last_note_before_the_violation() {
     let told = words(&player(&["paxos.crash?adopt=ignore"]));
     assert!(!told.contains("Agreement violated") && !told.contains(" 0 ms"), "{told}");
@@ -194,50 +183,12 @@ fn without_a_violation_it_shows_what_follows_a_fault_or_else_the_last_note() {
 }
 
 #[test]
-fn a_change_of_members_is_whole_in_the_logs() {
-    for width in ["360", "720"] {
-        let svg = printed(&["render", "raft.joint", "--animate", "--width", width], "");
-        let told = words(&svg);
-        assert!(told.contains("{S1 S2 S3} and {S4 S5 S6}"), "{width}");
-        let mut labels = svg.split(['<', '>']);
-        assert_eq!(labels.find(|label| label.starts_with("{S") && label.ends_with('…')), None);
-    }
-}
-
-#[test]
-fn an_animation_starts_at_the_key_moment_and_keeps_moving() {
-    let svg = printed(&["render", "paxos.crash", "--animate"], "");
-    let first = svg.split("<g id=\"frame1\"").next().expect("a frame");
-    assert_eq!(words(first).trim(), words(&player(&["paxos.crash"])).trim());
-    let total_ms = svg.split("frame0 ").nth(1).and_then(|rest| rest.split("ms").next());
-    let total_ms: usize = total_ms.and_then(|ms| ms.parse().ok()).expect("a duration");
-    assert!(total_ms > 30_000 && total_ms / svg.matches("@keyframes").count() < 1_200);
-}
-
-#[test]
 fn the_player_follows_the_display_options_of_its_link() {
     let shown = |query: &str| player(&[&format!("https://example.org/?{query}#paxos.crash")]);
     assert!(words(&shown("step=1")).ends_with(" 0 ms \n"));
     assert!(!words(&shown("ui=diagram")).contains(" ms"));
     assert_ne!(shown("view=spacetime"), shown(""));
     assert_eq!(shown("t=soon&view=none&utm_source=x"), shown(""));
-}
-
-#[test]
-fn an_animation_has_every_note_and_no_script() {
-    let svg = printed(&["render", "paxos.crash", "--animate"], "");
-    elements(&svg);
-    for note in &open("paxos.crash").story.notes {
-        assert!(words(&svg).contains(&note.text.en), "{}", note.text.en);
-    }
-    let ids: Vec<&str> =
-        svg.split(" id=\"").skip(1).filter_map(|it| it.split('"').next()).collect();
-    assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len());
-    let used = svg.split("url(#").skip(1).filter_map(|rest| rest.split(')').next());
-    assert!(used.into_iter().all(|id| ids.contains(&id)));
-    assert!(svg.contains("prefers-reduced-motion") && !svg.contains("<script"));
-    assert_eq!(printed(&["run", "-"], &svg), printed(&["run", "paxos.crash"], ""));
-    assert!(refused(&["render", "paxos", "--animate", "--view", "cluster"], "").contains("player"));
 }
 
 #[test]
@@ -289,5 +240,56 @@ mod thorough {
             );
             assert!(!has_notes || !picture.description.is_empty(), "{}", entry.id);
         }
+    }
+
+    #[test]
+    fn the_player_has_the_picture_the_logs_and_the_note_of_the_links_time() {
+        let svg = player(&["https://example.org/?t=720#raft.figure8"]);
+        for part in ["Crashed", "committed", "y=3", "Then S5 restarts", "violated at", "720 ms"] {
+            assert!(words(&svg).contains(part), "{part}: {}", words(&svg));
+        }
+        assert_eq!(svg, player(&["raft.figure8", "--at", "720"]));
+        assert_eq!(svg, player(&["https://example.org/?t=5#raft.figure8", "--at", "720"]));
+        assert!(words(&player(&["paxos.crash"])).contains("Promised"));
+    }
+
+    #[test]
+    fn a_change_of_members_is_whole_in_the_logs() {
+        for width in ["360", "720"] {
+            let svg = printed(&["render", "raft.joint", "--animate", "--width", width], "");
+            let told = words(&svg);
+            assert!(told.contains("{S1 S2 S3} and {S4 S5 S6}"), "{width}");
+            let mut labels = svg.split(['<', '>']);
+            assert_eq!(labels.find(|label| label.starts_with("{S") && label.ends_with('…')), None);
+        }
+    }
+
+    #[test]
+    fn an_animation_starts_at_the_key_moment_and_keeps_moving() {
+        let svg = printed(&["render", "paxos.crash", "--animate"], "");
+        let first = svg.split("<g id=\"frame1\"").next().expect("a frame");
+        assert_eq!(words(first).trim(), words(&player(&["paxos.crash"])).trim());
+        let total_ms = svg.split("frame0 ").nth(1).and_then(|rest| rest.split("ms").next());
+        let total_ms: usize = total_ms.and_then(|ms| ms.parse().ok()).expect("a duration");
+        assert!(total_ms > 30_000 && total_ms / svg.matches("@keyframes").count() < 1_200);
+    }
+
+    #[test]
+    fn an_animation_has_every_note_and_no_script() {
+        let svg = printed(&["render", "paxos.crash", "--animate"], "");
+        elements(&svg);
+        for note in &open("paxos.crash").story.notes {
+            assert!(words(&svg).contains(&note.text.en), "{}", note.text.en);
+        }
+        let ids: Vec<&str> =
+            svg.split(" id=\"").skip(1).filter_map(|it| it.split('"').next()).collect();
+        assert_eq!(ids.iter().collect::<BTreeSet<_>>().len(), ids.len());
+        let used = svg.split("url(#").skip(1).filter_map(|rest| rest.split(')').next());
+        assert!(used.into_iter().all(|id| ids.contains(&id)));
+        assert!(svg.contains("prefers-reduced-motion") && !svg.contains("<script"));
+        assert_eq!(printed(&["run", "-"], &svg), printed(&["run", "paxos.crash"], ""));
+        assert!(
+            refused(&["render", "paxos", "--animate", "--view", "cluster"], "").contains("player")
+        );
     }
 }

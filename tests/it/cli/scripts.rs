@@ -11,18 +11,6 @@ use crate::cli::commands::{printed, refused, splitbrain};
 const RING: &str = "examples/scripts/ring.sb";
 
 #[test]
-fn a_script_is_run_searched_and_linked_like_a_scenario() {
-    let run = printed(&["run", RING, "--until", "100"], "");
-    assert!(run.contains("→ N2 #1 Token [1, N1]"), "{run}");
-    let text = fs::read_to_string(RING).expect("a script");
-    assert_eq!(printed(&["run", "-", "--until", "100"], &text), run);
-    let link = printed(&["link", "encode", RING], "");
-    assert_eq!(printed(&["run", link.trim(), "--until", "100"], ""), run);
-    let found = printed(&["explore", RING, "--budget", "timer=3,lose=1"], "");
-    assert!(found.contains("violated no node accepts a stale token in 3 steps"));
-}
-
-#[test]
 fn an_error_has_its_file_and_its_place() {
     let text = "node A {\n  on start { x = 1 }\n}\n";
     let complaint = refused(&["run", "-"], text);
@@ -68,23 +56,6 @@ fn a_property_that_only_a_missing_clock_breaks_is_not_violated() {
     let (passes, told) = checked("none.sb", "node A { }\nalways \"x\": A.clock >= 0\nsearch");
     assert!(!passes && told.contains("does not advance clocks"), "{told}");
     assert!(!told.contains("violated"), "{told}");
-}
-
-#[test]
-fn a_search_says_that_clocks_stood_still() {
-    for (first, condition, is_said) in
-        [("clock", "true", true), ("0", "A.clock < 900", true), ("0", "true", false)]
-    {
-        let text =
-            format!("node A {{ on start {{ note {first} }} }}\nalways \"x\": {condition}\nsearch");
-        for told in [printed(&["explore", "-"], &text), checked("clock.sb", &text).1] {
-            assert_eq!(told.contains("does not advance clocks"), is_said, "{text}: {told}");
-        }
-    }
-    assert!(
-        printed(&["explore", "lock", "--budget", "", "--limit", "10"], "")
-            .contains("does not advance clocks")
-    );
 }
 
 #[test]
@@ -176,13 +147,6 @@ fn an_exercise_passes_once_it_is_solved() {
     assert!(!checked("unsolved.sb", &exercise("")).0);
 }
 
-#[test]
-fn a_script_that_waits_for_its_clock_is_not_proved() {
-    let told = printed(&["explore", "crates/protocols/tests/scripts/truetime.sb"], "");
-    assert!(told.contains("not checked External consistency"), "{told}");
-    assert!(told.contains("reliable links") && !told.contains("violated"), "{told}");
-}
-
 mod thorough {
     use super::*;
 
@@ -201,5 +165,42 @@ mod thorough {
             };
             assert!(is_right, "{name} with {new}: {told}");
         }
+    }
+
+    #[test]
+    fn a_script_is_run_searched_and_linked_like_a_scenario() {
+        let run = printed(&["run", RING, "--until", "100"], "");
+        assert!(run.contains("→ N2 #1 Token [1, N1]"), "{run}");
+        let text = fs::read_to_string(RING).expect("a script");
+        assert_eq!(printed(&["run", "-", "--until", "100"], &text), run);
+        let link = printed(&["link", "encode", RING], "");
+        assert_eq!(printed(&["run", link.trim(), "--until", "100"], ""), run);
+        let found = printed(&["explore", RING, "--budget", "timer=3,lose=1"], "");
+        assert!(found.contains("violated no node accepts a stale token in 3 steps"));
+    }
+
+    #[test]
+    fn a_search_says_that_clocks_stood_still() {
+        for (first, condition, is_said) in
+            [("clock", "true", true), ("0", "A.clock < 900", true), ("0", "true", false)]
+        {
+            let text = format!(
+                "node A {{ on start {{ note {first} }} }}\nalways \"x\": {condition}\nsearch"
+            );
+            for told in [printed(&["explore", "-"], &text), checked("clock.sb", &text).1] {
+                assert_eq!(told.contains("does not advance clocks"), is_said, "{text}: {told}");
+            }
+        }
+        assert!(
+            printed(&["explore", "lock", "--budget", "", "--limit", "10"], "")
+                .contains("does not advance clocks")
+        );
+    }
+
+    #[test]
+    fn a_script_that_waits_for_its_clock_is_not_proved() {
+        let told = printed(&["explore", "crates/protocols/tests/scripts/truetime.sb"], "");
+        assert!(told.contains("not checked External consistency"), "{told}");
+        assert!(told.contains("reliable links") && !told.contains("violated"), "{told}");
     }
 }

@@ -103,24 +103,6 @@ fn shards_of_different_versions_are_not_mixed() {
     }
 }
 
-/// Every story, every script's story after an edit, and every sandbox after a crash.
-#[test]
-fn links_and_files_of_epoch_4_open_the_runs_whose_hashes_they_carry() {
-    assert_same_runs(STORED_EPOCH_4, 279, &["files/own.log.json", "files/own.fifo.json"]);
-}
-
-/// The same, and scripts that use what language 4 has added.
-#[test]
-fn links_and_files_of_epoch_5_open_the_runs_whose_hashes_they_carry() {
-    assert_same_runs(STORED_EPOCH_5, 302, &["files/kafka.json", "files/bank.json"]);
-}
-
-/// Those that differ from epoch 5's, and a script that uses what language 5 has added.
-#[test]
-fn links_and_files_of_epoch_6_open_the_runs_whose_hashes_they_carry() {
-    assert_same_runs(STORED_EPOCH_6, 56, &["files/crdt.json", "files/local.json"]);
-}
-
 /// Those that differ from epoch 6's.
 #[test]
 fn links_and_files_of_epoch_7_open_the_runs_whose_hashes_they_carry() {
@@ -192,24 +174,6 @@ fn links_to_servers_open_their_lists_and_method() {
     }
 }
 
-/// Each line of `calls.jsonl` has the arguments, the exit status and the lines of the output.
-#[test]
-fn check_and_explore_keep_the_fields_of_their_json() {
-    let calls = read(Path::new(STORED_EPOCH_7), "calls.jsonl");
-    assert_eq!(calls.lines().count(), 11);
-    for line in calls.lines() {
-        let call: Value = serde_json::from_str(line).expect("JSON");
-        let arguments: Vec<String> = serde_json::from_value(call["args"].clone()).expect("texts");
-        let output =
-            output_of(isolated(PROGRAM).args(&arguments).current_dir("tests/compat/cli"), b"");
-        assert_eq!(json!(output.status.code()), call["status"], "{arguments:?}");
-        let now = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
-        let now: Value = now.map(|line| line.expect("JSON")).collect();
-        let released = data_of(call["stdout"].clone());
-        assert!(has_fields(&now, &released), "released: {released}\n     now: {now}");
-    }
-}
-
 fn assert_same_runs(release: &str, count: usize, files: &[&str]) {
     let stored = Path::new(release);
     let links = read(stored, "links.txt");
@@ -228,29 +192,6 @@ fn assert_same_run(link::Decoded { scenario, provenance }: &link::Decoded, name:
     let hash = comparison::trace_hash(&runs::finished_sides(scenario));
     let found = provenance.map(|made| made.compare_run(scenario, hash));
     assert_eq!(found, Some(Comparison::Same), "{name}");
-}
-
-/// Each story of a topic with faults, and with a note of one's own. Each of their scripts with a
-/// rule changed, and as a sandbox after a crash.
-#[test]
-fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
-    let links = [STORED_EPOCH_4, STORED_EPOCH_5, STORED_EPOCH_6, STORED_EPOCH_7, STORED_EPOCH_8]
-        .map(|release| read(Path::new(release), "topics.txt"));
-    for text in links.iter().flat_map(|links| links.lines()) {
-        let decoded = link::decode(text, PROTOCOLS).expect(text);
-        assert_same_run(&decoded, text);
-
-        let edited = decoded.scenario.lengthened(decoded.scenario.until + 1_000);
-        let shared = link::encode(&edited, None, PROTOCOLS).expect(text);
-        assert_eq!(link::decode(&shared, PROTOCOLS).expect(&shared).scenario, edited);
-    }
-}
-
-#[test]
-fn experiments_on_topics_keep_their_links_and_so_their_engine() {
-    for text in read(Path::new(STORED_EPOCH_4), "topic-experiments.txt").lines() {
-        assert_eq!(splitbrain_catalog::read_experiment(text).expect(text).link(), text);
-    }
 }
 
 mod thorough {
@@ -294,6 +235,67 @@ mod thorough {
                 let now = String::from_utf8(now).expect("text");
                 assert!(has_fields(&rows(&now), &rows(&csv)), "released:\n{csv}\nnow:\n{now}");
             }
+        }
+    }
+
+    /// Every story, every script's story after an edit, and every sandbox after a crash.
+    #[test]
+    fn links_and_files_of_epoch_4_open_the_runs_whose_hashes_they_carry() {
+        assert_same_runs(STORED_EPOCH_4, 279, &["files/own.log.json", "files/own.fifo.json"]);
+    }
+
+    /// The same, and scripts that use what language 4 has added.
+    #[test]
+    fn links_and_files_of_epoch_5_open_the_runs_whose_hashes_they_carry() {
+        assert_same_runs(STORED_EPOCH_5, 302, &["files/kafka.json", "files/bank.json"]);
+    }
+
+    /// Those that differ from epoch 5's, and a script that uses what language 5 has added.
+    #[test]
+    fn links_and_files_of_epoch_6_open_the_runs_whose_hashes_they_carry() {
+        assert_same_runs(STORED_EPOCH_6, 56, &["files/crdt.json", "files/local.json"]);
+    }
+
+    /// Each line of `calls.jsonl` has the arguments, the exit status and the lines of the output.
+    #[test]
+    fn check_and_explore_keep_the_fields_of_their_json() {
+        let calls = read(Path::new(STORED_EPOCH_7), "calls.jsonl");
+        assert_eq!(calls.lines().count(), 11);
+        for line in calls.lines() {
+            let call: Value = serde_json::from_str(line).expect("JSON");
+            let arguments: Vec<String> =
+                serde_json::from_value(call["args"].clone()).expect("texts");
+            let output =
+                output_of(isolated(PROGRAM).args(&arguments).current_dir("tests/compat/cli"), b"");
+            assert_eq!(json!(output.status.code()), call["status"], "{arguments:?}");
+            let now = serde_json::Deserializer::from_slice(&output.stdout).into_iter::<Value>();
+            let now: Value = now.map(|line| line.expect("JSON")).collect();
+            let released = data_of(call["stdout"].clone());
+            assert!(has_fields(&now, &released), "released: {released}\n     now: {now}");
+        }
+    }
+
+    /// Each story of a topic with faults, and with a note of one's own. Each of their scripts with a
+    /// rule changed, and as a sandbox after a crash.
+    #[test]
+    fn links_of_topics_open_their_runs_and_can_be_edited_and_shared_again() {
+        let links =
+            [STORED_EPOCH_4, STORED_EPOCH_5, STORED_EPOCH_6, STORED_EPOCH_7, STORED_EPOCH_8]
+                .map(|release| read(Path::new(release), "topics.txt"));
+        for text in links.iter().flat_map(|links| links.lines()) {
+            let decoded = link::decode(text, PROTOCOLS).expect(text);
+            assert_same_run(&decoded, text);
+
+            let edited = decoded.scenario.lengthened(decoded.scenario.until + 1_000);
+            let shared = link::encode(&edited, None, PROTOCOLS).expect(text);
+            assert_eq!(link::decode(&shared, PROTOCOLS).expect(&shared).scenario, edited);
+        }
+    }
+
+    #[test]
+    fn experiments_on_topics_keep_their_links_and_so_their_engine() {
+        for text in read(Path::new(STORED_EPOCH_4), "topic-experiments.txt").lines() {
+            assert_eq!(splitbrain_catalog::read_experiment(text).expect(text).link(), text);
         }
     }
 }

@@ -27,16 +27,6 @@ fn json(arguments: &[&str]) -> Value {
 }
 
 #[test]
-fn the_output_is_the_same_for_any_number_of_threads() {
-    let link = "register?until=500&runs=60&vary=n-1-3&load=50-30&chaos=crash-300-50";
-    for format in [&[][..], &["--json"], &["--csv", "-"]] {
-        let with =
-            |threads| printed(&[&["sweep", link, "--threads", threads], format].concat(), "");
-        assert_eq!(with("1"), with("7"));
-    }
-}
-
-#[test]
 fn each_row_links_to_its_run_and_the_summary_is_that_of_the_rows() {
     let csv = printed(&["sweep", LINK, "--csv", "-"], "");
     let lines: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
@@ -76,49 +66,6 @@ fn a_script_file_takes_keys_and_its_text_stays_text() {
     let link = format!("{script}?until=500&runs=2&load=100");
     assert_eq!(json(&["sweep", &link])["settings"][0]["broken"]["runs"], 2);
     assert_eq!(json(&["sweep", &link, "--set", "limit=9"])["settings"][0]["broken"]["runs"], 0);
-}
-
-#[test]
-fn merged_shards_are_the_whole_sweep() {
-    let folder = TempDir::new().expect("a folder");
-    let shard = |name: &str, link: &str, shard: &str| {
-        path(&folder, name, &printed(&["sweep", link, "--shard", shard], ""))
-    };
-    let [one, two, three] = ["1", "2", "3"].map(|it| shard(it, LINK, &format!("{it}/3")));
-    for format in [&[][..], &["--json"], &["--csv", "-"]] {
-        let merged = printed(&[&["merge", &three, &one, &two], format].concat(), "");
-        assert_eq!(merged, printed(&[&["sweep", LINK], format].concat(), ""));
-    }
-    let text = fs::read_to_string(&three).expect("a shard");
-    let mut short: Value = serde_json::from_str(&text).expect("JSON");
-    short["rows"][1].as_array_mut().expect("rows").pop();
-    for (last, cause) in [
-        (one.clone(), "are both shard 1"),
-        (shard("seed", &format!("{LINK}&seed=2"), "3/3"), "another experiment"),
-        (shard("count", LINK, "3/4"), "is one of 4 shards"),
-        (path(&folder, "old", &text.replace("engine 3", "engine 2")), "is from version"),
-        (path(&folder, "cut", &text[..text.len() / 2]), "not the complete output"),
-        (path(&folder, "short", &short.to_string()), "is damaged"),
-    ] {
-        let message = refused(&["merge", &one, &two, &last], "");
-        assert!(message.contains(cause), "{message}");
-    }
-    assert_eq!(refused(&["merge", &two], ""), "2 of 3 shards missing: 1, 3");
-    for bad in ["0/3", "4/3", "1", "1/0"] {
-        assert_eq!(splitbrain(&["sweep", LINK, "--shard", bad], "").status.code(), Some(1));
-    }
-}
-
-#[test]
-fn a_goal_is_tuned_and_confirmed_on_fresh_seeds() {
-    let link = "register?clients=1&n=1&q=1-0-rx&until=99&runs=5&vary=latency-9-2&goal=mean-latency";
-    let winner = &json(&["sweep", link])["tuner"]["winner"];
-    assert_eq!((&winner["label"], &winner["runs"]), (&"latency=2".into(), &1_000.into()));
-    assert!(winner["first_seed"].as_u64() > Some(100), "{winner}");
-    assert!(
-        winner["found"]["estimate"]["high"].as_f64()
-            < winner["current"]["estimate"]["low"].as_f64()
-    );
 }
 
 #[test]
@@ -168,4 +115,62 @@ fn the_example_workflow_is_within_the_limits() {
     let workflow = include_str!("../../../examples/workflows/sweep.yml");
     let link = workflow.lines().find_map(|line| line.trim().strip_prefix("EXPERIMENT: "));
     assert!(printed(&["link", "encode", link.expect("a link")], "").contains("&runs=10000&"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_output_is_the_same_for_any_number_of_threads() {
+        let link = "register?until=500&runs=60&vary=n-1-3&load=50-30&chaos=crash-300-50";
+        for format in [&[][..], &["--json"], &["--csv", "-"]] {
+            let with =
+                |threads| printed(&[&["sweep", link, "--threads", threads], format].concat(), "");
+            assert_eq!(with("1"), with("7"));
+        }
+    }
+
+    #[test]
+    fn merged_shards_are_the_whole_sweep() {
+        let folder = TempDir::new().expect("a folder");
+        let shard = |name: &str, link: &str, shard: &str| {
+            path(&folder, name, &printed(&["sweep", link, "--shard", shard], ""))
+        };
+        let [one, two, three] = ["1", "2", "3"].map(|it| shard(it, LINK, &format!("{it}/3")));
+        for format in [&[][..], &["--json"], &["--csv", "-"]] {
+            let merged = printed(&[&["merge", &three, &one, &two], format].concat(), "");
+            assert_eq!(merged, printed(&[&["sweep", LINK], format].concat(), ""));
+        }
+        let text = fs::read_to_string(&three).expect("a shard");
+        let mut short: Value = serde_json::from_str(&text).expect("JSON");
+        short["rows"][1].as_array_mut().expect("rows").pop();
+        for (last, cause) in [
+            (one.clone(), "are both shard 1"),
+            (shard("seed", &format!("{LINK}&seed=2"), "3/3"), "another experiment"),
+            (shard("count", LINK, "3/4"), "is one of 4 shards"),
+            (path(&folder, "old", &text.replace("engine 3", "engine 2")), "is from version"),
+            (path(&folder, "cut", &text[..text.len() / 2]), "not the complete output"),
+            (path(&folder, "short", &short.to_string()), "is damaged"),
+        ] {
+            let message = refused(&["merge", &one, &two, &last], "");
+            assert!(message.contains(cause), "{message}");
+        }
+        assert_eq!(refused(&["merge", &two], ""), "2 of 3 shards missing: 1, 3");
+        for bad in ["0/3", "4/3", "1", "1/0"] {
+            assert_eq!(splitbrain(&["sweep", LINK, "--shard", bad], "").status.code(), Some(1));
+        }
+    }
+
+    #[test]
+    fn a_goal_is_tuned_and_confirmed_on_fresh_seeds() {
+        let link =
+            "register?clients=1&n=1&q=1-0-rx&until=99&runs=5&vary=latency-9-2&goal=mean-latency";
+        let winner = &json(&["sweep", link])["tuner"]["winner"];
+        assert_eq!((&winner["label"], &winner["runs"]), (&"latency=2".into(), &1_000.into()));
+        assert!(winner["first_seed"].as_u64() > Some(100), "{winner}");
+        assert!(
+            winner["found"]["estimate"]["high"].as_f64()
+                < winner["current"]["estimate"]["low"].as_f64()
+        );
+    }
 }

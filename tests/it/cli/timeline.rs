@@ -37,48 +37,10 @@ fn has_rows(arguments: &[&str]) -> bool {
 }
 
 #[test]
-fn promises_refusals_and_replies_have_names() {
-    assert!(count("tests/timelines/second-proposer.scenario", "promised 1·P2") > 0);
-    assert!(count("tests/timelines/leader-cut-off.scenario", "NotLeader") > 0);
-    assert_eq!(count("vr.amnesia", "RecoveryResponse"), 2);
-}
-
-#[test]
-fn nothing_is_said_twice_or_by_its_identifier() {
-    assert_eq!(count("backup.failover", "Primary · term 1"), 1);
-    assert_eq!(count("backup.failover", "primary, term 1"), 0);
-    assert_eq!(count("commit.sandbox?f=46x2.122h", "timer acks"), 0);
-    assert_eq!(count("ring.sandbox", "owns 6 keys"), 1);
-}
-
-#[test]
-fn a_tall_figure_names_its_lanes_again() {
-    let svg = rendered(&["raft.figure8", "--width", "340"], "");
-    let names = texts(&svg).iter().filter(|text| *text == "S1").count();
-    assert!(names > 1 && height(&svg) < 1_200.0 * names as f64, "{names} in {}", height(&svg));
-}
-
-#[test]
 fn the_witness_and_the_cut_of_a_snapshot_are_drawn() {
     let witness = texts(&rendered(&["register.readers"], ""));
     assert!(witness.windows(3).any(|three| three == ["✗", "1", "2"]), "{witness:?}");
     assert!(rendered(&["own.markers"], "").contains("stroke-dasharray=\"7 3\""));
-}
-
-#[test]
-fn the_axis_of_time_is_the_default_only_where_rows_are_worse() {
-    assert!(has_rows(&["paxos.crash"]) && has_rows(&["lock.pause"]));
-    assert!(
-        !has_rows(&["paxos.crash", "--axis", "time"]) && !has_rows(&["?axis=time#paxos.crash"])
-    );
-    assert!(has_rows(&["?axis=time#paxos.crash", "--axis", "rows"]));
-    for link in ["paxos.duel", "own.spanner"] {
-        assert!(!has_rows(&[link]) && has_rows(&[link, "--axis", "rows"]), "{link}");
-    }
-    assert!(!has_rows(&["?view=spacetime#lock.compared", "--view", "player"]));
-    assert!(!has_rows(&["paxos?n=13"]));
-    let unknown = splitbrain(&["render", "paxos", "--axis", "steps"], "");
-    assert!(String::from_utf8_lossy(&unknown.stderr).contains("rows, time"));
 }
 
 #[test]
@@ -101,10 +63,53 @@ fn a_figure_shows_the_whole_run_unless_it_has_a_time() {
     assert!(height(&early) < height(&whole) - 200.0);
 }
 
-#[test]
-fn a_flood_of_messages_has_no_rows_even_if_they_are_asked_for() {
-    let script = "node A { on start { send Hi() to B } on Hi() { send Hi() to B; send Hi() to B } }
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn promises_refusals_and_replies_have_names() {
+        assert!(count("tests/timelines/second-proposer.scenario", "promised 1·P2") > 0);
+        assert!(count("tests/timelines/leader-cut-off.scenario", "NotLeader") > 0);
+        assert_eq!(count("vr.amnesia", "RecoveryResponse"), 2);
+    }
+
+    #[test]
+    fn nothing_is_said_twice_or_by_its_identifier() {
+        assert_eq!(count("backup.failover", "Primary · term 1"), 1);
+        assert_eq!(count("backup.failover", "primary, term 1"), 0);
+        assert_eq!(count("commit.sandbox?f=46x2.122h", "timer acks"), 0);
+        assert_eq!(count("ring.sandbox", "owns 6 keys"), 1);
+    }
+
+    #[test]
+    fn a_tall_figure_names_its_lanes_again() {
+        let svg = rendered(&["raft.figure8", "--width", "340"], "");
+        let names = texts(&svg).iter().filter(|text| *text == "S1").count();
+        assert!(names > 1 && height(&svg) < 1_200.0 * names as f64, "{names} in {}", height(&svg));
+    }
+
+    #[test]
+    fn the_axis_of_time_is_the_default_only_where_rows_are_worse() {
+        assert!(has_rows(&["paxos.crash"]) && has_rows(&["lock.pause"]));
+        assert!(
+            !has_rows(&["paxos.crash", "--axis", "time"]) && !has_rows(&["?axis=time#paxos.crash"])
+        );
+        assert!(has_rows(&["?axis=time#paxos.crash", "--axis", "rows"]));
+        for link in ["paxos.duel", "own.spanner"] {
+            assert!(!has_rows(&[link]) && has_rows(&[link, "--axis", "rows"]), "{link}");
+        }
+        assert!(!has_rows(&["?view=spacetime#lock.compared", "--view", "player"]));
+        assert!(!has_rows(&["paxos?n=13"]));
+        let unknown = splitbrain(&["render", "paxos", "--axis", "steps"], "");
+        assert!(String::from_utf8_lossy(&unknown.stderr).contains("rows, time"));
+    }
+
+    #[test]
+    fn a_flood_of_messages_has_no_rows_even_if_they_are_asked_for() {
+        let script =
+            "node A { on start { send Hi() to B } on Hi() { send Hi() to B; send Hi() to B } }
         node B { on Hi() { send Hi() to A; send Hi() to A } }";
-    let drawn = |ms| rendered(&["--axis", "rows", "--at", ms, "--", "-?until=130"], script);
-    assert!(!drawn("30").contains("<clipPath") && drawn("130").contains("<clipPath"));
+        let drawn = |ms| rendered(&["--axis", "rows", "--at", ms, "--", "-?until=130"], script);
+        assert!(!drawn("30").contains("<clipPath") && drawn("130").contains("<clipPath"));
+    }
 }

@@ -19,16 +19,6 @@ fn script(id: &str) -> String {
     own_scripts::text(&sandbox.expect(id)).to_string()
 }
 
-#[test]
-fn two_generals_fail_with_one_loss_however_many_messages_they_send() {
-    let script = script("own.generals");
-    for messages in 1..=6 {
-        let line = format!("explore - --check --set messages={messages} --budget timer=2");
-        assert_eq!(run(&line, &script).0, 0);
-        assert!(run(&format!("{line},lose=1"), &script).1.contains("violated Agreement"));
-    }
-}
-
 fn judged(link: &str, until_ms: u32) -> String {
     let history = printed(&["export", "history", link, "--until", &until_ms.to_string()], "");
     run("judge -", &history).1
@@ -45,50 +35,6 @@ fn experiment(id: &str) -> String {
 fn assert_between(told: &str, violated: &str, kept: &str) {
     assert!(told.contains(&format!("✗ {violated}\n")), "{violated}: {told}");
     assert!(told.contains(&format!("✓ {kept}\n")), "{kept}: {told}");
-}
-
-#[test]
-fn the_judge_names_the_anomaly_and_the_level_of_each_transaction_story() {
-    for (id, is_broken, anomaly, violated, kept) in [
-        ("own.isolation", false, "read skew", "Read atomic", "Read committed"),
-        ("own.lostupdate", true, "Lost update", "Snapshot isolation", "Read atomic"),
-        ("own.writeskew", true, "write skew", "Serializable", "Snapshot isolation"),
-        ("own.locking", false, "write skew", "Serializable", "Snapshot isolation"),
-        ("own.phantom", true, "accounts[z]", "Serializable", "Read committed"),
-        ("own.percolator", false, "read skew", "Read atomic", "Read committed"),
-    ] {
-        let (story, changed) = (judged(id, 400), judged(&experiment(id), 400));
-        let (broken, intact) = if is_broken { (story, changed) } else { (changed, story) };
-        assert!(intact.contains("✓ Strictly serializable"), "{id}: {intact}");
-        assert!(broken.contains(anomaly), "{id}: {broken}");
-        assert_between(&broken, violated, kept);
-    }
-}
-
-#[test]
-fn every_command_takes_the_name_of_a_topic() {
-    for (line, expected) in [
-        ("run kafka", "\ntrace "),
-        ("run own.log.sandbox?acksAll=false&f=30c1", "\ntrace "),
-        ("link encode kafka.sandbox?acksAll=false", "&acksAll=false&e=5."),
-        ("sweep kafka?acksAll=false&runs=2 --csv -", ",kafka?c="),
-        ("render crdt --view cluster", "<svg"),
-        ("explore sequencer ordered=false --first", "\nlink sequencer?c="),
-        ("explore own.total --set ordered=false --first", "&ordered=false&"),
-    ] {
-        let (status, told) = run(line, "");
-        assert!(status == 0 && told.contains(expected), "{line}: {told}");
-    }
-    for (line, meant) in [
-        ("run kafak", "kafka"),
-        ("run kafka.acks", "own.acks"),
-        ("render rafft", "raft"),
-        ("sweep spaner?runs=2", "spanner"),
-        ("explore isolaton", "isolation"),
-    ] {
-        let (status, told) = run(line, "");
-        assert!(status != 0 && told.contains(&format!("did you mean \"{meant}\"?")), "{told}");
-    }
 }
 
 #[test]
@@ -174,5 +120,59 @@ mod thorough {
             }
         }
         assert!(wrong.is_empty() && runs > 20, "{runs} runs: {wrong:#?}");
+    }
+
+    #[test]
+    fn two_generals_fail_with_one_loss_however_many_messages_they_send() {
+        let script = script("own.generals");
+        for messages in 1..=6 {
+            let line = format!("explore - --check --set messages={messages} --budget timer=2");
+            assert_eq!(run(&line, &script).0, 0);
+            assert!(run(&format!("{line},lose=1"), &script).1.contains("violated Agreement"));
+        }
+    }
+
+    #[test]
+    fn the_judge_names_the_anomaly_and_the_level_of_each_transaction_story() {
+        for (id, is_broken, anomaly, violated, kept) in [
+            ("own.isolation", false, "read skew", "Read atomic", "Read committed"),
+            ("own.lostupdate", true, "Lost update", "Snapshot isolation", "Read atomic"),
+            ("own.writeskew", true, "write skew", "Serializable", "Snapshot isolation"),
+            ("own.locking", false, "write skew", "Serializable", "Snapshot isolation"),
+            ("own.phantom", true, "accounts[z]", "Serializable", "Read committed"),
+            ("own.percolator", false, "read skew", "Read atomic", "Read committed"),
+        ] {
+            let (story, changed) = (judged(id, 400), judged(&experiment(id), 400));
+            let (broken, intact) = if is_broken { (story, changed) } else { (changed, story) };
+            assert!(intact.contains("✓ Strictly serializable"), "{id}: {intact}");
+            assert!(broken.contains(anomaly), "{id}: {broken}");
+            assert_between(&broken, violated, kept);
+        }
+    }
+
+    #[test]
+    fn every_command_takes_the_name_of_a_topic() {
+        for (line, expected) in [
+            ("run kafka", "\ntrace "),
+            ("run own.log.sandbox?acksAll=false&f=30c1", "\ntrace "),
+            ("link encode kafka.sandbox?acksAll=false", "&acksAll=false&e=5."),
+            ("sweep kafka?acksAll=false&runs=2 --csv -", ",kafka?c="),
+            ("render crdt --view cluster", "<svg"),
+            ("explore sequencer ordered=false --first", "\nlink sequencer?c="),
+            ("explore own.total --set ordered=false --first", "&ordered=false&"),
+        ] {
+            let (status, told) = run(line, "");
+            assert!(status == 0 && told.contains(expected), "{line}: {told}");
+        }
+        for (line, meant) in [
+            ("run kafak", "kafka"),
+            ("run kafka.acks", "own.acks"),
+            ("render rafft", "raft"),
+            ("sweep spaner?runs=2", "spanner"),
+            ("explore isolaton", "isolation"),
+        ] {
+            let (status, told) = run(line, "");
+            assert!(status != 0 && told.contains(&format!("did you mean \"{meant}\"?")), "{told}");
+        }
     }
 }

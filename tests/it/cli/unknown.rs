@@ -30,32 +30,6 @@ fn verdict(lines: &str, nodes: &str) -> (String, i32) {
 }
 
 #[test]
-fn what_is_neither_true_nor_false_is_not_checked() {
-    for lines in [
-        "always \"p\": S1.n",
-        "always \"p\": S2.log",
-        "always \"p\": Server.all(s => s.log.size)",
-        "always \"p\": Server.count(s => s.n == 7) && true",
-        "always \"p\": Server.map(s => s.n == 7)",
-        "remember r = true: S2.log.size ? r : false\nalways \"p\": r",
-        "fn f() { return S1.n - 1 }\nalways \"p\": f() || false",
-        "always \"p\": 1 / S1.n >= 0",
-        "final \"p\": 0 / S1.n",
-        "sometimes \"p\": Server.count(s => s.n == 7)",
-        "sometimes \"p\": 1 / S1.n == 7",
-        "eventually \"p\": S2.log",
-        "eventually \"p\": S1.log <= 1",
-        "eventually always \"p\": S1.n == 2 || 1 / S1.n == 7",
-        "remember r = 0: 1 / S1.n\nalways \"p\": r <= 1",
-        "remember r = 1 / 0: r\nalways \"p\": r == none",
-        "remember r = false: r || S1.log.size && true\neventually \"p\": r",
-    ] {
-        let (word, status) = verdict(&format!("{lines}\nsearch timer=1"), NODES);
-        assert!(word == "unknown" && status != 0, "{lines}: {word}, {status}");
-    }
-}
-
-#[test]
 fn none_and_values_that_no_language_takes_for_false_still_decide() {
     for (lines, expected) in [
         ("eventually \"p\": S1.winner", "holds"),
@@ -145,4 +119,34 @@ fn a_single_run_does_not_pass_what_is_unknown() {
     let output = splitbrain(&["check", file.to_str().expect("a path")], "");
     let told = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.code() == Some(1) && told.contains("p\n    not checked"), "{told}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn what_is_neither_true_nor_false_is_not_checked() {
+        for lines in [
+            "always \"p\": S1.n",
+            "always \"p\": S2.log",
+            "always \"p\": Server.all(s => s.log.size)",
+            "always \"p\": Server.count(s => s.n == 7) && true",
+            "always \"p\": Server.map(s => s.n == 7)",
+            "remember r = true: S2.log.size ? r : false\nalways \"p\": r",
+            "fn f() { return S1.n - 1 }\nalways \"p\": f() || false",
+            "always \"p\": 1 / S1.n >= 0",
+            "final \"p\": 0 / S1.n",
+            "sometimes \"p\": Server.count(s => s.n == 7)",
+            "sometimes \"p\": 1 / S1.n == 7",
+            "eventually \"p\": S2.log",
+            "eventually \"p\": S1.log <= 1",
+            "eventually always \"p\": S1.n == 2 || 1 / S1.n == 7",
+            "remember r = 0: 1 / S1.n\nalways \"p\": r <= 1",
+            "remember r = 1 / 0: r\nalways \"p\": r == none",
+            "remember r = false: r || S1.log.size && true\neventually \"p\": r",
+        ] {
+            let (word, status) = verdict(&format!("{lines}\nsearch timer=1"), NODES);
+            assert!(word == "unknown" && status != 0, "{lines}: {word}, {status}");
+        }
+    }
 }

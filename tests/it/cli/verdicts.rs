@@ -35,62 +35,12 @@ fn verdicts(line: &str) -> Vec<String> {
 }
 
 #[test]
-fn the_claims_of_the_list_of_designs_hold() {
-    let (status, told) = run("check @claims.txt");
-    assert!(status == 0 && told.ends_with(" 0 not as expected\n"), "{told}");
-}
-
-#[test]
-fn only_the_selected_property_gets_a_verdict() {
-    let paxos = "paxos?adopt=ignore&q=2-0-blue.3-1-green --budget lose=0 --property validity";
-    let (status, told) = run(&format!("explore {paxos} --check"));
-    assert!(status == 0 && told.contains("\nholds Validity\n"), "{told}");
-    assert!(told.contains("\nnot checked Agreement\n") && !told.contains("holds Agreement"));
-    assert_eq!(
-        verdicts("@s3-lock.sb --property progress"),
-        ["not-selected", "not-selected", "violated"]
-    );
-    assert_eq!(verdicts("@s3-lock.sb --safety"), ["holds", "holds", "not-selected"]);
-}
-
-#[test]
-fn progress_that_stays_open_is_said_and_fails_only_if_it_is_required() {
-    assert_eq!(verdicts("paxos --budget lose=1").pop().as_deref(), Some("holds"));
-    let open = "commit --budget lose=1,timer=1 --limit 4000";
-    assert_eq!(verdicts(open).pop().as_deref(), Some("brief-search"));
-    assert_eq!(run(&format!("explore {open} --check")).0, 0);
-    assert_eq!(run(&format!("explore {open} --check --liveness")).0, 3);
-}
-
-#[test]
 fn the_search_goes_on_after_a_violation() {
     let two = "@small/two-properties.sb";
     assert_eq!(verdicts(two), ["violated", "violated", "holds"]);
     let mut first = verdicts(&format!("{two} --first"));
     first.sort();
     assert_eq!(first, ["stopped-at-violation", "stopped-at-violation", "violated"]);
-}
-
-#[test]
-fn what_is_not_checked_passes_in_no_output() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let report = folder.path().join("report.xml");
-    let junit = |line: &str| {
-        let (status, _) = run_with_paths(&format!("check {line} --junit"), &[&report]);
-        (status, fs::read_to_string(&report).expect("a report"))
-    };
-    let (status, xml) = junit("@small/last-write-wins.sb");
-    assert!(status == 1 && xml.contains("<error") && !xml.contains("<system-out"), "{xml}");
-    let (status, xml) = junit("@small/no-search.sb");
-    assert!(status == 0 && xml.matches("<skipped").count() == 2, "{xml}");
-    assert_eq!(junit("@small/no-search.sb --strict").0, 1);
-    assert!(junit("@small/no-search.sb --budget lose=0").1.contains("<failure"));
-    assert_eq!(run("explore @small/last-write-wins.sb --check").0, 3);
-    assert_eq!(run("explore @swim-restart.sb --set fixed=true --walks 3 --check").0, 3);
-    let (_, json) = run("check @lease-margin.sb --set fixed=true --limit 2 --json");
-    let suite: Value = serde_json::from_str(&json).expect(&json);
-    assert_eq!(suite["checks"][0]["verdict"], "not-checked");
-    assert_eq!(suite["checks"][0]["reason"], "state-limit");
 }
 
 #[test]
@@ -159,38 +109,6 @@ fn a_claim_fails_when_the_search_no_longer_finds_its_bug() {
 }
 
 #[test]
-fn the_guide_shows_its_files_and_what_its_commands_print() {
-    const FOLDER: &str = "examples/design";
-    let link = Regex::new("'1\\.[^']*'").expect("a pattern");
-    let file = |name: &str| fs::read_to_string(format!("{FOLDER}/{name}")).expect(name);
-    for name in ["withdraw.sb", "orders.sb"] {
-        let (status, told) = run(&format!("check {FOLDER}/{name}"));
-        assert!(status == 1 && told.contains(": violated with "), "{told}");
-    }
-    for page in ["docs/model-checking.md", "docs/zh/model-checking.md"] {
-        let guide = fs::read_to_string(page).expect(page);
-        assert!(guide.split_whitespace().count() <= 1_500, "{page} is too long for a tutorial");
-        let parts = guide.split("```sb\n").skip(1).filter_map(|rest| rest.split("```").next());
-        assert_eq!(Vec::from_iter(parts).join("\n"), file("lease.sb"));
-        assert!(guide.contains(&file("claims.txt")));
-        let blocks: Vec<&str> = guide.split("$ splitbrain ").skip(1).collect();
-        assert_eq!(blocks.len(), 3);
-        for block in blocks {
-            let (line, rest) = block.split_once('\n').expect("a command");
-            let mut command = isolated(PROGRAM);
-            command.args(line.replace('\'', "").split(' '));
-            command.current_dir(FOLDER);
-            let told = String::from_utf8(output_of(&mut command, b"").stdout).expect("text");
-            // A line with only an ellipsis stands for steps that are left out.
-            let shown = rest.split("```").next().expect("an output").split("    …\n");
-            let pattern = Vec::from_iter(shown.map(regex_lite::escape)).join("(?s:.*)");
-            let told = link.replace(&told, "'…'");
-            assert!(Regex::new(&format!("^{pattern}$")).unwrap().is_match(&told), "{line}: {told}");
-        }
-    }
-}
-
-#[test]
 fn run_takes_a_seed_and_constants() {
     assert_eq!(run("run paxos --seed 7"), run("run paxos?seed=7"));
     assert_ne!(run("run paxos --seed 7"), run("run paxos --seed 8"));
@@ -209,35 +127,6 @@ fn links_show_a_lasting_cut_and_a_flapping_goal() {
         let (status, told) = run(&format!("run {} --check", goal["link"].as_str().expect(line)));
         assert!(status == 1 && told.contains("violated: "), "{told}");
     }
-}
-
-#[test]
-fn a_stand_in_is_named_and_never_answers_a_program() {
-    assert!(run("explore lock").1.contains("checks its reference model lease-drift"));
-    assert!(run("explore lock --json --time 1").1.contains(r#""bounds":"#));
-    assert!(run("explore pbft quorum=2 --first").1.contains("violated"));
-}
-
-#[test]
-fn the_ring_depends_on_clocks_only_if_a_node_may_restart() {
-    let ring = "explore ring?n=1&r=1&v=1&keys=4&until=20&q=5-1-join --safety --check --budget";
-    assert_eq!(run(&format!("{ring} lose=1")).0, 0);
-    let (status, told) = run(&format!("{ring} crash=1"));
-    assert!(status != 0 && !told.contains("\nholds "), "{told}");
-}
-
-#[test]
-fn runs_with_any_number_of_choices_replay_from_their_links() {
-    let (_, told) = run("explore @edges/many-choices.sb");
-    assert!(!told.contains("not checked"), "{told}");
-    let links = Regex::new(r"own\?[^'\s]+").unwrap();
-    let runs: Vec<_> =
-        links.find_iter(&told).map(|it| printed(&["run", it.as_str()], "")).collect();
-    let [invariant, goal, _example] = &runs[..] else { panic!("{told}") };
-    assert!(
-        [invariant, goal].iter().all(|run| run.contains("Dial.right = 30")),
-        "{invariant}{goal}"
-    );
 }
 
 mod thorough {
@@ -334,5 +223,119 @@ mod thorough {
             let (status, told) = run(&format!("check @reports/{name} --set fixed=true"));
             assert_eq!(status, 0, "{told}");
         }
+    }
+
+    #[test]
+    fn the_claims_of_the_list_of_designs_hold() {
+        let (status, told) = run("check @claims.txt");
+        assert!(status == 0 && told.ends_with(" 0 not as expected\n"), "{told}");
+    }
+
+    #[test]
+    fn only_the_selected_property_gets_a_verdict() {
+        let paxos = "paxos?adopt=ignore&q=2-0-blue.3-1-green --budget lose=0 --property validity";
+        let (status, told) = run(&format!("explore {paxos} --check"));
+        assert!(status == 0 && told.contains("\nholds Validity\n"), "{told}");
+        assert!(told.contains("\nnot checked Agreement\n") && !told.contains("holds Agreement"));
+        assert_eq!(
+            verdicts("@s3-lock.sb --property progress"),
+            ["not-selected", "not-selected", "violated"]
+        );
+        assert_eq!(verdicts("@s3-lock.sb --safety"), ["holds", "holds", "not-selected"]);
+    }
+
+    #[test]
+    fn progress_that_stays_open_is_said_and_fails_only_if_it_is_required() {
+        assert_eq!(verdicts("paxos --budget lose=1").pop().as_deref(), Some("holds"));
+        let open = "commit --budget lose=1,timer=1 --limit 4000";
+        assert_eq!(verdicts(open).pop().as_deref(), Some("brief-search"));
+        assert_eq!(run(&format!("explore {open} --check")).0, 0);
+        assert_eq!(run(&format!("explore {open} --check --liveness")).0, 3);
+    }
+
+    #[test]
+    fn what_is_not_checked_passes_in_no_output() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let report = folder.path().join("report.xml");
+        let junit = |line: &str| {
+            let (status, _) = run_with_paths(&format!("check {line} --junit"), &[&report]);
+            (status, fs::read_to_string(&report).expect("a report"))
+        };
+        let (status, xml) = junit("@small/last-write-wins.sb");
+        assert!(status == 1 && xml.contains("<error") && !xml.contains("<system-out"), "{xml}");
+        let (status, xml) = junit("@small/no-search.sb");
+        assert!(status == 0 && xml.matches("<skipped").count() == 2, "{xml}");
+        assert_eq!(junit("@small/no-search.sb --strict").0, 1);
+        assert!(junit("@small/no-search.sb --budget lose=0").1.contains("<failure"));
+        assert_eq!(run("explore @small/last-write-wins.sb --check").0, 3);
+        assert_eq!(run("explore @swim-restart.sb --set fixed=true --walks 3 --check").0, 3);
+        let (_, json) = run("check @lease-margin.sb --set fixed=true --limit 2 --json");
+        let suite: Value = serde_json::from_str(&json).expect(&json);
+        assert_eq!(suite["checks"][0]["verdict"], "not-checked");
+        assert_eq!(suite["checks"][0]["reason"], "state-limit");
+    }
+
+    #[test]
+    fn the_guide_shows_its_files_and_what_its_commands_print() {
+        const FOLDER: &str = "examples/design";
+        let link = Regex::new("'1\\.[^']*'").expect("a pattern");
+        let file = |name: &str| fs::read_to_string(format!("{FOLDER}/{name}")).expect(name);
+        for name in ["withdraw.sb", "orders.sb"] {
+            let (status, told) = run(&format!("check {FOLDER}/{name}"));
+            assert!(status == 1 && told.contains(": violated with "), "{told}");
+        }
+        for page in ["docs/model-checking.md", "docs/zh/model-checking.md"] {
+            let guide = fs::read_to_string(page).expect(page);
+            assert!(guide.split_whitespace().count() <= 1_500, "{page} is too long for a tutorial");
+            let parts = guide.split("```sb\n").skip(1).filter_map(|rest| rest.split("```").next());
+            assert_eq!(Vec::from_iter(parts).join("\n"), file("lease.sb"));
+            assert!(guide.contains(&file("claims.txt")));
+            let blocks: Vec<&str> = guide.split("$ splitbrain ").skip(1).collect();
+            assert_eq!(blocks.len(), 3);
+            for block in blocks {
+                let (line, rest) = block.split_once('\n').expect("a command");
+                let mut command = isolated(PROGRAM);
+                command.args(line.replace('\'', "").split(' '));
+                command.current_dir(FOLDER);
+                let told = String::from_utf8(output_of(&mut command, b"").stdout).expect("text");
+                // A line with only an ellipsis stands for steps that are left out.
+                let shown = rest.split("```").next().expect("an output").split("    …\n");
+                let pattern = Vec::from_iter(shown.map(regex_lite::escape)).join("(?s:.*)");
+                let told = link.replace(&told, "'…'");
+                assert!(
+                    Regex::new(&format!("^{pattern}$")).unwrap().is_match(&told),
+                    "{line}: {told}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_stand_in_is_named_and_never_answers_a_program() {
+        assert!(run("explore lock").1.contains("checks its reference model lease-drift"));
+        assert!(run("explore lock --json --time 1").1.contains(r#""bounds":"#));
+        assert!(run("explore pbft quorum=2 --first").1.contains("violated"));
+    }
+
+    #[test]
+    fn the_ring_depends_on_clocks_only_if_a_node_may_restart() {
+        let ring = "explore ring?n=1&r=1&v=1&keys=4&until=20&q=5-1-join --safety --check --budget";
+        assert_eq!(run(&format!("{ring} lose=1")).0, 0);
+        let (status, told) = run(&format!("{ring} crash=1"));
+        assert!(status != 0 && !told.contains("\nholds "), "{told}");
+    }
+
+    #[test]
+    fn runs_with_any_number_of_choices_replay_from_their_links() {
+        let (_, told) = run("explore @edges/many-choices.sb");
+        assert!(!told.contains("not checked"), "{told}");
+        let links = Regex::new(r"own\?[^'\s]+").unwrap();
+        let runs: Vec<_> =
+            links.find_iter(&told).map(|it| printed(&["run", it.as_str()], "")).collect();
+        let [invariant, goal, _example] = &runs[..] else { panic!("{told}") };
+        assert!(
+            [invariant, goal].iter().all(|run| run.contains("Dial.right = 30")),
+            "{invariant}{goal}"
+        );
     }
 }

@@ -293,29 +293,6 @@ fn a_chain_that_has_changed_survives_every_crash() {
 }
 
 #[test]
-fn every_protocol_can_be_hunted_through() {
-    for info in PROTOCOLS {
-        let budget = Budget::parse("lose=1,crash=1,timer=1").expect("a budget");
-        let settings =
-            Settings { states_max: 3_000, stop_at_violation: true, ..Settings::default() };
-        let mut hunt = catalog::search_violation(
-            &valid(&(info.plain)()),
-            SearchScope { events: 0, budget, wanted: None },
-            settings,
-        )
-        .expect(info.id);
-        while hunt.status() == SearchStatus::Running {
-            hunt.advance(500, 2);
-        }
-        assert!(hunt.counts().distinct > 10, "{}", info.id);
-        // The first script that people see is there to be broken.
-        let expected: &[&str] =
-            if info.id == "own" { &["the server sees every question once"] } else { &[] };
-        assert_eq!(broken(&*hunt), expected, "{}", info.id);
-    }
-}
-
-#[test]
 fn the_command_line_prints_the_link_of_a_counterexample() {
     let text =
         printed(&["explore", "commit?n=2&alone=abort", "--budget", "timer=1", "--first"], "");
@@ -358,6 +335,29 @@ mod thorough {
         assert_unbroken(unbroken());
         if slow::is_asked_for() {
             assert_unbroken(unbroken_at_length());
+        }
+    }
+
+    #[test]
+    fn every_protocol_can_be_hunted_through() {
+        for info in PROTOCOLS {
+            let budget = Budget::parse("lose=1,crash=1,timer=1").expect("a budget");
+            let settings =
+                Settings { states_max: 3_000, stop_at_violation: true, ..Settings::default() };
+            let mut hunt = catalog::search_violation(
+                &valid(&(info.plain)()),
+                SearchScope { events: 0, budget, wanted: None },
+                settings,
+            )
+            .expect(info.id);
+            while hunt.status() == SearchStatus::Running {
+                hunt.advance(500, 2);
+            }
+            assert!(hunt.counts().distinct > 10, "{}", info.id);
+            // The first script that people see is there to be broken.
+            let expected: &[&str] =
+                if info.id == "own" { &["the server sees every question once"] } else { &[] };
+            assert_eq!(broken(&*hunt), expected, "{}", info.id);
         }
     }
 }

@@ -8,19 +8,6 @@ const LOSSY: &str = "splitbrain test -w broadcast --bin \"$NODES/node.wasm\" bro
     --node-count 3 --time-limit 4 --rate 10 --nemesis partition --nemesis-interval 2";
 
 #[test]
-fn a_build_that_interprets_says_so_and_how_to_get_wasmtime() {
-    for output in ["", "--json", "--shard 1/1"] {
-        let test = "splitbrain test -w echo --bin node.wasm echo --time-limit 1";
-        let ended = run(&format!("{test} {output}")).says(0, "olds");
-        for words in ["interpreting", "--features wasmtime"] {
-            assert_eq!(ended.stderr.contains(words), !cfg!(feature = "wasmtime"), "{ended:?}");
-        }
-    }
-    let recording = crate::cli::stored_tests::RECORDING;
-    assert_eq!(run(&format!("splitbrain test --replay '{recording}'")).stderr, "");
-}
-
-#[test]
 fn a_recording_replays_without_its_module() {
     let folder = tempfile::tempdir().expect("a folder");
     let run = |script: &str| run_in(folder.path(), script);
@@ -48,27 +35,6 @@ fn a_recording_replays_without_its_module() {
     ] {
         fs::write(folder.path().join("bad"), bytes).expect("a file");
         run("splitbrain test --replay bad").says(2, cause);
-    }
-}
-
-#[test]
-fn bad_input_is_refused_before_anything_runs() {
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("main.go"), "package main").expect("a file");
-    fs::write(folder.path().join("empty.wasm"), "").expect("a file");
-    for (arguments, cause) in [
-        ("--bin absent", "absent: no such file"),
-        ("--bin .", "directory"),
-        ("--bin 'python3 node.py'", "outside the quotes"),
-        ("--bin main.go", "neither a WebAssembly module nor executable"),
-        ("--bin empty.wasm", "empty.wasm: "),
-        ("--bin main.go --node-count 0", "--node-count must be from 1"),
-        ("--bin main.go --record absent/r", "absent/r: "),
-        ("--bin main.go --seed 18446744073709551615", "--seed is too large"),
-        ("--bin \"$NODES/node.wasm\" --plan kill:n9@0-1", "--plan: kill:n9@0-1"),
-    ] {
-        let ended = run_in(folder.path(), &format!("splitbrain test {arguments}")).says(2, cause);
-        assert_eq!(ended.stdout, "");
     }
 }
 
@@ -164,6 +130,41 @@ mod thorough {
             let workload = options.split(' ').next().unwrap_or_default();
             run(&format!("splitbrain test -w {options} --time-limit 2 --bin node.wasm {workload}"))
                 .says(0, "per operation");
+        }
+    }
+
+    #[test]
+    fn a_build_that_interprets_says_so_and_how_to_get_wasmtime() {
+        for output in ["", "--json", "--shard 1/1"] {
+            let test = "splitbrain test -w echo --bin node.wasm echo --time-limit 1";
+            let ended = run(&format!("{test} {output}")).says(0, "olds");
+            for words in ["interpreting", "--features wasmtime"] {
+                assert_eq!(ended.stderr.contains(words), !cfg!(feature = "wasmtime"), "{ended:?}");
+            }
+        }
+        let recording = crate::cli::stored_tests::RECORDING;
+        assert_eq!(run(&format!("splitbrain test --replay '{recording}'")).stderr, "");
+    }
+
+    #[test]
+    fn bad_input_is_refused_before_anything_runs() {
+        let folder = tempfile::tempdir().expect("a folder");
+        fs::write(folder.path().join("main.go"), "package main").expect("a file");
+        fs::write(folder.path().join("empty.wasm"), "").expect("a file");
+        for (arguments, cause) in [
+            ("--bin absent", "absent: no such file"),
+            ("--bin .", "directory"),
+            ("--bin 'python3 node.py'", "outside the quotes"),
+            ("--bin main.go", "neither a WebAssembly module nor executable"),
+            ("--bin empty.wasm", "empty.wasm: "),
+            ("--bin main.go --node-count 0", "--node-count must be from 1"),
+            ("--bin main.go --record absent/r", "absent/r: "),
+            ("--bin main.go --seed 18446744073709551615", "--seed is too large"),
+            ("--bin \"$NODES/node.wasm\" --plan kill:n9@0-1", "--plan: kill:n9@0-1"),
+        ] {
+            let ended =
+                run_in(folder.path(), &format!("splitbrain test {arguments}")).says(2, cause);
+            assert_eq!(ended.stdout, "");
         }
     }
 }

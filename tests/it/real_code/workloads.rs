@@ -48,29 +48,6 @@ fn echo() {
     is_found("node echo truncate", "", &["wrong-echo"]);
 }
 
-#[test]
-fn lin_kv() {
-    holds("node lin-kv", NETWORK, 10);
-    is_found("node lin-kv seq-kv", "", &["not-linearizable"]);
-    is_found("node lin-kv lww-kv", "", &["not-linearizable"]);
-}
-
-#[test]
-fn a_single_node_that_crashes_leaves_enough_to_check() {
-    run("splitbrain test -w broadcast --bin node.wasm broadcast --node-count 1 --rate 10 \
-         --time-limit 5 --nemesis kill --seeds 40")
-    .says(0, "with faults (kill)");
-}
-
-#[test]
-fn a_single_node_lacks_links_only_for_faults_of_the_network() {
-    let test = "splitbrain test -w echo --bin node.wasm echo --node-count 1 --time-limit 2";
-    for (faults, is_noted) in [("partition", true), ("kill --plan end=2000", false)] {
-        let ended = run(&format!("{test} --nemesis {faults}")).says(0, "without faults");
-        assert_eq!(ended.stdout.contains("has no links"), is_noted);
-    }
-}
-
 /// Both Raft nodes have these bugs, and the guide's options find them.
 fn raft_bugs_are_found(node: &str, seeds: u64) {
     let test = format!(
@@ -189,6 +166,29 @@ mod thorough {
             is_found(&node("no-cas"), "--latency 20", &["isolation-anomaly"]);
             is_found(&node("seq-kv"), "", &["isolation-anomaly"]);
             holds(&node("seq-kv"), "--consistency-models serializable,read-committed", 5);
+        }
+    }
+
+    #[test]
+    fn lin_kv() {
+        holds("node lin-kv", NETWORK, 10);
+        is_found("node lin-kv seq-kv", "", &["not-linearizable"]);
+        is_found("node lin-kv lww-kv", "", &["not-linearizable"]);
+    }
+
+    #[test]
+    fn a_single_node_that_crashes_leaves_enough_to_check() {
+        run("splitbrain test -w broadcast --bin node.wasm broadcast --node-count 1 --rate 10 \
+             --time-limit 5 --nemesis kill --seeds 40")
+        .says(0, "with faults (kill)");
+    }
+
+    #[test]
+    fn a_single_node_lacks_links_only_for_faults_of_the_network() {
+        let test = "splitbrain test -w echo --bin node.wasm echo --node-count 1 --time-limit 2";
+        for (faults, is_noted) in [("partition", true), ("kill --plan end=2000", false)] {
+            let ended = run(&format!("{test} --nemesis {faults}")).says(0, "without faults");
+            assert_eq!(ended.stdout.contains("has no links"), is_noted);
         }
     }
 }

@@ -49,25 +49,29 @@ fn questions(page: &str) -> impl Iterator<Item = (&str, &str)> {
 }
 
 #[test]
-fn answers_are_true_of_their_runs() {
-    for name in CHAPTERS.into_iter().chain(["fault-tolerance", "raft"]) {
-        let page = docs::page(name, Lang::En);
-        let path = repo_path(format!("crates/catalog/tests/answers/{name}.txt"));
-        let checks = fs::read_to_string(path).expect("the checks of the answers");
-        let said = questions(&page).flat_map(|(question, answer)| statements(question, answer));
-        // Only some of Raft's answers have their checks here.
-        let said = said.filter(|it| name != "raft" || it.key.starts_with("raft-"));
-        claims::assert_true(said, claims::blocks(checks.lines()));
-    }
-}
-
-#[test]
 fn every_answer_in_a_chapter_links_or_shows_a_run() {
     for name in CHAPTERS {
         let page = docs::page(name, Lang::En);
         for (question, answer) in questions(&page) {
             let has_figure = answer.contains("```splitbrain");
             assert!(has_figure || !statements(question, answer).is_empty(), "{name}: {question}");
+        }
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn answers_are_true_of_their_runs() {
+        for name in CHAPTERS.into_iter().chain(["fault-tolerance", "raft"]) {
+            let page = docs::page(name, Lang::En);
+            let path = repo_path(format!("crates/catalog/tests/answers/{name}.txt"));
+            let checks = fs::read_to_string(path).expect("the checks of the answers");
+            let said = questions(&page).flat_map(|(question, answer)| statements(question, answer));
+            // Only some of Raft's answers have their checks here.
+            let said = said.filter(|it| name != "raft" || it.key.starts_with("raft-"));
+            claims::assert_true(said, claims::blocks(checks.lines()));
         }
     }
 }

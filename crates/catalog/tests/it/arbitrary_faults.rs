@@ -133,24 +133,6 @@ fn check(payload: &str, budget: &str) -> (CheckReport, Vec<Scenario>) {
 }
 
 #[test]
-fn one_byzantine_node_breaks_protocols_that_tolerate_only_crashes() {
-    let cases = [
-        ("raft?q=5-2-timeout.110-0-wx1.110-1-wx2.200-0-rx.200-1-rx&until=280", "twin=1"),
-        ("paxos?until=150&q=5-0-blue.5-1-green", "twin=1"),
-        ("register?until=200&q=10-0-wx1.100-1-rx", "lie=1"),
-        ("commit?n=2&until=250&q=5-0-t1a2b30", "lie=1"),
-    ];
-    for (payload, budget) in cases {
-        let (_, runs) = check(payload, budget);
-        let run = runs.first().expect(payload);
-        assert!(!violated(run).is_empty(), "{payload}");
-        let faults = run.faults.iter().map(|timed| &timed.fault);
-        let arbitrary = faults.filter(|it| matches!(it, Fault::Twin { .. } | Fault::Lie { .. }));
-        assert_eq!(arbitrary.count(), 1, "{payload}");
-    }
-}
-
-#[test]
 fn a_search_does_not_claim_what_it_could_not_check() {
     let verdict = |budget, name: &str| {
         let (report, _) = check("raft?q=none", budget);
@@ -162,4 +144,27 @@ fn a_search_does_not_claim_what_it_could_not_check() {
     assert_eq!(verdict("twin=1", "State machines"), Verdict::Holds);
     // Raft offers no lies, so no node ever becomes Byzantine.
     assert_eq!(verdict("lie=1", "One leader"), Verdict::Holds);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn one_byzantine_node_breaks_protocols_that_tolerate_only_crashes() {
+        let cases = [
+            ("raft?q=5-2-timeout.110-0-wx1.110-1-wx2.200-0-rx.200-1-rx&until=280", "twin=1"),
+            ("paxos?until=150&q=5-0-blue.5-1-green", "twin=1"),
+            ("register?until=200&q=10-0-wx1.100-1-rx", "lie=1"),
+            ("commit?n=2&until=250&q=5-0-t1a2b30", "lie=1"),
+        ];
+        for (payload, budget) in cases {
+            let (_, runs) = check(payload, budget);
+            let run = runs.first().expect(payload);
+            assert!(!violated(run).is_empty(), "{payload}");
+            let faults = run.faults.iter().map(|timed| &timed.fault);
+            let arbitrary =
+                faults.filter(|it| matches!(it, Fault::Twin { .. } | Fault::Lie { .. }));
+            assert_eq!(arbitrary.count(), 1, "{payload}");
+        }
+    }
 }

@@ -89,31 +89,6 @@ fn a_ring_without_a_bound_has_no_balance_to_check() {
 }
 
 #[test]
-fn nothing_is_checked_before_anything_happens() {
-    for scenario in from_gallery(0).iter().filter(|it| !["own", "ring"].contains(&it.protocol)) {
-        for (name, check) in checks(&*finished(scenario), 0, Time::ZERO) {
-            assert!(matches!(check, Check::NotChecked(_)), "{name} in {}", link_of(scenario));
-        }
-    }
-}
-
-#[test]
-fn every_property_is_put_to_the_test_by_some_story() {
-    let mut states = std::collections::BTreeMap::new();
-    // Only two-phase commit has a story with conflicting transactions.
-    let conflicts =
-        ["threephase", "paxoscommit"].map(|id| open(&format!("{id}?q=5-0-t1a2b30.6-0-t1a2b10")));
-    for scenario in from_gallery(0).iter().chain(&conflicts).filter(|it| it.protocol != "own") {
-        for (name, check) in at_end(&*finished(scenario)) {
-            let is_checked: &mut bool = states.entry((scenario.protocol, name)).or_default();
-            *is_checked |= !matches!(check, Check::NotChecked(_));
-        }
-    }
-    states.retain(|_, is_checked| !*is_checked);
-    assert!(states.is_empty(), "{states:?}");
-}
-
-#[test]
 fn golden_list_of_what_holds_without_requests_and_with_one() {
     let mut list = String::new();
     for info in PROTOCOLS {
@@ -145,4 +120,34 @@ fn evidence_counts_from_its_event_on() {
     let findings = player.findings();
     assert_eq!(first("Agreement"), Some(findings[0].0 + 1));
     assert_eq!(first("Integrity"), Some(findings[1].0 + 1));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn nothing_is_checked_before_anything_happens() {
+        for scenario in from_gallery(0).iter().filter(|it| !["own", "ring"].contains(&it.protocol))
+        {
+            for (name, check) in checks(&*finished(scenario), 0, Time::ZERO) {
+                assert!(matches!(check, Check::NotChecked(_)), "{name} in {}", link_of(scenario));
+            }
+        }
+    }
+
+    #[test]
+    fn every_property_is_put_to_the_test_by_some_story() {
+        let mut states = std::collections::BTreeMap::new();
+        // Only two-phase commit has a story with conflicting transactions.
+        let conflicts = ["threephase", "paxoscommit"]
+            .map(|id| open(&format!("{id}?q=5-0-t1a2b30.6-0-t1a2b10")));
+        for scenario in from_gallery(0).iter().chain(&conflicts).filter(|it| it.protocol != "own") {
+            for (name, check) in at_end(&*finished(scenario)) {
+                let is_checked: &mut bool = states.entry((scenario.protocol, name)).or_default();
+                *is_checked |= !matches!(check, Check::NotChecked(_));
+            }
+        }
+        states.retain(|_, is_checked| !*is_checked);
+        assert!(states.is_empty(), "{states:?}");
+    }
 }

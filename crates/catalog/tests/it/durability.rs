@@ -97,21 +97,6 @@ fn has_double_error(scenario: &Scenario, flips_per_run: u64, scrubs: u64, seed: 
 }
 
 #[test]
-fn scrubbing_prevents_double_errors_as_the_formula_says() {
-    for case in cases("durability.json", "scrubbing") {
-        let [flips, scrubs] =
-            ["flips_per_word_in_run", "scrubs_in_run"].map(|key| number(&case[key]) as u64);
-        let link = format!("disks?code=replicas&m=0&{FAST}&until=1600&scrub={}", 1_600 / scrubs);
-        let scenario = runs::open(&link);
-        let failed =
-            (0..slow::cases(300)).map(|seed| has_double_error(&scenario, flips, scrubs, seed));
-        let expected = number(&case["p_two_bits_wrong_at_some_scrub"]);
-        assert_mean(&failed.map(f64::from).collect::<Vec<_>>(), expected, f64::INFINITY, &link);
-        assert_in_chapter(&format!("| {scrubs} | {:.0}% |", 100.0 * expected));
-    }
-}
-
-#[test]
 fn the_chapter_has_the_chance_of_an_unreadable_bit_during_a_rebuild() {
     for pair in cases("durability.json", "unreadable_bit_during_rebuild").chunks(2) {
         let [disks, size] = ["disks_read", "terabytes_each"].map(|key| number(&pair[0][key]));
@@ -143,6 +128,22 @@ mod thorough {
             };
             let lost: Vec<f64> = experiment.seeds().map(is_lost).collect();
             assert_mean(&lost, number(&case["loss_within_run"]), f64::INFINITY, &link);
+        }
+    }
+
+    #[test]
+    fn scrubbing_prevents_double_errors_as_the_formula_says() {
+        for case in cases("durability.json", "scrubbing") {
+            let [flips, scrubs] =
+                ["flips_per_word_in_run", "scrubs_in_run"].map(|key| number(&case[key]) as u64);
+            let link =
+                format!("disks?code=replicas&m=0&{FAST}&until=1600&scrub={}", 1_600 / scrubs);
+            let scenario = runs::open(&link);
+            let failed =
+                (0..slow::cases(300)).map(|seed| has_double_error(&scenario, flips, scrubs, seed));
+            let expected = number(&case["p_two_bits_wrong_at_some_scrub"]);
+            assert_mean(&failed.map(f64::from).collect::<Vec<_>>(), expected, f64::INFINITY, &link);
+            assert_in_chapter(&format!("| {scrubs} | {:.0}% |", 100.0 * expected));
         }
     }
 }

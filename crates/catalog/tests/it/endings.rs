@@ -212,47 +212,6 @@ fn ending_of(link: &str) -> Ending {
 }
 
 #[test]
-fn endings_say_why_in_the_words_of_the_field() {
-    let mut wrong = Vec::new();
-    for (link, expected) in [
-        ("raft.first?f=115c2", "S2 is the leader, and every request is answered."),
-        (
-            "raft.first?f=115c2.115c3",
-            "C2’s read of x is still waiting, because no majority is reachable.",
-        ),
-        ("raft.first?f=240c2.240c3", "With 1 of 3 up, no write can succeed."),
-        ("raft.first?f=240x2.240x3", "With no majority connected, no write can succeed."),
-        ("raft.first?f=115c2.115c3.5000r2", "S3 is the leader, and every request is answered."),
-        (
-            "raft?n=5&until=4200&q=5-2-timeout.70-0-wx1.150-1-rx.1000-1-wx1.1200-0-rx&f=700x0-2",
-            "C1’s read of x is still waiting, because no majority is reachable.",
-        ),
-        ("paxos?f=200c0", "“blue” is chosen in ballot 1·P1."),
-        ("commit?f=200c0", "T1 is committed."),
-        ("commit.sandbox?f=33c2", "T1 is committed, but still in doubt at R2."),
-        ("threephase.sandbox?f=13c0", "T1 is aborted."),
-        ("backup.first?f=50c2", "S3 is the primary, and every request is answered."),
-        ("lock.pause?f=10c5", "This is a livelock: the goal keeps being reached and lost again."),
-        (
-            "own.election?f=500c0",
-            "This is a livelock: the goal keeps being reached and lost again.",
-        ),
-        (
-            "paxos.first?f=10c0",
-            "No value is chosen, and no running proposer has a pending request.",
-        ),
-        ("ring?f=3000c0", "All views agree, and every key is on its replicas."),
-        ("commit.transfer?f=27c0", "R1 and R2 voted yes and cannot reach C1, so they are blocked."),
-    ] {
-        let text = ending_of(link).text.en;
-        if text != expected {
-            wrong.push(format!("{link}: {text}"));
-        }
-    }
-    assert_eq!(wrong, [""; 0]);
-}
-
-#[test]
 fn a_script_that_never_rests_stops_at_the_limit() {
     let script = "node A { let n = 0\n every tick(50) { n += 1 } }";
     let scenario = catalog::own_scripts::scenario(script).expect("a script");
@@ -354,5 +313,52 @@ mod thorough {
         }
         assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));
         assert!(partly_stuck > 20, "{partly_stuck}");
+    }
+
+    #[test]
+    fn endings_say_why_in_the_words_of_the_field() {
+        let mut wrong = Vec::new();
+        for (link, expected) in [
+            ("raft.first?f=115c2", "S2 is the leader, and every request is answered."),
+            (
+                "raft.first?f=115c2.115c3",
+                "C2’s read of x is still waiting, because no majority is reachable.",
+            ),
+            ("raft.first?f=240c2.240c3", "With 1 of 3 up, no write can succeed."),
+            ("raft.first?f=240x2.240x3", "With no majority connected, no write can succeed."),
+            ("raft.first?f=115c2.115c3.5000r2", "S3 is the leader, and every request is answered."),
+            (
+                "raft?n=5&until=4200&q=5-2-timeout.70-0-wx1.150-1-rx.1000-1-wx1.1200-0-rx&f=700x0-2",
+                "C1’s read of x is still waiting, because no majority is reachable.",
+            ),
+            ("paxos?f=200c0", "“blue” is chosen in ballot 1·P1."),
+            ("commit?f=200c0", "T1 is committed."),
+            ("commit.sandbox?f=33c2", "T1 is committed, but still in doubt at R2."),
+            ("threephase.sandbox?f=13c0", "T1 is aborted."),
+            ("backup.first?f=50c2", "S3 is the primary, and every request is answered."),
+            (
+                "lock.pause?f=10c5",
+                "This is a livelock: the goal keeps being reached and lost again.",
+            ),
+            (
+                "own.election?f=500c0",
+                "This is a livelock: the goal keeps being reached and lost again.",
+            ),
+            (
+                "paxos.first?f=10c0",
+                "No value is chosen, and no running proposer has a pending request.",
+            ),
+            ("ring?f=3000c0", "All views agree, and every key is on its replicas."),
+            (
+                "commit.transfer?f=27c0",
+                "R1 and R2 voted yes and cannot reach C1, so they are blocked.",
+            ),
+        ] {
+            let text = ending_of(link).text.en;
+            if text != expected {
+                wrong.push(format!("{link}: {text}"));
+            }
+        }
+        assert_eq!(wrong, [""; 0]);
     }
 }

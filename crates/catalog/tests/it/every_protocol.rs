@@ -119,21 +119,6 @@ fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
     }
 }
 
-/// Writes `target/tmp/random-links.txt`, a link on each line: the browsers' tests run them as well,
-/// and compare with what the native program prints.
-#[test]
-fn links_for_browsers() {
-    let mut links = String::new();
-    for info in PROTOCOLS {
-        for seed in 0..LINKS_FOR_BROWSERS {
-            links += &link_of(&scenario(seed, &plan(info)));
-            links.push('\n');
-        }
-    }
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("random-links.txt");
-    fs::write(path, links).expect("the folder for the tests' files");
-}
-
 mod thorough {
     use super::*;
 
@@ -185,5 +170,20 @@ mod thorough {
             assert!(unsaid.is_empty(), "{}: nobody says {unsaid:?}", info.id);
             assert!(answered > 0, "{}: no client is ever answered", info.id);
         }
+    }
+
+    /// Writes `target/tmp/random-links.txt`, a link on each line: the browsers' tests run them as well,
+    /// and compare with what the native program prints.
+    #[test]
+    fn links_for_browsers() {
+        let mut links = String::new();
+        for info in PROTOCOLS {
+            for seed in 0..LINKS_FOR_BROWSERS {
+                links += &link_of(&scenario(seed, &plan(info)));
+                links.push('\n');
+            }
+        }
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("random-links.txt");
+        fs::write(path, links).expect("the folder for the tests' files");
     }
 }

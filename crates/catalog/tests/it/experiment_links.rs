@@ -149,21 +149,6 @@ fn a_refusal_names_the_limit() {
     }
 }
 
-#[test]
-fn changing_any_character_of_a_link_gives_an_experiment_or_an_error() {
-    let mut accepted = 0;
-    for at in 0..FULL.len() {
-        for other in ["", "0", "-", "&", "é"] {
-            let text = format!("{}{other}{}", &FULL[..at], &FULL[at + 1..]);
-            match read_experiment(&text) {
-                Ok(experiment) => accepted += usize::from(experiment.run_link(0, 7).is_ok()),
-                Err(error) => assert!(error.position <= Some(text.len() + 1), "{text}: {error}"),
-            }
-        }
-    }
-    assert!(accepted > 20, "{accepted}");
-}
-
 /// The value of a parameter in each setting.
 fn in_settings(experiment: &ValidExperiment, key: &str) -> Vec<String> {
     let value = |setting| {
@@ -204,4 +189,25 @@ fn the_fixed_numbers_are_those_that_are_not_varied() {
         assert!(labels.iter().any(|it| it == label), "{label}: {labels:?}");
     }
     assert!(!labels.iter().any(|it| it.starts_with("election=") || it.starts_with("latency=")));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn changing_any_character_of_a_link_gives_an_experiment_or_an_error() {
+        let mut accepted = 0;
+        for at in 0..FULL.len() {
+            for other in ["", "0", "-", "&", "é"] {
+                let text = format!("{}{other}{}", &FULL[..at], &FULL[at + 1..]);
+                match read_experiment(&text) {
+                    Ok(experiment) => accepted += usize::from(experiment.run_link(0, 7).is_ok()),
+                    Err(error) => {
+                        assert!(error.position <= Some(text.len() + 1), "{text}: {error}")
+                    }
+                }
+            }
+        }
+        assert!(accepted > 20, "{accepted}");
+    }
 }

@@ -52,19 +52,6 @@ fn assert_links_open_their_runs(experiment: &ValidExperiment, seed: u64) {
 }
 
 #[test]
-fn every_story_can_be_an_experiment_with_every_kind_of_chaos() {
-    let chaos = "crash-9000-900.pause-9000-900.wipe-9000-900.partition-9000-900.shift-5";
-    for entry in catalog::entries() {
-        let text = format!("{}?runs=1&vary=loss-0-1000&measure=broken&chaos={chaos}", entry.id);
-        match catalog::read_experiment(&text) {
-            Ok(experiment) => assert_links_open_their_runs(&experiment, 3),
-            // Clusters of hundreds of nodes have too many faults.
-            Err(error) => assert!(error.to_string().contains("limit is"), "{text}: {error}"),
-        }
-    }
-}
-
-#[test]
 fn every_protocol_answers_a_load() {
     for info in PROTOCOLS {
         let experiment = read(&format!("{}?until=2000&runs=1&load=200-50", info.id));
@@ -238,17 +225,6 @@ fn random_faults_respect_the_scenario_and_end_when_everything_heals() {
 }
 
 #[test]
-fn the_longest_accepted_experiment_fits_into_a_link_for_every_seed() {
-    let link =
-        |seconds: u64| format!("raft?until={seconds}000&load=100&chaos=crash-500-5.cut-900-9");
-    let seconds: Vec<u64> = (1..200).collect();
-    let longest = seconds.partition_point(|it| catalog::read_experiment(&link(*it)).is_ok());
-    let experiment = read(&link(longest as u64));
-    let bytes = (0..20).map(|seed| experiment.run_link(0, seed).expect("a link").len());
-    assert!(bytes.max() > Some(PAYLOAD_BYTES_MAX * 2 / 3), "the limit is too cautious");
-}
-
-#[test]
 fn the_table_shows_a_gapless_prefix_whatever_the_order_of_batches() {
     let experiment = read("register?runs=7&vary=n-1-3&until=150");
     let rows = |batch: &Batch| catalog::run_batch(&experiment, batch).expect("rows");
@@ -267,4 +243,32 @@ fn the_table_shows_a_gapless_prefix_whatever_the_order_of_batches() {
         assert!(sweep.is_done());
     }
     assert_eq!(in_order.table(), resumed.table());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_story_can_be_an_experiment_with_every_kind_of_chaos() {
+        let chaos = "crash-9000-900.pause-9000-900.wipe-9000-900.partition-9000-900.shift-5";
+        for entry in catalog::entries() {
+            let text = format!("{}?runs=1&vary=loss-0-1000&measure=broken&chaos={chaos}", entry.id);
+            match catalog::read_experiment(&text) {
+                Ok(experiment) => assert_links_open_their_runs(&experiment, 3),
+                // Clusters of hundreds of nodes have too many faults.
+                Err(error) => assert!(error.to_string().contains("limit is"), "{text}: {error}"),
+            }
+        }
+    }
+
+    #[test]
+    fn the_longest_accepted_experiment_fits_into_a_link_for_every_seed() {
+        let link =
+            |seconds: u64| format!("raft?until={seconds}000&load=100&chaos=crash-500-5.cut-900-9");
+        let seconds: Vec<u64> = (1..200).collect();
+        let longest = seconds.partition_point(|it| catalog::read_experiment(&link(*it)).is_ok());
+        let experiment = read(&link(longest as u64));
+        let bytes = (0..20).map(|seed| experiment.run_link(0, seed).expect("a link").len());
+        assert!(bytes.max() > Some(PAYLOAD_BYTES_MAX * 2 / 3), "the limit is too cautious");
+    }
 }

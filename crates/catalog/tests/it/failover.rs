@@ -55,28 +55,6 @@ fn a_fault_waits_for_a_leader() {
 }
 
 #[test]
-fn every_protocol_with_a_leader_fails_over_in_the_run_of_the_link() {
-    let wanted = [Reelection, Failover, Available];
-    for protocol in ["raft", "multipaxos", "vr", "pbft", "backup", "chain"] {
-        for fault in ["cL", "pL", "xL"] {
-            let link = format!("{protocol}?until=2500&load=100-100&f=800{fault}&runs=1");
-            let row = &rows(&link, &wanted)[0];
-            assert!(
-                Some(0) < row.get(Reelection) && row.get(Reelection) < row.get(Failover),
-                "{link}: {row:?}"
-            );
-            assert_eq!(*row, row_of(&open(&read(&link).run_link(0, 1).expect("a link")), &wanted));
-        }
-        for faults in ["800cF", "800xF", "800pL.801gT", "800xL.801h"] {
-            let link = format!("{protocol}?until=1200&f={faults}&runs=1");
-            assert!(!rows(&link, &[Reelection])[0].applies(Reelection), "{link}");
-        }
-    }
-    let alone = &rows("raft?until=1500&f=800cL.800cF&runs=1", &[Reelection])[0];
-    assert!(alone.applies(Reelection) && alone.get(Reelection).is_none());
-}
-
-#[test]
 fn random_outages_can_hit_the_leader_each_time() {
     let scenario = read(read("raft?until=5000&chaos=crash-300-100-L").link()).scenario(0, 1);
     let player = runs::finished(&scenario);
@@ -144,33 +122,63 @@ fn failover_is_the_sum_of_its_steps() {
     assert_eq!([row.get(Reelection), row.get(Failover)], [Some(160_000), Some(620_000)]);
 }
 
-#[test]
-fn availability_is_that_of_the_formulas() {
-    // Of the 45 requests from 200 to 9,000 ms, the 21 from 2,000 to 6,000 wait over a second.
-    let fast = "register?n=1&net=f10&disk=f0.0";
-    let row = &rows(&format!("{fast}&load=200&f=2000p2.7000g2&runs=1"), &[Available, Answered])[0];
-    assert_eq!([row.get(Available), row.get(Answered)], [Some(533_333), Some(1_000_000)]);
-    // A request is late if the server is down and stays down: 1 − 0.2 · exp(−100 / 200).
-    let link = format!("{fast}&load=500&chaos=pause-800-200&deadline=100&runs=150");
-    let mean = estimate(&link, Available, Statistic::Mean);
-    assert!((mean - 878_694.0).abs() < 15_000.0, "{mean}");
-}
+mod thorough {
+    use super::*;
 
-/// As in the Raft paper: five servers, a round trip of 15 ms, heartbeats at half the timeout, and a
-/// crash at any time between two of them.
-#[test]
-fn reelection_has_the_shape_of_figure_16() {
-    let median_ms = |election: u32, spread: u32| {
-        let heartbeat = election / 2;
-        let link = format!(
-            "raft?n=5&prevote=off&sticky=off&net=u7000-8000&q=5-2-timeout&until=3000&runs=21\
-             &election={election}&spread={spread}&heartbeat={heartbeat}&f=200cL\
-             &chaos=shift-{heartbeat}"
-        );
-        estimate(&link, Reelection, Statistic::MEDIAN) / 1e3
-    };
-    let [none, little, some, much] = [0, 5, 50, 150].map(|spread| median_ms(150, spread));
-    assert!(none > 2_500.0 && little < none && some < little, "{none} {little} {some}");
-    assert!(some < 200.0 && much < 200.0, "{some} {much}");
-    assert!(median_ms(50, 50) < much);
+    #[test]
+    fn every_protocol_with_a_leader_fails_over_in_the_run_of_the_link() {
+        let wanted = [Reelection, Failover, Available];
+        for protocol in ["raft", "multipaxos", "vr", "pbft", "backup", "chain"] {
+            for fault in ["cL", "pL", "xL"] {
+                let link = format!("{protocol}?until=2500&load=100-100&f=800{fault}&runs=1");
+                let row = &rows(&link, &wanted)[0];
+                assert!(
+                    Some(0) < row.get(Reelection) && row.get(Reelection) < row.get(Failover),
+                    "{link}: {row:?}"
+                );
+                assert_eq!(
+                    *row,
+                    row_of(&open(&read(&link).run_link(0, 1).expect("a link")), &wanted)
+                );
+            }
+            for faults in ["800cF", "800xF", "800pL.801gT", "800xL.801h"] {
+                let link = format!("{protocol}?until=1200&f={faults}&runs=1");
+                assert!(!rows(&link, &[Reelection])[0].applies(Reelection), "{link}");
+            }
+        }
+        let alone = &rows("raft?until=1500&f=800cL.800cF&runs=1", &[Reelection])[0];
+        assert!(alone.applies(Reelection) && alone.get(Reelection).is_none());
+    }
+
+    #[test]
+    fn availability_is_that_of_the_formulas() {
+        // Of the 45 requests from 200 to 9,000 ms, the 21 from 2,000 to 6,000 wait over a second.
+        let fast = "register?n=1&net=f10&disk=f0.0";
+        let row =
+            &rows(&format!("{fast}&load=200&f=2000p2.7000g2&runs=1"), &[Available, Answered])[0];
+        assert_eq!([row.get(Available), row.get(Answered)], [Some(533_333), Some(1_000_000)]);
+        // A request is late if the server is down and stays down: 1 − 0.2 · exp(−100 / 200).
+        let link = format!("{fast}&load=500&chaos=pause-800-200&deadline=100&runs=150");
+        let mean = estimate(&link, Available, Statistic::Mean);
+        assert!((mean - 878_694.0).abs() < 15_000.0, "{mean}");
+    }
+
+    /// As in the Raft paper: five servers, a round trip of 15 ms, heartbeats at half the timeout, and a
+    /// crash at any time between two of them.
+    #[test]
+    fn reelection_has_the_shape_of_figure_16() {
+        let median_ms = |election: u32, spread: u32| {
+            let heartbeat = election / 2;
+            let link = format!(
+                "raft?n=5&prevote=off&sticky=off&net=u7000-8000&q=5-2-timeout&until=3000&runs=21\
+                 &election={election}&spread={spread}&heartbeat={heartbeat}&f=200cL\
+                 &chaos=shift-{heartbeat}"
+            );
+            estimate(&link, Reelection, Statistic::MEDIAN) / 1e3
+        };
+        let [none, little, some, much] = [0, 5, 50, 150].map(|spread| median_ms(150, spread));
+        assert!(none > 2_500.0 && little < none && some < little, "{none} {little} {some}");
+        assert!(some < 200.0 && much < 200.0, "{some} {much}");
+        assert!(median_ms(50, 50) < much);
+    }
 }

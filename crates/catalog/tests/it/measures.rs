@@ -43,25 +43,6 @@ fn answers(player: &dyn Player) -> u64 {
 }
 
 #[test]
-fn stopping_early_and_slicing_change_no_value() {
-    for scenario in generated().step_by(2) {
-        let (whole, link) = (whole_row(&scenario), link_of(&scenario));
-        for measure in [Leader, Recovery, LatencyP90, Stale, Reelection, Available]
-            .into_iter()
-            .filter(|it| whole.has(*it))
-        {
-            let alone = row_of(&scenario, &[measure]);
-            assert!(alone.get(measure) == whole.get(measure) || whole.cutoff.is_some(), "{link}");
-            assert!(!alone.has(Broken));
-        }
-        let setup = catalog::setup_of(&scenario).expect("a valid scenario");
-        let mut sliced = Measurement::new(setup, &subject(&scenario).applicable());
-        while sliced.advance(7) {}
-        assert_eq!(sliced.finish(), whole, "{link}");
-    }
-}
-
-#[test]
 fn a_run_that_stops_early_has_checked_nothing() {
     let row = row_of(&open("raft"), &[Leader]);
     assert_eq!(row.unchecked.len(), runs::finished(&open("raft")).cluster().properties.len());
@@ -151,22 +132,6 @@ fn paused_and_crashed_servers_count_against_the_majority() {
 }
 
 #[test]
-fn errors_and_limits_void_every_measure() {
-    let fails = "node A { on request { answer 1; start later }\n \
-        timer later(10) { let zero = 0\n note 1 / zero } }\nask A";
-    let floods = "node A * 2 { on request { answer 1; send M() to others }\n \
-        on M() { reply M(); reply M() } }\nask A1";
-    for (text, cutoff) in [(fails, Cutoff::ScriptError), (floods, Cutoff::Limit)] {
-        let row = whole_row(&script(text));
-        assert_eq!(row.cutoff, Some(cutoff));
-        assert!(row.has(Latency));
-        let known: Vec<_> = row.values.into_iter().filter(|(_, value)| value.is_some()).collect();
-        assert_eq!(known, [(Broken, Some(1))]);
-    }
-    assert_eq!(row_of(&script(fails), &[Latency]).get(Latency), None);
-}
-
-#[test]
 fn an_unchecked_property_does_not_count_as_unbroken() {
     let nothing = whole_row(&open("raft?q=none&until=100"));
     assert_eq!((nothing.get(Broken), nothing.violated.len()), (None, 0));
@@ -176,21 +141,6 @@ fn an_unchecked_property_does_not_count_as_unbroken() {
     assert!(elected.unchecked.iter().any(|id| id == "Linearizable"));
     let stale = whole_row(&open("register.small"));
     assert!(stale.is_unsafe && stale.get(Broken) == Some(1));
-}
-
-#[test]
-fn ring_measures_are_those_of_the_comparison_table() {
-    for settings in ["salt=0", "salt=7", "algo=modulo", "algo=rendezvous&salt=3", "algo=jump"] {
-        let scenario = open(&format!("ring?{settings}&until=1500&q=100-4-join"));
-        let (row, player) = (whole_row(&scenario), runs::finished(&scenario));
-        let end = Moment { applied: player.event_count(), time: scenario.until };
-        let mut table = player.comparison(None, end).expect("a ring");
-        while !table.rows().iter().any(|it| it.current && it.measured.is_some()) && table.work() {}
-        let shown = table.rows().iter().find(|it| it.current).and_then(|it| it.measured);
-        let shown = shown.map(|it| (it.moved_ppm.into(), it.peak_permille.into()));
-        assert_eq!(row.get(Moved).zip(row.get(Peak)), shown, "{settings}");
-        assert!(row.get(Moved) > Some(0));
-    }
 }
 
 #[test]
@@ -237,6 +187,62 @@ mod thorough {
                 let is_violated = row.violated.iter().any(|id| id == "Fresh");
                 assert_eq!(row.get(Stale) > Some(0), is_violated, "{link}");
             }
+        }
+    }
+
+    #[test]
+    fn stopping_early_and_slicing_change_no_value() {
+        for scenario in generated().step_by(2) {
+            let (whole, link) = (whole_row(&scenario), link_of(&scenario));
+            for measure in [Leader, Recovery, LatencyP90, Stale, Reelection, Available]
+                .into_iter()
+                .filter(|it| whole.has(*it))
+            {
+                let alone = row_of(&scenario, &[measure]);
+                assert!(
+                    alone.get(measure) == whole.get(measure) || whole.cutoff.is_some(),
+                    "{link}"
+                );
+                assert!(!alone.has(Broken));
+            }
+            let setup = catalog::setup_of(&scenario).expect("a valid scenario");
+            let mut sliced = Measurement::new(setup, &subject(&scenario).applicable());
+            while sliced.advance(7) {}
+            assert_eq!(sliced.finish(), whole, "{link}");
+        }
+    }
+
+    #[test]
+    fn errors_and_limits_void_every_measure() {
+        let fails = "node A { on request { answer 1; start later }\n \
+            timer later(10) { let zero = 0\n note 1 / zero } }\nask A";
+        let floods = "node A * 2 { on request { answer 1; send M() to others }\n \
+            on M() { reply M(); reply M() } }\nask A1";
+        for (text, cutoff) in [(fails, Cutoff::ScriptError), (floods, Cutoff::Limit)] {
+            let row = whole_row(&script(text));
+            assert_eq!(row.cutoff, Some(cutoff));
+            assert!(row.has(Latency));
+            let known: Vec<_> =
+                row.values.into_iter().filter(|(_, value)| value.is_some()).collect();
+            assert_eq!(known, [(Broken, Some(1))]);
+        }
+        assert_eq!(row_of(&script(fails), &[Latency]).get(Latency), None);
+    }
+
+    #[test]
+    fn ring_measures_are_those_of_the_comparison_table() {
+        for settings in ["salt=0", "salt=7", "algo=modulo", "algo=rendezvous&salt=3", "algo=jump"] {
+            let scenario = open(&format!("ring?{settings}&until=1500&q=100-4-join"));
+            let (row, player) = (whole_row(&scenario), runs::finished(&scenario));
+            let end = Moment { applied: player.event_count(), time: scenario.until };
+            let mut table = player.comparison(None, end).expect("a ring");
+            while !table.rows().iter().any(|it| it.current && it.measured.is_some()) && table.work()
+            {
+            }
+            let shown = table.rows().iter().find(|it| it.current).and_then(|it| it.measured);
+            let shown = shown.map(|it| (it.moved_ppm.into(), it.peak_permille.into()));
+            assert_eq!(row.get(Moved).zip(row.get(Peak)), shown, "{settings}");
+            assert!(row.get(Moved) > Some(0));
         }
     }
 }

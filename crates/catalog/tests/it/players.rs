@@ -64,17 +64,6 @@ fn look(player: &dyn Player, seed: u64) {
     player.timeline();
 }
 
-#[test]
-fn extremes_can_be_opened_and_looked_at() {
-    for text in EXTREMES {
-        let decoded = link::decode(text, PROTOCOLS).unwrap_or_else(|e| panic!("{text}: {e}"));
-        let mut player = catalog::open(&decoded.scenario).unwrap_or_else(|e| panic!("{text}: {e}"));
-        look(&*player, 1);
-        advance(&mut *player, 1_000);
-        look(&*player, 2);
-    }
-}
-
 fn run(scenario: &Scenario, at_once: u32, watched: bool) -> (u64, String) {
     let mut player = catalog::open(scenario).expect("well-formed");
     if watched {
@@ -102,6 +91,18 @@ mod thorough {
                 let decoded = link::decode(&payload, PROTOCOLS).expect(&payload);
                 assert_eq!(run(&decoded.scenario, EVENTS_MAX, false), watched, "{payload}");
             }
+        }
+    }
+
+    #[test]
+    fn extremes_can_be_opened_and_looked_at() {
+        for text in EXTREMES {
+            let decoded = link::decode(text, PROTOCOLS).unwrap_or_else(|e| panic!("{text}: {e}"));
+            let mut player =
+                catalog::open(&decoded.scenario).unwrap_or_else(|e| panic!("{text}: {e}"));
+            look(&*player, 1);
+            advance(&mut *player, 1_000);
+            look(&*player, 2);
         }
     }
 }

@@ -103,28 +103,6 @@ fn searched(payload: &str, budget: &str, settings: Settings) -> (u64, Vec<String
     (search.counts().distinct, findings.collect(), search.reductions())
 }
 
-#[test]
-fn fewer_states_come_to_the_same_verdict() {
-    let every = Settings { stop_at_violation: true, ..Settings::default() };
-    let exchanged = Settings { symmetry: true, ..every };
-    let relevant = Settings { relevant_only: true, ..every };
-    for (payload, budget) in [
-        ("paxos", "lose=1,crash=1"),
-        ("paxos", "cut=1"),
-        ("paxos", "duplicate=1"),
-        ("register?clients=1&q=1-0-wx1", "crash=1"),
-    ] {
-        let (all, verdict, nothing) = searched(payload, budget, every);
-        assert_eq!(nothing, Reductions::default(), "{payload} with {budget}");
-        let (fewer, same, done) = searched(payload, budget, exchanged);
-        assert_eq!((&same, done.interchangeable.len()), (&verdict, 3), "{payload} with {budget}");
-        assert!(fewer * 3 < all, "{payload} with {budget}: {fewer} of {all}");
-        let (fewer, same, done) = searched(payload, budget, relevant);
-        assert_eq!((&same, done.relevant_only), (&verdict, true), "{payload} with {budget}");
-        assert!(fewer < all, "{payload} with {budget}: {fewer} of {all}");
-    }
-}
-
 mod thorough {
     use super::*;
 
@@ -151,6 +129,32 @@ mod thorough {
             let settings =
                 Settings { states_max: 2_000, stop_at_violation: true, ..Settings::default() };
             assert_same(payload, budget, settings);
+        }
+    }
+
+    #[test]
+    fn fewer_states_come_to_the_same_verdict() {
+        let every = Settings { stop_at_violation: true, ..Settings::default() };
+        let exchanged = Settings { symmetry: true, ..every };
+        let relevant = Settings { relevant_only: true, ..every };
+        for (payload, budget) in [
+            ("paxos", "lose=1,crash=1"),
+            ("paxos", "cut=1"),
+            ("paxos", "duplicate=1"),
+            ("register?clients=1&q=1-0-wx1", "crash=1"),
+        ] {
+            let (all, verdict, nothing) = searched(payload, budget, every);
+            assert_eq!(nothing, Reductions::default(), "{payload} with {budget}");
+            let (fewer, same, done) = searched(payload, budget, exchanged);
+            assert_eq!(
+                (&same, done.interchangeable.len()),
+                (&verdict, 3),
+                "{payload} with {budget}"
+            );
+            assert!(fewer * 3 < all, "{payload} with {budget}: {fewer} of {all}");
+            let (fewer, same, done) = searched(payload, budget, relevant);
+            assert_eq!((&same, done.relevant_only), (&verdict, true), "{payload} with {budget}");
+            assert!(fewer < all, "{payload} with {budget}: {fewer} of {all}");
         }
     }
 }

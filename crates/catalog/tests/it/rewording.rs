@@ -119,31 +119,6 @@ fn reworded(link: &str, word: &'static str) -> Reworded {
 }
 
 #[test]
-fn runs_differ_at_the_same_event_however_events_are_worded() {
-    let pairs = [
-        ("paxos.crash?adopt=ignore", "paxos.crash"),
-        ("paxos.duel", "paxos.duel?backoff=random"),
-        ("paxos.all", "paxos.all?q1=majority"),
-    ];
-    let differences = |run: &dyn Player, other: &dyn Player| {
-        let visible = first_visible_difference(run, other, run.event_count() - 1);
-        (first_difference(run, other), visible.map(|difference| difference.event))
-    };
-    for (link, other) in pairs {
-        let expected = differences(&*finished(&open(link)), &*finished(&open(other)));
-        assert!(expected.0.is_some(), "{link}");
-        // The same words must not make events equal, nor other words different.
-        for word in ["x", "y"] {
-            assert_eq!(
-                differences(&reworded(link, "x"), &reworded(other, word)),
-                expected,
-                "{link}"
-            );
-        }
-    }
-}
-
-#[test]
 fn a_livelock_is_found_however_notes_are_worded() {
     let expected = time_of_repetition(&*finished(&open("paxos.duel")));
     assert!(expected.is_some());
@@ -253,31 +228,6 @@ fn records_have_their_chinese_names_however_the_english_is_worded() {
     assert_eq!(records.next().unwrap().name, "准备 T1");
 }
 
-#[test]
-fn built_in_labels_have_the_fields_that_they_show() {
-    let mut checked = 0;
-    for entry in catalog::entries().filter(|entry| entry.protocol != "own") {
-        let mut scenario = (entry.make)();
-        scenario.until = scenario.until.min(Time::from_ms(600));
-        let run = finished(&scenario);
-        for at in first_moments(&*run, 200).step_by(4) {
-            let picture = run.picture(at);
-            for (flying, label) in
-                picture.flying.iter().zip(run.labels(&picture, at, Lang::En).messages)
-            {
-                let fields = label.as_ref().map_or((&*flying.label, 1), |label| {
-                    (label.first_field(), label.field_count())
-                });
-                assert_eq!(fields, split_label(&flying.label), "{}", entry.id);
-                checked += usize::from(fields.1 > 1);
-            }
-        }
-        let is_split = run.short_holding() == ShortHolding::LastField;
-        assert!(!is_split || run.lanes().held.is_empty(), "{}", entry.id);
-    }
-    assert!(checked > 1_000);
-}
-
 /// The words in the stage's capsules.
 fn drawn(run: &dyn Player, picture: &Picture, labels: &Labels, at: Moment) -> Vec<String> {
     let cluster = run.cluster();
@@ -338,5 +288,59 @@ ask A
         let (hash, body) = line.split_once(' ').unwrap();
         let run = finished(&own_scripts::scenario(&SCRIPT.replace("BODY", body)).unwrap());
         assert_eq!(format!("{:016x}", run.trace_hash()), hash, "{body}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn runs_differ_at_the_same_event_however_events_are_worded() {
+        let pairs = [
+            ("paxos.crash?adopt=ignore", "paxos.crash"),
+            ("paxos.duel", "paxos.duel?backoff=random"),
+            ("paxos.all", "paxos.all?q1=majority"),
+        ];
+        let differences = |run: &dyn Player, other: &dyn Player| {
+            let visible = first_visible_difference(run, other, run.event_count() - 1);
+            (first_difference(run, other), visible.map(|difference| difference.event))
+        };
+        for (link, other) in pairs {
+            let expected = differences(&*finished(&open(link)), &*finished(&open(other)));
+            assert!(expected.0.is_some(), "{link}");
+            // The same words must not make events equal, nor other words different.
+            for word in ["x", "y"] {
+                assert_eq!(
+                    differences(&reworded(link, "x"), &reworded(other, word)),
+                    expected,
+                    "{link}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn built_in_labels_have_the_fields_that_they_show() {
+        let mut checked = 0;
+        for entry in catalog::entries().filter(|entry| entry.protocol != "own") {
+            let mut scenario = (entry.make)();
+            scenario.until = scenario.until.min(Time::from_ms(600));
+            let run = finished(&scenario);
+            for at in first_moments(&*run, 200).step_by(4) {
+                let picture = run.picture(at);
+                for (flying, label) in
+                    picture.flying.iter().zip(run.labels(&picture, at, Lang::En).messages)
+                {
+                    let fields = label.as_ref().map_or((&*flying.label, 1), |label| {
+                        (label.first_field(), label.field_count())
+                    });
+                    assert_eq!(fields, split_label(&flying.label), "{}", entry.id);
+                    checked += usize::from(fields.1 > 1);
+                }
+            }
+            let is_split = run.short_holding() == ShortHolding::LastField;
+            assert!(!is_split || run.lanes().held.is_empty(), "{}", entry.id);
+        }
+        assert!(checked > 1_000);
     }
 }

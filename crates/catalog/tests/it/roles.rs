@@ -50,23 +50,6 @@ fn a_quorum_that_is_no_majority_is_not_called_one() {
 }
 
 #[test]
-fn every_node_of_every_story_has_a_role_from_its_start() {
-    for scenario in from_gallery(0) {
-        let player = finished(&scenario);
-        for node in &player.cluster().nodes {
-            let mut spans = player.role_spans().iter().filter(|span| span.node == node.id);
-            let first = spans.next().map(|span| span.from.time);
-            let original = player.cluster().original_of(node.id);
-            let twinned = scenario.faults.iter().find(
-                |timed| matches!(timed.fault, Fault::Twin { node, .. } if Some(node) == original),
-            );
-            let start = twinned.map_or(Time::ZERO, |timed| timed.at);
-            assert_eq!(first, Some(start), "{} in {}", node.name, link_of(&scenario));
-        }
-    }
-}
-
-#[test]
 fn only_a_leader_sends_heartbeats_and_only_they_get_heartbeat_replies() {
     let player = finished(&open("raft.partition"));
     let messages: Vec<_> = (0..).map_while(|id| player.message(id)).collect();
@@ -81,4 +64,25 @@ fn only_a_leader_sends_heartbeats_and_only_they_get_heartbeat_replies() {
     let replies = of_class(MessageClass::HeartbeatReply).count();
     assert!(0 < replies && replies <= of_class(MessageClass::Heartbeat).count());
     assert!(of_class(MessageClass::Data).all(|data| player.message_payload(data.id).is_some()));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_node_of_every_story_has_a_role_from_its_start() {
+        for scenario in from_gallery(0) {
+            let player = finished(&scenario);
+            for node in &player.cluster().nodes {
+                let mut spans = player.role_spans().iter().filter(|span| span.node == node.id);
+                let first = spans.next().map(|span| span.from.time);
+                let original = player.cluster().original_of(node.id);
+                let twinned = scenario.faults.iter().find(
+                    |timed| matches!(timed.fault, Fault::Twin { node, .. } if Some(node) == original),
+                );
+                let start = twinned.map_or(Time::ZERO, |timed| timed.at);
+                assert_eq!(first, Some(start), "{} in {}", node.name, link_of(&scenario));
+            }
+        }
+    }
 }

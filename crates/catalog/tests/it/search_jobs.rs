@@ -70,25 +70,6 @@ fn broken_by(report: &Report) -> Box<dyn Player> {
     finished(&open(payload))
 }
 
-/// A run up to some moment, and then everything: what was found begins as the run did.
-#[test]
-fn a_search_from_here_begins_with_what_the_run_has_done() {
-    let payload = "commit.dare";
-    let scenario = open(payload);
-    let player = finished(&scenario);
-    assert_eq!(violated_in(&*player), Vec::<&str>::new());
-    // Both have voted and are prepared; nothing but the decision is still to come.
-    for ms in [10, 20, 25] {
-        let events = player.events_until(splitbrain_sim::time::Time::from_ms(ms));
-        let found = last(&search(payload, events, LIMITS, "timer=1"));
-        assert_eq!(found.outcome, Outcome::Found, "{ms} ms");
-        assert!(found.steps.len() < 11, "{ms} ms: {} steps", found.steps.len());
-        assert!(violated_in(&*broken_by(&found)).contains(&"Atomicity"), "{ms} ms");
-    }
-    let end = last(&search(payload, player.events_until(scenario.until), LIMITS, "timer=1"));
-    assert_eq!(end.outcome, Outcome::Exhausted);
-}
-
 #[test]
 fn what_is_broken_already_is_found_at_once() {
     let scenario = open("paxos.forget");
@@ -229,5 +210,24 @@ mod thorough {
             assert_eq!(judged(&answer), ChallengeStatus::Met, "{id}: {:?}", found.payload);
             assert_eq!(catalog::challenge_of(&answer).map(|(entry, _)| entry.id), Some(id));
         }
+    }
+
+    /// A run up to some moment, and then everything: what was found begins as the run did.
+    #[test]
+    fn a_search_from_here_begins_with_what_the_run_has_done() {
+        let payload = "commit.dare";
+        let scenario = open(payload);
+        let player = finished(&scenario);
+        assert_eq!(violated_in(&*player), Vec::<&str>::new());
+        // Both have voted and are prepared; nothing but the decision is still to come.
+        for ms in [10, 20, 25] {
+            let events = player.events_until(splitbrain_sim::time::Time::from_ms(ms));
+            let found = last(&search(payload, events, LIMITS, "timer=1"));
+            assert_eq!(found.outcome, Outcome::Found, "{ms} ms");
+            assert!(found.steps.len() < 11, "{ms} ms: {} steps", found.steps.len());
+            assert!(violated_in(&*broken_by(&found)).contains(&"Atomicity"), "{ms} ms");
+        }
+        let end = last(&search(payload, player.events_until(scenario.until), LIMITS, "timer=1"));
+        assert_eq!(end.outcome, Outcome::Exhausted);
     }
 }

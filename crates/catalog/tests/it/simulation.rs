@@ -67,42 +67,6 @@ fn events<P: Protocol>(setup: &SimulationConfig<P>) -> Vec<Event<P>> {
     std::iter::from_fn(|| sim.step(setup)).collect()
 }
 
-#[test]
-fn the_same_scenario_gives_the_same_bytes() {
-    for seed in 0..200 {
-        let (a, b) = (Run::new(generated(seed)).finish(), Run::new(generated(seed)).finish());
-        assert_eq!(a.latest().hash(), b.latest().hash());
-        assert_eq!(run_text::write(&a), run_text::write(&b));
-    }
-}
-
-#[test]
-fn taking_out_a_fault_changes_nothing_before_it() {
-    for seed in 0..300 {
-        assert_faults_change_nothing_before_them(&generated(seed), &format!("seed {seed}"));
-    }
-}
-
-#[test]
-fn looking_at_any_moment_equals_running_up_to_it() {
-    for seed in 0..20 {
-        let setup = generated(seed);
-        let run = Run::new(setup.clone()).finish();
-        let mut chance = Chance::new(seed);
-        let all = events(&setup);
-        for _ in 0..60 {
-            let applied = chance.between(0, run.event_count() as u64) as u32;
-            let mut sim = Simulation::new(&setup);
-            for _ in 0..applied {
-                sim.step(&setup);
-            }
-            run.with_state_at(applied, |looked, _| assert_eq!(looked.world(), sim.world()));
-            let index = chance.between(0, run.event_count() as u64 - 1) as u32;
-            assert_eq!(run.replay(index).as_ref(), all.get(index as usize), "seed {seed}");
-        }
-    }
-}
-
 fn first<P: Protocol>(events: &[Event<P>], is_it: impl Fn(&EventKind<P>) -> bool) -> &Event<P> {
     events.iter().find(|event| is_it(&event.kind)).expect("such an event")
 }
@@ -283,25 +247,6 @@ fn a_slow_node_takes_its_time_and_a_slow_link_too() {
 }
 
 #[test]
-fn healing_everything_leaves_no_fault_behind() {
-    for seed in 0..300 {
-        let mut setup = generated(seed);
-        setup.faults.push(at(210_000, Fault::HealEverything));
-        let run = Run::new(setup).finish();
-        run.with_state_at(run.event_count(), |sim, _| {
-            assert_eq!(sim.world().cuts().count(), 0);
-            assert!(sim.world().nodes().all(|(_, node)| node.is_up() && !node.paused));
-        });
-        let trace = run.trace();
-        let lost = trace.messages.iter().filter(|sent| {
-            let is_late = trace.time(sent.sent_by) > Time(210_000);
-            is_late && matches!(sent.outcome, MessageOutcome::Lost { .. })
-        });
-        assert_eq!(lost.count(), 0, "seed {seed}");
-    }
-}
-
-#[test]
 fn every_moment_knows_all_requests_before_it() {
     let mut scenario = open("paxos?p=1&until=300");
     scenario.requests = (0..200).flat_map(|ms| requests(&[(ms, 0, &format!("v{ms}"))])).collect();
@@ -365,6 +310,61 @@ mod thorough {
                 let past = trace.past(index);
                 assert!(past.iter().all(|cause| trace.future(*cause).contains(&index)));
             }
+        }
+    }
+
+    #[test]
+    fn the_same_scenario_gives_the_same_bytes() {
+        for seed in 0..200 {
+            let (a, b) = (Run::new(generated(seed)).finish(), Run::new(generated(seed)).finish());
+            assert_eq!(a.latest().hash(), b.latest().hash());
+            assert_eq!(run_text::write(&a), run_text::write(&b));
+        }
+    }
+
+    #[test]
+    fn taking_out_a_fault_changes_nothing_before_it() {
+        for seed in 0..300 {
+            assert_faults_change_nothing_before_them(&generated(seed), &format!("seed {seed}"));
+        }
+    }
+
+    #[test]
+    fn looking_at_any_moment_equals_running_up_to_it() {
+        for seed in 0..20 {
+            let setup = generated(seed);
+            let run = Run::new(setup.clone()).finish();
+            let mut chance = Chance::new(seed);
+            let all = events(&setup);
+            for _ in 0..60 {
+                let applied = chance.between(0, run.event_count() as u64) as u32;
+                let mut sim = Simulation::new(&setup);
+                for _ in 0..applied {
+                    sim.step(&setup);
+                }
+                run.with_state_at(applied, |looked, _| assert_eq!(looked.world(), sim.world()));
+                let index = chance.between(0, run.event_count() as u64 - 1) as u32;
+                assert_eq!(run.replay(index).as_ref(), all.get(index as usize), "seed {seed}");
+            }
+        }
+    }
+
+    #[test]
+    fn healing_everything_leaves_no_fault_behind() {
+        for seed in 0..300 {
+            let mut setup = generated(seed);
+            setup.faults.push(at(210_000, Fault::HealEverything));
+            let run = Run::new(setup).finish();
+            run.with_state_at(run.event_count(), |sim, _| {
+                assert_eq!(sim.world().cuts().count(), 0);
+                assert!(sim.world().nodes().all(|(_, node)| node.is_up() && !node.paused));
+            });
+            let trace = run.trace();
+            let lost = trace.messages.iter().filter(|sent| {
+                let is_late = trace.time(sent.sent_by) > Time(210_000);
+                is_late && matches!(sent.outcome, MessageOutcome::Lost { .. })
+            });
+            assert_eq!(lost.count(), 0, "seed {seed}");
         }
     }
 }

@@ -69,36 +69,9 @@ fn complaint(entry: &Entry) -> Option<String> {
     is_wrong.then(|| format!("{}: {} {}", entry.id, reason.en, reason.zh))
 }
 
-#[test]
-fn a_broken_promise_is_explained_by_the_rule_that_is_off() {
-    let complaints: Vec<String> = catalog::entries().filter_map(complaint).collect();
-    assert!(complaints.is_empty(), "{}", complaints.join("\n"));
-}
-
 fn explained_story(entry: &Entry) -> Option<ViolationStory> {
     let scenario = (entry.make)();
     explained(entry, &scenario, &*keeping(&scenario, &[]))
-}
-
-#[test]
-fn after_the_time_of_a_step_only_a_name_has_a_capital() {
-    let mut wrong = Vec::new();
-    for entry in catalog::entries() {
-        let Some(violation) = explained_story(entry) else { continue };
-        let player = keeping(&(entry.make)(), &[]);
-        for step in &violation.steps {
-            let dated = violation.dated(step).en;
-            let Some((_, text)) = dated.strip_prefix("At ").and_then(|it| it.split_once(" ms, "))
-            else {
-                continue;
-            };
-            let is_name = spans(text, player.cluster())[0].names != Named::Nothing;
-            if text.starts_with(char::is_uppercase) && !is_name {
-                wrong.push(format!("{}: {dated}", entry.id));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]
@@ -113,4 +86,36 @@ fn a_broken_condition_leads_to_the_events_that_made_it_so() {
     let times = causes.iter().filter_map(|event| player.event(*event, Lang::En));
     let times: Vec<u64> = times.map(|event| event.time.us()).collect();
     assert_eq!(times, [101_461, 111_572, 121_000, 126_748, 135_645]);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_broken_promise_is_explained_by_the_rule_that_is_off() {
+        let complaints: Vec<String> = catalog::entries().filter_map(complaint).collect();
+        assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+    }
+
+    #[test]
+    fn after_the_time_of_a_step_only_a_name_has_a_capital() {
+        let mut wrong = Vec::new();
+        for entry in catalog::entries() {
+            let Some(violation) = explained_story(entry) else { continue };
+            let player = keeping(&(entry.make)(), &[]);
+            for step in &violation.steps {
+                let dated = violation.dated(step).en;
+                let Some((_, text)) =
+                    dated.strip_prefix("At ").and_then(|it| it.split_once(" ms, "))
+                else {
+                    continue;
+                };
+                let is_name = spans(text, player.cluster())[0].names != Named::Nothing;
+                if text.starts_with(char::is_uppercase) && !is_name {
+                    wrong.push(format!("{}: {dated}", entry.id));
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "{wrong:#?}");
+    }
 }

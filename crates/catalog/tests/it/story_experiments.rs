@@ -80,51 +80,6 @@ fn every_experiment_can_run() {
     }
 }
 
-#[test]
-fn the_last_replica_makes_the_tail() {
-    let story = story("register.tail");
-    let reads = samples(&read(&story.link()));
-    assert_table(&["1", "5", "8", "9"], &reads, &[50, 99]);
-    let [_, five, eight, nine] = [0, 1, 2, 3].map(|setting| quantile(&reads[setting], 99));
-    for text in [story.finding.en, story.finding.zh] {
-        assert!(
-            [five, nine].iter().all(|ms| text.contains(&format!(" {ms:.0} "))),
-            "{five} {nine}"
-        );
-    }
-    assert!(nine - eight > nine / 4.0, "{eight} {nine}");
-}
-
-#[test]
-fn majority_uptime_under_random_crashes_is_binomial() {
-    let story = story("raft.availability");
-    let findings = [story.finding, story.variation.expect("a variation").finding];
-    let experiments = [read(&story.link()), variation(story.story)];
-    for ((experiment, finding), up) in experiments.iter().zip(findings).zip([0.9, 0.4]) {
-        let mut formula = cases("closed_forms.json", "availability");
-        formula.retain(|case| case["up"] == up && case["n"] != 1);
-        let percent = |case: &serde_json::Value| 100.0 * number(&case["available"]);
-        let cells: String =
-            formula.iter().map(|case| format!(" {:.1}% |", percent(case))).collect();
-        assert_in_chapter(&format!("| {:.0}% |{cells}", 100.0 * up));
-        for (setting, values) in samples(experiment).iter().enumerate() {
-            let n = runs::number(&experiment.scenario(setting, 1), "n");
-            let case = formula.iter().find(|case| case["n"] == n).expect("a case");
-            assert_mean(values, percent(case), f64::INFINITY, experiment.link());
-            let said = format!("{:.0}%", mean(values));
-            assert!(finding.en.contains(&said) && finding.zh.contains(&said), "{}", mean(values));
-        }
-    }
-}
-
-#[test]
-fn five_servers_have_no_leader_for_a_tenth_of_the_time() {
-    let link = story("raft.availability").link().replace("n-3-5", "n-5");
-    let link = link.replace("runs=500", "runs=40").replace("=majority", "=leaderless");
-    let share = mean(&samples(&read(&link))[0]) / 5_000.0;
-    assert!((0.08..0.13).contains(&share), "{share}");
-}
-
 /// The randomization range that the tuner finds.
 fn best_range(experiment: &ValidExperiment) -> u64 {
     let goal = experiment.goal.clone().expect("a goal");
@@ -171,5 +126,54 @@ mod thorough {
         assert_eq!(best_range(&read(&story("raft.tuning").link())), 150);
         let slow = best_range(&variation("raft.tuning"));
         assert!((10 * 22..=14 * 22).contains(&slow), "{slow}");
+    }
+
+    #[test]
+    fn the_last_replica_makes_the_tail() {
+        let story = story("register.tail");
+        let reads = samples(&read(&story.link()));
+        assert_table(&["1", "5", "8", "9"], &reads, &[50, 99]);
+        let [_, five, eight, nine] = [0, 1, 2, 3].map(|setting| quantile(&reads[setting], 99));
+        for text in [story.finding.en, story.finding.zh] {
+            assert!(
+                [five, nine].iter().all(|ms| text.contains(&format!(" {ms:.0} "))),
+                "{five} {nine}"
+            );
+        }
+        assert!(nine - eight > nine / 4.0, "{eight} {nine}");
+    }
+
+    #[test]
+    fn majority_uptime_under_random_crashes_is_binomial() {
+        let story = story("raft.availability");
+        let findings = [story.finding, story.variation.expect("a variation").finding];
+        let experiments = [read(&story.link()), variation(story.story)];
+        for ((experiment, finding), up) in experiments.iter().zip(findings).zip([0.9, 0.4]) {
+            let mut formula = cases("closed_forms.json", "availability");
+            formula.retain(|case| case["up"] == up && case["n"] != 1);
+            let percent = |case: &serde_json::Value| 100.0 * number(&case["available"]);
+            let cells: String =
+                formula.iter().map(|case| format!(" {:.1}% |", percent(case))).collect();
+            assert_in_chapter(&format!("| {:.0}% |{cells}", 100.0 * up));
+            for (setting, values) in samples(experiment).iter().enumerate() {
+                let n = runs::number(&experiment.scenario(setting, 1), "n");
+                let case = formula.iter().find(|case| case["n"] == n).expect("a case");
+                assert_mean(values, percent(case), f64::INFINITY, experiment.link());
+                let said = format!("{:.0}%", mean(values));
+                assert!(
+                    finding.en.contains(&said) && finding.zh.contains(&said),
+                    "{}",
+                    mean(values)
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn five_servers_have_no_leader_for_a_tenth_of_the_time() {
+        let link = story("raft.availability").link().replace("n-3-5", "n-5");
+        let link = link.replace("runs=500", "runs=40").replace("=majority", "=leaderless");
+        let share = mean(&samples(&read(&link))[0]) / 5_000.0;
+        assert!((0.08..0.13).contains(&share), "{share}");
     }
 }

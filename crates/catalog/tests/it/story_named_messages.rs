@@ -52,17 +52,21 @@ fn dark(player: &dyn Player, notes: &[StoryNote], lang: Lang) -> Vec<String> {
     dark
 }
 
-#[test]
-fn named_messages_light_up() {
-    let mut all = Vec::new();
-    for entry in catalog::entries() {
-        let scenario = (entry.make)();
-        for side in runs::finished_sides(&scenario) {
-            for lang in [Lang::En, Lang::Zh] {
-                let dark = dark(&*side.player, &scenario.story.notes, lang);
-                all.extend(dark.into_iter().map(|what| format!("{}: {what}", entry.id)));
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn named_messages_light_up() {
+        let mut all = Vec::new();
+        for entry in catalog::entries() {
+            let scenario = (entry.make)();
+            for side in runs::finished_sides(&scenario) {
+                for lang in [Lang::En, Lang::Zh] {
+                    let dark = dark(&*side.player, &scenario.story.notes, lang);
+                    all.extend(dark.into_iter().map(|what| format!("{}: {what}", entry.id)));
+                }
             }
         }
+        assert!(all.is_empty(), "{}", all.join("\n"));
     }
-    assert!(all.is_empty(), "{}", all.join("\n"));
 }

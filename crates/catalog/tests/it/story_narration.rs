@@ -139,28 +139,6 @@ fn edited(entry: &Entry, seed: u64) -> Option<Scenario> {
 }
 
 #[test]
-fn why_opens_at_the_step_that_the_rule_forbids() {
-    for (id, ms, parts) in [
-        ("raft.figure8", 642, ["S1", "commits up to index 2", "S1 may not do that yet"]),
-        (
-            "backup.redis",
-            204,
-            ["S1 sends Answer", "“Synchronous replication” on", "S1 may not do that yet"],
-        ),
-        ("register.cart", 106, ["C1", "set to “a majority”", "C1 may not do that yet"]),
-        ("lock.fencing", 188, ["D", "With “Fencing tokens” on", "rejects token 33"]),
-        ("ring.modulo", 1_000, ["An operator adds E", "set to “ring”", "232 of 1000 keys"]),
-    ] {
-        let entry = catalog::entry(id).expect("a story");
-        let scenario = (entry.make)();
-        let violation = explained(entry, &scenario, &*runs::finished(&scenario)).expect(id);
-        let step = &violation.steps[violation.first_step()];
-        assert!(parts.iter().all(|part| step.text.en.contains(part)), "{id}: {}", step.text.en);
-        assert!((step.moment.time.us() / 1_000).abs_diff(ms) <= 1, "{id}: {}", step.moment.time);
-    }
-}
-
-#[test]
 fn a_run_that_is_scanned_as_it_grows_has_the_same_highlights() {
     for id in ["raft.figure8", "backup.redis", "commit.told", "lock.etcd"] {
         let mut player = catalog::open(&runs::open(id)).expect("a story");
@@ -227,5 +205,31 @@ mod thorough {
             }
         }
         assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    #[test]
+    fn why_opens_at_the_step_that_the_rule_forbids() {
+        for (id, ms, parts) in [
+            ("raft.figure8", 642, ["S1", "commits up to index 2", "S1 may not do that yet"]),
+            (
+                "backup.redis",
+                204,
+                ["S1 sends Answer", "“Synchronous replication” on", "S1 may not do that yet"],
+            ),
+            ("register.cart", 106, ["C1", "set to “a majority”", "C1 may not do that yet"]),
+            ("lock.fencing", 188, ["D", "With “Fencing tokens” on", "rejects token 33"]),
+            ("ring.modulo", 1_000, ["An operator adds E", "set to “ring”", "232 of 1000 keys"]),
+        ] {
+            let entry = catalog::entry(id).expect("a story");
+            let scenario = (entry.make)();
+            let violation = explained(entry, &scenario, &*runs::finished(&scenario)).expect(id);
+            let step = &violation.steps[violation.first_step()];
+            assert!(parts.iter().all(|part| step.text.en.contains(part)), "{id}: {}", step.text.en);
+            assert!(
+                (step.moment.time.us() / 1_000).abs_diff(ms) <= 1,
+                "{id}: {}",
+                step.moment.time
+            );
+        }
     }
 }

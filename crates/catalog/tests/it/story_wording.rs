@@ -57,20 +57,6 @@ fn texts(player: &dyn Player) -> Vec<String> {
 }
 
 #[test]
-fn counts_agree_with_their_nouns_in_the_ring() {
-    let stories = catalog::entries().filter(|entry| entry.protocol == "ring");
-    let mut scenarios: Vec<Scenario> = stories.map(|entry| (entry.make)()).collect();
-    scenarios.extend(RUNS_WITH_ONE_KEY.map(runs::open));
-    let all: Vec<String> = scenarios.iter().flat_map(|one| texts(&*runs::finished(one))).collect();
-    for text in &all {
-        assert!(counts(text).iter().all(|(_, agrees)| *agrees), "{text}");
-    }
-    for part in ["receives 1 key", "holds 1 key", "1 key moves", "replica of 1 key", "1 byte "] {
-        assert!(all.iter().any(|text| text.contains(part)), "no text has “{part}”");
-    }
-}
-
-#[test]
 fn wrong_plurals_are_found() {
     for (right, wrong) in [
         ("receives 1 key from B", "receives 1 keys from B"),
@@ -90,6 +76,26 @@ fn the_notes_of_commit_stories_introduce_c1_as_the_coordinator() {
         for (lang, role) in [(Lang::En, "coordinator "), (Lang::Zh, "协调者 ")] {
             let first = notes.iter().find_map(|note| note.text.get(lang).split_once("C1"));
             assert!(first.is_none_or(|(before, _)| before.ends_with(role)), "{}", entry.id);
+        }
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn counts_agree_with_their_nouns_in_the_ring() {
+        let stories = catalog::entries().filter(|entry| entry.protocol == "ring");
+        let mut scenarios: Vec<Scenario> = stories.map(|entry| (entry.make)()).collect();
+        scenarios.extend(RUNS_WITH_ONE_KEY.map(runs::open));
+        let all: Vec<String> =
+            scenarios.iter().flat_map(|one| texts(&*runs::finished(one))).collect();
+        for text in &all {
+            assert!(counts(text).iter().all(|(_, agrees)| *agrees), "{text}");
+        }
+        for part in ["receives 1 key", "holds 1 key", "1 key moves", "replica of 1 key", "1 byte "]
+        {
+            assert!(all.iter().any(|text| text.contains(part)), "no text has “{part}”");
         }
     }
 }

@@ -52,27 +52,6 @@ fn without_a_crash_there_is_no_detection_and_no_recovery_to_measure() {
     assert_eq!(applies("swim?f=0x0.9000h").map(|why| why.is_none()), [false, false, false, true]);
 }
 
-#[test]
-fn a_thousand_nodes_take_three_times_as_long_as_the_eight_of_the_story() {
-    let all_us = measured("swim.first?n=1000&until=22000", All).expect("all know");
-    assert!((18_500_000..20_000_000).contains(&all_us), "{all_us}");
-}
-
-#[test]
-fn lifeguard_prevents_nearly_all_false_positives_in_the_variation_of_the_story() {
-    let story = catalog::experiment_story("swim.first").expect("an experiment");
-    let link = story.variation_link().expect("a variation");
-    catalog::read_experiment(&story.link()).expect("a valid experiment");
-    catalog::read_experiment(&link).expect("a valid experiment");
-    let (scenario, _) = link.split_once("&runs=").expect("the keys of an experiment");
-    let total = |lifeguard| -> Option<u64> {
-        let link = |seed| format!("{scenario}&lifeguard={lifeguard}&seed={seed}");
-        (1..=10).map(|seed| measured(&link(seed), Accused)).sum()
-    };
-    let (off, on) = (total("off").expect("counts"), total("on").expect("counts"));
-    assert!(off >= 100 && 20 * on <= off, "{off} without Lifeguard, {on} with it");
-}
-
 fn checked(link: &str, budget: &str) -> CheckReport {
     let scope =
         SearchScope { events: 0, budget: Budget::parse(budget).expect(budget), wanted: None };
@@ -84,12 +63,37 @@ fn checked(link: &str, budget: &str) -> CheckReport {
     check.report().clone()
 }
 
-#[test]
-fn the_model_checker_claims_no_more_than_it_has_checked() {
-    let without_timers = checked("swim?n=3&q=none", "crash=1");
-    assert!(without_timers.warnings.iter().any(|it| it.kind == WarningKind::TimerBudget));
-    // Sequence numbers grow without bound, so no search sees every fair run.
-    assert!(matches!(without_timers.properties[2].verdict, Verdict::NotChecked(_)));
-    let too_large = checked("swim?n=4&q=none", "timer=3");
-    assert!(too_large.properties.iter().all(|it| matches!(it.verdict, Verdict::NotChecked(_))));
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_thousand_nodes_take_three_times_as_long_as_the_eight_of_the_story() {
+        let all_us = measured("swim.first?n=1000&until=22000", All).expect("all know");
+        assert!((18_500_000..20_000_000).contains(&all_us), "{all_us}");
+    }
+
+    #[test]
+    fn lifeguard_prevents_nearly_all_false_positives_in_the_variation_of_the_story() {
+        let story = catalog::experiment_story("swim.first").expect("an experiment");
+        let link = story.variation_link().expect("a variation");
+        catalog::read_experiment(&story.link()).expect("a valid experiment");
+        catalog::read_experiment(&link).expect("a valid experiment");
+        let (scenario, _) = link.split_once("&runs=").expect("the keys of an experiment");
+        let total = |lifeguard| -> Option<u64> {
+            let link = |seed| format!("{scenario}&lifeguard={lifeguard}&seed={seed}");
+            (1..=10).map(|seed| measured(&link(seed), Accused)).sum()
+        };
+        let (off, on) = (total("off").expect("counts"), total("on").expect("counts"));
+        assert!(off >= 100 && 20 * on <= off, "{off} without Lifeguard, {on} with it");
+    }
+
+    #[test]
+    fn the_model_checker_claims_no_more_than_it_has_checked() {
+        let without_timers = checked("swim?n=3&q=none", "crash=1");
+        assert!(without_timers.warnings.iter().any(|it| it.kind == WarningKind::TimerBudget));
+        // Sequence numbers grow without bound, so no search sees every fair run.
+        assert!(matches!(without_timers.properties[2].verdict, Verdict::NotChecked(_)));
+        let too_large = checked("swim?n=4&q=none", "timer=3");
+        assert!(too_large.properties.iter().all(|it| matches!(it.verdict, Verdict::NotChecked(_))));
+    }
 }

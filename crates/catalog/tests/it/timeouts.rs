@@ -35,32 +35,6 @@ fn an_isolated_leader_steps_down_within_two_election_timeouts() {
 }
 
 #[test]
-fn waiting_for_a_long_timeout_is_no_stall() {
-    for protocol in SIBLINGS {
-        for settings in ["election=2000", "retry=2000", "election=60&spread=60&heartbeat=20"] {
-            let link = format!("{protocol}?{settings}&until=7000&q=10-0-wx1&f=0c2");
-            assert_eq!(runs::violated(&open(&link)), [""; 0], "{link}");
-            assert!(finished(&open(&link)).timeline().contains("x = 1 is written"), "{link}");
-        }
-    }
-}
-
-#[test]
-fn safety_does_not_depend_on_timeouts() {
-    let ranges =
-        [("election", 5, 200), ("spread", 0, 200), ("heartbeat", 5, 200), ("retry", 5, 200)];
-    for (protocol, seed) in SIBLINGS.into_iter().flat_map(|id| (0..20).map(move |seed| (id, seed)))
-    {
-        let scenario = generate::scenario(seed, &by_the_paper(runs::info(protocol), &ranges));
-        let player = finished(&scenario);
-        let properties = player.cluster().properties.iter().map(|text| text.property);
-        let mut safety = properties.filter(|property| property.kind == PropertyKind::Safety);
-        let violated = runs::violated_in(&*player);
-        assert!(!safety.any(|it| violated.contains(&it.name)), "{}", runs::link_of(&scenario));
-    }
-}
-
-#[test]
 fn files_name_timeouts_and_salt_only_when_they_are_set() {
     for (link, key, is_set) in [
         ("raft", "spread", false),
@@ -74,5 +48,36 @@ fn files_name_timeouts_and_salt_only_when_they_are_set() {
         assert_eq!(text.contains(&format!("\"{key}\":")), is_set, "{link}");
         let read = file::from_json(&text, PROTOCOLS).expect(link).scenario;
         assert_eq!(read.params, scenario.params, "{link}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn waiting_for_a_long_timeout_is_no_stall() {
+        for protocol in SIBLINGS {
+            for settings in ["election=2000", "retry=2000", "election=60&spread=60&heartbeat=20"] {
+                let link = format!("{protocol}?{settings}&until=7000&q=10-0-wx1&f=0c2");
+                assert_eq!(runs::violated(&open(&link)), [""; 0], "{link}");
+                assert!(finished(&open(&link)).timeline().contains("x = 1 is written"), "{link}");
+            }
+        }
+    }
+
+    #[test]
+    fn safety_does_not_depend_on_timeouts() {
+        let ranges =
+            [("election", 5, 200), ("spread", 0, 200), ("heartbeat", 5, 200), ("retry", 5, 200)];
+        for (protocol, seed) in
+            SIBLINGS.into_iter().flat_map(|id| (0..20).map(move |seed| (id, seed)))
+        {
+            let scenario = generate::scenario(seed, &by_the_paper(runs::info(protocol), &ranges));
+            let player = finished(&scenario);
+            let properties = player.cluster().properties.iter().map(|text| text.property);
+            let mut safety = properties.filter(|property| property.kind == PropertyKind::Safety);
+            let violated = runs::violated_in(&*player);
+            assert!(!safety.any(|it| violated.contains(&it.name)), "{}", runs::link_of(&scenario));
+        }
     }
 }

@@ -32,29 +32,6 @@ fn with_script(pairs: &str) -> String {
 }
 
 #[test]
-fn every_script_of_a_topic_has_a_name_of_its_own() {
-    let protocols = PROTOCOLS.iter().map(|info| info.id);
-    let others = ["sandbox", "gallery", "history", "code", "servers"];
-    let taken: Vec<&str> = protocols.chain(others).collect();
-    for sandbox in sandboxes() {
-        let name = sandbox.name;
-        assert!(!taken.contains(&name) && name.starts_with(char::is_alphabetic), "{name}");
-        assert!(catalog::entry(name).is_none() && !sandbox.stories.is_empty(), "{name}");
-        assert_eq!(Some(topic_name(sandbox.topic)), sandbox_of(sandbox.topic).map(|it| it.name));
-        let start = open(name);
-        assert!(own_scripts::rules(own_scripts::text(&start)).iter().all(|rule| rule.is_on));
-        assert!(["&e=5", "&e=6", "&e=7"].iter().any(|epoch| link_of(&start).ends_with(epoch)));
-        for id in sandbox.stories.iter().chain([&name]) {
-            assert_eq!(open(&format!("{id}.sandbox")), start, "{id}");
-        }
-    }
-    for entry in catalog::entries() {
-        let is_lesson = own_scripts::script_of(&(entry.make)()).is_some_and(own_scripts::is_lesson);
-        assert!(!is_lesson || sandbox_of(entry.id).is_some(), "{} needs a sandbox", entry.id);
-    }
-}
-
-#[test]
 fn the_constants_of_any_script_are_keys() {
     let scenario = open(&with_script("acks=1&set.seed=-4&word=b-c&nodes=2&seed=9"));
     let text = own_scripts::text(&scenario);
@@ -113,29 +90,6 @@ fn a_constant_never_hides_another_key() {
     }
 }
 
-#[test]
-fn an_older_link_starts_from_the_frozen_story_and_stays_what_it_was() {
-    for rewrite in &frozen::REWRITES {
-        let entries = || PROTOCOLS.iter().flat_map(|info| info.gallery).copied().flatten();
-        let copies = entries().filter_map(|entry| entry.id.strip_suffix(rewrite.suffix));
-        let copies: Vec<&str> = copies.collect();
-        let rewritten = entries().filter(|entry| rewrite.has(entry.id));
-        assert!(copies.iter().all(|id| rewrite.has(id)) && rewritten.count() == copies.len());
-        for id in copies {
-            let old = open(&format!("{id}?seed=8&e={}", rewrite.epoch - 1));
-            assert_eq!(old.base, Some(&*format!("{id}{}", rewrite.suffix)));
-            assert!(link_of(&old).starts_with(&format!("{id}?")), "{}", link_of(&old));
-            let saved = file::to_json(&catalog::validate(old.clone()).unwrap(), None, PROTOCOLS);
-            assert_eq!(file::from_json(&saved.unwrap(), PROTOCOLS).unwrap().scenario, old);
-
-            let typed = file::from_json(&format!(r#"{{"scenario": "{id}"}}"#), PROTOCOLS);
-            assert_eq!(typed.expect(id).scenario, open(id));
-            assert_eq!(open(id).base, Some(id));
-            link_of(&open(id));
-        }
-    }
-}
-
 mod thorough {
     use super::*;
 
@@ -162,6 +116,57 @@ mod thorough {
                         .unwrap();
                     assert!(link_of(&changed).len() < 500, "{id}?{pair}");
                 }
+            }
+        }
+    }
+
+    #[test]
+    fn every_script_of_a_topic_has_a_name_of_its_own() {
+        let protocols = PROTOCOLS.iter().map(|info| info.id);
+        let others = ["sandbox", "gallery", "history", "code", "servers"];
+        let taken: Vec<&str> = protocols.chain(others).collect();
+        for sandbox in sandboxes() {
+            let name = sandbox.name;
+            assert!(!taken.contains(&name) && name.starts_with(char::is_alphabetic), "{name}");
+            assert!(catalog::entry(name).is_none() && !sandbox.stories.is_empty(), "{name}");
+            assert_eq!(
+                Some(topic_name(sandbox.topic)),
+                sandbox_of(sandbox.topic).map(|it| it.name)
+            );
+            let start = open(name);
+            assert!(own_scripts::rules(own_scripts::text(&start)).iter().all(|rule| rule.is_on));
+            assert!(["&e=5", "&e=6", "&e=7"].iter().any(|epoch| link_of(&start).ends_with(epoch)));
+            for id in sandbox.stories.iter().chain([&name]) {
+                assert_eq!(open(&format!("{id}.sandbox")), start, "{id}");
+            }
+        }
+        for entry in catalog::entries() {
+            let is_lesson =
+                own_scripts::script_of(&(entry.make)()).is_some_and(own_scripts::is_lesson);
+            assert!(!is_lesson || sandbox_of(entry.id).is_some(), "{} needs a sandbox", entry.id);
+        }
+    }
+
+    #[test]
+    fn an_older_link_starts_from_the_frozen_story_and_stays_what_it_was() {
+        for rewrite in &frozen::REWRITES {
+            let entries = || PROTOCOLS.iter().flat_map(|info| info.gallery).copied().flatten();
+            let copies = entries().filter_map(|entry| entry.id.strip_suffix(rewrite.suffix));
+            let copies: Vec<&str> = copies.collect();
+            let rewritten = entries().filter(|entry| rewrite.has(entry.id));
+            assert!(copies.iter().all(|id| rewrite.has(id)) && rewritten.count() == copies.len());
+            for id in copies {
+                let old = open(&format!("{id}?seed=8&e={}", rewrite.epoch - 1));
+                assert_eq!(old.base, Some(&*format!("{id}{}", rewrite.suffix)));
+                assert!(link_of(&old).starts_with(&format!("{id}?")), "{}", link_of(&old));
+                let saved =
+                    file::to_json(&catalog::validate(old.clone()).unwrap(), None, PROTOCOLS);
+                assert_eq!(file::from_json(&saved.unwrap(), PROTOCOLS).unwrap().scenario, old);
+
+                let typed = file::from_json(&format!(r#"{{"scenario": "{id}"}}"#), PROTOCOLS);
+                assert_eq!(typed.expect(id).scenario, open(id));
+                assert_eq!(open(id).base, Some(id));
+                link_of(&open(id));
             }
         }
     }

@@ -208,22 +208,6 @@ fn only_heartbeats_are_hidden_in_the_diagram() {
 }
 
 #[test]
-fn hundreds_of_odd_types_and_lines_stay_text_in_every_export() {
-    let player = player("requests=0", |me, body| {
-        let types = (0..300).filter(|_| body["type"] == "topology" && me == "n0");
-        let bodies = types.map(|it| json!({"type": format!("\u{1b}[2J\n<b>{it}")}));
-        let messages = bodies.map(|body| send(me, &json!("n1"), body));
-        messages.chain([log("\u{1b}[2J\u{202e}")]).collect()
-    });
-    assert_eq!(player.cluster().message_kinds.last().unwrap().name, "other");
-    let exports = Format::ALL.map(|format| format.write(&player, 0..player.event_count()));
-    for text in exports.iter().chain([&player.timeline()]) {
-        assert!(!text.contains(['\u{1b}', '\u{202e}']));
-    }
-    assert_eq!(exports[3].lines().count(), player.event_count() as usize + 1);
-}
-
-#[test]
 fn logs_in_state_lines_fill_the_table() {
     let plain = player("", nothing);
     assert!(plain.logs(at_ms(&plain, 500)).is_none() && !plain.cluster().has_terms());
@@ -245,4 +229,24 @@ fn logs_in_state_lines_fill_the_table() {
     );
     assert_eq!(table.logs.leader().map(|it| (it.node, it.term)), Some((NodeId(0), 2)));
     assert!(player.cluster().has_terms());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn hundreds_of_odd_types_and_lines_stay_text_in_every_export() {
+        let player = player("requests=0", |me, body| {
+            let types = (0..300).filter(|_| body["type"] == "topology" && me == "n0");
+            let bodies = types.map(|it| json!({"type": format!("\u{1b}[2J\n<b>{it}")}));
+            let messages = bodies.map(|body| send(me, &json!("n1"), body));
+            messages.chain([log("\u{1b}[2J\u{202e}")]).collect()
+        });
+        assert_eq!(player.cluster().message_kinds.last().unwrap().name, "other");
+        let exports = Format::ALL.map(|format| format.write(&player, 0..player.event_count()));
+        for text in exports.iter().chain([&player.timeline()]) {
+            assert!(!text.contains(['\u{1b}', '\u{202e}']));
+        }
+        assert_eq!(exports[3].lines().count(), player.event_count() as usize + 1);
+    }
 }

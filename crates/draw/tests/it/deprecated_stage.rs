@@ -228,25 +228,6 @@ fn a_partitioned_leader_looks_like_one() {
     assert!(payloads.contains(&"write x=2") && payloads.contains(&"x=3"), "{payloads:?}");
 }
 
-#[test]
-fn a_broadcast_dies_as_one_and_marks_keep_apart() {
-    let player = finished(&open(THREE_WAY));
-    let mut merged = Vec::new();
-    for ms in (500..1_200).step_by(3) {
-        let drawn = Drawn::of_run(&*player, Time::from_ms(ms), Size::new(1400.0, 420.0), Lang::En);
-        drawn.assert_messages_die_at_the_first_crack(&format!("{ms} ms"));
-        let ends: Vec<Point> =
-            drawn.flights.iter().filter(|it| it.ends_at_crack).map(|it| it.end).collect();
-        for (a, b) in ends.iter().flat_map(|a| ends.iter().map(move |b| (a, b))) {
-            assert!(a.distance(*b) < 1e-6 || a.distance(*b) > MARK_SPACING - 1e-6, "{ms} ms");
-        }
-        let labels = drawn.flights.into_iter().filter_map(|flight| flight.label);
-        merged.extend(labels.map(|label| label.text).filter(|text| text.contains('×')));
-    }
-    assert!(merged.iter().any(|text| text == "PreVote ×6"), "{merged:?}");
-    assert!(merged.iter().any(|text| text == "Heartbeat ×3"), "{merged:?}");
-}
-
 fn stage_with(cluster: &ClusterInfo, roles: &[NodeRole], cuts: Vec<Link>, size: Size) -> Stage {
     let picture =
         Picture { nodes: vec![up(None, None); roles.len()], flying: vec![], cuts, partition: None };
@@ -385,5 +366,25 @@ mod thorough {
             blocked += drawn.assert_messages_die_at_the_first_crack(&case);
         }
         assert!(blocked > 2_000, "{blocked}");
+    }
+
+    #[test]
+    fn a_broadcast_dies_as_one_and_marks_keep_apart() {
+        let player = finished(&open(THREE_WAY));
+        let mut merged = Vec::new();
+        for ms in (500..1_200).step_by(3) {
+            let drawn =
+                Drawn::of_run(&*player, Time::from_ms(ms), Size::new(1400.0, 420.0), Lang::En);
+            drawn.assert_messages_die_at_the_first_crack(&format!("{ms} ms"));
+            let ends: Vec<Point> =
+                drawn.flights.iter().filter(|it| it.ends_at_crack).map(|it| it.end).collect();
+            for (a, b) in ends.iter().flat_map(|a| ends.iter().map(move |b| (a, b))) {
+                assert!(a.distance(*b) < 1e-6 || a.distance(*b) > MARK_SPACING - 1e-6, "{ms} ms");
+            }
+            let labels = drawn.flights.into_iter().filter_map(|flight| flight.label);
+            merged.extend(labels.map(|label| label.text).filter(|text| text.contains('×')));
+        }
+        assert!(merged.iter().any(|text| text == "PreVote ×6"), "{merged:?}");
+        assert!(merged.iter().any(|text| text == "Heartbeat ×3"), "{merged:?}");
     }
 }

@@ -89,51 +89,6 @@ fn samples() -> Vec<PlotData> {
 }
 
 #[test]
-fn no_text_collides_or_leaves_the_plot() {
-    for (index, data) in samples().iter().enumerate() {
-        for kind in PlotKind::ALL {
-            for (width, lang) in [(328.0, Lang::En), (328.0, Lang::Zh), (828.0, Lang::En)] {
-                let statistic = Statistic::default_for(data.measure);
-                let selected = data.mark(data.samples.len() / 2, statistic);
-                let scene = layout(&PlotSpec { data, kind, statistic, selected, width, lang });
-                let what = format!("sample {index}, {kind:?} at {width}");
-                assert!(scene.size.width == width || kind == PlotKind::HeatMap, "{what}");
-                assert_eq!(scene.cursor.is_some(), selected.is_some(), "{what}");
-                let bounds = Rect::new(-0.1, -0.1, scene.size.width + 0.2, scene.size.height + 0.2);
-                for (at, (_, label)) in scene.texts.iter().enumerate() {
-                    assert!(label.rect.is_inside(&bounds), "{what}: {label:?}");
-                    let hit = scene.texts[..at].iter().find(|it| it.1.rect.overlaps(&label.rect));
-                    assert_eq!(hit, None, "{what}: {label:?}");
-                }
-                let lines = scene.curves.iter().chain(&scene.bands).flat_map(|it| &it.points);
-                for point in lines.chain(scene.dots.iter().map(|dot| &dot.at)) {
-                    assert!(Rect::around(*point, 0.0, 0.0).is_inside(&bounds), "{what}: {point:?}");
-                }
-                assert!(scene.targets.iter().all(|it| data.find(it.mark).is_some()), "{what}");
-            }
-        }
-    }
-}
-
-#[test]
-fn a_click_on_a_curve_picks_the_run_that_is_drawn_there() {
-    let grid = grid(&["raft"], vec![axis("spread", [20, 100])]);
-    let data = data(&grid, Measure::Leader, 50, |at, seed| Some((seed * 7 % 50 + 9 * at) * 1000));
-    let plain = scene(&data, PlotKind::Cdf, None);
-    assert_eq!(
-        texts(&plain, |role| matches!(role, TextRole::Name(_))),
-        ["spread=20", "spread=100"]
-    );
-    assert!(plain.swatches.is_empty(), "labels are at the lines");
-    for mark in (0..2).flat_map(|setting| (1..=50).map(move |seed| Mark { setting, seed })) {
-        let cursor = scene(&data, PlotKind::Cdf, Some(mark)).cursor;
-        let Some(Cursor::Ring { at, .. }) = cursor else { panic!("{mark:?} has no ring") };
-        assert_eq!(plain.target_at(at).map(|target| target.mark), Some(mark));
-    }
-    assert_eq!(plain.target_at(Point::new(400.0, 0.0)), None);
-}
-
-#[test]
 fn runs_beyond_the_axis_are_counted_and_lead_to_the_worst() {
     let value = |_, seed| match seed {
         7 => None,
@@ -217,4 +172,59 @@ fn screen_readers_get_the_selected_run_and_a_table() {
     });
     assert!(page.contains("aria-valuetext=\"raft, seed 900: 900 ms, rank 900 of 1,000\""));
     assert!(page.contains("<td>500 ms (469–532 ms)</td>"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn no_text_collides_or_leaves_the_plot() {
+        for (index, data) in samples().iter().enumerate() {
+            for kind in PlotKind::ALL {
+                for (width, lang) in [(328.0, Lang::En), (328.0, Lang::Zh), (828.0, Lang::En)] {
+                    let statistic = Statistic::default_for(data.measure);
+                    let selected = data.mark(data.samples.len() / 2, statistic);
+                    let scene = layout(&PlotSpec { data, kind, statistic, selected, width, lang });
+                    let what = format!("sample {index}, {kind:?} at {width}");
+                    assert!(scene.size.width == width || kind == PlotKind::HeatMap, "{what}");
+                    assert_eq!(scene.cursor.is_some(), selected.is_some(), "{what}");
+                    let bounds =
+                        Rect::new(-0.1, -0.1, scene.size.width + 0.2, scene.size.height + 0.2);
+                    for (at, (_, label)) in scene.texts.iter().enumerate() {
+                        assert!(label.rect.is_inside(&bounds), "{what}: {label:?}");
+                        let hit =
+                            scene.texts[..at].iter().find(|it| it.1.rect.overlaps(&label.rect));
+                        assert_eq!(hit, None, "{what}: {label:?}");
+                    }
+                    let lines = scene.curves.iter().chain(&scene.bands).flat_map(|it| &it.points);
+                    for point in lines.chain(scene.dots.iter().map(|dot| &dot.at)) {
+                        assert!(
+                            Rect::around(*point, 0.0, 0.0).is_inside(&bounds),
+                            "{what}: {point:?}"
+                        );
+                    }
+                    assert!(scene.targets.iter().all(|it| data.find(it.mark).is_some()), "{what}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn a_click_on_a_curve_picks_the_run_that_is_drawn_there() {
+        let grid = grid(&["raft"], vec![axis("spread", [20, 100])]);
+        let data =
+            data(&grid, Measure::Leader, 50, |at, seed| Some((seed * 7 % 50 + 9 * at) * 1000));
+        let plain = scene(&data, PlotKind::Cdf, None);
+        assert_eq!(
+            texts(&plain, |role| matches!(role, TextRole::Name(_))),
+            ["spread=20", "spread=100"]
+        );
+        assert!(plain.swatches.is_empty(), "labels are at the lines");
+        for mark in (0..2).flat_map(|setting| (1..=50).map(move |seed| Mark { setting, seed })) {
+            let cursor = scene(&data, PlotKind::Cdf, Some(mark)).cursor;
+            let Some(Cursor::Ring { at, .. }) = cursor else { panic!("{mark:?} has no ring") };
+            assert_eq!(plain.target_at(at).map(|target| target.mark), Some(mark));
+        }
+        assert_eq!(plain.target_at(Point::new(400.0, 0.0)), None);
+    }
 }

@@ -194,17 +194,6 @@ fn it_is_told_in_words_and_numbers() {
 }
 
 #[test]
-fn a_large_ring_is_few_elements() {
-    for (nodes, points, keys) in [(100, 8, 2_000), (1_000, 128, 50_000), (1_000, 256, 50_000)] {
-        let text = render(ring(props(picture(nodes, points, keys), nodes, (860.0, 470.0))));
-        let drawn = text.split("<table").next().unwrap_or_default();
-        let elements = drawn.matches("<path").count() + drawn.matches("<text").count();
-        assert!(elements < 260, "{nodes} × {points}: {elements}");
-        assert!(text.len() < 500_000, "{nodes} × {points}: {} bytes", text.len());
-    }
-}
-
-#[test]
 fn what_is_under_the_pointer_is_told() {
     let (cluster, picture) = (cluster_info(5), picture(5, 8, 240));
     let told = |hit: Hit| ring_labels::hit(&cluster, &picture, hit, Lang::En);
@@ -244,4 +233,19 @@ fn an_empty_ring_is_drawn_too() {
     empty.change = None;
     let text = render(ring(RingProps { picture: Rc::new(empty), ..full }));
     assert!(text.contains("keys on 0 nodes"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_large_ring_is_few_elements() {
+        for (nodes, points, keys) in [(100, 8, 2_000), (1_000, 128, 50_000), (1_000, 256, 50_000)] {
+            let text = render(ring(props(picture(nodes, points, keys), nodes, (860.0, 470.0))));
+            let drawn = text.split("<table").next().unwrap_or_default();
+            let elements = drawn.matches("<path").count() + drawn.matches("<text").count();
+            assert!(elements < 260, "{nodes} × {points}: {elements}");
+            assert!(text.len() < 500_000, "{nodes} × {points}: {} bytes", text.len());
+        }
+    }
 }

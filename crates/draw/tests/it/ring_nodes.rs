@@ -47,27 +47,6 @@ fn texts(svg: &str) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn in_every_ring_story_each_node_has_a_share_and_no_text_is_small() {
-    let scenarios = catalog::entries().map(|entry| (entry.id, (entry.make)()));
-    for (id, scenario) in scenarios.filter(|(_, scenario)| scenario.protocol == "ring") {
-        let player = finished(&scenario);
-        for time in [1, 2, 3].map(|part| Time(scenario.until.us() * part / 3)) {
-            let svg = svg(&*player, time);
-            if player.picture(moment(&*player, time)).cuts.is_empty() {
-                let shares: Vec<u32> =
-                    texts(&svg).filter_map(|text| text.strip_suffix('%')?.parse().ok()).collect();
-                assert_eq!(shares.len(), player.cluster().nodes.len(), "{id} {time}");
-                assert!(shares.iter().sum::<u32>().abs_diff(100) <= 3, "{id} {time}: {shares:?}");
-            }
-            for rest in svg.split("font-size=\"").skip(1) {
-                let size = rest.split(['"', 'p']).next().and_then(|it| it.parse::<f64>().ok());
-                assert!(size.is_some_and(|size| size >= 12.0), "{id}: {size:?}");
-            }
-        }
-    }
-}
-
-#[test]
 fn in_a_partition_each_side_gives_all_keys_to_its_own_nodes() {
     let svg = svg(&*finished(&open(PARTITIONED)), Time::from_ms(3_000));
     let owners = |side: &str| -> Vec<bool> {
@@ -92,6 +71,35 @@ fn without_a_ring_every_key_lies_in_its_owners_bucket() {
             let dot = Rect::around(spot.at, 2.0 * field.moved_half, 2.0 * field.moved_half);
             assert!(dot.is_inside(&buckets.rects[key.owner.index()]), "{size:?}");
             assert!(field.spots[..index].iter().all(|other| other.at != spot.at), "{size:?}");
+        }
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn in_every_ring_story_each_node_has_a_share_and_no_text_is_small() {
+        let scenarios = catalog::entries().map(|entry| (entry.id, (entry.make)()));
+        for (id, scenario) in scenarios.filter(|(_, scenario)| scenario.protocol == "ring") {
+            let player = finished(&scenario);
+            for time in [1, 2, 3].map(|part| Time(scenario.until.us() * part / 3)) {
+                let svg = svg(&*player, time);
+                if player.picture(moment(&*player, time)).cuts.is_empty() {
+                    let shares: Vec<u32> = texts(&svg)
+                        .filter_map(|text| text.strip_suffix('%')?.parse().ok())
+                        .collect();
+                    assert_eq!(shares.len(), player.cluster().nodes.len(), "{id} {time}");
+                    assert!(
+                        shares.iter().sum::<u32>().abs_diff(100) <= 3,
+                        "{id} {time}: {shares:?}"
+                    );
+                }
+                for rest in svg.split("font-size=\"").skip(1) {
+                    let size = rest.split(['"', 'p']).next().and_then(|it| it.parse::<f64>().ok());
+                    assert!(size.is_some_and(|size| size >= 12.0), "{id}: {size:?}");
+                }
+            }
         }
     }
 }

@@ -66,26 +66,6 @@ fn the_result_depends_neither_on_batches_nor_on_reused_runs() {
 }
 
 #[test]
-fn the_luckiest_of_equal_settings_is_not_reported_as_better() {
-    let case = &cases("best_of_equals")[0];
-    let fails = |setting, seed| row(Measure::Stale, Some((random(seed, setting, 10) == 0).into()));
-    let (trials, mut seems, mut reported) = (8, 0.0, 0.0);
-    for first in (0..trials).map(|trial| trial * 10_000) {
-        let share = |setting| {
-            let rows: Vec<Row> = (first..first + 100).map(|seed| fails(setting, seed)).collect();
-            Sample::new(Measure::Stale, first, &rows).nonzero().len() as f64 / 100.0
-        };
-        seems += (0..32).map(share).fold(1.0, f64::min) / trials as f64;
-        let tuner = Tuner::new(goal("least-mean-stale"), &grid(32), first..first + 100);
-        let found = finish(tuner, 2000, &fails).winner.expect("a winner").found;
-        reported += found.estimate.expect("runs").value / trials as f64;
-    }
-    // Four standard errors of each mean.
-    assert!((seems - case["best_seems"].as_f64().expect("a share")).abs() < 0.017, "{seems}");
-    assert!((reported - case["true_share"].as_f64().expect("a share")).abs() < 0.014, "{reported}");
-}
-
-#[test]
 fn constraints_come_before_the_objective() {
     let run = |setting: usize, seed| {
         let mut row = valley_row(setting, seed);
@@ -179,4 +159,33 @@ fn a_setting_that_stalls_does_not_win_because_another_lacks_a_value() {
     assert_eq!(against(&same_median).headline().en, "Best setting: x=3");
     // A better value still wins.
     assert_eq!(against(&|_| both(Some(9), Some(5))).headline().en, "Best setting: x=1");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_luckiest_of_equal_settings_is_not_reported_as_better() {
+        let case = &cases("best_of_equals")[0];
+        let fails =
+            |setting, seed| row(Measure::Stale, Some((random(seed, setting, 10) == 0).into()));
+        let (trials, mut seems, mut reported) = (8, 0.0, 0.0);
+        for first in (0..trials).map(|trial| trial * 10_000) {
+            let share = |setting| {
+                let rows: Vec<Row> =
+                    (first..first + 100).map(|seed| fails(setting, seed)).collect();
+                Sample::new(Measure::Stale, first, &rows).nonzero().len() as f64 / 100.0
+            };
+            seems += (0..32).map(share).fold(1.0, f64::min) / trials as f64;
+            let tuner = Tuner::new(goal("least-mean-stale"), &grid(32), first..first + 100);
+            let found = finish(tuner, 2000, &fails).winner.expect("a winner").found;
+            reported += found.estimate.expect("runs").value / trials as f64;
+        }
+        // Four standard errors of each mean.
+        assert!((seems - case["best_seems"].as_f64().expect("a share")).abs() < 0.017, "{seems}");
+        assert!(
+            (reported - case["true_share"].as_f64().expect("a share")).abs() < 0.014,
+            "{reported}"
+        );
+    }
 }

@@ -113,29 +113,6 @@ fn what_a_search_could_not_do_is_known() {
     assert!(large.with_arbitrary(model.start().world.arbitrary_budget()).is_err());
 }
 
-#[test]
-fn the_interned_search_counts_bit_rot_like_the_plain_one() {
-    let mut compared = 0;
-    for seed in 0..30 {
-        let table = RuleTable::random(&mut Chance::new(seed));
-        let model = model(table, &[(CLIENT, 0)], "rot=1,crash=1");
-        let settings = Settings { states_max: SMALL, ..Settings::default() };
-        let mut plain = TypedExploration::on_one_thread(model.clone(), settings);
-        let mut interned = TypedExploration::of_protocol(model.clone(), settings);
-        if plain.run_to_end(1) == SearchStatus::Exhausted {
-            interned.run_to_end(1);
-            assert_eq!(interned.counts().distinct, plain.counts().distinct, "seed {seed}");
-            assert_eq!(interned.run(0), plain.run(0), "seed {seed}");
-            let settings = Settings { symmetry: true, relevant_only: true, ..settings };
-            let mut reduced = TypedExploration::of_protocol(model, settings);
-            reduced.run_to_end(1);
-            assert_eq!(reduced.run(0).is_some(), plain.run(0).is_some(), "seed {seed}");
-            compared += 1;
-        }
-    }
-    assert!(compared > 5, "{compared}");
-}
-
 /// The shortest violation in time, unless the search reaches its limit.
 fn in_time(model: &ProtocolModel<RuleTable>) -> Option<Option<Vec<Action<RuleTable>>>> {
     let settings =
@@ -197,5 +174,28 @@ mod thorough {
             }
             assert!(found >= 3 && replayed == found, "{budget}: {replayed} of {found}");
         }
+    }
+
+    #[test]
+    fn the_interned_search_counts_bit_rot_like_the_plain_one() {
+        let mut compared = 0;
+        for seed in 0..30 {
+            let table = RuleTable::random(&mut Chance::new(seed));
+            let model = model(table, &[(CLIENT, 0)], "rot=1,crash=1");
+            let settings = Settings { states_max: SMALL, ..Settings::default() };
+            let mut plain = TypedExploration::on_one_thread(model.clone(), settings);
+            let mut interned = TypedExploration::of_protocol(model.clone(), settings);
+            if plain.run_to_end(1) == SearchStatus::Exhausted {
+                interned.run_to_end(1);
+                assert_eq!(interned.counts().distinct, plain.counts().distinct, "seed {seed}");
+                assert_eq!(interned.run(0), plain.run(0), "seed {seed}");
+                let settings = Settings { symmetry: true, relevant_only: true, ..settings };
+                let mut reduced = TypedExploration::of_protocol(model, settings);
+                reduced.run_to_end(1);
+                assert_eq!(reduced.run(0).is_some(), plain.run(0).is_some(), "seed {seed}");
+                compared += 1;
+            }
+        }
+        assert!(compared > 5, "{compared}");
     }
 }

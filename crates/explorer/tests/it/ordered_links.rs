@@ -102,33 +102,6 @@ fn requests_to_one_node_keep_their_order() {
     assert!(is_violated(model([0, 1]).ordered(&Network::default())));
 }
 
-#[test]
-fn both_searches_find_the_same_states_on_ordered_links() {
-    let budgets = ["timer=1", "lose=1", "crash=1", "cut=1", "duplicate=1", "crash=2,restart=1"];
-    let (mut compared, mut exchanged) = (0, 0);
-    for seed in 0..90 {
-        let mut chance = Chance::new(seed);
-        let table = RuleTable { connections: seed % 3 == 0, ..RuleTable::random(&mut chance) };
-        let mut network = fifo();
-        if seed % 3 == 1 {
-            network.links.insert((CLIENT, SERVER), Network::default().default);
-        }
-        let requests = &[(SERVER, 0), (SERVER, 1)][..chance.between(1, 2) as usize];
-        let model = table.model(requests, chance.pick::<&str>(&budgets)).ordered(&network);
-        let settings = Settings { states_max: 1_000, ..Settings::default() };
-        let fast = result(TypedExploration::of_protocol(model.clone(), settings));
-        let Some((states, steps)) = fast else { continue };
-        let plain = result(TypedExploration::on_one_thread(model.clone(), settings));
-        assert_eq!(plain, fast, "seed {seed}");
-        let settings = Settings { symmetry: true, relevant_only: true, ..settings };
-        let few = result(TypedExploration::of_protocol(model, settings)).expect("no more states");
-        assert_eq!(few.1, steps, "seed {seed}");
-        compared += 1;
-        exchanged += u32::from(few.0 < states);
-    }
-    assert!(compared > 30 && exchanged > 2, "{compared} compared, {exchanged} reduced");
-}
-
 fn random_fault(chance: &mut Chance, nodes: u16) -> Fault {
     let (node, client) = (chance.node(nodes), NodeId(chance.between(1, nodes as u64 - 1) as u16));
     let (from, to) = if chance.one_in(2) { (SERVER, client) } else { (client, SERVER) };
@@ -180,4 +153,36 @@ fn every_timed_run_on_connections_is_a_path_of_the_model() {
         assert_eq!(in_flight, flying, "seed {seed}");
     }
     assert!(losses > 300, "{losses}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn both_searches_find_the_same_states_on_ordered_links() {
+        let budgets = ["timer=1", "lose=1", "crash=1", "cut=1", "duplicate=1", "crash=2,restart=1"];
+        let (mut compared, mut exchanged) = (0, 0);
+        for seed in 0..90 {
+            let mut chance = Chance::new(seed);
+            let table = RuleTable { connections: seed % 3 == 0, ..RuleTable::random(&mut chance) };
+            let mut network = fifo();
+            if seed % 3 == 1 {
+                network.links.insert((CLIENT, SERVER), Network::default().default);
+            }
+            let requests = &[(SERVER, 0), (SERVER, 1)][..chance.between(1, 2) as usize];
+            let model = table.model(requests, chance.pick::<&str>(&budgets)).ordered(&network);
+            let settings = Settings { states_max: 1_000, ..Settings::default() };
+            let fast = result(TypedExploration::of_protocol(model.clone(), settings));
+            let Some((states, steps)) = fast else { continue };
+            let plain = result(TypedExploration::on_one_thread(model.clone(), settings));
+            assert_eq!(plain, fast, "seed {seed}");
+            let settings = Settings { symmetry: true, relevant_only: true, ..settings };
+            let few =
+                result(TypedExploration::of_protocol(model, settings)).expect("no more states");
+            assert_eq!(few.1, steps, "seed {seed}");
+            compared += 1;
+            exchanged += u32::from(few.0 < states);
+        }
+        assert!(compared > 30 && exchanged > 2, "{compared} compared, {exchanged} reduced");
+    }
 }

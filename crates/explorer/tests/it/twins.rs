@@ -61,27 +61,6 @@ fn steps_of(
     steps
 }
 
-#[test]
-fn each_copy_continues_as_if_the_other_side_were_cut_off() {
-    let mut compared = 0;
-    for seed in 0..300 {
-        let mut chance = Chance::new(seed);
-        let (setup, at) = (random_setup(&mut chance), Time::from_ms(chance.between(1, 80)));
-        let (one, other) = (NodeId(1), NodeId(2));
-        let mut faults = vec![Fault::Twin { node: SERVER, side: vec![other] }];
-        // The clients never talk to each other, so a partition along the sides changes nothing.
-        faults.extend(chance.one_in(2).then(|| Fault::Partition { side: vec![other, TWIN] }));
-        let twinned = with_faults(&setup, at, faults);
-        for (copy, client, absent) in [(SERVER, one, other), (TWIN, other, one)] {
-            let alone = with_faults(&setup, at, vec![Fault::Partition { side: vec![absent] }]);
-            let expected = steps_of(&alone, [SERVER, client], at);
-            assert_eq!(steps_of(&twinned, [copy, client], at), expected, "seed {seed}");
-            compared += expected.len();
-        }
-    }
-    assert!(compared > 10_000, "{compared}");
-}
-
 fn random_fault(chance: &mut Chance) -> Fault {
     let [node, other] = [(); 2].map(|()| NodeId(chance.between(0, 4) as u16));
     let message = MessageName { from: node, to: other, nth: chance.between(1, 4) as u32 };
@@ -112,62 +91,6 @@ fn with_random_faults(seed: u64) -> SimulationConfig<RuleTable> {
 }
 
 #[test]
-fn timed_runs_are_paths_of_the_transition_relation() {
-    let (mut twins, mut lies) = (0, 0);
-    for seed in 0..300 {
-        let mut setup = with_random_faults(seed);
-        // Only the untimed world refuses messages on a connection before they are in flight.
-        setup.protocol.connections = false;
-        let requests = setup.requests.iter().map(|(_, node, request)| (*node, *request)).collect();
-        let order = LinkOrder::new(&setup.network, Default::default());
-        let (mut world, _) =
-            World::ordered(&setup.protocol, requests, FaultBudget::UNLIMITED, order);
-        world.reserve_twins(setup.twinned_nodes().len() as u16);
-        let mut simulation = Simulation::new(&setup);
-        simulation.record_actions();
-        for event in 0..EVENTS_MAX {
-            let Some(step) = simulation.step(&setup) else { break };
-            twins += u32::from(matches!(step.kind, EventKind::Twinned { .. }));
-            lies += u32::from(matches!(step.kind, EventKind::Lied { .. }));
-            for action in simulation.take_actions() {
-                if let Action::Request { node, request } = &action {
-                    assert!(world.upcoming().any(|it| it == (*node, request)), "seed {seed}");
-                }
-                world.apply(&setup.protocol, &action);
-            }
-            let timed = simulation.flights().map(|(_, flight)| &flight.envelope);
-            let untimed = world.in_flight().flat_map(|(it, n)| std::iter::repeat_n(it, n as usize));
-            let (mut timed, mut untimed): (Vec<_>, Vec<_>) = (timed.collect(), untimed.collect());
-            timed.sort();
-            untimed.sort();
-            // The first events send what all nodes have sent at their start.
-            assert!(event < 2 || timed == untimed, "seed {seed}: {timed:?} {untimed:?}");
-            assert_eq!(world.clone().for_timed_run(), *simulation.world(), "seed {seed}");
-        }
-    }
-    assert!(twins > 500 && lies > 30, "{twins} twins, {lies} lies");
-}
-
-#[test]
-fn an_edited_run_equals_a_new_one() {
-    for seed in 0..100 {
-        let setup = SimulationConfig { until: Time::from_ms(400), ..with_random_faults(seed) };
-        let mut edited = setup.clone();
-        edited.faults.remove(12 + seed as usize % 12);
-        let mut run = Run::new(setup).finish();
-        run.edit(edited.clone());
-        let (run, new) = (run.finish(), Run::new(edited).finish());
-        assert_eq!(run.trace().events, new.trace().events, "seed {seed}");
-        assert_eq!(run.trace().messages, new.trace().messages, "seed {seed}");
-        assert_eq!(run.trace().byzantine, new.trace().byzantine, "seed {seed}");
-        for applied in 1..run.event_count().min(60) {
-            let earlier = run.with_state_at(applied - 1, |sim, _| sim.world().clone());
-            run.with_state_at(applied, |_, before| assert_eq!(*before, earlier, "seed {seed}"));
-        }
-    }
-}
-
-#[test]
 fn a_fault_misses_a_twin_that_does_not_exist_yet() {
     let twin = Fault::Twin { node: SERVER, side: Vec::new() };
     let faults =
@@ -178,4 +101,88 @@ fn a_fault_misses_a_twin_that_does_not_exist_yet() {
     assert_eq!(hits, [false, true, false, true]);
     assert_eq!(run.setup().name(TWIN), "n0′");
     assert!(run.latest().world().node(SERVER).is_up());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn each_copy_continues_as_if_the_other_side_were_cut_off() {
+        let mut compared = 0;
+        for seed in 0..300 {
+            let mut chance = Chance::new(seed);
+            let (setup, at) = (random_setup(&mut chance), Time::from_ms(chance.between(1, 80)));
+            let (one, other) = (NodeId(1), NodeId(2));
+            let mut faults = vec![Fault::Twin { node: SERVER, side: vec![other] }];
+            // The clients never talk to each other, so a partition along the sides changes nothing.
+            faults.extend(chance.one_in(2).then(|| Fault::Partition { side: vec![other, TWIN] }));
+            let twinned = with_faults(&setup, at, faults);
+            for (copy, client, absent) in [(SERVER, one, other), (TWIN, other, one)] {
+                let alone = with_faults(&setup, at, vec![Fault::Partition { side: vec![absent] }]);
+                let expected = steps_of(&alone, [SERVER, client], at);
+                assert_eq!(steps_of(&twinned, [copy, client], at), expected, "seed {seed}");
+                compared += expected.len();
+            }
+        }
+        assert!(compared > 10_000, "{compared}");
+    }
+
+    #[test]
+    fn timed_runs_are_paths_of_the_transition_relation() {
+        let (mut twins, mut lies) = (0, 0);
+        for seed in 0..300 {
+            let mut setup = with_random_faults(seed);
+            // Only the untimed world refuses messages on a connection before they are in flight.
+            setup.protocol.connections = false;
+            let requests =
+                setup.requests.iter().map(|(_, node, request)| (*node, *request)).collect();
+            let order = LinkOrder::new(&setup.network, Default::default());
+            let (mut world, _) =
+                World::ordered(&setup.protocol, requests, FaultBudget::UNLIMITED, order);
+            world.reserve_twins(setup.twinned_nodes().len() as u16);
+            let mut simulation = Simulation::new(&setup);
+            simulation.record_actions();
+            for event in 0..EVENTS_MAX {
+                let Some(step) = simulation.step(&setup) else { break };
+                twins += u32::from(matches!(step.kind, EventKind::Twinned { .. }));
+                lies += u32::from(matches!(step.kind, EventKind::Lied { .. }));
+                for action in simulation.take_actions() {
+                    if let Action::Request { node, request } = &action {
+                        assert!(world.upcoming().any(|it| it == (*node, request)), "seed {seed}");
+                    }
+                    world.apply(&setup.protocol, &action);
+                }
+                let timed = simulation.flights().map(|(_, flight)| &flight.envelope);
+                let untimed =
+                    world.in_flight().flat_map(|(it, n)| std::iter::repeat_n(it, n as usize));
+                let (mut timed, mut untimed): (Vec<_>, Vec<_>) =
+                    (timed.collect(), untimed.collect());
+                timed.sort();
+                untimed.sort();
+                // The first events send what all nodes have sent at their start.
+                assert!(event < 2 || timed == untimed, "seed {seed}: {timed:?} {untimed:?}");
+                assert_eq!(world.clone().for_timed_run(), *simulation.world(), "seed {seed}");
+            }
+        }
+        assert!(twins > 500 && lies > 30, "{twins} twins, {lies} lies");
+    }
+
+    #[test]
+    fn an_edited_run_equals_a_new_one() {
+        for seed in 0..100 {
+            let setup = SimulationConfig { until: Time::from_ms(400), ..with_random_faults(seed) };
+            let mut edited = setup.clone();
+            edited.faults.remove(12 + seed as usize % 12);
+            let mut run = Run::new(setup).finish();
+            run.edit(edited.clone());
+            let (run, new) = (run.finish(), Run::new(edited).finish());
+            assert_eq!(run.trace().events, new.trace().events, "seed {seed}");
+            assert_eq!(run.trace().messages, new.trace().messages, "seed {seed}");
+            assert_eq!(run.trace().byzantine, new.trace().byzantine, "seed {seed}");
+            for applied in 1..run.event_count().min(60) {
+                let earlier = run.with_state_at(applied - 1, |sim, _| sim.world().clone());
+                run.with_state_at(applied, |_, before| assert_eq!(*before, earlier, "seed {seed}"));
+            }
+        }
+    }
 }

@@ -56,32 +56,6 @@ fn written(run: &Json, line: impl Fn(usize, &str, &Json, &Json) -> String) -> (S
     (text, lines)
 }
 
-/// As Jepsen logs them, and Porcupine's tests read them.
-#[test]
-#[ignore = "needs SPLITBRAIN_CORPUS"]
-fn logged_runs_of_etcd_break_at_the_known_line() {
-    let corpus = Corpus::open();
-    let culprits = corpus.json("histories/etcd_culprits.json");
-    let choices = Choices { failed_cas_found_another: true, ..Choices::default() };
-    for culprit in culprits["first_unexplained"].as_array().expect("a list") {
-        let name = culprit["name"].as_str().expect("a name");
-        let run = corpus.json(&format!("histories/recorded/{name}.json"));
-        let (log, lines) = written(&run, |process, kind, input, output| {
-            let function = input[0].as_str().expect("a function");
-            let value = match (function, kind) {
-                (_, "info") | ("read", "fail") => ":timed-out".to_string(),
-                ("cas", _) => format!("[{} {}]", input[1], input[2]),
-                ("write", _) => input[1].to_string(),
-                (_, "ok") => output.as_str().map_or_else(|| output.to_string(), String::from),
-                _ => "nil".to_string(),
-            };
-            format!("INFO  jepsen.util - {process}\t:{kind}\t:{function}\t{value}")
-        });
-        let event = culprit["event"].as_u64().map(|event| lines[event as usize]);
-        assert_eq!(broken_line(&judged_by(&log, &choices)), event, "{name}");
-    }
-}
-
 #[test]
 #[ignore = "needs SPLITBRAIN_CORPUS"]
 fn logged_runs_of_a_key_value_store_break_at_the_known_keys() {
@@ -135,14 +109,6 @@ fn check_transactions(file: &Json) {
             assert_eq!(verdict.standing == Status::Holds, holds, "{name}: {history}");
         }
     }
-}
-
-#[test]
-fn histories_have_their_verdicts_when_read_as_files() {
-    check_operations(&file("operations_random.json"));
-    check_operations(&file("objects_random.json"));
-    check_transactions(&file("transactions_random.json"));
-    check_transactions(&file("anomalies.json"));
 }
 
 #[test]
@@ -325,28 +291,67 @@ fn what_is_no_history_is_told_with_line_and_column() {
     }
 }
 
-/// Files come from strangers.
-#[test]
-fn damaged_histories_do_not_panic() {
-    let txn = "0 :invoke :txn [[:r 1 nil] [:append 1 2]]\n0 :ok :txn [[:r 1 []] [:append 1 2]]\n";
-    let queue =
-        "{\"ops\":[{\"p\":1,\"f\":\"enq\",\"v\":3,\"call\":0,\"ret\":1,\"status\":\"ok\"}]}";
-    for good in [STALE, txn, queue] {
-        let bytes = good.as_bytes();
-        for at in 0..bytes.len() {
-            for word in
-                ["", "[", "}", "\"", "\\", ":", "#_", "-1", "99999999999999999999", "\u{e9}"]
-            {
-                for end in [at, at + 1, (at + 9).min(bytes.len())] {
-                    let damaged = [&bytes[..at], word.as_bytes(), &bytes[end..]].concat();
-                    let damaged = String::from_utf8_lossy(&damaged);
-                    let _ = read(&damaged, None)
-                        .and_then(|history| ImportedHistory::new(history, &Choices::default()))
-                        .map(|judged| (judged.headline(), judged.span()));
+mod thorough {
+    use super::*;
+
+    /// As Jepsen logs them, and Porcupine's tests read them.
+    #[test]
+    #[ignore = "needs SPLITBRAIN_CORPUS"]
+    fn logged_runs_of_etcd_break_at_the_known_line() {
+        let corpus = Corpus::open();
+        let culprits = corpus.json("histories/etcd_culprits.json");
+        let choices = Choices { failed_cas_found_another: true, ..Choices::default() };
+        for culprit in culprits["first_unexplained"].as_array().expect("a list") {
+            let name = culprit["name"].as_str().expect("a name");
+            let run = corpus.json(&format!("histories/recorded/{name}.json"));
+            let (log, lines) = written(&run, |process, kind, input, output| {
+                let function = input[0].as_str().expect("a function");
+                let value = match (function, kind) {
+                    (_, "info") | ("read", "fail") => ":timed-out".to_string(),
+                    ("cas", _) => format!("[{} {}]", input[1], input[2]),
+                    ("write", _) => input[1].to_string(),
+                    (_, "ok") => output.as_str().map_or_else(|| output.to_string(), String::from),
+                    _ => "nil".to_string(),
+                };
+                format!("INFO  jepsen.util - {process}\t:{kind}\t:{function}\t{value}")
+            });
+            let event = culprit["event"].as_u64().map(|event| lines[event as usize]);
+            assert_eq!(broken_line(&judged_by(&log, &choices)), event, "{name}");
+        }
+    }
+
+    #[test]
+    fn histories_have_their_verdicts_when_read_as_files() {
+        check_operations(&file("operations_random.json"));
+        check_operations(&file("objects_random.json"));
+        check_transactions(&file("transactions_random.json"));
+        check_transactions(&file("anomalies.json"));
+    }
+
+    /// Files come from strangers.
+    #[test]
+    fn damaged_histories_do_not_panic() {
+        let txn =
+            "0 :invoke :txn [[:r 1 nil] [:append 1 2]]\n0 :ok :txn [[:r 1 []] [:append 1 2]]\n";
+        let queue =
+            "{\"ops\":[{\"p\":1,\"f\":\"enq\",\"v\":3,\"call\":0,\"ret\":1,\"status\":\"ok\"}]}";
+        for good in [STALE, txn, queue] {
+            let bytes = good.as_bytes();
+            for at in 0..bytes.len() {
+                for word in
+                    ["", "[", "}", "\"", "\\", ":", "#_", "-1", "99999999999999999999", "\u{e9}"]
+                {
+                    for end in [at, at + 1, (at + 9).min(bytes.len())] {
+                        let damaged = [&bytes[..at], word.as_bytes(), &bytes[end..]].concat();
+                        let damaged = String::from_utf8_lossy(&damaged);
+                        let _ = read(&damaged, None)
+                            .and_then(|history| ImportedHistory::new(history, &Choices::default()))
+                            .map(|judged| (judged.headline(), judged.span()));
+                    }
                 }
             }
         }
+        let deep = "[".repeat(1 << 20) + &"#_".repeat(1 << 20);
+        assert!(read(&deep, None).is_err() && read(&deep[1 << 20..], None).is_err());
     }
-    let deep = "[".repeat(1 << 20) + &"#_".repeat(1 << 20);
-    assert!(read(&deep, None).is_err() && read(&deep[1 << 20..], None).is_err());
 }

@@ -95,35 +95,39 @@ fn an_event_with_only_the_usual_fields_is_read_as_any_other_map() {
     }
 }
 
-#[test]
-fn generated_histories_are_read_the_same() {
-    let step = (0..3_usize, 0..OPERATIONS.len(), 0..2, 0..6_usize);
-    let change = prop::option::of((0..CHANGES.len(), any::<prop::sample::Index>()));
-    check(
-        600,
-        (prop::collection::vec(step, 2..24), change, 1..6_usize),
-        |(steps, change, at_once)| {
-            let mut pending = [None::<(usize, i32)>; 3];
-            let mut lines = Vec::new();
-            for (index, (process, operation, key, outcome)) in steps.into_iter().enumerate() {
-                let (kind, (operation, key)) = match pending[process].take() {
-                    Some(invoked) => (*["fail", "info"].get(outcome).unwrap_or(&"ok"), invoked),
-                    None => ("invoke", *pending[process].insert((operation, key))),
-                };
-                let [function, argument, result] = OPERATIONS[operation];
-                let value =
-                    if kind == "ok" { result } else { argument }.replace('k', &key.to_string());
-                lines.push(format!(
-                    "{{:index {index}, :time {index}0, :type :{kind}, :process {process}, \
-                 :f :{function}, :value {value}}}\n"
-                ));
-            }
-            if let Some((change, line)) = change {
-                let [old, new] = CHANGES[change];
-                let line = line.get_mut(&mut lines);
-                *line = line.replace(old, new);
-            }
-            assert!(compare(&lines.concat(), at_once) || change.is_some());
-        },
-    );
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn generated_histories_are_read_the_same() {
+        let step = (0..3_usize, 0..OPERATIONS.len(), 0..2, 0..6_usize);
+        let change = prop::option::of((0..CHANGES.len(), any::<prop::sample::Index>()));
+        check(
+            600,
+            (prop::collection::vec(step, 2..24), change, 1..6_usize),
+            |(steps, change, at_once)| {
+                let mut pending = [None::<(usize, i32)>; 3];
+                let mut lines = Vec::new();
+                for (index, (process, operation, key, outcome)) in steps.into_iter().enumerate() {
+                    let (kind, (operation, key)) = match pending[process].take() {
+                        Some(invoked) => (*["fail", "info"].get(outcome).unwrap_or(&"ok"), invoked),
+                        None => ("invoke", *pending[process].insert((operation, key))),
+                    };
+                    let [function, argument, result] = OPERATIONS[operation];
+                    let value =
+                        if kind == "ok" { result } else { argument }.replace('k', &key.to_string());
+                    lines.push(format!(
+                        "{{:index {index}, :time {index}0, :type :{kind}, :process {process}, \
+                     :f :{function}, :value {value}}}\n"
+                    ));
+                }
+                if let Some((change, line)) = change {
+                    let [old, new] = CHANGES[change];
+                    let line = line.get_mut(&mut lines);
+                    *line = line.replace(old, new);
+                }
+                assert!(compare(&lines.concat(), at_once) || change.is_some());
+            },
+        );
+    }
 }

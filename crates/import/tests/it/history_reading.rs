@@ -390,37 +390,6 @@ fn etcd_requests_are_split_by_key() {
     }
 }
 
-/// Each step lets one of three clients invoke an operation, or completes its pending one.
-#[test]
-fn a_history_has_the_same_verdict_when_each_client_writes_its_own_file() {
-    let steps = prop::collection::vec((0..3_u32, any::<bool>(), 0..3_u8), 1..24);
-    property::check(200, steps, |steps| {
-        let (mut pending, mut all, mut own) =
-            ([None; 3], String::new(), [const { String::new() }; 3]);
-        for (time, (client, is_write, value)) in steps.into_iter().enumerate() {
-            let slot = &mut pending[client as usize];
-            let (kind, (f, value)) = match slot.take() {
-                Some(("read", _)) => ("ok", ("read", value)),
-                Some(write) => ("ok", write),
-                None => {
-                    ("invoke", *slot.insert(if is_write { ("write", value) } else { ("read", 0) }))
-                }
-            };
-            let line = events(&[(client, kind, f, json!(value), json!(time))]);
-            all += &line;
-            own[client as usize] += &line;
-        }
-        let choices = Choices { initial: Form::Whole(0), ..Choices::default() };
-        let holds = |texts: &[&str]| {
-            let outcome = outcome(texts, &Options::default(), &choices);
-            assert!(!outcome.starts_with("refused"), "{outcome}");
-            outcome.starts_with("holds")
-        };
-        assert_eq!(holds(&[&own[0], &own[1], &own[2]]), holds(&[&all]));
-        assert_eq!(holds(&[&own.concat()]), holds(&[&all]));
-    });
-}
-
 #[test]
 fn times_that_cannot_be_compared_are_refused() {
     for [early, late] in [
@@ -464,5 +433,41 @@ fn read_uncommitted_forbids_only_write_cycles_and_values_from_nowhere() {
         ("txn [[:append :x 1]]; txn [[:append :x 1]]; txn [[:r :x [1 1]]]", "undecided"),
     ] {
         check_with(&[&in_turn(&format!("{dirty}; {operations}"))], &options, &choices, expected);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    /// Each step lets one of three clients invoke an operation, or completes its pending one.
+    #[test]
+    fn a_history_has_the_same_verdict_when_each_client_writes_its_own_file() {
+        let steps = prop::collection::vec((0..3_u32, any::<bool>(), 0..3_u8), 1..24);
+        property::check(200, steps, |steps| {
+            let (mut pending, mut all, mut own) =
+                ([None; 3], String::new(), [const { String::new() }; 3]);
+            for (time, (client, is_write, value)) in steps.into_iter().enumerate() {
+                let slot = &mut pending[client as usize];
+                let (kind, (f, value)) = match slot.take() {
+                    Some(("read", _)) => ("ok", ("read", value)),
+                    Some(write) => ("ok", write),
+                    None => (
+                        "invoke",
+                        *slot.insert(if is_write { ("write", value) } else { ("read", 0) }),
+                    ),
+                };
+                let line = events(&[(client, kind, f, json!(value), json!(time))]);
+                all += &line;
+                own[client as usize] += &line;
+            }
+            let choices = Choices { initial: Form::Whole(0), ..Choices::default() };
+            let holds = |texts: &[&str]| {
+                let outcome = outcome(texts, &Options::default(), &choices);
+                assert!(!outcome.starts_with("refused"), "{outcome}");
+                outcome.starts_with("holds")
+            };
+            assert_eq!(holds(&[&own[0], &own[1], &own[2]]), holds(&[&all]));
+            assert_eq!(holds(&[&own.concat()]), holds(&[&all]));
+        });
     }
 }

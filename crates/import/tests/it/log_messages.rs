@@ -76,30 +76,6 @@ fn ids_survive_loss_reordering_and_clock_skew() {
 }
 
 #[test]
-fn identical_messages_survive_loss_or_overlap() {
-    let lossy = messages(prop::option::weighted(0.7, 1..10_u64)).boxed();
-    let overlapping = messages(Just(Some(35))).boxed();
-    check(80, prop_oneof![lossy, overlapping], |mut messages| {
-        let latency = messages.iter().find_map(|message| message.2).or(Some(1));
-        messages.extend((0..NODES).map(|node| (node, 1, latency)));
-        let lines = lines(&messages);
-        let text = lines.iter().map(|Line { time, node, peer, is_send, .. }| {
-            format!(
-                "{time:06} LOG1 S{node} {} S{peer} heartbeat\n",
-                if *is_send { "->" } else { "<-" }
-            )
-        });
-        let source = Source::of_text("raft.log", &text.collect::<String>());
-        let reading =
-            source.read_with(&Options::default().with(Setting::Sender, "@text")).expect("a trace");
-        assert_arrows(&reading.trace, &lines);
-        let unmatched = reading.report.notes.iter().find(|note| note.kind == "unmatched_sends");
-        let lost = messages.iter().filter(|message| message.2.is_none()).count();
-        assert_eq!(unmatched.map_or(0, |note| note.count), lost);
-    });
-}
-
-#[test]
 fn an_impossible_order_loses_one_arrow_and_says_so() {
     let log = [("a", "from", "b"), ("a", "to", "b"), ("b", "from", "a"), ("b", "to", "a")]
         .map(|(node, way, peer)| format!("{}\n", json!({"node": node, way: peer})));
@@ -196,5 +172,34 @@ fn a_list_of_messages_has_arrows_except_for_those_that_it_calls_lost() {
     ] {
         let trace = Source::of_text("", &lines.replace("; ", "\n")).read().expect(lines);
         assert_eq!(trace.messages.len(), arrows, "{lines}");
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn identical_messages_survive_loss_or_overlap() {
+        let lossy = messages(prop::option::weighted(0.7, 1..10_u64)).boxed();
+        let overlapping = messages(Just(Some(35))).boxed();
+        check(80, prop_oneof![lossy, overlapping], |mut messages| {
+            let latency = messages.iter().find_map(|message| message.2).or(Some(1));
+            messages.extend((0..NODES).map(|node| (node, 1, latency)));
+            let lines = lines(&messages);
+            let text = lines.iter().map(|Line { time, node, peer, is_send, .. }| {
+                format!(
+                    "{time:06} LOG1 S{node} {} S{peer} heartbeat\n",
+                    if *is_send { "->" } else { "<-" }
+                )
+            });
+            let source = Source::of_text("raft.log", &text.collect::<String>());
+            let reading = source
+                .read_with(&Options::default().with(Setting::Sender, "@text"))
+                .expect("a trace");
+            assert_arrows(&reading.trace, &lines);
+            let unmatched = reading.report.notes.iter().find(|note| note.kind == "unmatched_sends");
+            let lost = messages.iter().filter(|message| message.2.is_none()).count();
+            assert_eq!(unmatched.map_or(0, |note| note.count), lost);
+        });
     }
 }

@@ -144,33 +144,6 @@ fn impossible_clocks_are_left_out() {
     }
 }
 
-/// Hiding events changes nothing of who could know of whom.
-#[test]
-fn what_is_left_of_a_trace_keeps_its_causes() {
-    for (round, scenario) in generated(40).filter(|s| s.protocol != "beacon").enumerate() {
-        let whole = read(&Format::ShiViz.write(&*finished(&scenario), 0..u32::MAX));
-        let kept: Vec<u32> = (0..whole.events.len() as u32)
-            .filter(|event| (event * 7 + round as u32) % 5 < 2)
-            .collect();
-        let left = whole.of(&kept);
-        assert_eq!(left.events.len(), kept.len());
-        for (index, event) in kept.iter().enumerate() {
-            let place = |of: Vec<u32>| -> Vec<u32> {
-                let places = of.iter().filter_map(|event| kept.binary_search(event).ok());
-                places.map(|place| place as u32).collect()
-            };
-            let (past, future) = whole.cone(*event);
-            assert_eq!(left.cone(index as u32), (place(past), place(future)), "{event}");
-            assert_eq!(left.events[index].number, *event);
-        }
-        for message in &left.messages {
-            let (from, to) =
-                (&left.events[message.from as usize], &left.events[message.to as usize]);
-            assert!(message.from < message.to && from.host != to.host && from.step < to.step);
-        }
-    }
-}
-
 #[test]
 fn states_have_a_lane_for_each_name() {
     let text = sample("lease.itf.json");
@@ -238,80 +211,6 @@ fn wrong_states_say_what_should_be_there() {
     }
     let deep = format!("{{\"states\": [{{\"x\": {}1{}}}]}}", "[".repeat(90), "]".repeat(90));
     assert_eq!(source(&deep).read().unwrap_err().to_string(), "a value is nested too deeply");
-}
-
-#[test]
-fn a_search_finds_words_fields_and_expressions() {
-    let trace = read(&sample("threads.log"));
-    assert_eq!(fields(&trace), ["host", "event", "level"]);
-    for (query, found) in [
-        ("", &[][..]),
-        ("  ", &[]),
-        ("commit", &[3]),
-        ("COMMIT", &[3]),
-        ("host:web", &[0, 2, 4]),
-        ("level:warn", &[2]),
-        ("-host:web begin", &[1]),
-        ("\"slow answer\"", &[2]),
-        ("\"answer slow\"", &[]),
-        ("host:web /^\\d+ ok$/", &[4]),
-        ("event:/^(post|commit)/", &[0, 3]),
-        ("/\\/order/", &[0]),
-        ("-info", &[2]),
-    ] {
-        assert_eq!(search(&trace, query), Ok(found.to_vec()), "{query}");
-    }
-    for (query, said) in [
-        ("\"slow", "unmatched quote or slash"),
-        ("/slow", "unmatched quote or slash"),
-        ("node:a", "unknown field \"node\" (known: host, event, level)"),
-        ("/(/", "invalid expression at character 1: a bracket is not closed"),
-    ] {
-        assert_eq!(search(&trace, query).expect_err(query).message().en, said);
-    }
-    assert!(search(&trace, &"a ".repeat(21)).is_err());
-    // All events share what an expression may take.
-    let slow: String = (1..5_000).map(|n| format!("aaaaaaaaaaaaaaaa\na {{\"a\":{n}}}\n")).collect();
-    let error = search(&read(&slow), "/(a*)*(a*)*b/").expect_err("too slow");
-    assert!(error.message().en.starts_with("the expression is too slow on this text"));
-}
-
-#[test]
-fn a_link_carries_all_of_a_trace_or_says_how_long_it_is() {
-    for (name, part) in [("threads.log", Some("second try")), ("lease.itf.json", None)] {
-        let source = Source { part: part.map(str::to_string), ..source(&sample(name)) };
-        let linked =
-            TraceLink { source, find: "a \"b c\"".to_string(), only: true, ..TraceLink::default() };
-        let payload = imported_trace::encode(&linked).expect("it fits");
-        assert!(payload.starts_with("2.") && payload.len() < 1_200, "{payload}");
-        let ours = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
-        assert!(payload.chars().all(ours) && payload.ends_with(|c: char| c.is_alphanumeric()));
-        assert_eq!(imported_trace::decode(&payload), Ok(linked.clone()));
-        let whole = format!("https://example.org/x/?lang=zh#{payload}&utm_source=chat");
-        assert_eq!(imported_trace::decode(&whole), Ok(linked));
-        for end in 0..payload.len() {
-            assert!(imported_trace::decode(&payload[..end]).is_err(), "{end}");
-        }
-        for at in 0..payload.len() {
-            let mut bytes = payload.clone().into_bytes();
-            bytes[at] = if bytes[at] == b'a' { b'b' } else { b'a' };
-            let changed = String::from_utf8(bytes).expect("ASCII");
-            assert!(imported_trace::decode(&changed).is_err(), "{at}");
-        }
-    }
-    let long = TraceLink { source: source(&TALK.repeat(3_000)), ..TraceLink::default() };
-    let error = imported_trace::encode(&long).expect_err("too long").to_string();
-    assert!(error.contains("the limit for a link is 262144"), "{error}");
-    // Short enough, but nothing that can be packed.
-    let mut noise = String::from("x\na {\"a\":1}\n");
-    let mut state = 1_u64;
-    while noise.len() < 150_000 {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
-        noise.push(char::from(33 + (state >> 33) as u8 % 90));
-    }
-    let long = TraceLink { source: source(&noise), ..TraceLink::default() };
-    let error = imported_trace::encode(&long).expect_err("too long").to_string();
-    assert!(error.contains("the limit for a link is 65536"), "{error}");
 }
 
 fn played(source: &Source) {
@@ -531,5 +430,111 @@ mod thorough {
                 }
             }
         }
+    }
+
+    /// Hiding events changes nothing of who could know of whom.
+    #[test]
+    fn what_is_left_of_a_trace_keeps_its_causes() {
+        for (round, scenario) in generated(40).filter(|s| s.protocol != "beacon").enumerate() {
+            let whole = read(&Format::ShiViz.write(&*finished(&scenario), 0..u32::MAX));
+            let kept: Vec<u32> = (0..whole.events.len() as u32)
+                .filter(|event| (event * 7 + round as u32) % 5 < 2)
+                .collect();
+            let left = whole.of(&kept);
+            assert_eq!(left.events.len(), kept.len());
+            for (index, event) in kept.iter().enumerate() {
+                let place = |of: Vec<u32>| -> Vec<u32> {
+                    let places = of.iter().filter_map(|event| kept.binary_search(event).ok());
+                    places.map(|place| place as u32).collect()
+                };
+                let (past, future) = whole.cone(*event);
+                assert_eq!(left.cone(index as u32), (place(past), place(future)), "{event}");
+                assert_eq!(left.events[index].number, *event);
+            }
+            for message in &left.messages {
+                let (from, to) =
+                    (&left.events[message.from as usize], &left.events[message.to as usize]);
+                assert!(message.from < message.to && from.host != to.host && from.step < to.step);
+            }
+        }
+    }
+
+    #[test]
+    fn a_search_finds_words_fields_and_expressions() {
+        let trace = read(&sample("threads.log"));
+        assert_eq!(fields(&trace), ["host", "event", "level"]);
+        for (query, found) in [
+            ("", &[][..]),
+            ("  ", &[]),
+            ("commit", &[3]),
+            ("COMMIT", &[3]),
+            ("host:web", &[0, 2, 4]),
+            ("level:warn", &[2]),
+            ("-host:web begin", &[1]),
+            ("\"slow answer\"", &[2]),
+            ("\"answer slow\"", &[]),
+            ("host:web /^\\d+ ok$/", &[4]),
+            ("event:/^(post|commit)/", &[0, 3]),
+            ("/\\/order/", &[0]),
+            ("-info", &[2]),
+        ] {
+            assert_eq!(search(&trace, query), Ok(found.to_vec()), "{query}");
+        }
+        for (query, said) in [
+            ("\"slow", "unmatched quote or slash"),
+            ("/slow", "unmatched quote or slash"),
+            ("node:a", "unknown field \"node\" (known: host, event, level)"),
+            ("/(/", "invalid expression at character 1: a bracket is not closed"),
+        ] {
+            assert_eq!(search(&trace, query).expect_err(query).message().en, said);
+        }
+        assert!(search(&trace, &"a ".repeat(21)).is_err());
+        // All events share what an expression may take.
+        let slow: String =
+            (1..5_000).map(|n| format!("aaaaaaaaaaaaaaaa\na {{\"a\":{n}}}\n")).collect();
+        let error = search(&read(&slow), "/(a*)*(a*)*b/").expect_err("too slow");
+        assert!(error.message().en.starts_with("the expression is too slow on this text"));
+    }
+
+    #[test]
+    fn a_link_carries_all_of_a_trace_or_says_how_long_it_is() {
+        for (name, part) in [("threads.log", Some("second try")), ("lease.itf.json", None)] {
+            let source = Source { part: part.map(str::to_string), ..source(&sample(name)) };
+            let linked = TraceLink {
+                source,
+                find: "a \"b c\"".to_string(),
+                only: true,
+                ..TraceLink::default()
+            };
+            let payload = imported_trace::encode(&linked).expect("it fits");
+            assert!(payload.starts_with("2.") && payload.len() < 1_200, "{payload}");
+            let ours = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
+            assert!(payload.chars().all(ours) && payload.ends_with(|c: char| c.is_alphanumeric()));
+            assert_eq!(imported_trace::decode(&payload), Ok(linked.clone()));
+            let whole = format!("https://example.org/x/?lang=zh#{payload}&utm_source=chat");
+            assert_eq!(imported_trace::decode(&whole), Ok(linked));
+            for end in 0..payload.len() {
+                assert!(imported_trace::decode(&payload[..end]).is_err(), "{end}");
+            }
+            for at in 0..payload.len() {
+                let mut bytes = payload.clone().into_bytes();
+                bytes[at] = if bytes[at] == b'a' { b'b' } else { b'a' };
+                let changed = String::from_utf8(bytes).expect("ASCII");
+                assert!(imported_trace::decode(&changed).is_err(), "{at}");
+            }
+        }
+        let long = TraceLink { source: source(&TALK.repeat(3_000)), ..TraceLink::default() };
+        let error = imported_trace::encode(&long).expect_err("too long").to_string();
+        assert!(error.contains("the limit for a link is 262144"), "{error}");
+        // Short enough, but nothing that can be packed.
+        let mut noise = String::from("x\na {\"a\":1}\n");
+        let mut state = 1_u64;
+        while noise.len() < 150_000 {
+            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+            noise.push(char::from(33 + (state >> 33) as u8 % 90));
+        }
+        let long = TraceLink { source: source(&noise), ..TraceLink::default() };
+        let error = imported_trace::encode(&long).expect_err("too long").to_string();
+        assert!(error.contains("the limit for a link is 65536"), "{error}");
     }
 }

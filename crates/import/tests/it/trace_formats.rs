@@ -271,29 +271,6 @@ fn the_log_s_own_time_is_the_axis() {
 }
 
 #[test]
-fn a_long_log_is_shown_in_windows_and_lanes() {
-    let log: String = (1..=50_000)
-        .map(|n| match n % 2 {
-            0 => format!("e{n}\na {{\"a\":{},\"b\":{}}}\n", n / 2, n / 2),
-            _ => format!("e{n}\nb {{\"a\":{},\"b\":{}}}\n", n / 2, n / 2 + 1),
-        })
-        .collect();
-    let trace = read(&text(&log));
-    assert_eq!((trace.events.len(), trace.messages.len()), (50_000, 49_999));
-    let part = trace.part(View { from: 29_000, ..View::default() }).expect("a part");
-    assert_eq!((part.events.len(), part.messages.len()), (20_000, 19_999));
-    assert_eq!((part.events[0].number, part.events[0].at), (29_000, 1_000));
-    let last = trace.part(View { from: 49_000, ..View::default() }).expect("a part");
-    assert_eq!(last.events[0].number, 30_000);
-    let lanes = ["a".to_string()];
-    let one = trace.part(View { lanes: &lanes, ..View::default() }).expect("a part");
-    assert_eq!((one.hosts.len(), one.events.len(), one.messages.len()), (1, 20_000, 0));
-    let lanes = ["a".to_string(), "b".to_string()];
-    let turned = trace.part(View { lanes: &lanes, ..View::default() }).expect("a part");
-    assert_eq!((turned.hosts.clone(), turned.events[0].host), (lanes.to_vec(), 1));
-}
-
-#[test]
 fn json_of_no_known_form_says_which_forms_are_known() {
     let error = text("{\"data\": 1, \"more\": []}").read().expect_err("no trace").to_string();
     assert!(error.contains("(with data, more)") && error.contains("OpenTelemetry"), "{error}");
@@ -311,4 +288,31 @@ fn what_a_log_lacks_is_named() {
     assert!(told[0].contains("line 11"), "{told:?}");
     assert!(told[1].contains("line 5: the clock {b 2}"), "{told:?}");
     assert!(told[2].starts_with("Event 2 of b is not in the log,"), "{told:?}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_long_log_is_shown_in_windows_and_lanes() {
+        let log: String = (1..=50_000)
+            .map(|n| match n % 2 {
+                0 => format!("e{n}\na {{\"a\":{},\"b\":{}}}\n", n / 2, n / 2),
+                _ => format!("e{n}\nb {{\"a\":{},\"b\":{}}}\n", n / 2, n / 2 + 1),
+            })
+            .collect();
+        let trace = read(&text(&log));
+        assert_eq!((trace.events.len(), trace.messages.len()), (50_000, 49_999));
+        let part = trace.part(View { from: 29_000, ..View::default() }).expect("a part");
+        assert_eq!((part.events.len(), part.messages.len()), (20_000, 19_999));
+        assert_eq!((part.events[0].number, part.events[0].at), (29_000, 1_000));
+        let last = trace.part(View { from: 49_000, ..View::default() }).expect("a part");
+        assert_eq!(last.events[0].number, 30_000);
+        let lanes = ["a".to_string()];
+        let one = trace.part(View { lanes: &lanes, ..View::default() }).expect("a part");
+        assert_eq!((one.hosts.len(), one.events.len(), one.messages.len()), (1, 20_000, 0));
+        let lanes = ["a".to_string(), "b".to_string()];
+        let turned = trace.part(View { lanes: &lanes, ..View::default() }).expect("a part");
+        assert_eq!((turned.hosts.clone(), turned.events[0].host), (lanes.to_vec(), 1));
+    }
 }

@@ -38,25 +38,6 @@ fn compare<O: Object + Debug>(
     assert!(holding >= 50 && failing > 50, "{holding} hold, {failing} fail");
 }
 
-#[test]
-fn small_histories_fail_where_the_definition_says() {
-    let found = || prop::option::weighted(0.67, 1..=2_i64);
-    let swap = (found(), found(), prop::bool::weighted(0.8))
-        .prop_map(|(from, to, succeeded)| CasRegister::CompareAndSet { from, to, succeeded });
-    let (read, write) = (found().prop_map(CasRegister::Read), found().prop_map(CasRegister::Write));
-    compare(prop_oneof![read, write, swap], |it, budget| bounded::register(it, None, budget));
-    let enqueue = (1..=2_i64).prop_map(Queue::Enqueue);
-    compare(prop_oneof![enqueue, found().prop_map(Queue::Dequeue)], bounded::queue);
-    let (push, length) = ((1..=2_i64).prop_map(Stack::Push), (0..=2_usize).prop_map(Stack::Length));
-    compare(prop_oneof![push, found().prop_map(Stack::Pop), length], bounded::stack);
-    let text = || prop::sample::select(&["", "a", "b", "ab"][..]).prop_map(String::from);
-    let (get, put) = (text().prop_map(Text::Get), text().prop_map(Text::Put));
-    let texts = prop_oneof![get, put, text().prop_map(Text::Append)];
-    compare(texts, |it, budget| bounded::text(it, "", budget));
-    let locks = prop_oneof![Just(Lock::Acquire), Just(Lock::Release)];
-    compare(locks, |it, budget| bounded::lock(it, Releaser::Owner, budget));
-}
-
 /// A linear congruential generator, for histories that are too long to shrink.
 pub struct Random(pub u64);
 
@@ -329,4 +310,29 @@ fn a_read_that_identifies_its_write_refutes_weak_levels_despite_repeated_values(
     }
     let open = levels[&Level::MonotonicReads].open().map(|open| open.cause);
     assert_eq!(open, Some(Cause::RepeatedValue { first: 0, second: 4 }));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn small_histories_fail_where_the_definition_says() {
+        let found = || prop::option::weighted(0.67, 1..=2_i64);
+        let swap = (found(), found(), prop::bool::weighted(0.8))
+            .prop_map(|(from, to, succeeded)| CasRegister::CompareAndSet { from, to, succeeded });
+        let (read, write) =
+            (found().prop_map(CasRegister::Read), found().prop_map(CasRegister::Write));
+        compare(prop_oneof![read, write, swap], |it, budget| bounded::register(it, None, budget));
+        let enqueue = (1..=2_i64).prop_map(Queue::Enqueue);
+        compare(prop_oneof![enqueue, found().prop_map(Queue::Dequeue)], bounded::queue);
+        let (push, length) =
+            ((1..=2_i64).prop_map(Stack::Push), (0..=2_usize).prop_map(Stack::Length));
+        compare(prop_oneof![push, found().prop_map(Stack::Pop), length], bounded::stack);
+        let text = || prop::sample::select(&["", "a", "b", "ab"][..]).prop_map(String::from);
+        let (get, put) = (text().prop_map(Text::Get), text().prop_map(Text::Put));
+        let texts = prop_oneof![get, put, text().prop_map(Text::Append)];
+        compare(texts, |it, budget| bounded::text(it, "", budget));
+        let locks = prop_oneof![Just(Lock::Acquire), Just(Lock::Release)];
+        compare(locks, |it, budget| bounded::lock(it, Releaser::Owner, budget));
+    }
 }

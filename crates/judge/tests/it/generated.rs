@@ -107,112 +107,6 @@ fn answered(operation: &Operation) -> Option<u32> {
     }
 }
 
-#[test]
-fn a_stronger_level_breaks_no_later() {
-    check(20_000, histories(TWO_KEYS), |operations| {
-        let verdicts = verdicts(&operations);
-        let place = |level: Level| {
-            let broken = broken(verdicts.of(level));
-            broken.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX)
-        };
-        let causal = place(Level::Causal);
-        assert!(place(Level::Linearizable) <= place(Level::Sequential));
-        assert!(place(Level::Sequential) <= causal);
-        assert!(Level::ALL[3..].iter().all(|level| causal <= place(*level)));
-    });
-}
-
-#[test]
-fn reasons_name_operations_that_prove_them() {
-    check(20_000, histories(TWO_KEYS), |operations| {
-        let verdicts = verdicts(&operations);
-        for level in Level::ALL {
-            let Some(broken) = verdicts.of(level).broken() else { continue };
-            let read = &operations[broken.operation];
-            match &broken.reason {
-                Reason::BothBefore([one, other]) => {
-                    assert_eq!(level, Level::Linearizable);
-                    let carried = |at: usize| operations[at].action.value();
-                    for Precedence { answered: earlier, asked } in [one, other] {
-                        let end = earlier.map(|at| answered(&operations[at]));
-                        assert!(end.is_none_or(|end| end < Some(operations[*asked].asked)));
-                        assert!(end.is_none_or(|end| end.is_some()));
-                    }
-                    assert_eq!(one.answered.and_then(carried), carried(other.asked));
-                    assert_eq!(other.answered.and_then(carried), carried(one.asked));
-                    assert_ne!(carried(one.asked), carried(other.asked));
-                }
-                Reason::Outdated { newer, known_by, shown_by } => {
-                    assert_eq!(operations[*newer].key, read.key);
-                    assert!(matches!(operations[*newer].action, Action::Write(_)));
-                    assert_eq!(operations[*known_by].session, read.session);
-                    assert!(*known_by <= broken.operation && !shown_by.is_empty());
-                }
-                Reason::NeverWritten => {}
-                Reason::FailedWrite(write) => {
-                    assert!(matches!(operations[*write].outcome, Outcome::Failed(_)));
-                }
-                Reason::Circle(circle) => {
-                    assert_eq!(level, Level::Sequential);
-                    let end = answered(read).expect("an answer");
-                    assert!(
-                        circle.len() > 1 && circle.iter().all(|at| operations[*at].asked < end)
-                    );
-                }
-                Reason::NoOrder => assert_eq!(level, Level::Sequential),
-                Reason::HeldBy(_) => panic!("a register is no lock"),
-            }
-        }
-    });
-}
-
-/// A read may return the value of a write that is invoked only later.
-#[test]
-fn reasons_name_only_operations_of_the_history() {
-    let assert_named_exist = |operations: &[Operation]| {
-        let verdicts = verdicts(operations);
-        for broken in Level::ALL.into_iter().filter_map(|level| verdicts.of(level).broken()) {
-            let mut named = vec![broken.operation];
-            match &broken.reason {
-                Reason::BothBefore(both) => {
-                    named.extend(both.iter().flat_map(|one| one.answered));
-                    named.extend(both.iter().map(|one| one.asked));
-                }
-                Reason::Outdated { newer, known_by, shown_by } => {
-                    named.extend([newer, known_by].into_iter().chain(shown_by));
-                }
-                Reason::FailedWrite(other) | Reason::HeldBy(other) => named.push(*other),
-                Reason::Circle(cycle) => named.extend(cycle),
-                Reason::NeverWritten | Reason::NoOrder => {}
-            }
-            assert!(named.iter().all(|at| *at < operations.len()), "{broken:?}");
-        }
-    };
-    let actions = [Action::Read(Some(1)), Action::Read(None), Action::Write(Some(1))];
-    let operation = |(action, asked): (Action, u32)| Operation {
-        session: 0,
-        key: 0,
-        action,
-        asked,
-        outcome: Outcome::Ok(asked + 1),
-    };
-    assert_named_exist(&Vec::from_iter(actions.into_iter().zip([0, 2, 4]).map(operation)));
-
-    let sources = prop::collection::vec(any::<Index>(), TWO_KEYS.operations);
-    check(5_000, (histories(TWO_KEYS), sources), |(mut operations, sources)| {
-        for (at, source) in (0..operations.len()).zip(sources) {
-            let of_key = operations.iter().filter(|other| other.key == operations[at].key);
-            let writes = of_key.filter(|other| matches!(other.action, Action::Write(_)));
-            let values: Vec<Value> =
-                writes.map(|write| write.action.value()).chain([None]).collect();
-            if let Action::Read(found) = &mut operations[at].action {
-                *found = *source.get(&values);
-            }
-        }
-        assert_named_exist(&operations);
-    });
-}
-
 /// Long histories of a register that works, except that a read now and then returns any earlier
 /// value.
 fn nearly_right() -> impl Strategy<Value = Vec<Operation>> {
@@ -273,23 +167,6 @@ fn long_histories_are_decided() {
     let verdicts = verdicts(&operations);
     assert!(broken(verdicts.of(Level::Linearizable)).is_some_and(|at| at < 200));
     assert_eq!(verdicts.strongest(), Some(Level::Sequential));
-}
-
-/// Whoever reads a file does not know what is in it.
-#[test]
-fn lists_that_are_no_histories_are_judged_too() {
-    let action =
-        (any::<bool>(), prop::option::weighted(0.85, 2..=12_i64)).prop_map(|(is_write, value)| {
-            if is_write { Action::Write(value) } else { Action::Read(value) }
-        });
-    let outcome = (ends(13), 0..=12_u32).prop_map(|(end, index)| end.at(index));
-    let operation = (0..3_u32, 0..2_u32, action, 0..=12_u32, outcome).prop_map(
-        |(session, key, action, asked, outcome)| Operation { session, key, action, asked, outcome },
-    );
-    check(20_000, up_to(8, operation), |operations| {
-        verdicts(&operations);
-        linearization(&operations, &BTreeMap::new(), u32::MAX);
-    });
 }
 
 mod thorough {
@@ -416,6 +293,136 @@ mod thorough {
                 }
             }
             assert_eq!(found, expected);
+        });
+    }
+
+    #[test]
+    fn a_stronger_level_breaks_no_later() {
+        check(20_000, histories(TWO_KEYS), |operations| {
+            let verdicts = verdicts(&operations);
+            let place = |level: Level| {
+                let broken = broken(verdicts.of(level));
+                broken.and_then(|at| answered(&operations[at])).unwrap_or(u32::MAX)
+            };
+            let causal = place(Level::Causal);
+            assert!(place(Level::Linearizable) <= place(Level::Sequential));
+            assert!(place(Level::Sequential) <= causal);
+            assert!(Level::ALL[3..].iter().all(|level| causal <= place(*level)));
+        });
+    }
+
+    #[test]
+    fn reasons_name_operations_that_prove_them() {
+        check(20_000, histories(TWO_KEYS), |operations| {
+            let verdicts = verdicts(&operations);
+            for level in Level::ALL {
+                let Some(broken) = verdicts.of(level).broken() else { continue };
+                let read = &operations[broken.operation];
+                match &broken.reason {
+                    Reason::BothBefore([one, other]) => {
+                        assert_eq!(level, Level::Linearizable);
+                        let carried = |at: usize| operations[at].action.value();
+                        for Precedence { answered: earlier, asked } in [one, other] {
+                            let end = earlier.map(|at| answered(&operations[at]));
+                            assert!(end.is_none_or(|end| end < Some(operations[*asked].asked)));
+                            assert!(end.is_none_or(|end| end.is_some()));
+                        }
+                        assert_eq!(one.answered.and_then(carried), carried(other.asked));
+                        assert_eq!(other.answered.and_then(carried), carried(one.asked));
+                        assert_ne!(carried(one.asked), carried(other.asked));
+                    }
+                    Reason::Outdated { newer, known_by, shown_by } => {
+                        assert_eq!(operations[*newer].key, read.key);
+                        assert!(matches!(operations[*newer].action, Action::Write(_)));
+                        assert_eq!(operations[*known_by].session, read.session);
+                        assert!(*known_by <= broken.operation && !shown_by.is_empty());
+                    }
+                    Reason::NeverWritten => {}
+                    Reason::FailedWrite(write) => {
+                        assert!(matches!(operations[*write].outcome, Outcome::Failed(_)));
+                    }
+                    Reason::Circle(circle) => {
+                        assert_eq!(level, Level::Sequential);
+                        let end = answered(read).expect("an answer");
+                        assert!(
+                            circle.len() > 1 && circle.iter().all(|at| operations[*at].asked < end)
+                        );
+                    }
+                    Reason::NoOrder => assert_eq!(level, Level::Sequential),
+                    Reason::HeldBy(_) => panic!("a register is no lock"),
+                }
+            }
+        });
+    }
+
+    /// A read may return the value of a write that is invoked only later.
+    #[test]
+    fn reasons_name_only_operations_of_the_history() {
+        let assert_named_exist = |operations: &[Operation]| {
+            let verdicts = verdicts(operations);
+            for broken in Level::ALL.into_iter().filter_map(|level| verdicts.of(level).broken()) {
+                let mut named = vec![broken.operation];
+                match &broken.reason {
+                    Reason::BothBefore(both) => {
+                        named.extend(both.iter().flat_map(|one| one.answered));
+                        named.extend(both.iter().map(|one| one.asked));
+                    }
+                    Reason::Outdated { newer, known_by, shown_by } => {
+                        named.extend([newer, known_by].into_iter().chain(shown_by));
+                    }
+                    Reason::FailedWrite(other) | Reason::HeldBy(other) => named.push(*other),
+                    Reason::Circle(cycle) => named.extend(cycle),
+                    Reason::NeverWritten | Reason::NoOrder => {}
+                }
+                assert!(named.iter().all(|at| *at < operations.len()), "{broken:?}");
+            }
+        };
+        let actions = [Action::Read(Some(1)), Action::Read(None), Action::Write(Some(1))];
+        let operation = |(action, asked): (Action, u32)| Operation {
+            session: 0,
+            key: 0,
+            action,
+            asked,
+            outcome: Outcome::Ok(asked + 1),
+        };
+        assert_named_exist(&Vec::from_iter(actions.into_iter().zip([0, 2, 4]).map(operation)));
+
+        let sources = prop::collection::vec(any::<Index>(), TWO_KEYS.operations);
+        check(5_000, (histories(TWO_KEYS), sources), |(mut operations, sources)| {
+            for (at, source) in (0..operations.len()).zip(sources) {
+                let of_key = operations.iter().filter(|other| other.key == operations[at].key);
+                let writes = of_key.filter(|other| matches!(other.action, Action::Write(_)));
+                let values: Vec<Value> =
+                    writes.map(|write| write.action.value()).chain([None]).collect();
+                if let Action::Read(found) = &mut operations[at].action {
+                    *found = *source.get(&values);
+                }
+            }
+            assert_named_exist(&operations);
+        });
+    }
+
+    /// Whoever reads a file does not know what is in it.
+    #[test]
+    fn lists_that_are_no_histories_are_judged_too() {
+        let action = (any::<bool>(), prop::option::weighted(0.85, 2..=12_i64)).prop_map(
+            |(is_write, value)| {
+                if is_write { Action::Write(value) } else { Action::Read(value) }
+            },
+        );
+        let outcome = (ends(13), 0..=12_u32).prop_map(|(end, index)| end.at(index));
+        let operation = (0..3_u32, 0..2_u32, action, 0..=12_u32, outcome).prop_map(
+            |(session, key, action, asked, outcome)| Operation {
+                session,
+                key,
+                action,
+                asked,
+                outcome,
+            },
+        );
+        check(20_000, up_to(8, operation), |operations| {
+            verdicts(&operations);
+            linearization(&operations, &BTreeMap::new(), u32::MAX);
         });
     }
 }

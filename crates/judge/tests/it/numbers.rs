@@ -210,42 +210,6 @@ fn halves(operations: &[Operation], has_foresight: bool) -> (Vec<Operation>, Vec
     (named, sources)
 }
 
-#[test]
-fn sessions_of_numbers_break_where_their_definitions_say() {
-    let (mut decided, mut broken_count) = (0, 0);
-    check(1_500, addition_first(), |calls| {
-        let (operations, _) = run(&calls);
-        let operations = &operations[..operations.len().min(7)];
-        let verdicts = judge(operations, &BTreeMap::new());
-        for level in &Level::ALL[2..] {
-            let verdict = verdicts.of(*level);
-            if *verdict == Verdict::NotDecided {
-                continue;
-            }
-            let holds = |place, has_foresight| {
-                let (mut named, sources) = halves(&history_until(operations, place), has_foresight);
-                holds_somehow(&mut named, &sources, 0, *level)
-            };
-            decided += 1;
-            let Some(broken) = verdict.broken() else {
-                assert!(holds(u32::MAX, true), "{level:?}: {operations:#?}");
-                continue;
-            };
-            broken_count += 1;
-            let end = answered(&operations[broken.operation]).expect("an answer");
-            assert!(!holds(end, false), "{level:?}: {operations:#?}");
-            // What an open update will have found is known from its answer on.
-            let is_open = |operation: &Operation| {
-                let is_update = matches!(operation.action, Action::Update(..));
-                is_update && operation.asked < end && answered(operation) >= Some(end)
-            };
-            let holds_before = end == 0 || holds(end - 1, true) || operations.iter().any(is_open);
-            assert!(holds_before, "{level:?}: {operations:#?}");
-        }
-    });
-    assert!(decided > 4_000 && broken_count > 300, "{broken_count} of {decided} broken");
-}
-
 mod thorough {
     use super::*;
 
@@ -272,5 +236,43 @@ mod thorough {
             });
             assert!(broken > 1_000, "{broken} are not linearizable");
         }
+    }
+
+    #[test]
+    fn sessions_of_numbers_break_where_their_definitions_say() {
+        let (mut decided, mut broken_count) = (0, 0);
+        check(1_500, addition_first(), |calls| {
+            let (operations, _) = run(&calls);
+            let operations = &operations[..operations.len().min(7)];
+            let verdicts = judge(operations, &BTreeMap::new());
+            for level in &Level::ALL[2..] {
+                let verdict = verdicts.of(*level);
+                if *verdict == Verdict::NotDecided {
+                    continue;
+                }
+                let holds = |place, has_foresight| {
+                    let (mut named, sources) =
+                        halves(&history_until(operations, place), has_foresight);
+                    holds_somehow(&mut named, &sources, 0, *level)
+                };
+                decided += 1;
+                let Some(broken) = verdict.broken() else {
+                    assert!(holds(u32::MAX, true), "{level:?}: {operations:#?}");
+                    continue;
+                };
+                broken_count += 1;
+                let end = answered(&operations[broken.operation]).expect("an answer");
+                assert!(!holds(end, false), "{level:?}: {operations:#?}");
+                // What an open update will have found is known from its answer on.
+                let is_open = |operation: &Operation| {
+                    let is_update = matches!(operation.action, Action::Update(..));
+                    is_update && operation.asked < end && answered(operation) >= Some(end)
+                };
+                let holds_before =
+                    end == 0 || holds(end - 1, true) || operations.iter().any(is_open);
+                assert!(holds_before, "{level:?}: {operations:#?}");
+            }
+        });
+        assert!(decided > 4_000 && broken_count > 300, "{broken_count} of {decided} broken");
     }
 }

@@ -85,28 +85,6 @@ fn compare<O: Object + Clone + Debug>(action: impl Strategy<Value = O>) -> u64 {
     holding
 }
 
-/// Sessions acquire and release in turn, and go on only when they are answered.
-#[test]
-fn locks_break_where_the_general_search_says() {
-    let mut holding = 0;
-    let histories = calls(3, 10, Just((Lock::Acquire, End::Ok))).prop_map(|mut calls| {
-        let mut has_lock = [false; 3];
-        for call in &mut calls {
-            let has_lock = &mut has_lock[call.session as usize];
-            call.what.0 = if *has_lock { Lock::Release } else { Lock::Acquire };
-            *has_lock = !*has_lock;
-        }
-        history(&calls, 16)
-    });
-    check(20_000, histories, |operations| {
-        let found = broken(&judge_locks(&operations));
-        let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
-        assert_eq!(found, searched);
-        holding += u32::from(found.is_none());
-    });
-    assert!(holding > 100, "{holding}");
-}
-
 mod thorough {
     use super::*;
 
@@ -130,5 +108,27 @@ mod thorough {
             1 => (0..=2_usize).prop_map(Stack::Length),
         ]);
         assert!(registers.min(queues).min(stacks) > 100, "{registers}, {queues}, {stacks}");
+    }
+
+    /// Sessions acquire and release in turn, and go on only when they are answered.
+    #[test]
+    fn locks_break_where_the_general_search_says() {
+        let mut holding = 0;
+        let histories = calls(3, 10, Just((Lock::Acquire, End::Ok))).prop_map(|mut calls| {
+            let mut has_lock = [false; 3];
+            for call in &mut calls {
+                let has_lock = &mut has_lock[call.session as usize];
+                call.what.0 = if *has_lock { Lock::Release } else { Lock::Acquire };
+                *has_lock = !*has_lock;
+            }
+            history(&calls, 16)
+        });
+        check(20_000, histories, |operations| {
+            let found = broken(&judge_locks(&operations));
+            let searched = broken(&search::linearizable(&operations, &BTreeMap::new()));
+            assert_eq!(found, searched);
+            holding += u32::from(found.is_none());
+        });
+        assert!(holding > 100, "{holding}");
     }
 }

@@ -161,24 +161,6 @@ fn long_run(transactions: usize, lists: u32) -> Vec<Transaction> {
 }
 
 #[test]
-fn explanations_are_true_and_as_short_as_possible() {
-    let mut lengths = BTreeMap::new();
-    check(1_000, small_runs(false), |transactions| {
-        for level in Level::ALL {
-            let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
-            if let Verdict::Broken(Violation::Cycle(cycle)) = verdict {
-                let case = || format!("{level:?} {cycle:?}");
-                assert!(cycles::is_proof(&transactions, level, &cycle), "{}", case());
-                let shortest = cycles::shortest(&transactions, level);
-                assert_eq!(shortest, Some(cycle.len()), "{}", case());
-                *lengths.entry(cycle.len()).or_insert(0) += 1;
-            }
-        }
-    });
-    assert!(lengths.len() > 1, "all have the same length: {lengths:?}");
-}
-
-#[test]
 fn write_skew_is_explained_by_what_both_missed() {
     let accesses = |found, written| {
         vec![Access::Read { key: found, version: None }, Access::Write { key: written, version: 1 }]
@@ -198,20 +180,6 @@ fn write_skew_is_explained_by_what_both_missed() {
 }
 
 #[test]
-fn a_stronger_level_implies_the_weaker_ones() {
-    for has_lists in [false, true] {
-        check(1_000, small_runs(has_lists), |transactions| {
-            let verdict = |level| judge(&transactions, VersionOrder::Unknown, level, BUDGET);
-            for level in Level::ALL.into_iter().filter(|level| verdict(*level) == Verdict::Holds) {
-                for weaker in level.implies() {
-                    assert_eq!(verdict(*weaker), Verdict::Holds, "{level:?}");
-                }
-            }
-        });
-    }
-}
-
-#[test]
 fn a_small_budget_leaves_verdicts_open_but_never_wrong() {
     let mut undecided = 0;
     check(500, small_runs(false), |transactions| {
@@ -224,38 +192,6 @@ fn a_small_budget_leaves_verdicts_open_but_never_wrong() {
         }
     });
     assert!(undecided > 100, "{undecided}");
-}
-
-#[test]
-fn the_first_unexplained_answer_is_found() {
-    check(500, small_runs(false), |transactions| {
-        for level in Level::ALL {
-            let answers = transactions.iter().filter_map(|transaction| match transaction.outcome {
-                Outcome::Ok(end) => Some(end),
-                _ => None,
-            });
-            let is_broken = |answer: &u32| {
-                let known = history_until(&transactions, *answer);
-                judge(&known, VersionOrder::Numbered, level, BUDGET) != Verdict::Holds
-            };
-            let first = answers.filter(is_broken).min();
-            let found = first_illegal_response(&transactions, VersionOrder::Numbered, level);
-            assert_eq!(found, first, "{level:?}");
-        }
-    });
-}
-
-#[test]
-fn one_stale_read_among_thousands_is_found() {
-    let mut transactions = long_run(5_000, 0);
-    let verdicts = judge_all(&transactions, VersionOrder::Numbered, BUDGET);
-    assert!(verdicts.values().all(|verdict| *verdict == Verdict::Holds), "{verdicts:?}");
-    transactions[4_000].accesses.insert(0, Access::Read { key: 0, version: None });
-    let level = Level::StrictSerializable;
-    let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
-    assert!(matches!(verdict, Verdict::Broken(Violation::Cycle(cycle)) if cycle.len() == 2));
-    let answer = first_illegal_response(&transactions, VersionOrder::Numbered, level);
-    assert_eq!(answer.map(Outcome::Ok), Some(transactions[4_000].outcome));
 }
 
 #[test]
@@ -287,5 +223,72 @@ mod thorough {
         }
         let rarest = broken.iter().chain(&holding).min();
         assert!(rarest > Some(&50), "{broken:?} {holding:?}");
+    }
+
+    #[test]
+    fn explanations_are_true_and_as_short_as_possible() {
+        let mut lengths = BTreeMap::new();
+        check(1_000, small_runs(false), |transactions| {
+            for level in Level::ALL {
+                let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
+                if let Verdict::Broken(Violation::Cycle(cycle)) = verdict {
+                    let case = || format!("{level:?} {cycle:?}");
+                    assert!(cycles::is_proof(&transactions, level, &cycle), "{}", case());
+                    let shortest = cycles::shortest(&transactions, level);
+                    assert_eq!(shortest, Some(cycle.len()), "{}", case());
+                    *lengths.entry(cycle.len()).or_insert(0) += 1;
+                }
+            }
+        });
+        assert!(lengths.len() > 1, "all have the same length: {lengths:?}");
+    }
+
+    #[test]
+    fn a_stronger_level_implies_the_weaker_ones() {
+        for has_lists in [false, true] {
+            check(1_000, small_runs(has_lists), |transactions| {
+                let verdict = |level| judge(&transactions, VersionOrder::Unknown, level, BUDGET);
+                for level in
+                    Level::ALL.into_iter().filter(|level| verdict(*level) == Verdict::Holds)
+                {
+                    for weaker in level.implies() {
+                        assert_eq!(verdict(*weaker), Verdict::Holds, "{level:?}");
+                    }
+                }
+            });
+        }
+    }
+
+    #[test]
+    fn the_first_unexplained_answer_is_found() {
+        check(500, small_runs(false), |transactions| {
+            for level in Level::ALL {
+                let answers =
+                    transactions.iter().filter_map(|transaction| match transaction.outcome {
+                        Outcome::Ok(end) => Some(end),
+                        _ => None,
+                    });
+                let is_broken = |answer: &u32| {
+                    let known = history_until(&transactions, *answer);
+                    judge(&known, VersionOrder::Numbered, level, BUDGET) != Verdict::Holds
+                };
+                let first = answers.filter(is_broken).min();
+                let found = first_illegal_response(&transactions, VersionOrder::Numbered, level);
+                assert_eq!(found, first, "{level:?}");
+            }
+        });
+    }
+
+    #[test]
+    fn one_stale_read_among_thousands_is_found() {
+        let mut transactions = long_run(5_000, 0);
+        let verdicts = judge_all(&transactions, VersionOrder::Numbered, BUDGET);
+        assert!(verdicts.values().all(|verdict| *verdict == Verdict::Holds), "{verdicts:?}");
+        transactions[4_000].accesses.insert(0, Access::Read { key: 0, version: None });
+        let level = Level::StrictSerializable;
+        let verdict = judge(&transactions, VersionOrder::Numbered, level, BUDGET);
+        assert!(matches!(verdict, Verdict::Broken(Violation::Cycle(cycle)) if cycle.len() == 2));
+        let answer = first_illegal_response(&transactions, VersionOrder::Numbered, level);
+        assert_eq!(answer.map(Outcome::Ok), Some(transactions[4_000].outcome));
     }
 }

@@ -13,17 +13,6 @@ use crate::harness::{assert_holds, kind, options, raw, report, violation};
 use crate::nodes::{self, Bug};
 
 #[test]
-fn a_crash_keeps_only_what_was_synced() {
-    let kill =
-        Options { rate_millihertz: 100_000, ..options(Workload::UniqueIds, &[Nemesis::Kill]) };
-    assert_holds(&kill, &nodes::ids(Bug::None));
-    let kill = Options { time_limit_ms: 12_000, ..kill };
-    assert_eq!(violation(&kill, &nodes::ids(Bug::NoFsync)).kind, DuplicateId);
-    let disk_loss = Options { nemeses: vec![Nemesis::DiskLoss], ..kill };
-    assert_eq!(violation(&disk_loss, &nodes::ids(Bug::None)).kind, DuplicateId);
-}
-
-#[test]
 fn a_restarted_node_must_answer_init_again() {
     let launcher = raw(|(): &mut (), node, message| {
         if node.launch.incarnation == 0 {
@@ -76,31 +65,6 @@ fn arrivals(faults: &str, link: [&str; 2]) -> Vec<u64> {
         _ => false,
     };
     log(faults).into_iter().filter(is_on_link).map(|entry| entry.time_us / 100_000).collect()
-}
-
-#[test]
-fn each_fault_changes_the_pings_as_it_should() {
-    let all: &[u64] = &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
-    for (faults, expected) in [
-        ("", all),
-        ("partition:n0@250-650", &[1, 2, 7, 8, 9, 10]),
-        ("partition:n2@250-650", all),
-        ("one-way:n0+n1@250-650", &[1, 2, 7, 8, 9, 10]),
-        ("one-way:n1+n0@250-650", all),
-        ("cut:n1+n0@250-850 partition:n0@350-450", &[1, 2, 9, 10]),
-        ("kill:n1@250-650", &[1, 2, 7, 8, 9, 10]),
-        ("pause:n1@250-550", &[1, 2, 5, 5, 5, 6, 7, 8, 9, 10]),
-        ("pause:n1@150-850 kill:n1@350-550", &[1, 8, 8, 8, 9, 10]),
-        ("clock-drift:n0:500@0-1050", &[1, 3, 5, 7, 9]),
-        ("clock-jump:n0:-5000@250-650", all),
-        ("slow-link:n0+n1:200@250-350", &[1, 2, 5, 5, 5, 6, 7, 8, 9, 10]),
-        ("loss:100@250-650", &[1, 2, 7, 8, 9, 10]),
-        ("duplicate:100@250-350", &[1, 2, 3, 3, 4, 5, 6, 7, 8, 9, 10]),
-    ] {
-        assert_eq!(arrivals(faults, ["n0", "n1"]), expected, "{faults}");
-    }
-    assert!(arrivals("slow-node:n1:200@0-1050", ["n0", "n1"]).len() < 5);
-    assert_ne!(arrivals("reorder:500@0-1050", ["n0", "n1"]), all);
 }
 
 #[test]
@@ -179,4 +143,44 @@ fn requests_to_a_crashed_node_fail_at_once_and_unsent_ones_are_counted() {
     let crashed = run("kill:n0@100-4000");
     assert!(crashed.statistics.operations.failed > 20 && crashed.remarks.is_empty(), "{crashed}");
     assert!(run("pause:n0@100-4000").remarks[0].contains("never sent"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_crash_keeps_only_what_was_synced() {
+        let kill =
+            Options { rate_millihertz: 100_000, ..options(Workload::UniqueIds, &[Nemesis::Kill]) };
+        assert_holds(&kill, &nodes::ids(Bug::None));
+        let kill = Options { time_limit_ms: 12_000, ..kill };
+        assert_eq!(violation(&kill, &nodes::ids(Bug::NoFsync)).kind, DuplicateId);
+        let disk_loss = Options { nemeses: vec![Nemesis::DiskLoss], ..kill };
+        assert_eq!(violation(&disk_loss, &nodes::ids(Bug::None)).kind, DuplicateId);
+    }
+
+    #[test]
+    fn each_fault_changes_the_pings_as_it_should() {
+        let all: &[u64] = &[1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+        for (faults, expected) in [
+            ("", all),
+            ("partition:n0@250-650", &[1, 2, 7, 8, 9, 10]),
+            ("partition:n2@250-650", all),
+            ("one-way:n0+n1@250-650", &[1, 2, 7, 8, 9, 10]),
+            ("one-way:n1+n0@250-650", all),
+            ("cut:n1+n0@250-850 partition:n0@350-450", &[1, 2, 9, 10]),
+            ("kill:n1@250-650", &[1, 2, 7, 8, 9, 10]),
+            ("pause:n1@250-550", &[1, 2, 5, 5, 5, 6, 7, 8, 9, 10]),
+            ("pause:n1@150-850 kill:n1@350-550", &[1, 8, 8, 8, 9, 10]),
+            ("clock-drift:n0:500@0-1050", &[1, 3, 5, 7, 9]),
+            ("clock-jump:n0:-5000@250-650", all),
+            ("slow-link:n0+n1:200@250-350", &[1, 2, 5, 5, 5, 6, 7, 8, 9, 10]),
+            ("loss:100@250-650", &[1, 2, 7, 8, 9, 10]),
+            ("duplicate:100@250-350", &[1, 2, 3, 3, 4, 5, 6, 7, 8, 9, 10]),
+        ] {
+            assert_eq!(arrivals(faults, ["n0", "n1"]), expected, "{faults}");
+        }
+        assert!(arrivals("slow-node:n1:200@0-1050", ["n0", "n1"]).len() < 5);
+        assert_ne!(arrivals("reorder:500@0-1050", ["n0", "n1"]), all);
+    }
 }

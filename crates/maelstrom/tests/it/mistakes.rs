@@ -143,16 +143,21 @@ fn babbler(workload: Workload) -> Rc<dyn Launcher> {
     })
 }
 
-#[test]
-fn random_responses_are_judged_without_a_panic() {
-    let cases =
-        Workload::ALL.iter().flat_map(|workload| (0..13).map(move |seed| (*workload, seed)));
-    for (workload, seed) in cases {
-        let consistency_models = vec![Consistency::ALL[seed % Consistency::ALL.len()]];
-        let options = Options { time_limit_ms: 400, consistency_models, ..options(workload, &[]) };
-        let report = report(&options, seed as u64, &babbler(workload));
-        let is_malformed =
-            matches!(&report.verdict, Verdict::Violated(it) if it.kind == MalformedResponse);
-        assert!(!is_malformed && report.to_string().contains("operations"), "{report}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn random_responses_are_judged_without_a_panic() {
+        let cases =
+            Workload::ALL.iter().flat_map(|workload| (0..13).map(move |seed| (*workload, seed)));
+        for (workload, seed) in cases {
+            let consistency_models = vec![Consistency::ALL[seed % Consistency::ALL.len()]];
+            let options =
+                Options { time_limit_ms: 400, consistency_models, ..options(workload, &[]) };
+            let report = report(&options, seed as u64, &babbler(workload));
+            let is_malformed =
+                matches!(&report.verdict, Verdict::Violated(it) if it.kind == MalformedResponse);
+            assert!(!is_malformed && report.to_string().contains("operations"), "{report}");
+        }
     }
 }

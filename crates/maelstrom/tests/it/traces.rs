@@ -86,38 +86,42 @@ fn a_node_that_exits_is_blamed_in_the_event_with_its_last_words() {
     assert_eq!(trace.violation_event, Some(event));
 }
 
-#[test]
-fn a_long_run_is_checked_whole_and_traced_in_part() {
-    let launcher = program(|(): &mut (), node, message| {
-        node.tick_us = Some(30);
-        node.outputs.push(Output::Stderr(b"\n".into()));
-        if kind(message) != "tick" {
-            node.reply(message, json!({"messages": []}));
-        }
-    });
-    let options = options(Workload::Broadcast, &[]);
-    let options = Options { node_count: 1, max_events: Some(1_000_000), ..options };
-    let plan = Plan::parse(&options, 1, "end=500").unwrap();
-    let trace = trace(&plan, launcher);
-    assert!(matches!(trace.report.verdict, Verdict::Violated(_)), "{}", trace.report);
-    assert_eq!((trace.is_partial, trace.events.len()), (true, TRACE_EVENTS_MAX));
-    assert_eq!(trace.violation_event, Some(TRACE_EVENTS_MAX as u32 - 1));
-    assert_eq!(trace.evidence.last(), Some(&None));
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn large_lines_are_shortened_so_that_the_end_of_the_run_fits() {
-    let launcher = program(|(): &mut (), node, message| {
-        let line = "x".repeat(20_000) + "\n";
-        node.outputs.extend((0..60).map(|_| Output::Stderr(line.clone().into())));
-        node.reply(message, json!({"echo": message["body"]["echo"]}));
-    });
-    let options = Options { time_limit_ms: 2_000, ..options(Workload::Echo, &[]) };
-    let plan = Plan::new(&options, 1).unwrap();
-    let trace = trace(&plan, launcher);
-    let lengths: Vec<usize> = trace.stderr().map(|(.., line)| line.len()).collect();
-    assert!(trace.stderr().all(|(.., line)| line.ends_with("… (20000 bytes)")));
-    assert!(lengths[0] > 16_000 && lengths[lengths.len() - 1] < 300);
-    assert!(!trace.is_partial && lengths.iter().sum::<usize>() < TRACE_BYTES_MAX);
-    assert_eq!(trace.report.verdict, run(&plan, nodes::echo()).verdict);
+    #[test]
+    fn a_long_run_is_checked_whole_and_traced_in_part() {
+        let launcher = program(|(): &mut (), node, message| {
+            node.tick_us = Some(30);
+            node.outputs.push(Output::Stderr(b"\n".into()));
+            if kind(message) != "tick" {
+                node.reply(message, json!({"messages": []}));
+            }
+        });
+        let options = options(Workload::Broadcast, &[]);
+        let options = Options { node_count: 1, max_events: Some(1_000_000), ..options };
+        let plan = Plan::parse(&options, 1, "end=500").unwrap();
+        let trace = trace(&plan, launcher);
+        assert!(matches!(trace.report.verdict, Verdict::Violated(_)), "{}", trace.report);
+        assert_eq!((trace.is_partial, trace.events.len()), (true, TRACE_EVENTS_MAX));
+        assert_eq!(trace.violation_event, Some(TRACE_EVENTS_MAX as u32 - 1));
+        assert_eq!(trace.evidence.last(), Some(&None));
+    }
+
+    #[test]
+    fn large_lines_are_shortened_so_that_the_end_of_the_run_fits() {
+        let launcher = program(|(): &mut (), node, message| {
+            let line = "x".repeat(20_000) + "\n";
+            node.outputs.extend((0..60).map(|_| Output::Stderr(line.clone().into())));
+            node.reply(message, json!({"echo": message["body"]["echo"]}));
+        });
+        let options = Options { time_limit_ms: 2_000, ..options(Workload::Echo, &[]) };
+        let plan = Plan::new(&options, 1).unwrap();
+        let trace = trace(&plan, launcher);
+        let lengths: Vec<usize> = trace.stderr().map(|(.., line)| line.len()).collect();
+        assert!(trace.stderr().all(|(.., line)| line.ends_with("… (20000 bytes)")));
+        assert!(lengths[0] > 16_000 && lengths[lengths.len() - 1] < 300);
+        assert!(!trace.is_partial && lengths.iter().sum::<usize>() < TRACE_BYTES_MAX);
+        assert_eq!(trace.report.verdict, run(&plan, nodes::echo()).verdict);
+    }
 }

@@ -136,27 +136,6 @@ fn isolation(workload: Workload, model: Consistency) -> Options {
 }
 
 #[test]
-fn transactions() {
-    use Consistency::{ReadCommitted, ReadUncommitted, Serializable, StrictSerializable};
-    for workload in [Workload::TxnListAppend, Workload::TxnRwRegister] {
-        let all = Options {
-            consistency_models: Consistency::ALL.to_vec(),
-            ..options(workload, &[Partition])
-        };
-        assert_holds(&all, &nodes::transactions(Bug::None));
-        for (bug, weaker, stronger) in [
-            (Bug::StaleSnapshot, Serializable, StrictSerializable),
-            (Bug::NoSharing, ReadUncommitted, Serializable),
-            (Bug::FalseError, ReadUncommitted, ReadCommitted),
-        ] {
-            assert_holds(&isolation(workload, weaker), &nodes::transactions(bug));
-            let found = violation(&isolation(workload, stronger), &nodes::transactions(bug));
-            assert!(found.kind == IsolationAnomaly && found.evidence.len() >= 2);
-        }
-    }
-}
-
-#[test]
 fn read_uncommitted_forbids_dirty_writes_and_invented_values() {
     let lists = isolation(Workload::TxnListAppend, Consistency::ReadUncommitted);
     let lists = Options { node_count: 1, concurrency: Some(4), ..lists };
@@ -270,4 +249,29 @@ fn stale_and_dirty_reads_name_the_write() {
     let texts = (0..60).map(|seed| report(&lists, seed, &nodes::interleaving()).to_string());
     let texts: Vec<_> = texts.filter(|text| text.contains("its own writes")).collect();
     assert!(!texts.is_empty() && texts.iter().all(|it| it.contains(" wrote the ")), "{texts:?}");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn transactions() {
+        use Consistency::{ReadCommitted, ReadUncommitted, Serializable, StrictSerializable};
+        for workload in [Workload::TxnListAppend, Workload::TxnRwRegister] {
+            let all = Options {
+                consistency_models: Consistency::ALL.to_vec(),
+                ..options(workload, &[Partition])
+            };
+            assert_holds(&all, &nodes::transactions(Bug::None));
+            for (bug, weaker, stronger) in [
+                (Bug::StaleSnapshot, Serializable, StrictSerializable),
+                (Bug::NoSharing, ReadUncommitted, Serializable),
+                (Bug::FalseError, ReadUncommitted, ReadCommitted),
+            ] {
+                assert_holds(&isolation(workload, weaker), &nodes::transactions(bug));
+                let found = violation(&isolation(workload, stronger), &nodes::transactions(bug));
+                assert!(found.kind == IsolationAnomaly && found.evidence.len() >= 2);
+            }
+        }
+    }
 }

@@ -73,14 +73,6 @@ fn pbft_rejects_replicas_that_it_does_not_have() {
 }
 
 #[test]
-fn corrupt_log_entries() {
-    let keys = ["policy", "n", "terms", "entries", "rots"].map(|key| (key, key));
-    for case in read("damage.json")["log"].as_array().expect("cases") {
-        check(&format!("raft-rot{}", settings(case, &keys)), case);
-    }
-}
-
-#[test]
 fn write_hole() {
     let sizes = ["k", "writes", "crashes", "losses"].map(|key| (key, key));
     for case in read("damage.json")["stripe"].as_array().expect("cases") {
@@ -115,5 +107,13 @@ mod thorough {
             }
         }
         assert_eq!(cases, 56);
+    }
+
+    #[test]
+    fn corrupt_log_entries() {
+        let keys = ["policy", "n", "terms", "entries", "rots"].map(|key| (key, key));
+        for case in read("damage.json")["log"].as_array().expect("cases") {
+            check(&format!("raft-rot{}", settings(case, &keys)), case);
+        }
     }
 }

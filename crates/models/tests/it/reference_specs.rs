@@ -159,30 +159,6 @@ fn raft_elections_with_broken_rules() {
 }
 
 #[test]
-fn paxos() {
-    let published = [
-        ("acceptors=1 values=1 ballots=2", (25, 82, 9)),
-        ("acceptors=1 values=2 ballots=2", (45, 158, 9)),
-        ("acceptors=1 values=2 ballots=3", (275, 1333, 13)),
-        ("acceptors=2 values=1 ballots=2", (81, 326, 13)),
-        ("acceptors=2 values=2 ballots=2", (145, 611, 13)),
-        ("acceptors=3 values=1 ballots=1", (41, 168, 9)),
-        ("acceptors=3 values=2 ballots=1", (73, 314, 9)),
-        ("acceptors=3 values=3 ballots=1", (105, 460, 9)),
-        ("acceptors=3 values=1 ballots=2", (1681, 9903, 17)),
-        ("acceptors=3 values=2 ballots=2", (3921, 23563, 17)),
-        ("acceptors=3 values=1 ballots=3", (68921, 497494, 25)),
-        ("acceptors=5 values=1 ballots=1", (545, 3626, 13)),
-        ("acceptors=5 values=2 ballots=1", (1057, 7138, 13)),
-    ];
-    for (sizes, published) in published {
-        assert_eq!(counts(&format!("paxos {sizes}")), published, "{sizes}");
-    }
-    assert_eq!(steps("paxos", "chosen"), Some(6));
-    assert_eq!(steps("paxos acceptors=5 ballots=1", "chosen"), Some(8));
-}
-
-#[test]
 fn paxos_with_quorums_apart() {
     assert_eq!(counts("paxos q1=3 q2=1").0, 513);
     assert_eq!(counts("paxos q1=1 q2=3").0, 12513);
@@ -249,30 +225,6 @@ fn two_phase_commit_with_a_backup() {
 }
 
 #[test]
-fn atomic_commitment_by_broadcast() {
-    let published = [(1, (80, 146, 9)), (2, (1832, 5212, 15)), (3, (54944, 218352, 21))];
-    for (n, published) in published {
-        let spec = format!("acp n={n}");
-        assert_eq!(in_numbers(&*explored(&spec)), published, "{spec}");
-        assert_eq!(steps(&spec, "agreement"), None, "{spec}");
-        assert_eq!(steps(&spec, "not-blocked"), Some(n + 2), "{spec}");
-    }
-    assert_eq!(counts("acp n=1 broadcast=forward"), (102, 196, 10));
-    let (distinct, _, depth) = counts("acp n=2 broadcast=forward");
-    assert_eq!((distinct, depth), (4284, 19), "TLC counts its steps otherwise");
-    assert_eq!(steps("acp n=2 mutant=decide-first", "agreement"), Some(12));
-}
-
-/// Sizes that `benches/explore` counts with crate `stateright`, too.
-#[test]
-fn large_sizes() {
-    assert_eq!(counts("2pc n=7").0, 296_448);
-    if slow::is_asked_for() {
-        assert_eq!(explored_on(2, "paxos-clients clients=3").counts().distinct, 1_194_428);
-    }
-}
-
-#[test]
 fn small_models_from_a_library() {
     for values in [1, 3, 20] {
         assert_eq!(counts(&format!("consensus values={values}")).0, values + 1);
@@ -302,32 +254,6 @@ fn threads_that_increment() {
 }
 
 #[test]
-fn of_states_that_differ_by_names_one_stands_for_all() {
-    let published = [("2pc n=2", 34), ("2pc n=3", 80), ("2pc n=4", 166), ("voting", 77)];
-    // Of these no number is published; `check::models` counts the orbits of the smaller ones again.
-    let own = [
-        ("paxos", 443),
-        ("paxos values=1 ballots=3", 12627),
-        ("paxos-commit n=3", 642),
-        ("raft-election terms=2", 293),
-        ("3pc n=2", 91),
-    ];
-    for (spec, orbits) in published.into_iter().chain(own) {
-        let spec = format!("{spec} --symmetry");
-        assert_eq!(counts(&spec).0, orbits, "{spec}");
-    }
-    assert_eq!(explored("2pc-block n=3 --symmetry").counts().distinct, 595);
-    // What Stateright's representative leaves, which sorts by one field alone.
-    assert!(counts("2pc n=5 --symmetry").0 < 665);
-    // Multisets of n of four states, and those that mix committed and aborted taken away.
-    for n in 1..=7u64 {
-        let multisets = |states: u64| (1..states).fold(1, |c, k| c * (n + k) / k);
-        let reachable = multisets(3) + multisets(2) - 1;
-        assert_eq!(counts(&format!("tcommit n={n} --symmetry")).0, reachable, "n={n}");
-    }
-}
-
-#[test]
 fn depth_first_sees_the_same_states() {
     for spec in ["2pc n=4", "paxos", "voting --symmetry", "2pc n=3 mutant=unprepare"] {
         let (breadth, depth) = (explored(spec), explored_in(Order::Depth, 1, spec));
@@ -339,28 +265,6 @@ fn depth_first_sees_the_same_states() {
             findings.map(|finding| finding.is_violation()).collect::<Vec<bool>>()
         };
         assert_eq!(broken(&*breadth), broken(&*depth), "{spec}");
-    }
-}
-
-#[test]
-fn erasing_a_model_changes_no_search() {
-    use splitbrain_explorer::{TypedExploration, explore};
-    use splitbrain_models::two_phase;
-
-    let mut params = Params::default();
-    params.set(two_phase::PARAMS, "mutant", "unprepare").expect("a mutant");
-    let model = two_phase::from_params(&params);
-    let result = |search: &mut dyn Exploration| {
-        let (status, counts) = (search.run_to_end(1), search.counts());
-        assert!(search.findings().iter().any(|finding| finding.is_violation()));
-        (status, counts.distinct, counts.generated, counts.depth, search.findings())
-    };
-    for order in [Order::Depth, Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed: 1 })] {
-        for symmetry in [false, true] {
-            let settings = Settings { order, symmetry, ..Settings::default() };
-            let typed = result(&mut TypedExploration::new(model.clone(), settings));
-            assert_eq!(result(&mut *explore(model.clone(), settings)), typed);
-        }
     }
 }
 
@@ -435,5 +339,102 @@ mod thorough {
         }
         let counts = walked("2pc n=2", 1).counts();
         assert_eq!(counts.distinct, 56, "all states are met in two thousand walks");
+    }
+
+    #[test]
+    fn paxos() {
+        let published = [
+            ("acceptors=1 values=1 ballots=2", (25, 82, 9)),
+            ("acceptors=1 values=2 ballots=2", (45, 158, 9)),
+            ("acceptors=1 values=2 ballots=3", (275, 1333, 13)),
+            ("acceptors=2 values=1 ballots=2", (81, 326, 13)),
+            ("acceptors=2 values=2 ballots=2", (145, 611, 13)),
+            ("acceptors=3 values=1 ballots=1", (41, 168, 9)),
+            ("acceptors=3 values=2 ballots=1", (73, 314, 9)),
+            ("acceptors=3 values=3 ballots=1", (105, 460, 9)),
+            ("acceptors=3 values=1 ballots=2", (1681, 9903, 17)),
+            ("acceptors=3 values=2 ballots=2", (3921, 23563, 17)),
+            ("acceptors=3 values=1 ballots=3", (68921, 497494, 25)),
+            ("acceptors=5 values=1 ballots=1", (545, 3626, 13)),
+            ("acceptors=5 values=2 ballots=1", (1057, 7138, 13)),
+        ];
+        for (sizes, published) in published {
+            assert_eq!(counts(&format!("paxos {sizes}")), published, "{sizes}");
+        }
+        assert_eq!(steps("paxos", "chosen"), Some(6));
+        assert_eq!(steps("paxos acceptors=5 ballots=1", "chosen"), Some(8));
+    }
+
+    #[test]
+    fn atomic_commitment_by_broadcast() {
+        let published = [(1, (80, 146, 9)), (2, (1832, 5212, 15)), (3, (54944, 218352, 21))];
+        for (n, published) in published {
+            let spec = format!("acp n={n}");
+            assert_eq!(in_numbers(&*explored(&spec)), published, "{spec}");
+            assert_eq!(steps(&spec, "agreement"), None, "{spec}");
+            assert_eq!(steps(&spec, "not-blocked"), Some(n + 2), "{spec}");
+        }
+        assert_eq!(counts("acp n=1 broadcast=forward"), (102, 196, 10));
+        let (distinct, _, depth) = counts("acp n=2 broadcast=forward");
+        assert_eq!((distinct, depth), (4284, 19), "TLC counts its steps otherwise");
+        assert_eq!(steps("acp n=2 mutant=decide-first", "agreement"), Some(12));
+    }
+
+    /// Sizes that `benches/explore` counts with crate `stateright`, too.
+    #[test]
+    fn large_sizes() {
+        assert_eq!(counts("2pc n=7").0, 296_448);
+        if slow::is_asked_for() {
+            assert_eq!(explored_on(2, "paxos-clients clients=3").counts().distinct, 1_194_428);
+        }
+    }
+
+    #[test]
+    fn of_states_that_differ_by_names_one_stands_for_all() {
+        let published = [("2pc n=2", 34), ("2pc n=3", 80), ("2pc n=4", 166), ("voting", 77)];
+        // Of these no number is published; `check::models` counts the orbits of the smaller ones again.
+        let own = [
+            ("paxos", 443),
+            ("paxos values=1 ballots=3", 12627),
+            ("paxos-commit n=3", 642),
+            ("raft-election terms=2", 293),
+            ("3pc n=2", 91),
+        ];
+        for (spec, orbits) in published.into_iter().chain(own) {
+            let spec = format!("{spec} --symmetry");
+            assert_eq!(counts(&spec).0, orbits, "{spec}");
+        }
+        assert_eq!(explored("2pc-block n=3 --symmetry").counts().distinct, 595);
+        // What Stateright's representative leaves, which sorts by one field alone.
+        assert!(counts("2pc n=5 --symmetry").0 < 665);
+        // Multisets of n of four states, and those that mix committed and aborted taken away.
+        for n in 1..=7u64 {
+            let multisets = |states: u64| (1..states).fold(1, |c, k| c * (n + k) / k);
+            let reachable = multisets(3) + multisets(2) - 1;
+            assert_eq!(counts(&format!("tcommit n={n} --symmetry")).0, reachable, "n={n}");
+        }
+    }
+
+    #[test]
+    fn erasing_a_model_changes_no_search() {
+        use splitbrain_explorer::{TypedExploration, explore};
+        use splitbrain_models::two_phase;
+
+        let mut params = Params::default();
+        params.set(two_phase::PARAMS, "mutant", "unprepare").expect("a mutant");
+        let model = two_phase::from_params(&params);
+        let result = |search: &mut dyn Exploration| {
+            let (status, counts) = (search.run_to_end(1), search.counts());
+            assert!(search.findings().iter().any(|finding| finding.is_violation()));
+            (status, counts.distinct, counts.generated, counts.depth, search.findings())
+        };
+        for order in [Order::Depth, Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed: 1 })]
+        {
+            for symmetry in [false, true] {
+                let settings = Settings { order, symmetry, ..Settings::default() };
+                let typed = result(&mut TypedExploration::new(model.clone(), settings));
+                assert_eq!(result(&mut *explore(model.clone(), settings)), typed);
+            }
+        }
     }
 }

@@ -8,29 +8,6 @@ use splitbrain_presentation::comparison::timeline;
 use splitbrain_scenario_testkit::runs::{finished_sides, open, set, violated};
 
 #[test]
-fn turning_a_rule_on_changes_the_outcome_of_its_run() {
-    let mut wrong = Vec::new();
-    for info in PROTOCOLS {
-        for rule in info.specs.iter().filter(|spec| spec.is_rule) {
-            let case = format!("{} {}", info.id, rule.key);
-            let Some((link, phrase)) = rule_runs::of(info.id, rule.key) else {
-                wrong.push(format!("{case} needs a `run` in its protocol.toml"));
-                continue;
-            };
-            let (off, mut on) = (open(link), open(link));
-            set(&mut on, rule.key, rule.default);
-            let count = |scenario| timeline(&finished_sides(scenario)).matches(phrase).count();
-            let matters = match phrase {
-                "" => violated(&off).iter().any(|property| !violated(&on).contains(property)),
-                _ => count(&off) != count(&on),
-            };
-            wrong.extend((!matters).then_some(case));
-        }
-    }
-    assert_eq!(wrong, [""; 0]);
-}
-
-#[test]
 fn every_protocol_has_two_or_three_failures() {
     for info in PROTOCOLS.iter().filter(|info| info.id != OWN) {
         // A new protocol may have a single story.
@@ -47,4 +24,31 @@ fn every_topic_has_failures_of_its_own_and_other_scripts_have_none() {
         assert!((1..=4).contains(&count), "{} has {count} stories with `failure`", sandbox.topic);
     }
     assert_eq!(failures::of_scenario(&open(OWN)).count(), 0);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn turning_a_rule_on_changes_the_outcome_of_its_run() {
+        let mut wrong = Vec::new();
+        for info in PROTOCOLS {
+            for rule in info.specs.iter().filter(|spec| spec.is_rule) {
+                let case = format!("{} {}", info.id, rule.key);
+                let Some((link, phrase)) = rule_runs::of(info.id, rule.key) else {
+                    wrong.push(format!("{case} needs a `run` in its protocol.toml"));
+                    continue;
+                };
+                let (off, mut on) = (open(link), open(link));
+                set(&mut on, rule.key, rule.default);
+                let count = |scenario| timeline(&finished_sides(scenario)).matches(phrase).count();
+                let matters = match phrase {
+                    "" => violated(&off).iter().any(|property| !violated(&on).contains(property)),
+                    _ => count(&off) != count(&on),
+                };
+                wrong.extend((!matters).then_some(case));
+            }
+        }
+        assert_eq!(wrong, [""; 0]);
+    }
 }

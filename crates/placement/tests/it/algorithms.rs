@@ -89,23 +89,6 @@ fn an_anchor_follows_any_change() {
     assert_eq!(refused.to_string(), "an anchor with capacity 8 cannot hold 9 nodes");
 }
 
-/// Guava's tests of jump hash: with one bucket more a key stays or moves to the new one, and not
-/// many more move than must.
-#[test]
-fn jump_moves_only_to_the_new_bucket() {
-    let mut chance = Chance::new(1);
-    let keys: Vec<u64> = (0..10_000).map(|_| chance.between(0, u64::MAX)).collect();
-    for buckets in 2..=500 {
-        let mut moved = 0;
-        for key in &keys {
-            let (before, after) = (jump::bucket(*key, buckets - 1), jump::bucket(*key, buckets));
-            assert!(before == after || after == buckets - 1, "{key} at {buckets}");
-            moved += u32::from(before != after);
-        }
-        assert!(f64::from(moved) <= 1.2 * 10_000.0 / f64::from(buckets) + 20.0, "{buckets}");
-    }
-}
-
 /// Nobody has two entries more than another; little but the removed node's entries changes.
 #[test]
 fn maglev_shares_its_table_evenly() {
@@ -321,6 +304,24 @@ mod thorough {
                     before = after;
                 }
             }
+        }
+    }
+
+    /// Guava's tests of jump hash: with one bucket more a key stays or moves to the new one, and not
+    /// many more move than must.
+    #[test]
+    fn jump_moves_only_to_the_new_bucket() {
+        let mut chance = Chance::new(1);
+        let keys: Vec<u64> = (0..10_000).map(|_| chance.between(0, u64::MAX)).collect();
+        for buckets in 2..=500 {
+            let mut moved = 0;
+            for key in &keys {
+                let (before, after) =
+                    (jump::bucket(*key, buckets - 1), jump::bucket(*key, buckets));
+                assert!(before == after || after == buckets - 1, "{key} at {buckets}");
+                moved += u32::from(before != after);
+            }
+            assert!(f64::from(moved) <= 1.2 * 10_000.0 / f64::from(buckets) + 20.0, "{buckets}");
         }
     }
 }

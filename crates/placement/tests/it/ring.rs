@@ -83,60 +83,6 @@ fn owner_by_definition(ring: &Ring, place: u32) -> u16 {
     ring.points().iter().min_by_key(nearest).expect("a point").owner
 }
 
-#[test]
-fn owners_and_arcs_follow_the_definition() {
-    for seed in 0..300 {
-        let mut chance = Chance::new(seed);
-        let (ring, _) = random_ring(&mut chance);
-        let arcs = ring.arcs();
-        assert_eq!(arcs.iter().map(|arc| arc.size()).sum::<u64>(), 1 << 32, "seed {seed}");
-        for place in places(&ring, &mut chance) {
-            let owner = owner_by_definition(&ring, place);
-            assert_eq!(ring.owner(place), owner, "seed {seed}, {place}");
-            let inside = |start: u32, places: u64| {
-                u64::from(place.wrapping_sub(start).wrapping_sub(1)) < places
-            };
-            let mut holding = arcs.iter().filter(|arc| inside(arc.start, arc.size()));
-            assert_eq!(holding.next().map(|arc| arc.owner), Some(owner), "seed {seed}, {place}");
-            assert_eq!(holding.next(), None, "seed {seed}, {place}");
-        }
-    }
-}
-
-#[test]
-fn preference_lists_are_distinct() {
-    for seed in 0..300 {
-        let mut chance = Chance::new(seed);
-        let (ring, _) = random_ring(&mut chance);
-        let nodes = ring.members().len();
-        let mut racks: Vec<u16> = ring.members().iter().map(|member| member.rack).collect();
-        racks.sort_unstable();
-        racks.dedup();
-        let replicas = chance.between(1, 6) as usize;
-        for place in places(&ring, &mut chance) {
-            let by_node = ring.preference_list(place, replicas, Distinct::Nodes);
-            let by_rack = ring.preference_list(place, replicas, Distinct::Racks);
-            for list in [&by_node, &by_rack] {
-                assert_eq!(list[0], ring.owner(place), "seed {seed}, {place}");
-                assert_eq!(list.len(), replicas.min(nodes), "seed {seed}, {place}");
-                let mut sorted = list.clone();
-                sorted.sort_unstable();
-                sorted.dedup();
-                assert_eq!(sorted.len(), list.len(), "seed {seed}, {place}: {list:?}");
-            }
-            // Shorter lists are beginnings of longer ones: one replica more moves none.
-            let longer = ring.preference_list(place, replicas + 1, Distinct::Nodes);
-            assert!(longer.starts_with(&by_node), "seed {seed}, {place}");
-            let rack = |id: &u16| ring.member(*id).expect("a member").rack;
-            let spread = replicas.min(racks.len());
-            let mut held: Vec<u16> = by_rack[..spread].iter().map(rack).collect();
-            held.sort_unstable();
-            held.dedup();
-            assert_eq!(held.len(), spread, "seed {seed}, {place}: {by_rack:?}");
-        }
-    }
-}
-
 /// Without the rule, two replicas may lie on one node: the broken rule breaks something.
 #[test]
 fn successive_points_may_be_one_nodes() {
@@ -172,29 +118,6 @@ fn only_the_changed_nodes_keys_move() {
     }
 }
 
-/// The moved arcs are exactly the places with another owner, also when everything changes.
-#[test]
-fn moved_arcs_are_the_places_that_move() {
-    for seed in 0..300 {
-        let mut chance = Chance::new(seed);
-        let (before, _) = random_ring(&mut chance);
-        let (after, _) = random_ring(&mut chance);
-        let moved = moved_arcs(&before, &after);
-        let mut looked_at = places(&before, &mut chance);
-        looked_at.extend(places(&after, &mut chance));
-        for place in looked_at {
-            let (from, to) = (before.owner(place), after.owner(place));
-            let mut holding = moved.iter().filter(|arc| {
-                u64::from(place.wrapping_sub(arc.start).wrapping_sub(1)) < arc.size()
-            });
-            let expected = (from != to).then_some((from, to));
-            let found = holding.next().map(|arc| (arc.from, arc.to));
-            assert_eq!(found, expected, "seed {seed}, {place}");
-            assert!(holding.next().is_none(), "seed {seed}, {place}");
-        }
-    }
-}
-
 #[test]
 fn bad_lists_are_refused_in_a_sentence() {
     let good = member(0, "a");
@@ -225,4 +148,89 @@ fn bad_lists_are_refused_in_a_sentence() {
         Ring::with_points(&[good], stray).expect_err("a stray point").to_string(),
         "a point belongs to node 9, which is not in the list"
     );
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn owners_and_arcs_follow_the_definition() {
+        for seed in 0..300 {
+            let mut chance = Chance::new(seed);
+            let (ring, _) = random_ring(&mut chance);
+            let arcs = ring.arcs();
+            assert_eq!(arcs.iter().map(|arc| arc.size()).sum::<u64>(), 1 << 32, "seed {seed}");
+            for place in places(&ring, &mut chance) {
+                let owner = owner_by_definition(&ring, place);
+                assert_eq!(ring.owner(place), owner, "seed {seed}, {place}");
+                let inside = |start: u32, places: u64| {
+                    u64::from(place.wrapping_sub(start).wrapping_sub(1)) < places
+                };
+                let mut holding = arcs.iter().filter(|arc| inside(arc.start, arc.size()));
+                assert_eq!(
+                    holding.next().map(|arc| arc.owner),
+                    Some(owner),
+                    "seed {seed}, {place}"
+                );
+                assert_eq!(holding.next(), None, "seed {seed}, {place}");
+            }
+        }
+    }
+
+    #[test]
+    fn preference_lists_are_distinct() {
+        for seed in 0..300 {
+            let mut chance = Chance::new(seed);
+            let (ring, _) = random_ring(&mut chance);
+            let nodes = ring.members().len();
+            let mut racks: Vec<u16> = ring.members().iter().map(|member| member.rack).collect();
+            racks.sort_unstable();
+            racks.dedup();
+            let replicas = chance.between(1, 6) as usize;
+            for place in places(&ring, &mut chance) {
+                let by_node = ring.preference_list(place, replicas, Distinct::Nodes);
+                let by_rack = ring.preference_list(place, replicas, Distinct::Racks);
+                for list in [&by_node, &by_rack] {
+                    assert_eq!(list[0], ring.owner(place), "seed {seed}, {place}");
+                    assert_eq!(list.len(), replicas.min(nodes), "seed {seed}, {place}");
+                    let mut sorted = list.clone();
+                    sorted.sort_unstable();
+                    sorted.dedup();
+                    assert_eq!(sorted.len(), list.len(), "seed {seed}, {place}: {list:?}");
+                }
+                // Shorter lists are beginnings of longer ones: one replica more moves none.
+                let longer = ring.preference_list(place, replicas + 1, Distinct::Nodes);
+                assert!(longer.starts_with(&by_node), "seed {seed}, {place}");
+                let rack = |id: &u16| ring.member(*id).expect("a member").rack;
+                let spread = replicas.min(racks.len());
+                let mut held: Vec<u16> = by_rack[..spread].iter().map(rack).collect();
+                held.sort_unstable();
+                held.dedup();
+                assert_eq!(held.len(), spread, "seed {seed}, {place}: {by_rack:?}");
+            }
+        }
+    }
+
+    /// The moved arcs are exactly the places with another owner, also when everything changes.
+    #[test]
+    fn moved_arcs_are_the_places_that_move() {
+        for seed in 0..300 {
+            let mut chance = Chance::new(seed);
+            let (before, _) = random_ring(&mut chance);
+            let (after, _) = random_ring(&mut chance);
+            let moved = moved_arcs(&before, &after);
+            let mut looked_at = places(&before, &mut chance);
+            looked_at.extend(places(&after, &mut chance));
+            for place in looked_at {
+                let (from, to) = (before.owner(place), after.owner(place));
+                let mut holding = moved.iter().filter(|arc| {
+                    u64::from(place.wrapping_sub(arc.start).wrapping_sub(1)) < arc.size()
+                });
+                let expected = (from != to).then_some((from, to));
+                let found = holding.next().map(|arc| (arc.from, arc.to));
+                assert_eq!(found, expected, "seed {seed}, {place}");
+                assert!(holding.next().is_none(), "seed {seed}, {place}");
+            }
+        }
+    }
 }

@@ -33,76 +33,6 @@ fn exports_of_a_busy_run_read_like_this() {
     }
 }
 
-#[test]
-fn shiviz_finds_the_causes_that_the_page_shows() {
-    for player in players() {
-        let log = read_by_shiviz(&Format::ShiViz.write(&*player, 0..u32::MAX));
-        assert_eq!(log.len(), player.event_count() as usize);
-        let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
-        for (_, host, clock) in &log {
-            let count = counts.entry(host).or_default();
-            *count += 1;
-            assert_eq!(clock.get(host), Some(&*count), "a host counts its own events");
-        }
-        let of_nodes: Vec<u32> = (0..player.event_count())
-            .filter(|index| player.event(*index, Lang::En).is_some_and(|e| e.node.is_some()))
-            .collect();
-        for later in of_nodes.iter().rev().take(6) {
-            let past = player.cone(*later).past;
-            let (.., clock) = &log[*later as usize];
-            for earlier in of_nodes.iter().filter(|earlier| *earlier < later) {
-                let (_, host, own) = &log[*earlier as usize];
-                let is_behind = clock.get(host).is_some_and(|count| *count >= own[host]);
-                assert_eq!(is_behind, past.contains(earlier), "{earlier} before {later}");
-            }
-        }
-    }
-}
-
-#[test]
-fn mermaid_gets_every_arrival_and_every_loss() {
-    for player in players() {
-        let text = Format::Mermaid.write(&*player, 0..u32::MAX);
-        let mut lines = text.lines();
-        assert_eq!(lines.next(), Some("sequenceDiagram"));
-        let names: Vec<&str> =
-            player.cluster().nodes.iter().map(|node| node.name.as_str()).collect();
-        let (mut arrows, mut crosses) = (0, 0);
-        for line in lines {
-            let statement = line.strip_prefix("    ").expect("indented");
-            if statement.starts_with("rect rgb(") || statement == "end" {
-                continue;
-            }
-            let (head, said) = statement.split_once(": ").unwrap_or((statement, ""));
-            if let Some(name) = head.strip_prefix("participant ") {
-                assert!(names.contains(&name), "{line}");
-            } else if let Some(over) = head.strip_prefix("Note over ") {
-                assert!(over.split(',').all(|name| names.contains(&name)), "{line}");
-            } else {
-                let (from, to) = match head.split_once("->>") {
-                    Some(ends) => {
-                        arrows += 1;
-                        ends
-                    }
-                    None => {
-                        crosses += 1;
-                        head.split_once("-x").expect(line)
-                    }
-                };
-                assert!(names.contains(&from) && names.contains(&to) && !said.is_empty(), "{line}");
-            }
-            let entities = ["#35;", "#38;", "#59;", "#60;", "#92;"];
-            let plain = entities.iter().fold(said.to_string(), |said, it| said.replace(it, ""));
-            assert!(!plain.contains([';', '#']), "{line}");
-        }
-        let count = |kind: EventCategory| {
-            let events = (0..player.event_count()).filter_map(|at| player.event(at, Lang::En));
-            events.filter(|event| event.kind == kind).count()
-        };
-        assert_eq!((arrows, crosses), (count(EventCategory::Deliver), count(EventCategory::Lost)));
-    }
-}
-
 /// On the lane of each node, what happened later stands further down: its notes, and both ends of
 /// the arrows that don't say otherwise.
 #[test]
@@ -207,6 +137,82 @@ mod thorough {
                     assert_eq!(pair[1]["memory"] == "None", is_down);
                 }
             }
+        }
+    }
+
+    #[test]
+    fn shiviz_finds_the_causes_that_the_page_shows() {
+        for player in players() {
+            let log = read_by_shiviz(&Format::ShiViz.write(&*player, 0..u32::MAX));
+            assert_eq!(log.len(), player.event_count() as usize);
+            let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
+            for (_, host, clock) in &log {
+                let count = counts.entry(host).or_default();
+                *count += 1;
+                assert_eq!(clock.get(host), Some(&*count), "a host counts its own events");
+            }
+            let of_nodes: Vec<u32> = (0..player.event_count())
+                .filter(|index| player.event(*index, Lang::En).is_some_and(|e| e.node.is_some()))
+                .collect();
+            for later in of_nodes.iter().rev().take(6) {
+                let past = player.cone(*later).past;
+                let (.., clock) = &log[*later as usize];
+                for earlier in of_nodes.iter().filter(|earlier| *earlier < later) {
+                    let (_, host, own) = &log[*earlier as usize];
+                    let is_behind = clock.get(host).is_some_and(|count| *count >= own[host]);
+                    assert_eq!(is_behind, past.contains(earlier), "{earlier} before {later}");
+                }
+            }
+        }
+    }
+
+    #[test]
+    fn mermaid_gets_every_arrival_and_every_loss() {
+        for player in players() {
+            let text = Format::Mermaid.write(&*player, 0..u32::MAX);
+            let mut lines = text.lines();
+            assert_eq!(lines.next(), Some("sequenceDiagram"));
+            let names: Vec<&str> =
+                player.cluster().nodes.iter().map(|node| node.name.as_str()).collect();
+            let (mut arrows, mut crosses) = (0, 0);
+            for line in lines {
+                let statement = line.strip_prefix("    ").expect("indented");
+                if statement.starts_with("rect rgb(") || statement == "end" {
+                    continue;
+                }
+                let (head, said) = statement.split_once(": ").unwrap_or((statement, ""));
+                if let Some(name) = head.strip_prefix("participant ") {
+                    assert!(names.contains(&name), "{line}");
+                } else if let Some(over) = head.strip_prefix("Note over ") {
+                    assert!(over.split(',').all(|name| names.contains(&name)), "{line}");
+                } else {
+                    let (from, to) = match head.split_once("->>") {
+                        Some(ends) => {
+                            arrows += 1;
+                            ends
+                        }
+                        None => {
+                            crosses += 1;
+                            head.split_once("-x").expect(line)
+                        }
+                    };
+                    assert!(
+                        names.contains(&from) && names.contains(&to) && !said.is_empty(),
+                        "{line}"
+                    );
+                }
+                let entities = ["#35;", "#38;", "#59;", "#60;", "#92;"];
+                let plain = entities.iter().fold(said.to_string(), |said, it| said.replace(it, ""));
+                assert!(!plain.contains([';', '#']), "{line}");
+            }
+            let count = |kind: EventCategory| {
+                let events = (0..player.event_count()).filter_map(|at| player.event(at, Lang::En));
+                events.filter(|event| event.kind == kind).count()
+            };
+            assert_eq!(
+                (arrows, crosses),
+                (count(EventCategory::Deliver), count(EventCategory::Lost))
+            );
         }
     }
 }

@@ -207,67 +207,6 @@ fn knossos_and_the_judge_agree_on_exported_runs() {
     assert!(holding >= 15 && broken >= 15, "{holding} hold, {broken} are broken");
 }
 
-/// A process is a session, so whoever judges the file comes to the verdicts that the page shows.
-#[test]
-fn exported_sessions_have_the_verdicts_of_the_run() {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for seed in 0..400 {
-        let mut scenario = scenario(seed, &anything(info("register")));
-        let mut chance = Chance::new(seed);
-        let clients = (info("register").names)(&scenario.params).expect("nodes");
-        let clients = clients.iter().filter(|name| name.starts_with('C')).count() as u64;
-        let requests = (1..=20).map(|number| TimedRequest {
-            at: Time::from_ms(15 * number),
-            node: NodeId(chance.between(0, clients - 1) as u16),
-            word: match chance.between(0, 5) {
-                0 => RequestText::new("ry"),
-                1 => RequestText::new(&format!("wy{number}")),
-                2 | 3 => RequestText::new("rx"),
-                _ => RequestText::new(&format!("wx{number}")),
-            }
-            .expect("a word"),
-        });
-        scenario.requests = requests.collect();
-        // Nothing keeps answers from being old.
-        for (key, value) in [("r", "1"), ("w", "1"), ("back", "off")] {
-            set(&mut scenario, key, value);
-        }
-        let player = finished(&scenario);
-        let JudgedLanes { lanes, verdicts: shown, .. } =
-            JudgedLanes::new(player.lanes(), player.clients());
-        if lanes.operations.is_empty() {
-            continue;
-        }
-        let exported = Format::History.write(&*player, 0..u32::MAX);
-        let history = imported_history::read(&exported, None).expect("a history");
-        let judged = ImportedHistory::new(history, &Choices::default()).expect("registers");
-        assert_eq!(judged.levels.len(), SHOWN.len());
-        let has_read = exported.contains(":type :ok, :f :read");
-        let is_write = |line: &str| line.contains(":type :ok, :f :") && !line.contains(":read");
-        let has_write = exported.lines().any(|line| is_write(line) && !line.contains(":initial"));
-        for (level, standing) in SHOWN.into_iter().zip(&judged.levels) {
-            let expected = shown.at(level, player.event_count());
-            let name = match (&standing.standing, expected) {
-                (Verdict::Holds, Status::Unasked | Status::Holds) => "holds",
-                (Verdict::NotDecided, Status::NotDecided) => "not decided",
-                (Verdict::NotDecided, Status::Unasked | Status::Holds) if !has_read => "unread",
-                (Verdict::NotDecided, Status::Unasked | Status::Holds) if !has_write => "unread",
-                (Verdict::Broken(proof), Status::Broken(at)) => {
-                    let answered = judged.answered(proof).and_then(|place| place.time_ns);
-                    assert_eq!(answered, Some(at.time.us() * 1_000), "{exported}");
-                    "broken"
-                }
-                (standing, expected) => {
-                    panic!("{level:?}: {standing:?}, the run shows {expected:?}\n{exported}")
-                }
-            };
-            *counts.entry(name).or_insert(0) += 1;
-        }
-    }
-    let count = |name: &str| counts.get(name).copied().unwrap_or(0);
-    assert!(count("holds") > 100 && count("broken") > 100, "{counts:?}");
-}
-
 #[test]
 fn a_restarted_client_is_a_new_process() {
     let of_one_key = "register?q=5-0-wx1.60-1-rx.65-0-wx2.150-0-rx&until=400&f=66c0.100r0";
@@ -397,5 +336,69 @@ mod thorough {
         };
         assert_eq!(statuses(256), [Status::Holds; 5]);
         assert_eq!(statuses(257), [Status::NotDecided; 5]);
+    }
+
+    /// A process is a session, so whoever judges the file comes to the verdicts that the page shows.
+    #[test]
+    fn exported_sessions_have_the_verdicts_of_the_run() {
+        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+        for seed in 0..400 {
+            let mut scenario = scenario(seed, &anything(info("register")));
+            let mut chance = Chance::new(seed);
+            let clients = (info("register").names)(&scenario.params).expect("nodes");
+            let clients = clients.iter().filter(|name| name.starts_with('C')).count() as u64;
+            let requests = (1..=20).map(|number| TimedRequest {
+                at: Time::from_ms(15 * number),
+                node: NodeId(chance.between(0, clients - 1) as u16),
+                word: match chance.between(0, 5) {
+                    0 => RequestText::new("ry"),
+                    1 => RequestText::new(&format!("wy{number}")),
+                    2 | 3 => RequestText::new("rx"),
+                    _ => RequestText::new(&format!("wx{number}")),
+                }
+                .expect("a word"),
+            });
+            scenario.requests = requests.collect();
+            // Nothing keeps answers from being old.
+            for (key, value) in [("r", "1"), ("w", "1"), ("back", "off")] {
+                set(&mut scenario, key, value);
+            }
+            let player = finished(&scenario);
+            let JudgedLanes { lanes, verdicts: shown, .. } =
+                JudgedLanes::new(player.lanes(), player.clients());
+            if lanes.operations.is_empty() {
+                continue;
+            }
+            let exported = Format::History.write(&*player, 0..u32::MAX);
+            let history = imported_history::read(&exported, None).expect("a history");
+            let judged = ImportedHistory::new(history, &Choices::default()).expect("registers");
+            assert_eq!(judged.levels.len(), SHOWN.len());
+            let has_read = exported.contains(":type :ok, :f :read");
+            let is_write = |line: &str| line.contains(":type :ok, :f :") && !line.contains(":read");
+            let has_write =
+                exported.lines().any(|line| is_write(line) && !line.contains(":initial"));
+            for (level, standing) in SHOWN.into_iter().zip(&judged.levels) {
+                let expected = shown.at(level, player.event_count());
+                let name = match (&standing.standing, expected) {
+                    (Verdict::Holds, Status::Unasked | Status::Holds) => "holds",
+                    (Verdict::NotDecided, Status::NotDecided) => "not decided",
+                    (Verdict::NotDecided, Status::Unasked | Status::Holds) if !has_read => "unread",
+                    (Verdict::NotDecided, Status::Unasked | Status::Holds) if !has_write => {
+                        "unread"
+                    }
+                    (Verdict::Broken(proof), Status::Broken(at)) => {
+                        let answered = judged.answered(proof).and_then(|place| place.time_ns);
+                        assert_eq!(answered, Some(at.time.us() * 1_000), "{exported}");
+                        "broken"
+                    }
+                    (standing, expected) => {
+                        panic!("{level:?}: {standing:?}, the run shows {expected:?}\n{exported}")
+                    }
+                };
+                *counts.entry(name).or_insert(0) += 1;
+            }
+        }
+        let count = |name: &str| counts.get(name).copied().unwrap_or(0);
+        assert!(count("holds") > 100 && count("broken") > 100, "{counts:?}");
     }
 }

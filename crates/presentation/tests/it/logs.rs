@@ -56,31 +56,6 @@ fn long_logs_begin_with_what_all_have() {
     assert_eq!(folded(2, 10_000), 9_940);
 }
 
-/// Nine servers with many entries, ten thousand with `SLOW_TESTS=1`. The picture has the last ones,
-/// and says where they are.
-#[test]
-fn of_long_logs_the_last_entries_are_shown() {
-    let count = if slow::is_asked_for() { 9_999 } else { 999 };
-    let words: Vec<String> = (1..=count).map(|value| format!("wx{value}")).collect();
-    let asked = words.iter().zip(0..).map(|(word, at)| (60 + 20 * at, (at % 5) as u16, &**word));
-    let asked: Vec<(u64, u16, &str)> = asked.collect();
-    for protocol in ["raft", "multipaxos", "vr"] {
-        let until = Time::from_ms(20 * u64::from(count) + 2_000);
-        let mut scenario = Scenario { requests: requests(&asked), until, ..open(protocol) };
-        set(&mut scenario, "clients", "5");
-        set(&mut scenario, "n", "9");
-        let player = finished(&scenario);
-        let end = Moment { applied: player.event_count(), time: until };
-        let logs = player.logs(end).expect("logs");
-        assert!((count..count + 10).contains(&logs.committed), "{protocol}: {}", logs.committed);
-        assert_eq!((logs.servers.len(), logs.commands.len()), (9, 4), "{protocol}");
-        for server in &logs.servers {
-            assert_eq!((server.length(), server.entries.len()), (logs.committed, 4), "{protocol}");
-            assert!(server.entries.iter().all(|entry| entry.is_committed && entry.is_on_disk));
-        }
-    }
-}
-
 #[test]
 fn the_picture_shows_who_voted_for_whom() {
     let player = finished(&open("raft.figure8"));
@@ -123,27 +98,6 @@ fn a_new_primary_answers_a_request_that_it_never_received() {
     }
 }
 
-/// The table is made of messages, and the lanes of the clients' own states.
-#[test]
-fn the_table_of_clients_agrees_with_their_lanes_in_generated_runs() {
-    for protocol in ["raft", "multipaxos", "vr"] {
-        let mut committed = 0;
-        for seed in slow::seeds(100) {
-            let scenario = generate::scenario(seed, &generate::anything(info(protocol)));
-            let (player, mut messages) = (finished(&scenario), ClientMessages::default());
-            for applied in (0..=player.event_count()).step_by(17) {
-                for one in messages.attempts(&*player, Moment { applied, time: Time::ZERO }) {
-                    let is_told = one.shown.iter().any(|it| it.told == Told::Answer);
-                    let is_done = one.operation.answered().is_some_and(|at| at.event < applied);
-                    assert!(is_told == is_done || one.left_out > 0, "{protocol} {seed}: {one:?}");
-                    committed += u32::from(matches!(one.shown[0].fate, Fate::Committed(..)));
-                }
-            }
-        }
-        assert!(committed > 0, "{protocol}");
-    }
-}
-
 #[test]
 fn messages_and_lanes_have_the_terms_that_their_texts_name() {
     let player = finished(&open("raft.figure8"));
@@ -155,4 +109,66 @@ fn messages_and_lanes_have_the_terms_that_their_texts_name() {
     let led = player.lanes().held.iter().filter(|span| span.holding.is_belief);
     let led: Vec<_> = led.filter_map(|span| Some((span.node.0, span.holding.term?))).collect();
     assert_eq!(led[1..], [(2, 2), (6, 3), (2, 4), (6, 5)], "S1 and S5 in the terms of the paper");
+}
+
+mod thorough {
+    use super::*;
+
+    /// Nine servers with many entries, ten thousand with `SLOW_TESTS=1`. The picture has the last ones,
+    /// and says where they are.
+    #[test]
+    fn of_long_logs_the_last_entries_are_shown() {
+        let count = if slow::is_asked_for() { 9_999 } else { 999 };
+        let words: Vec<String> = (1..=count).map(|value| format!("wx{value}")).collect();
+        let asked =
+            words.iter().zip(0..).map(|(word, at)| (60 + 20 * at, (at % 5) as u16, &**word));
+        let asked: Vec<(u64, u16, &str)> = asked.collect();
+        for protocol in ["raft", "multipaxos", "vr"] {
+            let until = Time::from_ms(20 * u64::from(count) + 2_000);
+            let mut scenario = Scenario { requests: requests(&asked), until, ..open(protocol) };
+            set(&mut scenario, "clients", "5");
+            set(&mut scenario, "n", "9");
+            let player = finished(&scenario);
+            let end = Moment { applied: player.event_count(), time: until };
+            let logs = player.logs(end).expect("logs");
+            assert!(
+                (count..count + 10).contains(&logs.committed),
+                "{protocol}: {}",
+                logs.committed
+            );
+            assert_eq!((logs.servers.len(), logs.commands.len()), (9, 4), "{protocol}");
+            for server in &logs.servers {
+                assert_eq!(
+                    (server.length(), server.entries.len()),
+                    (logs.committed, 4),
+                    "{protocol}"
+                );
+                assert!(server.entries.iter().all(|entry| entry.is_committed && entry.is_on_disk));
+            }
+        }
+    }
+
+    /// The table is made of messages, and the lanes of the clients' own states.
+    #[test]
+    fn the_table_of_clients_agrees_with_their_lanes_in_generated_runs() {
+        for protocol in ["raft", "multipaxos", "vr"] {
+            let mut committed = 0;
+            for seed in slow::seeds(100) {
+                let scenario = generate::scenario(seed, &generate::anything(info(protocol)));
+                let (player, mut messages) = (finished(&scenario), ClientMessages::default());
+                for applied in (0..=player.event_count()).step_by(17) {
+                    for one in messages.attempts(&*player, Moment { applied, time: Time::ZERO }) {
+                        let is_told = one.shown.iter().any(|it| it.told == Told::Answer);
+                        let is_done = one.operation.answered().is_some_and(|at| at.event < applied);
+                        assert!(
+                            is_told == is_done || one.left_out > 0,
+                            "{protocol} {seed}: {one:?}"
+                        );
+                        committed += u32::from(matches!(one.shown[0].fate, Fate::Committed(..)));
+                    }
+                }
+            }
+            assert!(committed > 0, "{protocol}");
+        }
+    }
 }

@@ -66,20 +66,6 @@ fn has_all_items(versions: &[String]) -> bool {
     ITEMS.iter().all(|item| versions.concat().contains(item))
 }
 
-#[test]
-fn whenever_the_last_write_has_lost_an_item_the_observer_says_so() {
-    let mut lost = 0;
-    for seed in 0..300 {
-        let scenario = shopping("&conflict=last", seed);
-        let player = finished(&scenario);
-        if !has_all_items(&disk(&*player, 3, 3_200)) {
-            lost += 1;
-            assert!(violated_in(&*player).contains(&"Nothing forgotten"), "{}", link_of(&scenario));
-        }
-    }
-    assert!(lost > 30, "{lost}");
-}
-
 mod thorough {
     use super::*;
 
@@ -97,5 +83,23 @@ mod thorough {
             with_siblings += u32::from(first.len() > 1);
         }
         assert!(with_siblings > 100, "{with_siblings}");
+    }
+
+    #[test]
+    fn whenever_the_last_write_has_lost_an_item_the_observer_says_so() {
+        let mut lost = 0;
+        for seed in 0..300 {
+            let scenario = shopping("&conflict=last", seed);
+            let player = finished(&scenario);
+            if !has_all_items(&disk(&*player, 3, 3_200)) {
+                lost += 1;
+                assert!(
+                    violated_in(&*player).contains(&"Nothing forgotten"),
+                    "{}",
+                    link_of(&scenario)
+                );
+            }
+        }
+        assert!(lost > 30, "{lost}");
     }
 }

@@ -102,35 +102,6 @@ fn told_of_writes(player: &dyn Player) -> (Vec<String>, bool) {
     (stored.collect(), text.contains(" concurrent"))
 }
 
-/// Outages too short for a suspicion, lost messages, and clients that write one key: one node
-/// numbers all of it, and no write takes the place of one that it did not know.
-#[test]
-fn while_the_ring_stands_every_write_knows_those_before_it() {
-    let mut chance = Chance::new(7);
-    let mut acknowledged = 0;
-    for seed in slow::seeds(100) {
-        let node = chance.node(3).0;
-        let (down, lost) = (chance.between(400, 2_000), chance.between(0, 40_000));
-        let mut puts: Vec<(u64, u16)> =
-            (0..5).map(|_| (chance.between(350, 2_600), chance.node(3).0)).collect();
-        puts.sort_unstable();
-        let asked: Vec<String> =
-            puts.iter().map(|(at, node)| format!("{at}-{node}-pblue")).collect();
-        let link = format!(
-            "ring?n=3&spare=0&r=3&gossip=300&suspicion=20&seed={seed}&loss={lost}&q={}\
-             &f={down}c{node}.{}r{node}&until=6000",
-            asked.join("."),
-            down + 200
-        );
-        let player = finished(&open(&link));
-        let (stored, is_told) = told_of_writes(&*player);
-        acknowledged += stored.len();
-        assert!(!is_told, "{link}");
-        assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
-    }
-    assert!(acknowledged > 3 * slow::cases(100) as usize, "{acknowledged}");
-}
-
 /// A node that has slept through two writes numbers one of its own below them: it learns of them
 /// from the answers, which do not count, and numbers it again.
 #[test]
@@ -185,25 +156,6 @@ fn a_broken_rule_is_blamed_and_the_fixed_one_is_not() {
         assert!(violated(&scenario(broken)).contains(&property), "{broken}");
         assert_eq!(violated(&scenario(mended)), Vec::<&str>::new(), "{mended}");
     }
-}
-
-/// A disk is lost at a time when every key has another replica: nothing is lost with it.
-#[test]
-fn one_lost_disk_takes_nothing_where_there_are_two_replicas() {
-    for seed in 0..60 {
-        let node = seed % 4;
-        let link = format!(
-            "ring?seed={seed}&gossip=200&q=300-0-pkey1.350-1-pblue&f=1000c{node}.{}w{node}&until=9000",
-            1_001 + 40 * seed
-        );
-        let player = finished(&open(&link));
-        assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
-        let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
-        let goal = player.properties(end, Lang::En).pop().expect("the goal");
-        assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
-    }
-    let alone = "ring?r=1&gossip=200&f=1000c1.1100w1&until=2000";
-    assert!(violated(&open(alone)).contains(&DURABILITY), "the only copy was there");
 }
 
 /// What the stories and their chapter say was measured.
@@ -292,27 +244,6 @@ fn the_picture_and_the_comparison_agree_on_modulo() {
     let rows = compared(&*player, end);
     let modulo = rows.iter().find(|row| row.algorithm.en == "h(x) mod n").expect("a row of it");
     assert_eq!(Some(change.modulo_ppm), modulo.measured.map(|measured| measured.moved_ppm));
-}
-
-/// What a run by another algorithm moves is what the ring's table and picture say of it.
-#[test]
-fn other_algorithms_move_in_their_runs_what_the_comparison_says() {
-    let outcome = |algorithm: &str| {
-        let player = finished(&open(&format!("ring.classic?algo={algorithm}")));
-        let end = Moment { applied: player.event_count(), time: Time::from_ms(2_000) };
-        let picture = player.ring(None, end).expect("a ring");
-        let change = picture.change.clone().expect("E has joined");
-        (change.moved * 1_000, change.modulo_ppm, compared(&*player, end))
-    };
-    let (_, modulo, rows) = outcome("ring");
-    for algorithm in ["rendezvous", "jump", "maglev", "anchor", "modulo"] {
-        let title = if algorithm == "modulo" { "h(x) mod n" } else { algorithm };
-        let row = rows.iter().find(|row| row.algorithm.en == title).expect("a row of it");
-        let (moved, by_modulo, _) = outcome(algorithm);
-        let said = row.measured.map(|measured| u64::from(measured.moved_ppm));
-        assert_eq!((said, by_modulo), (Some(moved), modulo), "{algorithm}");
-    }
-    assert_eq!(modulo, 770_000);
 }
 
 /// Also an anchor's row, which depends on how its members came about.
@@ -586,5 +517,74 @@ mod thorough {
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
             assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
         }
+    }
+
+    /// Outages too short for a suspicion, lost messages, and clients that write one key: one node
+    /// numbers all of it, and no write takes the place of one that it did not know.
+    #[test]
+    fn while_the_ring_stands_every_write_knows_those_before_it() {
+        let mut chance = Chance::new(7);
+        let mut acknowledged = 0;
+        for seed in slow::seeds(100) {
+            let node = chance.node(3).0;
+            let (down, lost) = (chance.between(400, 2_000), chance.between(0, 40_000));
+            let mut puts: Vec<(u64, u16)> =
+                (0..5).map(|_| (chance.between(350, 2_600), chance.node(3).0)).collect();
+            puts.sort_unstable();
+            let asked: Vec<String> =
+                puts.iter().map(|(at, node)| format!("{at}-{node}-pblue")).collect();
+            let link = format!(
+                "ring?n=3&spare=0&r=3&gossip=300&suspicion=20&seed={seed}&loss={lost}&q={}\
+                 &f={down}c{node}.{}r{node}&until=6000",
+                asked.join("."),
+                down + 200
+            );
+            let player = finished(&open(&link));
+            let (stored, is_told) = told_of_writes(&*player);
+            acknowledged += stored.len();
+            assert!(!is_told, "{link}");
+            assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
+        }
+        assert!(acknowledged > 3 * slow::cases(100) as usize, "{acknowledged}");
+    }
+
+    /// A disk is lost at a time when every key has another replica: nothing is lost with it.
+    #[test]
+    fn one_lost_disk_takes_nothing_where_there_are_two_replicas() {
+        for seed in 0..60 {
+            let node = seed % 4;
+            let link = format!(
+                "ring?seed={seed}&gossip=200&q=300-0-pkey1.350-1-pblue&f=1000c{node}.{}w{node}&until=9000",
+                1_001 + 40 * seed
+            );
+            let player = finished(&open(&link));
+            assert_eq!(violated_in(&*player), Vec::<&str>::new(), "{link}");
+            let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
+            let goal = player.properties(end, Lang::En).pop().expect("the goal");
+            assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
+        }
+        let alone = "ring?r=1&gossip=200&f=1000c1.1100w1&until=2000";
+        assert!(violated(&open(alone)).contains(&DURABILITY), "the only copy was there");
+    }
+
+    /// What a run by another algorithm moves is what the ring's table and picture say of it.
+    #[test]
+    fn other_algorithms_move_in_their_runs_what_the_comparison_says() {
+        let outcome = |algorithm: &str| {
+            let player = finished(&open(&format!("ring.classic?algo={algorithm}")));
+            let end = Moment { applied: player.event_count(), time: Time::from_ms(2_000) };
+            let picture = player.ring(None, end).expect("a ring");
+            let change = picture.change.clone().expect("E has joined");
+            (change.moved * 1_000, change.modulo_ppm, compared(&*player, end))
+        };
+        let (_, modulo, rows) = outcome("ring");
+        for algorithm in ["rendezvous", "jump", "maglev", "anchor", "modulo"] {
+            let title = if algorithm == "modulo" { "h(x) mod n" } else { algorithm };
+            let row = rows.iter().find(|row| row.algorithm.en == title).expect("a row of it");
+            let (moved, by_modulo, _) = outcome(algorithm);
+            let said = row.measured.map(|measured| u64::from(measured.moved_ppm));
+            assert_eq!((said, by_modulo), (Some(moved), modulo), "{algorithm}");
+        }
+        assert_eq!(modulo, 770_000);
     }
 }

@@ -44,46 +44,6 @@ fn let_clocks_nearly_agree(scenario: &mut Scenario) {
 }
 
 #[test]
-fn once_all_is_healed_every_client_gets_the_lock() {
-    for kind in ["lease", "queue", "redlock"] {
-        for seed in 0..300 {
-            let mut scenario = generated(seed, kind);
-            // A lease that is shorter than a question and its answer never gets anybody anywhere.
-            set(&mut scenario, "ttl", "1000");
-            scenario.until = HEALED + 20_000_000;
-            scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
-            let player = finished(&scenario);
-            let end = Moment { applied: player.event_count(), time: scenario.until };
-            for client in player.cluster().askable.clone() {
-                let memory = player.node(client, end).memory;
-                let waits = memory.iter().any(|fact| fact.label == "to write");
-                assert!(!waits, "{client} has not written in {}", link_of(&scenario));
-            }
-        }
-    }
-}
-
-/// The same generated runs break a property when the rule behind it is broken.
-#[test]
-fn broken_rules_are_noticed() {
-    for (kind, rules, property) in [
-        ("lease", &[("fence", "off"), ("check", "once")][..], NO_STALE_WRITE),
-        ("lease", &[("count", "answer")], ONE_BELIEVER),
-        ("lease", &[("lost", "continue")], ONE_BELIEVER),
-        ("queue", &[("recheck", "off")], ONE_BELIEVER),
-        ("queue", &[("ephemeral", "off")], PROGRESS),
-    ] {
-        let is_noticed = (0..3_000).any(|seed| {
-            let mut scenario = generated(seed, kind);
-            let_clocks_nearly_agree(&mut scenario);
-            rules.iter().for_each(|(rule, value)| set(&mut scenario, rule, value));
-            violated(&scenario).contains(&property)
-        });
-        assert!(is_noticed, "{rules:?} never break {property}");
-    }
-}
-
-#[test]
 fn a_clock_that_jumps_moves_the_end_of_what_a_client_believes() {
     let ends_us = |by_us| {
         let mut scenario = open("lock?ttl=1000&work=2000&renew=off&q=100-0-a&until=1500");
@@ -132,6 +92,46 @@ mod thorough {
                     if kind == "redlock" { [PROGRESS, NO_STALE_WRITE] } else { [PROGRESS; 2] };
                 assert_violates_nothing(&scenario, &but);
             }
+        }
+    }
+
+    #[test]
+    fn once_all_is_healed_every_client_gets_the_lock() {
+        for kind in ["lease", "queue", "redlock"] {
+            for seed in 0..300 {
+                let mut scenario = generated(seed, kind);
+                // A lease that is shorter than a question and its answer never gets anybody anywhere.
+                set(&mut scenario, "ttl", "1000");
+                scenario.until = HEALED + 20_000_000;
+                scenario.faults.push(TimedFault { at: HEALED, fault: Fault::HealEverything });
+                let player = finished(&scenario);
+                let end = Moment { applied: player.event_count(), time: scenario.until };
+                for client in player.cluster().askable.clone() {
+                    let memory = player.node(client, end).memory;
+                    let waits = memory.iter().any(|fact| fact.label == "to write");
+                    assert!(!waits, "{client} has not written in {}", link_of(&scenario));
+                }
+            }
+        }
+    }
+
+    /// The same generated runs break a property when the rule behind it is broken.
+    #[test]
+    fn broken_rules_are_noticed() {
+        for (kind, rules, property) in [
+            ("lease", &[("fence", "off"), ("check", "once")][..], NO_STALE_WRITE),
+            ("lease", &[("count", "answer")], ONE_BELIEVER),
+            ("lease", &[("lost", "continue")], ONE_BELIEVER),
+            ("queue", &[("recheck", "off")], ONE_BELIEVER),
+            ("queue", &[("ephemeral", "off")], PROGRESS),
+        ] {
+            let is_noticed = (0..3_000).any(|seed| {
+                let mut scenario = generated(seed, kind);
+                let_clocks_nearly_agree(&mut scenario);
+                rules.iter().for_each(|(rule, value)| set(&mut scenario, rule, value));
+                violated(&scenario).contains(&property)
+            });
+            assert!(is_noticed, "{rules:?} never break {property}");
         }
     }
 }

@@ -126,33 +126,6 @@ fn requests_to_a_ring(seed: u64, reads: &str) -> Scenario {
     scenario
 }
 
-/// While all members see one ring, the owner of a key orders its writes and answers its reads.
-#[test]
-fn a_ring_in_peace_is_as_good_as_one_copy() {
-    for seed in 0..1_000 {
-        let scenario = requests_to_a_ring(seed, "owner");
-        let player = finished(&scenario);
-        assert_eq!(broken(&*player), [], "{}", link_of(&scenario));
-        assert!(judged(&*player).lanes.operations.len() == 12);
-    }
-}
-
-/// Gets that go to all replicas in turn find every finished put. During one they may find the new
-/// value and then the old one: that is regular and not atomic (Lamport, 1986).
-#[test]
-fn reads_from_all_replicas_find_what_their_client_wrote() {
-    let own = Promise::Consistency(Level::ReadYourWrites);
-    for seed in 0..1_000 {
-        let scenario = requests_to_a_ring(seed, "spread");
-        assert!(!broken(&*finished(&scenario)).contains(&own), "{}", link_of(&scenario));
-    }
-    // The copy for A is slow.
-    let during = "ring?r=3&reads=spread&until=120&q=50-0-pkey1.75-3-gkey1.80-0-gkey1\
-                  &f=61l1-0-1-20000";
-    let linearizable = Promise::Consistency(Level::Linearizable);
-    assert_eq!(broken(&*finished(&open(during))), [linearizable]);
-}
-
 /// The runs in which rules of the ring are broken, and what their clients notice.
 #[test]
 fn lost_and_stale_answers_of_the_ring_are_told() {
@@ -290,5 +263,32 @@ mod thorough {
             }
         }
         assert!(counts.iter().all(|count| *count > 50), "{counts:?}");
+    }
+
+    /// While all members see one ring, the owner of a key orders its writes and answers its reads.
+    #[test]
+    fn a_ring_in_peace_is_as_good_as_one_copy() {
+        for seed in 0..1_000 {
+            let scenario = requests_to_a_ring(seed, "owner");
+            let player = finished(&scenario);
+            assert_eq!(broken(&*player), [], "{}", link_of(&scenario));
+            assert!(judged(&*player).lanes.operations.len() == 12);
+        }
+    }
+
+    /// Gets that go to all replicas in turn find every finished put. During one they may find the new
+    /// value and then the old one: that is regular and not atomic (Lamport, 1986).
+    #[test]
+    fn reads_from_all_replicas_find_what_their_client_wrote() {
+        let own = Promise::Consistency(Level::ReadYourWrites);
+        for seed in 0..1_000 {
+            let scenario = requests_to_a_ring(seed, "spread");
+            assert!(!broken(&*finished(&scenario)).contains(&own), "{}", link_of(&scenario));
+        }
+        // The copy for A is slow.
+        let during = "ring?r=3&reads=spread&until=120&q=50-0-pkey1.75-3-gkey1.80-0-gkey1\
+                      &f=61l1-0-1-20000";
+        let linearizable = Promise::Consistency(Level::Linearizable);
+        assert_eq!(broken(&*finished(&open(during))), [linearizable]);
     }
 }

@@ -21,19 +21,6 @@ const PROGRESS: &str = "Progress";
 const SIZES: &[(&str, u32, u32)] = &[("p", 1, 3), ("n", 3, 7), ("l", 0, 2)];
 const SMALL: &[(&str, u32, u32)] = &[("p", 2, 3), ("n", 3, 3)];
 
-#[test]
-fn quorums_that_meet_are_as_safe_as_majorities() {
-    let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxos"), SIZES) };
-    for seed in 0..1_500 {
-        let mut scenario = scenario(seed, &plan);
-        let acceptors = number(&scenario, "n");
-        let phase2 = Chance::new(seed).between(1, acceptors);
-        set(&mut scenario, "q1", &(acceptors + 1 - phase2).to_string());
-        set(&mut scenario, "q2", &phase2.to_string());
-        assert_violates_nothing(&scenario, &[PROGRESS]);
-    }
-}
-
 /// Whether one of `seeds` generated runs under the broken rule violates the property.
 fn is_caught(rules: &[(&str, &str)], property: &str, seeds: u64) -> bool {
     let plan = Plan { until: Time::from_ms(400), ..by_the_paper(info("paxos"), SMALL) };
@@ -46,28 +33,6 @@ fn is_caught(rules: &[(&str, &str)], property: &str, seeds: u64) -> bool {
         violated(&scenario).contains(&property)
     };
     (0..seeds).any(breaks)
-}
-
-#[test]
-fn random_search_catches_every_broken_rule() {
-    let rules: &[(&[(&str, &str)], &str)] = &[
-        (&[("q1", "1"), ("q2", "1")], AGREEMENT),
-        (&[("q1", "1"), ("q2", "2")], AGREEMENT),
-        (&[("q1", "2"), ("q2", "1")], AGREEMENT),
-        (&[("adopt", "ignore")], AGREEMENT),
-        (&[("adopt", "lowest")], AGREEMENT),
-        (&[("promise", "break")], AGREEMENT),
-        (&[("store", "none")], STABILITY),
-        (&[("store", "lazy")], STABILITY),
-        (&[("one", "break")], AGREEMENT),
-        (&[("one", "break")], INTEGRITY),
-    ];
-    for (rules, property) in rules {
-        assert!(
-            is_caught(rules, property, 2_000),
-            "{rules:?}: property {property} was never seen to fail"
-        );
-    }
 }
 
 #[test]
@@ -129,6 +94,41 @@ mod thorough {
                 let waits = memory.iter().any(|fact| fact.label == "wants");
                 assert!(!waits, "a client of {node} still waits in {link}");
             }
+        }
+    }
+
+    #[test]
+    fn quorums_that_meet_are_as_safe_as_majorities() {
+        let plan = Plan { until: Time::from_ms(700), ..by_the_paper(info("paxos"), SIZES) };
+        for seed in 0..1_500 {
+            let mut scenario = scenario(seed, &plan);
+            let acceptors = number(&scenario, "n");
+            let phase2 = Chance::new(seed).between(1, acceptors);
+            set(&mut scenario, "q1", &(acceptors + 1 - phase2).to_string());
+            set(&mut scenario, "q2", &phase2.to_string());
+            assert_violates_nothing(&scenario, &[PROGRESS]);
+        }
+    }
+
+    #[test]
+    fn random_search_catches_every_broken_rule() {
+        let rules: &[(&[(&str, &str)], &str)] = &[
+            (&[("q1", "1"), ("q2", "1")], AGREEMENT),
+            (&[("q1", "1"), ("q2", "2")], AGREEMENT),
+            (&[("q1", "2"), ("q2", "1")], AGREEMENT),
+            (&[("adopt", "ignore")], AGREEMENT),
+            (&[("adopt", "lowest")], AGREEMENT),
+            (&[("promise", "break")], AGREEMENT),
+            (&[("store", "none")], STABILITY),
+            (&[("store", "lazy")], STABILITY),
+            (&[("one", "break")], AGREEMENT),
+            (&[("one", "break")], INTEGRITY),
+        ];
+        for (rules, property) in rules {
+            assert!(
+                is_caught(rules, property, 2_000),
+                "{rules:?}: property {property} was never seen to fail"
+            );
         }
     }
 }

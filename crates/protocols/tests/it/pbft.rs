@@ -183,39 +183,6 @@ impl Signatures {
     }
 }
 
-#[test]
-fn every_genuine_signature_in_flight_was_first_sent_by_its_signer() {
-    let (mut passed_on, mut forged) = (0, 0);
-    for seed in slow::seeds(60) {
-        let (scenario, _) = play(&model_for("pbft", seed), seed);
-        let setup = registry::setup::<Pbft>(&scenario).expect("a valid scenario");
-        let mut simulation = Simulation::new(&setup);
-        let (mut senders, mut made) = (Vec::new(), BTreeSet::new());
-        while let Some(event) = simulation.step(&setup) {
-            let twins = simulation.world().twins();
-            let original = |id| twins.iter().find(|it| it.id == id).map_or(id, |it| it.original);
-            senders.extend(event.sent.iter().map(|sent| original(sent.from)));
-            let lie = match &event.kind {
-                EventKind::Lied { id, lie, .. } => Some((*id, lie)),
-                _ => None,
-            };
-            for (id, message) in event.sent.iter().map(|it| (it.id, &it.message)).chain(lie) {
-                let signatures = Signatures::of(message);
-                forged += signatures.forged;
-                for signature in signatures.genuine {
-                    if signature.0 == senders[id as usize] {
-                        made.insert(signature);
-                    } else {
-                        passed_on += 1;
-                        assert!(made.contains(&signature), "{message}: {}", link_of(&scenario));
-                    }
-                }
-            }
-        }
-    }
-    assert!(passed_on > 1_000 && forged > 10, "{passed_on} passed on, {forged} forged");
-}
-
 mod thorough {
     use super::*;
 
@@ -240,5 +207,39 @@ mod thorough {
             );
             assert_eq!(sent(&format!("{link}&f=10c2"), ["ViewChange", "NewView"]), view_change);
         }
+    }
+
+    #[test]
+    fn every_genuine_signature_in_flight_was_first_sent_by_its_signer() {
+        let (mut passed_on, mut forged) = (0, 0);
+        for seed in slow::seeds(60) {
+            let (scenario, _) = play(&model_for("pbft", seed), seed);
+            let setup = registry::setup::<Pbft>(&scenario).expect("a valid scenario");
+            let mut simulation = Simulation::new(&setup);
+            let (mut senders, mut made) = (Vec::new(), BTreeSet::new());
+            while let Some(event) = simulation.step(&setup) {
+                let twins = simulation.world().twins();
+                let original =
+                    |id| twins.iter().find(|it| it.id == id).map_or(id, |it| it.original);
+                senders.extend(event.sent.iter().map(|sent| original(sent.from)));
+                let lie = match &event.kind {
+                    EventKind::Lied { id, lie, .. } => Some((*id, lie)),
+                    _ => None,
+                };
+                for (id, message) in event.sent.iter().map(|it| (it.id, &it.message)).chain(lie) {
+                    let signatures = Signatures::of(message);
+                    forged += signatures.forged;
+                    for signature in signatures.genuine {
+                        if signature.0 == senders[id as usize] {
+                            made.insert(signature);
+                        } else {
+                            passed_on += 1;
+                            assert!(made.contains(&signature), "{message}: {}", link_of(&scenario));
+                        }
+                    }
+                }
+            }
+        }
+        assert!(passed_on > 1_000 && forged > 10, "{passed_on} passed on, {forged} forged");
     }
 }

@@ -306,26 +306,30 @@ fn assert_kept<P: HasClients>(schedules: &[(&str, &str, &[&str])]) {
     }
 }
 
-#[test]
-fn weaker_promises_are_kept_in_every_schedule() {
-    assert_kept::<PrimaryBackup>(&BACKUPS);
-    assert_kept::<QuorumRegister>(&QUORUMS);
-}
+mod thorough {
+    use super::*;
 
-/// Where one order explains all answers, the weaker promises are kept, too.
-#[test]
-fn one_order_explains_the_answers_in_every_schedule() {
-    let asked = "q=1-0-wx1.2-1-rx.3-1-rx";
-    let (register, backup) = (format!("register?{asked}"), format!("backup?n=2&{asked}"));
-    let register = broken(
-        QuorumRegister::from_params(&open(&register).params).expect("its parameters"),
-        (&register, ""),
-        &[LINEARIZABLE],
-    );
-    let backup = broken(
-        PrimaryBackup::from_params(&open(&backup).params).expect("its parameters"),
-        (&backup, "timer=1"),
-        &[LINEARIZABLE],
-    );
-    assert_eq!((register, backup), (vec![], vec![]));
+    #[test]
+    fn weaker_promises_are_kept_in_every_schedule() {
+        assert_kept::<PrimaryBackup>(&BACKUPS);
+        assert_kept::<QuorumRegister>(&QUORUMS);
+    }
+
+    /// Where one order explains all answers, the weaker promises are kept, too.
+    #[test]
+    fn one_order_explains_the_answers_in_every_schedule() {
+        let asked = "q=1-0-wx1.2-1-rx.3-1-rx";
+        let (register, backup) = (format!("register?{asked}"), format!("backup?n=2&{asked}"));
+        let register = broken(
+            QuorumRegister::from_params(&open(&register).params).expect("its parameters"),
+            (&register, ""),
+            &[LINEARIZABLE],
+        );
+        let backup = broken(
+            PrimaryBackup::from_params(&open(&backup).params).expect("its parameters"),
+            (&backup, "timer=1"),
+            &[LINEARIZABLE],
+        );
+        assert_eq!((register, backup), (vec![], vec![]));
+    }
 }

@@ -66,30 +66,6 @@ fn outcomes(entries: u32, masks: [u32; 3]) -> [bool; 4] {
 }
 
 #[test]
-fn the_patterns_of_damage_end_as_in_the_paper() {
-    let text = fs::read_to_string(repo_path("tests/models/damage.json")).expect("a file");
-    let oracle: Json = serde_json::from_str(&text).expect("JSON");
-    for case in oracle["patterns"].as_array().expect("cases") {
-        let entries = case["entries"].as_u64().expect("a number") as u32;
-        let is_whole = entries == 1 || slow::is_asked_for();
-        let mut counts = [0; 4];
-        for pattern in (0..1_u32 << (3 * entries)).step_by(if is_whole { 1 } else { 37 }) {
-            let masks = [0, 1, 2].map(|nth| (pattern >> (nth * entries)) % (1 << entries));
-            let hit = masks.iter().filter(|mask| **mask != 0).count();
-            let has_intact_replicas = masks[0] & masks[1] & masks[2] == 0;
-            let found = outcomes(entries, masks);
-            assert_eq!(found, [has_intact_replicas, hit < 2, hit >= 2, hit == 3], "{masks:?}");
-            counts.iter_mut().zip(found).for_each(|(count, is)| *count += u64::from(is));
-        }
-        let keys =
-            ["ask_recovers", "stop_stays_available", "truncate_may_lose", "truncate_must_lose"];
-        if is_whole {
-            assert_eq!(counts.map(Some), keys.map(|key| case[key].as_u64()));
-        }
-    }
-}
-
-#[test]
 fn waiting_for_an_entry_without_an_intact_replica_is_no_violation() {
     assert_eq!(
         violated(&Scenario { until: Time::from_ms(4_000), ..damaged("ask", 2, [2; 3]) }),
@@ -128,24 +104,6 @@ fn random_schedule(seed: u64) -> Scenario {
     scenario
 }
 
-/// Howard and Abraham's five servers, with a write every 100 ms.
-#[test]
-fn a_partial_partition_deposes_leaders_only_without_prevote() {
-    let new_leaders = |rules: &str, seed: u64| {
-        let cuts = "100b1-4.100b3-4.100b4-5.100b1-5.100b2-5";
-        let mut scenario =
-            open(&format!("raft?clients=1&q=none&n=5&until=3000&seed={seed}&f={cuts}{rules}"));
-        let writes = (1..30).map(|nth| (100 * nth, 0, "wx1"));
-        scenario.requests =
-            requests(&[(5, 3, "timeout")].into_iter().chain(writes).collect::<Vec<_>>());
-        finished(&scenario).timeline().matches("becomes leader").count() - 1
-    };
-    for seed in 1..=10 {
-        assert!((4..=6).contains(&new_leaders("&prevote=off&sticky=off", seed)), "{seed}");
-        assert_eq!(new_leaders("", seed), 0, "{seed}");
-    }
-}
-
 mod thorough {
     use super::*;
 
@@ -165,5 +123,47 @@ mod thorough {
             seen.iter_mut().for_each(|(text, runs)| *runs += u32::from(timeline.contains(*text)));
         }
         assert!(seen.iter().all(|(_, runs)| *runs > 0), "{seen:?}");
+    }
+
+    #[test]
+    fn the_patterns_of_damage_end_as_in_the_paper() {
+        let text = fs::read_to_string(repo_path("tests/models/damage.json")).expect("a file");
+        let oracle: Json = serde_json::from_str(&text).expect("JSON");
+        for case in oracle["patterns"].as_array().expect("cases") {
+            let entries = case["entries"].as_u64().expect("a number") as u32;
+            let is_whole = entries == 1 || slow::is_asked_for();
+            let mut counts = [0; 4];
+            for pattern in (0..1_u32 << (3 * entries)).step_by(if is_whole { 1 } else { 37 }) {
+                let masks = [0, 1, 2].map(|nth| (pattern >> (nth * entries)) % (1 << entries));
+                let hit = masks.iter().filter(|mask| **mask != 0).count();
+                let has_intact_replicas = masks[0] & masks[1] & masks[2] == 0;
+                let found = outcomes(entries, masks);
+                assert_eq!(found, [has_intact_replicas, hit < 2, hit >= 2, hit == 3], "{masks:?}");
+                counts.iter_mut().zip(found).for_each(|(count, is)| *count += u64::from(is));
+            }
+            let keys =
+                ["ask_recovers", "stop_stays_available", "truncate_may_lose", "truncate_must_lose"];
+            if is_whole {
+                assert_eq!(counts.map(Some), keys.map(|key| case[key].as_u64()));
+            }
+        }
+    }
+
+    /// Howard and Abraham's five servers, with a write every 100 ms.
+    #[test]
+    fn a_partial_partition_deposes_leaders_only_without_prevote() {
+        let new_leaders = |rules: &str, seed: u64| {
+            let cuts = "100b1-4.100b3-4.100b4-5.100b1-5.100b2-5";
+            let mut scenario =
+                open(&format!("raft?clients=1&q=none&n=5&until=3000&seed={seed}&f={cuts}{rules}"));
+            let writes = (1..30).map(|nth| (100 * nth, 0, "wx1"));
+            scenario.requests =
+                requests(&[(5, 3, "timeout")].into_iter().chain(writes).collect::<Vec<_>>());
+            finished(&scenario).timeline().matches("becomes leader").count() - 1
+        };
+        for seed in 1..=10 {
+            assert!((4..=6).contains(&new_leaders("&prevote=off&sticky=off", seed)), "{seed}");
+            assert_eq!(new_leaders("", seed), 0, "{seed}");
+        }
     }
 }

@@ -40,33 +40,6 @@ fn assert_flat(what: &str, small: usize, large: usize) {
     assert!(small > 0 && large <= 2 * small, "{what}: {small} if small, {large} if large");
 }
 
-/// Snapshots and other copies of the world show up as allocations.
-#[test]
-fn recording_and_replaying_allocate_as_much_at_1000_nodes_as_at_10() {
-    for is_partitioned in [false, true] {
-        let [small, large] = [10, 1_000].map(|nodes| {
-            let mut run = Run::new(Pinger::setup(nodes, is_partitioned));
-            run.advance(WARM_UP);
-            let recording = bytes_allocated(|| run.advance(EVENTS));
-            run.replay(WARM_UP);
-            let replay = |index| assert!(run.replay(index).is_some());
-            (recording, bytes_allocated(|| (WARM_UP + 1..WARM_UP + EVENTS).for_each(replay)))
-        });
-        assert_flat("recording", small.0, large.0);
-        assert_flat("replay", small.1, large.1);
-    }
-}
-
-#[test]
-fn the_player_allocates_as_much_for_a_ring_of_1000_nodes_as_for_one_of_10() {
-    let [small, large] = [10, 1_000].map(|nodes| {
-        let mut player = catalog::open(&ring(nodes, "none")).expect("a valid scenario");
-        player.advance(WARM_UP);
-        bytes_allocated(|| assert!(!player.advance(EVENTS).finished))
-    });
-    assert_flat("the player", small, large);
-}
-
 /// The world after an event. It counts the nodes and links that an observer looks at.
 struct Counted<'a> {
     world: &'a World<DynProtocol>,
@@ -175,54 +148,6 @@ fn assert_same_as_scanning(setup: SimulationConfig<DynProtocol>, goals: &mut Vec
     goals.extend(run.trace().goals.iter().map(|(.., goal)| *goal));
 }
 
-#[test]
-fn incremental_observers_agree_with_those_that_scan_the_world() {
-    let (mut of_ring, mut of_paxos) = (Vec::new(), Vec::new());
-    let ranges = [("gossip", 20, 60), ("keys", 0, 40), ("v", 1, 3)];
-    let rings = Plan { ranges: &ranges, any_rule: false, ..anything(info("ring")) };
-    for seed in slow::seeds(100) {
-        let ring = erased(&scenario(seed, &rings));
-        assert_same_as_scanning(ring, &mut of_ring, seed);
-        let paxos = erased(&scenario(seed, &anything(info("paxos"))));
-        assert_same_as_scanning(paxos, &mut of_paxos, seed);
-    }
-    for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {
-        assert!(of_ring.contains(&goal) && of_paxos.contains(&goal), "never {goal:?}");
-    }
-}
-
-#[test]
-fn any_seek_finds_the_worlds_that_a_copy_after_each_event_has() {
-    let word = RequestText::new("x").expect("a word");
-    for seed in slow::seeds(12) {
-        let mut chance = Chance::new(seed);
-        let (nodes, until) = (chance.between(2, 70) as u16, Time::from_ms(1_200));
-        let mut setup = SimulationConfig { until, ..Pinger::setup(nodes, false) };
-        setup.faults = chance.script(nodes, 40, until.us());
-        setup.requests =
-            (0..150).map(|nth| (Time(nth * 3_000), chance.node(nodes), word)).collect();
-        let mut sim = Simulation::new(&setup);
-        let (mut worlds, mut events) = (vec![sim.world().clone()], Vec::new());
-        while let Some(event) = sim.step(&setup) {
-            worlds.push(sim.world().clone());
-            events.push(event);
-        }
-        let run = if seed % 3 == 0 { Run::with_few_snapshots(setup) } else { Run::new(setup) };
-        let (run, mut at) = (run.finish(), 0);
-        for _ in 0..100 {
-            // Mostly a few events forward or back, and now and then anywhere.
-            let range = if chance.one_in(16) { events.len() as u64 } else { 8 };
-            at = (at + events.len() + chance.between(0, range) as usize - 3) % events.len();
-            if chance.one_in(2) {
-                assert_eq!(run.replay(at as u32).as_ref(), Some(&events[at]), "seed {seed}");
-            }
-            run.with_state_at(at as u32 + 1, |sim, before| {
-                assert_eq!((before, sim.world()), (&worlds[at], &worlds[at + 1]), "seed {seed}");
-            });
-        }
-    }
-}
-
 mod thorough {
     use super::*;
 
@@ -248,6 +173,85 @@ mod thorough {
             }
             for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {
                 assert!(goals.contains(&goal), "{id} is never {goal:?}");
+            }
+        }
+    }
+
+    /// Snapshots and other copies of the world show up as allocations.
+    #[test]
+    fn recording_and_replaying_allocate_as_much_at_1000_nodes_as_at_10() {
+        for is_partitioned in [false, true] {
+            let [small, large] = [10, 1_000].map(|nodes| {
+                let mut run = Run::new(Pinger::setup(nodes, is_partitioned));
+                run.advance(WARM_UP);
+                let recording = bytes_allocated(|| run.advance(EVENTS));
+                run.replay(WARM_UP);
+                let replay = |index| assert!(run.replay(index).is_some());
+                (recording, bytes_allocated(|| (WARM_UP + 1..WARM_UP + EVENTS).for_each(replay)))
+            });
+            assert_flat("recording", small.0, large.0);
+            assert_flat("replay", small.1, large.1);
+        }
+    }
+
+    #[test]
+    fn the_player_allocates_as_much_for_a_ring_of_1000_nodes_as_for_one_of_10() {
+        let [small, large] = [10, 1_000].map(|nodes| {
+            let mut player = catalog::open(&ring(nodes, "none")).expect("a valid scenario");
+            player.advance(WARM_UP);
+            bytes_allocated(|| assert!(!player.advance(EVENTS).finished))
+        });
+        assert_flat("the player", small, large);
+    }
+
+    #[test]
+    fn incremental_observers_agree_with_those_that_scan_the_world() {
+        let (mut of_ring, mut of_paxos) = (Vec::new(), Vec::new());
+        let ranges = [("gossip", 20, 60), ("keys", 0, 40), ("v", 1, 3)];
+        let rings = Plan { ranges: &ranges, any_rule: false, ..anything(info("ring")) };
+        for seed in slow::seeds(100) {
+            let ring = erased(&scenario(seed, &rings));
+            assert_same_as_scanning(ring, &mut of_ring, seed);
+            let paxos = erased(&scenario(seed, &anything(info("paxos"))));
+            assert_same_as_scanning(paxos, &mut of_paxos, seed);
+        }
+        for goal in [Goal::Reached, Goal::Possible, Goal::Impossible] {
+            assert!(of_ring.contains(&goal) && of_paxos.contains(&goal), "never {goal:?}");
+        }
+    }
+
+    #[test]
+    fn any_seek_finds_the_worlds_that_a_copy_after_each_event_has() {
+        let word = RequestText::new("x").expect("a word");
+        for seed in slow::seeds(12) {
+            let mut chance = Chance::new(seed);
+            let (nodes, until) = (chance.between(2, 70) as u16, Time::from_ms(1_200));
+            let mut setup = SimulationConfig { until, ..Pinger::setup(nodes, false) };
+            setup.faults = chance.script(nodes, 40, until.us());
+            setup.requests =
+                (0..150).map(|nth| (Time(nth * 3_000), chance.node(nodes), word)).collect();
+            let mut sim = Simulation::new(&setup);
+            let (mut worlds, mut events) = (vec![sim.world().clone()], Vec::new());
+            while let Some(event) = sim.step(&setup) {
+                worlds.push(sim.world().clone());
+                events.push(event);
+            }
+            let run = if seed % 3 == 0 { Run::with_few_snapshots(setup) } else { Run::new(setup) };
+            let (run, mut at) = (run.finish(), 0);
+            for _ in 0..100 {
+                // Mostly a few events forward or back, and now and then anywhere.
+                let range = if chance.one_in(16) { events.len() as u64 } else { 8 };
+                at = (at + events.len() + chance.between(0, range) as usize - 3) % events.len();
+                if chance.one_in(2) {
+                    assert_eq!(run.replay(at as u32).as_ref(), Some(&events[at]), "seed {seed}");
+                }
+                run.with_state_at(at as u32 + 1, |sim, before| {
+                    assert_eq!(
+                        (before, sim.world()),
+                        (&worlds[at], &worlds[at + 1]),
+                        "seed {seed}"
+                    );
+                });
             }
         }
     }

@@ -60,18 +60,22 @@ fn wrong_declarations_have_a_line_and_a_cause() {
     }
 }
 
-#[test]
-fn the_tables_of_all_stories_are_whole_and_translated_after_every_event() {
-    for scenario in catalog::entries().map(|entry| (entry.make)()) {
-        if !own_scripts::script_of(&scenario).is_some_and(own_scripts::is_lesson) {
-            continue;
-        }
-        let player = finished(&scenario);
-        for table in (0..=player.event_count()).map(|applied| table_after(&*player, applied)) {
-            let is_whole =
-                table.rows.iter().all(|(_, cells)| cells.len() + 1 == table.columns.len());
-            let is_translated = table.summary.zh != table.summary.en;
-            assert!(is_whole && is_translated && !table.columns.is_empty(), "{table:?}");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_tables_of_all_stories_are_whole_and_translated_after_every_event() {
+        for scenario in catalog::entries().map(|entry| (entry.make)()) {
+            if !own_scripts::script_of(&scenario).is_some_and(own_scripts::is_lesson) {
+                continue;
+            }
+            let player = finished(&scenario);
+            for table in (0..=player.event_count()).map(|applied| table_after(&*player, applied)) {
+                let is_whole =
+                    table.rows.iter().all(|(_, cells)| cells.len() + 1 == table.columns.len());
+                let is_translated = table.summary.zh != table.summary.en;
+                assert!(is_whole && is_translated && !table.columns.is_empty(), "{table:?}");
+            }
         }
     }
 }

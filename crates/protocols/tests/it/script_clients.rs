@@ -61,44 +61,48 @@ fn answers_of_a_script_are_judged_like_those_of_every_register() {
     assert!(other.cluster().properties.iter().all(|one| one.property.name != "Linearizable"));
 }
 
-/// Whatever the run, the property is broken if and only if the whole history is not linearizable.
-#[test]
-fn both_ways_of_judging_agree() {
-    let broken_register = register().replace("quorum = 2", "quorum = 1");
-    let (mut held, mut broke) = (0, 0);
-    for text in [&register(), &broken_register, COPIES, ONE_COPY] {
-        for seed in 0..60 {
-            let player = finished(&Scenario { seed, ..scenario(text) });
-            let judged = JudgedLanes::new(player.lanes(), player.clients());
-            let standing = judged.at(Promise::Consistency(Level::Linearizable), u32::MAX);
-            let is_broken = violated_in(&*player).contains(&"Linearizable");
-            assert_eq!(is_broken, matches!(standing, Status::Broken(_)), "{seed}: {text}");
-            *(if is_broken { &mut broke } else { &mut held }) += 1;
-            let is_answered = |end| matches!(end, OperationEnd::Answered(_));
-            let answered = judged.lanes.operations.iter().all(|one| is_answered(one.end));
-            assert!(answered, "{seed}: {:?}", judged.lanes.operations);
-        }
-    }
-    assert!(held > 100 && broke > 50, "{held} held, {broke} broke");
-    let one_copy = finished(&scenario(ONE_COPY));
-    assert_eq!(one_copy.lanes().operations.len(), 12);
-    assert!(violated_in(&*one_copy).is_empty());
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn the_explorer_finds_that_quorums_must_meet() {
-    let text = "ask C1 write 1, C2 read at 60, C1 write 2 at 70, C2 read at 130";
-    let broken =
-        register().replace("quorum = 2", "quorum = 1").replace(text, "ask C1 write 1, C2 read");
-    let settings = Settings { stop_at_violation: true, ..Settings::default() };
-    let scope =
-        SearchScope { events: 0, budget: Budget::parse("").expect("nothing"), wanted: None };
-    let mut search =
-        catalog::search_violation(&valid(&scenario(&broken)), scope, settings).expect("a search");
-    while search.status() == SearchStatus::Running {
-        search.advance(BLOCK, 1);
+    /// Whatever the run, the property is broken if and only if the whole history is not linearizable.
+    #[test]
+    fn both_ways_of_judging_agree() {
+        let broken_register = register().replace("quorum = 2", "quorum = 1");
+        let (mut held, mut broke) = (0, 0);
+        for text in [&register(), &broken_register, COPIES, ONE_COPY] {
+            for seed in 0..60 {
+                let player = finished(&Scenario { seed, ..scenario(text) });
+                let judged = JudgedLanes::new(player.lanes(), player.clients());
+                let standing = judged.at(Promise::Consistency(Level::Linearizable), u32::MAX);
+                let is_broken = violated_in(&*player).contains(&"Linearizable");
+                assert_eq!(is_broken, matches!(standing, Status::Broken(_)), "{seed}: {text}");
+                *(if is_broken { &mut broke } else { &mut held }) += 1;
+                let is_answered = |end| matches!(end, OperationEnd::Answered(_));
+                let answered = judged.lanes.operations.iter().all(|one| is_answered(one.end));
+                assert!(answered, "{seed}: {:?}", judged.lanes.operations);
+            }
+        }
+        assert!(held > 100 && broke > 50, "{held} held, {broke} broke");
+        let one_copy = finished(&scenario(ONE_COPY));
+        assert_eq!(one_copy.lanes().operations.len(), 12);
+        assert!(violated_in(&*one_copy).is_empty());
     }
-    assert!(search.findings().iter().any(Finding::is_violation));
-    let played = search.counterexample().expect("a run with times");
-    assert!(!violated_in(&*finished(&played)).is_empty());
+
+    #[test]
+    fn the_explorer_finds_that_quorums_must_meet() {
+        let text = "ask C1 write 1, C2 read at 60, C1 write 2 at 70, C2 read at 130";
+        let broken =
+            register().replace("quorum = 2", "quorum = 1").replace(text, "ask C1 write 1, C2 read");
+        let settings = Settings { stop_at_violation: true, ..Settings::default() };
+        let scope =
+            SearchScope { events: 0, budget: Budget::parse("").expect("nothing"), wanted: None };
+        let mut search = catalog::search_violation(&valid(&scenario(&broken)), scope, settings)
+            .expect("a search");
+        while search.status() == SearchStatus::Running {
+            search.advance(BLOCK, 1);
+        }
+        assert!(search.findings().iter().any(Finding::is_violation));
+        let played = search.counterexample().expect("a run with times");
+        assert!(!violated_in(&*finished(&played)).is_empty());
+    }
 }

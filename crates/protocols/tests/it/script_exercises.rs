@@ -173,26 +173,6 @@ fn is_broken_in_a_search(text: &str) -> bool {
 }
 
 #[test]
-fn each_exercise_fails_as_it_is_given_and_is_solved_by_its_solution() {
-    let exercises = catalog::entries().filter(|entry| entry.is_exercise);
-    assert!(exercises.map(|entry| entry.id).eq(SOLUTIONS.iter().map(|(id, _)| *id)));
-    for (id, changes) in SOLUTIONS {
-        let given = (catalog::entry(id).expect(id).make)();
-        assert!(!holds(&given), "{id} shows no mistake");
-        let text = own_scripts::text(&given);
-        let judged = &text[own_scripts::shown(text).len()..];
-        assert!(judged.starts_with("exercise \""), "{id}: {judged}");
-        let (solved, solution) = changed(id, changes);
-        assert!(solution.ends_with(judged), "{id}: the solution changes what judges it");
-        assert!(holds(&solved), "{id}: the solution fails in its own run");
-        assert!(!is_broken_in_a_search(&solution), "{id}: the solution fails in a search");
-        for text in own_scripts::exercise(text).expect("a question and a hint") {
-            assert!(!text.en.is_empty() && text.zh != text.en, "{id}: {text:?}");
-        }
-    }
-}
-
-#[test]
 fn wrong_solutions_are_refused() {
     for (id, changes, reason) in WRONG {
         let (scenario, text) = changed(id, changes);
@@ -204,4 +184,28 @@ fn wrong_solutions_are_refused() {
 #[test]
 fn scripts_know_what_a_search_can_allow() {
     assert_eq!(SEARCH_KEYS, KEYS);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn each_exercise_fails_as_it_is_given_and_is_solved_by_its_solution() {
+        let exercises = catalog::entries().filter(|entry| entry.is_exercise);
+        assert!(exercises.map(|entry| entry.id).eq(SOLUTIONS.iter().map(|(id, _)| *id)));
+        for (id, changes) in SOLUTIONS {
+            let given = (catalog::entry(id).expect(id).make)();
+            assert!(!holds(&given), "{id} shows no mistake");
+            let text = own_scripts::text(&given);
+            let judged = &text[own_scripts::shown(text).len()..];
+            assert!(judged.starts_with("exercise \""), "{id}: {judged}");
+            let (solved, solution) = changed(id, changes);
+            assert!(solution.ends_with(judged), "{id}: the solution changes what judges it");
+            assert!(holds(&solved), "{id}: the solution fails in its own run");
+            assert!(!is_broken_in_a_search(&solution), "{id}: the solution fails in a search");
+            for text in own_scripts::exercise(text).expect("a question and a hint") {
+                assert!(!text.en.is_empty() && text.zh != text.en, "{id}: {text:?}");
+            }
+        }
+    }
 }

@@ -225,21 +225,6 @@ fn a_wrong_record_is_an_error_with_its_place() {
     }
 }
 
-#[test]
-fn two_hundred_requests_are_judged() {
-    for (text, words) in [(CONFLICTS, ["x", "y", "x"]), (MODELS, ["x", "gety", "y"])] {
-        let lines = text.lines().filter(|line| !line.starts_with("ask "));
-        let asks = (0..200)
-            .map(|nth| format!("ask C{} \"{}\" at {}", nth % 2 + 1, words[nth % 3], nth * 25));
-        let player = played(&lines.map(String::from).chain(asks).collect::<Vec<_>>().join("\n"));
-        let checks = checks(&*player);
-        assert!(
-            checks[..checks.len() - 1].iter().all(|check| *check == Check::Holds),
-            "{checks:?}"
-        );
-    }
-}
-
 /// The lanes judge the whole history afterwards, from the clients' sessions.
 #[test]
 fn live_verdicts_on_register_clients_agree_with_those_of_the_lanes() {
@@ -278,4 +263,24 @@ fn the_model_checker_judges_the_history_of_every_schedule() {
     };
     assert!(!finds_violation(CONFLICTS));
     assert!(finds_violation(&off(CONFLICTS, &["validates"])));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn two_hundred_requests_are_judged() {
+        for (text, words) in [(CONFLICTS, ["x", "y", "x"]), (MODELS, ["x", "gety", "y"])] {
+            let lines = text.lines().filter(|line| !line.starts_with("ask "));
+            let asks = (0..200)
+                .map(|nth| format!("ask C{} \"{}\" at {}", nth % 2 + 1, words[nth % 3], nth * 25));
+            let player =
+                played(&lines.map(String::from).chain(asks).collect::<Vec<_>>().join("\n"));
+            let checks = checks(&*player);
+            assert!(
+                checks[..checks.len() - 1].iter().all(|check| *check == Check::Holds),
+                "{checks:?}"
+            );
+        }
+    }
 }

@@ -39,29 +39,6 @@ fn numbers(network: &str, count: u32) -> String {
 }
 
 #[test]
-fn every_message_is_delivered_exactly_once_after_any_faults_that_keep_the_disks() {
-    let (mut retransmitted, mut reordered) = (0, 0);
-    for seed in 0..120 {
-        let mut chance = Chance::new(seed);
-        let is_ordered = seed % 2 == 0;
-        let network = if is_ordered { "reliable, ordered" } else { "reliable" };
-        let mut scenario = Scenario { seed, ..scripted(&numbers(network, 8), &[]) };
-        scenario.network.default.loss_ppm = *chance.pick(&[0, 300_000]);
-        scenario.network.default.duplication_ppm = *chance.pick(&[0, 300_000]);
-        scenario.faults = chance.script(3, 16, 100_000);
-        scenario.faults.retain(|timed| !matches!(timed.fault, Fault::RestartDiskLost { .. }));
-        scenario.faults.push(TimedFault { at: Time::from_ms(150), fault: Fault::HealEverything });
-        let (player, end) = grown(&scenario);
-        let broken = violated_in(&*player);
-        let is_kept = broken.is_empty() || !is_ordered && broken == ["in order"];
-        assert!(is_kept && end == EndState::Settled, "{broken:?} {end:?} {}", link_of(&scenario));
-        retransmitted += u32::from(player.timeline().contains("retransmit"));
-        reordered += broken.len();
-    }
-    assert!(retransmitted > 60 && reordered > 20, "{retransmitted} {reordered}");
-}
-
-#[test]
 fn a_crash_at_any_moment_of_a_handler_loses_and_repeats_nothing() {
     let mut told_again = 0;
     for at_us in (13_000..23_000).step_by(250) {
@@ -184,5 +161,38 @@ fn the_packed_search_agrees_with_the_plain_one_and_its_counterexamples_replay() 
             let steps = packed.run(0);
             assert!(steps.is_none_or(|steps| replay::violation(&model, &steps, 0).is_some()));
         }
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_message_is_delivered_exactly_once_after_any_faults_that_keep_the_disks() {
+        let (mut retransmitted, mut reordered) = (0, 0);
+        for seed in 0..120 {
+            let mut chance = Chance::new(seed);
+            let is_ordered = seed % 2 == 0;
+            let network = if is_ordered { "reliable, ordered" } else { "reliable" };
+            let mut scenario = Scenario { seed, ..scripted(&numbers(network, 8), &[]) };
+            scenario.network.default.loss_ppm = *chance.pick(&[0, 300_000]);
+            scenario.network.default.duplication_ppm = *chance.pick(&[0, 300_000]);
+            scenario.faults = chance.script(3, 16, 100_000);
+            scenario.faults.retain(|timed| !matches!(timed.fault, Fault::RestartDiskLost { .. }));
+            scenario
+                .faults
+                .push(TimedFault { at: Time::from_ms(150), fault: Fault::HealEverything });
+            let (player, end) = grown(&scenario);
+            let broken = violated_in(&*player);
+            let is_kept = broken.is_empty() || !is_ordered && broken == ["in order"];
+            assert!(
+                is_kept && end == EndState::Settled,
+                "{broken:?} {end:?} {}",
+                link_of(&scenario)
+            );
+            retransmitted += u32::from(player.timeline().contains("retransmit"));
+            reordered += broken.len();
+        }
+        assert!(retransmitted > 60 && reordered > 20, "{retransmitted} {reordered}");
     }
 }

@@ -172,16 +172,6 @@ fn a_goal_must_not_be_lost_forever() {
 }
 
 #[test]
-fn a_counter_without_bound_is_decided_only_if_time_ends_it() {
-    let counting = worker(100, "beats += 1").replace("done = false", "done = false, beats = 0");
-    assert_eq!(verdict(&counting.replace("beats += 1", "if !done { beats += 1 }")), Holds);
-    let endless = script(&counting.replace("done = true", "done = false"));
-    let limited = Settings { states_max: 2_000, ..reduced() };
-    assert_eq!(search(script(&counting), limited).0, NotChecked(Unchecked::StateLimit));
-    assert_eq!(search(endless, limited).0, NotChecked(Unchecked::StateLimit));
-}
-
-#[test]
 fn a_lease_with_a_goal_is_judged_in_real_time() {
     // The holder is disturbed for good if the keeper takes the lease back while it is in use.
     let with = |use_ms: u32| {
@@ -262,9 +252,23 @@ fn a_loop_of_choices_does_not_put_off_a_restart() {
     assert_eq!(verdict(text), Holds);
 }
 
-#[test]
-fn built_in_protocols_make_progress() {
-    let paxos = model::<Paxos>(&open("paxos"), "lose=1");
-    let commit = model::<TwoPhase>(&open("commit?n=2"), "crash=1");
-    assert_eq!([search(paxos, reduced()).0, search(commit, reduced()).0], [Holds, Holds]);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_counter_without_bound_is_decided_only_if_time_ends_it() {
+        let counting = worker(100, "beats += 1").replace("done = false", "done = false, beats = 0");
+        assert_eq!(verdict(&counting.replace("beats += 1", "if !done { beats += 1 }")), Holds);
+        let endless = script(&counting.replace("done = true", "done = false"));
+        let limited = Settings { states_max: 2_000, ..reduced() };
+        assert_eq!(search(script(&counting), limited).0, NotChecked(Unchecked::StateLimit));
+        assert_eq!(search(endless, limited).0, NotChecked(Unchecked::StateLimit));
+    }
+
+    #[test]
+    fn built_in_protocols_make_progress() {
+        let paxos = model::<Paxos>(&open("paxos"), "lose=1");
+        let commit = model::<TwoPhase>(&open("commit?n=2"), "crash=1");
+        assert_eq!([search(paxos, reduced()).0, search(commit, reduced()).0], [Holds, Holds]);
+    }
 }

@@ -187,23 +187,6 @@ fn generated(chance: &mut Chance) -> String {
     format!("{text}ask {asked}\nsearch {budget}\n{network}")
 }
 
-#[test]
-fn generated_scripts_have_the_same_verdicts_with_and_without_reductions() {
-    let (scripts, states_max) = if slow::is_asked_for() { (3_000, 50_000) } else { (150, 1_500) };
-    let (mut symmetric, mut asymmetric, mut violated) = (0, 0, 0);
-    for seed in 0..scripts {
-        let text = generated(&mut Chance::new(seed));
-        let Some((plain, reduced)) = both(&text, states_max) else { continue };
-        let is_symmetric = !reduced.interchangeable.is_empty();
-        symmetric += u64::from(is_symmetric && reduced.states < plain.states);
-        asymmetric += u64::from(!is_symmetric);
-        violated += u64::from(is_symmetric && plain.steps.iter().any(Option::is_some));
-    }
-    let counts = [symmetric, asymmetric, violated];
-    println!("symmetric, asymmetric, and symmetric with a violation: {counts:?}");
-    assert!(counts.iter().all(|count| *count >= scripts / 20), "{counts:?}");
-}
-
 mod thorough {
     use super::*;
 
@@ -214,5 +197,23 @@ mod thorough {
         let found = search(own_scripts::text(&scenario), true, 100_000).expect("fewer states");
         assert_eq!((found.states, found.interchangeable.as_str()), (35_534, "A1 A2 A3"));
         assert!(found.steps.iter().all(Option::is_none));
+    }
+
+    #[test]
+    fn generated_scripts_have_the_same_verdicts_with_and_without_reductions() {
+        let (scripts, states_max) =
+            if slow::is_asked_for() { (3_000, 50_000) } else { (150, 1_500) };
+        let (mut symmetric, mut asymmetric, mut violated) = (0, 0, 0);
+        for seed in 0..scripts {
+            let text = generated(&mut Chance::new(seed));
+            let Some((plain, reduced)) = both(&text, states_max) else { continue };
+            let is_symmetric = !reduced.interchangeable.is_empty();
+            symmetric += u64::from(is_symmetric && reduced.states < plain.states);
+            asymmetric += u64::from(!is_symmetric);
+            violated += u64::from(is_symmetric && plain.steps.iter().any(Option::is_some));
+        }
+        let counts = [symmetric, asymmetric, violated];
+        println!("symmetric, asymmetric, and symmetric with a violation: {counts:?}");
+        assert!(counts.iter().all(|count| *count >= scripts / 20), "{counts:?}");
     }
 }

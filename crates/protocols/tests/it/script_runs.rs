@@ -100,46 +100,6 @@ fn a_record_is_written_only_if_a_variable_on_disk_has_another_value() {
     }
 }
 
-/// Scripts that would never end, or would fill the memory, and what stops them.
-#[test]
-fn nothing_runs_for_ever() {
-    const ENDLESS: &[(&str, &str)] = &[
-        ("node A { fn f(n) { return f(n + 1) }\n on start { f(0) } }", "functions call each other"),
-        (
-            "node A { on start { for a in nodes { for b in nodes { for c in nodes { } } } } }\n\
-             node B * 39 { }",
-            "too many steps",
-        ),
-        ("node A { let l = [1]\n every t(1) { l += l } }", "more than 10000 values"),
-        ("node A { let l = []\n every t(1) { l = [l] } }", "more than 32 deep"),
-        ("node A { let t = \"ab\"\n every s(1) { t += t } }", "longer than 1000 bytes"),
-        ("node A { let n = 1\n every t(1) { n = n * 9 } }", "this number is too large"),
-        ("node A { every t(1) { let x = 1 / (clock - clock) } }", "division by zero"),
-        (
-            "node A * 40 { let a = [1], b = [], c = []\n\
-             every t(1) { a.push(clock); b.push(clock); c.push(clock) } }",
-            "the variables of this node hold more than 1250 values",
-        ),
-        (
-            "node A { let l = [1]\n every t(1) { if l.size < 900 { l += l }\n send M(l + l) to me }\n\
-             on M(all) { } }",
-            "this message carries more than 1000 values",
-        ),
-        (
-            "node A { on start { send M() to me }\n on M() { send M() to nodes; reply M() } }\n\
-             node B * 9 { on M() { send M() to nodes } }",
-            "too many messages are in flight",
-        ),
-    ];
-    for (text, expected) in ENDLESS {
-        let player = finished(&Scenario { until: Time::from_ms(3_000), ..scenario(text) });
-        let violations = player.violations(Lang::En);
-        let told = violations.iter().any(|violation| violation.text.contains(expected));
-        assert!(told, "{text}: {violations:?}");
-        assert_eq!(violated_in(&*player), ["The script runs"], "{text}");
-    }
-}
-
 #[test]
 fn the_parts_that_ran_are_known_for_every_event() {
     let text = "node A { let n = 1\n on start { n = 2 }\n timer t(5) { }\n\
@@ -280,5 +240,48 @@ mod thorough {
         assert!(!progress.finished && player.event_count() < 200, "{}", player.event_count());
         while !player.advance(100_000).finished {}
         assert!(player.event_count() > 5_000);
+    }
+
+    /// Scripts that would never end, or would fill the memory, and what stops them.
+    #[test]
+    fn nothing_runs_for_ever() {
+        const ENDLESS: &[(&str, &str)] = &[
+            (
+                "node A { fn f(n) { return f(n + 1) }\n on start { f(0) } }",
+                "functions call each other",
+            ),
+            (
+                "node A { on start { for a in nodes { for b in nodes { for c in nodes { } } } } }\n\
+                 node B * 39 { }",
+                "too many steps",
+            ),
+            ("node A { let l = [1]\n every t(1) { l += l } }", "more than 10000 values"),
+            ("node A { let l = []\n every t(1) { l = [l] } }", "more than 32 deep"),
+            ("node A { let t = \"ab\"\n every s(1) { t += t } }", "longer than 1000 bytes"),
+            ("node A { let n = 1\n every t(1) { n = n * 9 } }", "this number is too large"),
+            ("node A { every t(1) { let x = 1 / (clock - clock) } }", "division by zero"),
+            (
+                "node A * 40 { let a = [1], b = [], c = []\n\
+                 every t(1) { a.push(clock); b.push(clock); c.push(clock) } }",
+                "the variables of this node hold more than 1250 values",
+            ),
+            (
+                "node A { let l = [1]\n every t(1) { if l.size < 900 { l += l }\n send M(l + l) to me }\n\
+                 on M(all) { } }",
+                "this message carries more than 1000 values",
+            ),
+            (
+                "node A { on start { send M() to me }\n on M() { send M() to nodes; reply M() } }\n\
+                 node B * 9 { on M() { send M() to nodes } }",
+                "too many messages are in flight",
+            ),
+        ];
+        for (text, expected) in ENDLESS {
+            let player = finished(&Scenario { until: Time::from_ms(3_000), ..scenario(text) });
+            let violations = player.violations(Lang::En);
+            let told = violations.iter().any(|violation| violation.text.contains(expected));
+            assert!(told, "{text}: {violations:?}");
+            assert_eq!(violated_in(&*player), ["The script runs"], "{text}");
+        }
     }
 }

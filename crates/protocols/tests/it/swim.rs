@@ -154,27 +154,31 @@ fn the_goal_says_if_a_live_node_is_considered_dead() {
     assert_eq!(goal.text, "no node has crashed, but some views list a live node as dead");
 }
 
-/// The observer updates counts from one node at a time. Here every view is read after every event.
-#[test]
-fn the_goal_is_reached_exactly_when_every_running_node_has_declared_every_crash() {
-    let ranges = [("n", 3, 6), ("period", 20, 40), ("suspicion", 1, 3)];
-    let plan = Plan { ranges: &ranges, ..anything(info("swim")) };
-    let (mut reached, mut open) = (0, 0);
-    for scenario in (0..60).map(|seed| scenario(seed, &plan)) {
-        let mut run = Run::<Swim>::new(registry::setup(&scenario).expect("a scenario"));
-        while run.step(|_, _, _, _| {}) {
-            let world = run.latest().world();
-            let running = || world.nodes().filter(|(_, node)| node.is_up() && !node.paused);
-            let down = || world.nodes().filter(|(_, node)| !node.is_up());
-            if down().count() == 0 || running().count() == 0 {
-                continue;
+mod thorough {
+    use super::*;
+
+    /// The observer updates counts from one node at a time. Here every view is read after every event.
+    #[test]
+    fn the_goal_is_reached_exactly_when_every_running_node_has_declared_every_crash() {
+        let ranges = [("n", 3, 6), ("period", 20, 40), ("suspicion", 1, 3)];
+        let plan = Plan { ranges: &ranges, ..anything(info("swim")) };
+        let (mut reached, mut open) = (0, 0);
+        for scenario in (0..60).map(|seed| scenario(seed, &plan)) {
+            let mut run = Run::<Swim>::new(registry::setup(&scenario).expect("a scenario"));
+            while run.step(|_, _, _, _| {}) {
+                let world = run.latest().world();
+                let running = || world.nodes().filter(|(_, node)| node.is_up() && !node.paused);
+                let down = || world.nodes().filter(|(_, node)| !node.is_up());
+                if down().count() == 0 || running().count() == 0 {
+                    continue;
+                }
+                let declared = declared(world);
+                let is_known = running()
+                    .all(|(id, _)| down().all(|(member, _)| declared.contains(&(id, member))));
+                assert_eq!(run.goal() == Goal::Reached, is_known, "{}", link_of(&scenario));
+                *if is_known { &mut reached } else { &mut open } += 1;
             }
-            let declared = declared(world);
-            let is_known =
-                running().all(|(id, _)| down().all(|(member, _)| declared.contains(&(id, member))));
-            assert_eq!(run.goal() == Goal::Reached, is_known, "{}", link_of(&scenario));
-            *if is_known { &mut reached } else { &mut open } += 1;
         }
+        assert!(reached > 500 && open > 500, "{reached} reached, {open} open");
     }
-    assert!(reached > 500 && open > 500, "{reached} reached, {open} open");
 }

@@ -51,35 +51,6 @@ fn detection(run: &Run<Swim>, nodes: usize) -> [f64; 4] {
         .map(|us| us as f64 / 1e6)
 }
 
-#[test]
-fn a_crash_becomes_known_as_fast_as_in_the_independent_simulation() {
-    // Nodes, runs here and there, and the means in the order of `detection`.
-    let cases: [(usize, u64, u64, [Expected; 4]); 3] = [
-        (10, 100, 400, [(2.015, 0.047), (0.62, 0.015), (1.509, 0.023), (6.924, 0.049)]),
-        (100, 15, 200, [(1.838, 0.056), (2.124, 0.023), (3.781, 0.03), (12.55, 0.059)]),
-        (1_000, 2, 40, [(2.18, 0.169), (3.635, 0.045), (5.724, 0.064), (18.603, 0.168)]),
-    ];
-    for (nodes, runs, their_runs, expected) in cases {
-        let of_seed = |seed| until_all_know(&format!("n={nodes}&lifeguard=off&seed={seed}"));
-        let rows: Vec<[f64; 4]> = (1..=runs).map(|seed| detection(&of_seed(seed), nodes)).collect();
-        for (column, expected) in expected.into_iter().enumerate() {
-            let found = mean(&rows.iter().map(|row| row[column]).collect::<Vec<_>>());
-            let allowed = noise(expected, their_runs, rows.len()).max(0.2 * expected.0);
-            assert!((found - expected.0).abs() <= allowed, "{nodes} nodes, {column}: {found}");
-        }
-    }
-}
-
-#[test]
-fn lifeguard_does_not_delay_the_news_of_a_real_crash() {
-    for (lifeguard, expected) in [("off", (9.927, 0.071)), ("on", (9.921, 0.069))] {
-        let of_seed = |seed| until_all_know(&format!("n=32&lifeguard={lifeguard}&seed={seed}"));
-        let times: Vec<f64> = (1..=20).map(|seed| detection(&of_seed(seed), 32)[3]).collect();
-        let found = mean(&times);
-        assert!((found - expected.0).abs() <= noise(expected, 200, 20), "{lifeguard}: {found}");
-    }
-}
-
 /// The figures of a minute with 32 nodes.
 struct Minute {
     probes: f64,
@@ -123,24 +94,59 @@ fn assert_accuracy(keys: &str, slow: &[u16], (share, per_probe, dead): (f64, f64
     assert!(is_noise || (0.5..=2.0).contains(&(found / dead.0)), "{keys}: {found} declared dead");
 }
 
-/// A probe takes two messages directly, and four through each relay.
-#[test]
-fn under_loss_probes_fail_by_the_formula_and_suspicion_saves_most_of_their_targets() {
-    for (relays, suspect, per_probe, dead) in [
-        (0, "on", 1.931, (124.375, 0.631)),
-        (1, "on", 2.589, (34.575, 1.814)),
-        (3, "on", 3.919, (0.425, 0.101)),
-        (3, "off", 3.907, (13.9, 0.501)),
-    ] {
-        let share = (1.0 - 0.9_f64.powi(2)) * (1.0 - 0.9_f64.powi(4)).powi(relays);
-        let keys = format!("lifeguard=off&relays={relays}&suspect={suspect}&loss=100000&f=none");
-        assert_accuracy(&keys, &[], (share, per_probe, dead));
-    }
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn lifeguard_keeps_two_slow_nodes_from_declaring_healthy_ones_dead() {
-    let keys = |lifeguard| format!("lifeguard={lifeguard}&f={}", slow(32, &[1, 2]));
-    assert_accuracy(&keys("off"), &[1, 2], (0.1234, 3.502, (35.85, 0.991)));
-    assert_accuracy(&keys("on"), &[1, 2], (0.0658, 3.032, (0.025, 0.025)));
+    #[test]
+    fn a_crash_becomes_known_as_fast_as_in_the_independent_simulation() {
+        // Nodes, runs here and there, and the means in the order of `detection`.
+        let cases: [(usize, u64, u64, [Expected; 4]); 3] = [
+            (10, 100, 400, [(2.015, 0.047), (0.62, 0.015), (1.509, 0.023), (6.924, 0.049)]),
+            (100, 15, 200, [(1.838, 0.056), (2.124, 0.023), (3.781, 0.03), (12.55, 0.059)]),
+            (1_000, 2, 40, [(2.18, 0.169), (3.635, 0.045), (5.724, 0.064), (18.603, 0.168)]),
+        ];
+        for (nodes, runs, their_runs, expected) in cases {
+            let of_seed = |seed| until_all_know(&format!("n={nodes}&lifeguard=off&seed={seed}"));
+            let rows: Vec<[f64; 4]> =
+                (1..=runs).map(|seed| detection(&of_seed(seed), nodes)).collect();
+            for (column, expected) in expected.into_iter().enumerate() {
+                let found = mean(&rows.iter().map(|row| row[column]).collect::<Vec<_>>());
+                let allowed = noise(expected, their_runs, rows.len()).max(0.2 * expected.0);
+                assert!((found - expected.0).abs() <= allowed, "{nodes} nodes, {column}: {found}");
+            }
+        }
+    }
+
+    #[test]
+    fn lifeguard_does_not_delay_the_news_of_a_real_crash() {
+        for (lifeguard, expected) in [("off", (9.927, 0.071)), ("on", (9.921, 0.069))] {
+            let of_seed = |seed| until_all_know(&format!("n=32&lifeguard={lifeguard}&seed={seed}"));
+            let times: Vec<f64> = (1..=20).map(|seed| detection(&of_seed(seed), 32)[3]).collect();
+            let found = mean(&times);
+            assert!((found - expected.0).abs() <= noise(expected, 200, 20), "{lifeguard}: {found}");
+        }
+    }
+
+    /// A probe takes two messages directly, and four through each relay.
+    #[test]
+    fn under_loss_probes_fail_by_the_formula_and_suspicion_saves_most_of_their_targets() {
+        for (relays, suspect, per_probe, dead) in [
+            (0, "on", 1.931, (124.375, 0.631)),
+            (1, "on", 2.589, (34.575, 1.814)),
+            (3, "on", 3.919, (0.425, 0.101)),
+            (3, "off", 3.907, (13.9, 0.501)),
+        ] {
+            let share = (1.0 - 0.9_f64.powi(2)) * (1.0 - 0.9_f64.powi(4)).powi(relays);
+            let keys =
+                format!("lifeguard=off&relays={relays}&suspect={suspect}&loss=100000&f=none");
+            assert_accuracy(&keys, &[], (share, per_probe, dead));
+        }
+    }
+
+    #[test]
+    fn lifeguard_keeps_two_slow_nodes_from_declaring_healthy_ones_dead() {
+        let keys = |lifeguard| format!("lifeguard={lifeguard}&f={}", slow(32, &[1, 2]));
+        assert_accuracy(&keys("off"), &[1, 2], (0.1234, 3.502, (35.85, 0.991)));
+        assert_accuracy(&keys("on"), &[1, 2], (0.0658, 3.032, (0.025, 0.025)));
+    }
 }

@@ -105,42 +105,6 @@ fn open_at(player: &dyn Player, at: Moment, node: NodeId) -> Vec<String> {
     labels.filter(|label| open.contains(&label.as_str())).collect()
 }
 
-#[test]
-fn random_search_catches_every_broken_rule() {
-    for (rule, property) in [
-        (("all", "some"), VALIDITY),
-        (("all", "some"), CONSERVATION),
-        (("fprep", "lazy"), DURABILITY),
-        (("pre", "skip"), ATOMICITY),
-        (("recover", "alone"), ATOMICITY),
-    ] {
-        let breaks = |seed: u64| {
-            let (mut scenario, _) = generated(seed, false);
-            set(&mut scenario, rule.0, rule.1);
-            violated(&scenario).contains(&property)
-        };
-        assert!((0..5_000).any(breaks), "{rule:?}: property {property} was never seen to fail");
-    }
-}
-
-/// It takes a backup that is not precommitted, another that is, and a second crash in the moment of
-/// the decision: the crashes are drawn around those of a committed run.
-#[test]
-fn a_backup_that_decides_at_once_is_caught() {
-    let run = |seed: u64, rule: &str| {
-        let chance = &mut Chance::new(seed);
-        let mut scenario = open("threephase?q=5-0-t1a2b3a20&f=40d0-1-2.40d0-3-2.40c0&until=700");
-        set(&mut scenario, "move", rule);
-        scenario.seed = chance.between(0, 999);
-        let at = Time(chance.between(150_000, 200_000));
-        scenario.faults.extend(crash(chance, 4, NodeId(1), at));
-        validate::normalize(&mut scenario);
-        violated(&scenario).contains(&ATOMICITY)
-    };
-    assert!((0..400).any(|seed| run(seed, "skip")), "it was never seen to fail");
-    assert!(!(0..400).any(|seed| run(seed, "first")), "it fails by the rules");
-}
-
 /// Oracle: with a partition between precommitted and prepared participants, one side commits and
 /// the other aborts.
 #[test]
@@ -250,5 +214,42 @@ mod thorough {
                 player.timeline().matches("* finds that no node has decided").count();
         }
         assert!(without_a_decision > 0, "rule 9 was never needed");
+    }
+
+    #[test]
+    fn random_search_catches_every_broken_rule() {
+        for (rule, property) in [
+            (("all", "some"), VALIDITY),
+            (("all", "some"), CONSERVATION),
+            (("fprep", "lazy"), DURABILITY),
+            (("pre", "skip"), ATOMICITY),
+            (("recover", "alone"), ATOMICITY),
+        ] {
+            let breaks = |seed: u64| {
+                let (mut scenario, _) = generated(seed, false);
+                set(&mut scenario, rule.0, rule.1);
+                violated(&scenario).contains(&property)
+            };
+            assert!((0..5_000).any(breaks), "{rule:?}: property {property} was never seen to fail");
+        }
+    }
+
+    /// It takes a backup that is not precommitted, another that is, and a second crash in the moment of
+    /// the decision: the crashes are drawn around those of a committed run.
+    #[test]
+    fn a_backup_that_decides_at_once_is_caught() {
+        let run = |seed: u64, rule: &str| {
+            let chance = &mut Chance::new(seed);
+            let mut scenario =
+                open("threephase?q=5-0-t1a2b3a20&f=40d0-1-2.40d0-3-2.40c0&until=700");
+            set(&mut scenario, "move", rule);
+            scenario.seed = chance.between(0, 999);
+            let at = Time(chance.between(150_000, 200_000));
+            scenario.faults.extend(crash(chance, 4, NodeId(1), at));
+            validate::normalize(&mut scenario);
+            violated(&scenario).contains(&ATOMICITY)
+        };
+        assert!((0..400).any(|seed| run(seed, "skip")), "it was never seen to fail");
+        assert!(!(0..400).any(|seed| run(seed, "first")), "it fails by the rules");
     }
 }

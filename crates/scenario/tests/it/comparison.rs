@@ -36,44 +36,6 @@ pub fn generated(count: u64) -> impl Iterator<Item = Scenario> {
 }
 
 #[test]
-fn a_link_holds_all_sides() {
-    let scenario = || prop::sample::select(PROTOCOLS).prop_flat_map(scenario_of);
-    let side =
-        scenario().prop_map(|Scenario { protocol, params, .. }| Variant { protocol, params });
-    let comparisons = (scenario(), prop::collection::vec(side, 1..SIDES_MAX))
-        .prop_map(|(scenario, compared_with)| Scenario { compared_with, ..scenario });
-    check(200, comparisons, |whole| {
-        let payload = link::encode(&valid(&whole), Some(0xfeed_beef_0000_0001), PROTOCOLS);
-        let payload = payload.unwrap_or_else(|error| panic!("{whole:?}: {error}"));
-        let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
-        assert!(payload.chars().all(belongs), "{payload}");
-        let decoded =
-            link::decode(&payload, PROTOCOLS).unwrap_or_else(|e| panic!("{payload}: {e}"));
-        assert_eq!(decoded.scenario, whole, "{payload}");
-        let spelled = link::spell_out(&valid(&whole), PROTOCOLS);
-        assert_eq!(open(&spelled), whole, "{spelled}");
-        let json = file::to_json(&valid(&whole), None, PROTOCOLS).expect(&payload);
-        let read = file::from_json(&json, PROTOCOLS).map(|read| read.scenario);
-        assert_eq!(read, Ok(valid(&whole)), "{json}");
-    });
-}
-
-#[test]
-fn what_stands_alone_says_nothing_of_sides() {
-    for entry in catalog::entries().filter(|entry| (entry.make)().compared_with.is_empty()) {
-        let scenario = valid(&(entry.make)());
-        assert!(!link_of(&scenario).contains("beside"), "{}", entry.id);
-        assert!(!link::spell_out(&scenario, PROTOCOLS).contains("beside"));
-        assert!(!file::to_json(&scenario, None, PROTOCOLS).expect(entry.id).contains("\"beside\""));
-    }
-    let alone = open("commit.doubt?beside=none");
-    assert!(alone.compared_with.is_empty());
-    assert!(link_of(&alone).contains("&beside=none&"), "{}", link_of(&alone));
-    let json = file::to_json(&valid(&alone), None, PROTOCOLS).expect("well-formed");
-    assert_eq!(file::from_json(&json, PROTOCOLS).map(|read| read.scenario), Ok(valid(&alone)));
-}
-
-#[test]
 fn refusals_say_which_side() {
     let cases = [
         ("paxos?beside=pasta", "unknown protocol \"pasta\" (at character 14)"),
@@ -258,5 +220,45 @@ mod thorough {
             while !again.advance(1 << 16).finished {}
             assert_eq!(again.trace_hash(), together[0].player.trace_hash(), "{payload}");
         }
+    }
+
+    #[test]
+    fn a_link_holds_all_sides() {
+        let scenario = || prop::sample::select(PROTOCOLS).prop_flat_map(scenario_of);
+        let side =
+            scenario().prop_map(|Scenario { protocol, params, .. }| Variant { protocol, params });
+        let comparisons = (scenario(), prop::collection::vec(side, 1..SIDES_MAX))
+            .prop_map(|(scenario, compared_with)| Scenario { compared_with, ..scenario });
+        check(200, comparisons, |whole| {
+            let payload = link::encode(&valid(&whole), Some(0xfeed_beef_0000_0001), PROTOCOLS);
+            let payload = payload.unwrap_or_else(|error| panic!("{whole:?}: {error}"));
+            let belongs = |c: char| c.is_ascii_alphanumeric() || "-._~?&=".contains(c);
+            assert!(payload.chars().all(belongs), "{payload}");
+            let decoded =
+                link::decode(&payload, PROTOCOLS).unwrap_or_else(|e| panic!("{payload}: {e}"));
+            assert_eq!(decoded.scenario, whole, "{payload}");
+            let spelled = link::spell_out(&valid(&whole), PROTOCOLS);
+            assert_eq!(open(&spelled), whole, "{spelled}");
+            let json = file::to_json(&valid(&whole), None, PROTOCOLS).expect(&payload);
+            let read = file::from_json(&json, PROTOCOLS).map(|read| read.scenario);
+            assert_eq!(read, Ok(valid(&whole)), "{json}");
+        });
+    }
+
+    #[test]
+    fn what_stands_alone_says_nothing_of_sides() {
+        for entry in catalog::entries().filter(|entry| (entry.make)().compared_with.is_empty()) {
+            let scenario = valid(&(entry.make)());
+            assert!(!link_of(&scenario).contains("beside"), "{}", entry.id);
+            assert!(!link::spell_out(&scenario, PROTOCOLS).contains("beside"));
+            assert!(
+                !file::to_json(&scenario, None, PROTOCOLS).expect(entry.id).contains("\"beside\"")
+            );
+        }
+        let alone = open("commit.doubt?beside=none");
+        assert!(alone.compared_with.is_empty());
+        assert!(link_of(&alone).contains("&beside=none&"), "{}", link_of(&alone));
+        let json = file::to_json(&valid(&alone), None, PROTOCOLS).expect("well-formed");
+        assert_eq!(file::from_json(&json, PROTOCOLS).map(|read| read.scenario), Ok(valid(&alone)));
     }
 }

@@ -51,30 +51,6 @@ fn victims() -> Vec<Scenario> {
     all.filter(|scenario| scenario.protocol != "own").collect()
 }
 
-#[test]
-fn every_prefix_of_a_sealed_link_is_refused() {
-    for scenario in victims() {
-        let payload = encode(&scenario, Some(0xfeed_beef_0000_0001));
-        let id = payload.split('?').next().unwrap_or_default();
-        for len in 0..payload.len() {
-            let prefix = &payload[..len];
-            match decode(prefix) {
-                Ok(decoded) => {
-                    // A bare id is a whole link.
-                    assert!(len <= id.len(), "{prefix} was read");
-                    validate::well_formed(&decoded.scenario, &protocols()).expect(prefix);
-                }
-                Err(error) => {
-                    let kind = &error.kind;
-                    let says_so = matches!(kind, LinkErrorKind::Cut { .. } | LinkErrorKind::Empty);
-                    assert!(says_so, "{prefix}: {error}");
-                    says_something(&error, prefix);
-                }
-            }
-        }
-    }
-}
-
 /// What one may type instead of a character: some of each kind, or all with slow tests.
 pub fn characters() -> Vec<char> {
     let others = ['é', '中', '\u{0}', '\u{a0}', '🙂'];
@@ -336,5 +312,30 @@ mod thorough {
                 }
             }
         });
+    }
+
+    #[test]
+    fn every_prefix_of_a_sealed_link_is_refused() {
+        for scenario in victims() {
+            let payload = encode(&scenario, Some(0xfeed_beef_0000_0001));
+            let id = payload.split('?').next().unwrap_or_default();
+            for len in 0..payload.len() {
+                let prefix = &payload[..len];
+                match decode(prefix) {
+                    Ok(decoded) => {
+                        // A bare id is a whole link.
+                        assert!(len <= id.len(), "{prefix} was read");
+                        validate::well_formed(&decoded.scenario, &protocols()).expect(prefix);
+                    }
+                    Err(error) => {
+                        let kind = &error.kind;
+                        let says_so =
+                            matches!(kind, LinkErrorKind::Cut { .. } | LinkErrorKind::Empty);
+                        assert!(says_so, "{prefix}: {error}");
+                        says_something(&error, prefix);
+                    }
+                }
+            }
+        }
     }
 }

@@ -23,29 +23,6 @@ struct Entry {
 }
 
 #[test]
-fn old_links_open_what_they_opened() {
-    let path = repo_path("tests/links/corpus.txt");
-    let file = fs::read_to_string(&path).expect("the corpus");
-    let mut entries = parse(&file);
-    assert!(entries.len() >= 20, "the corpus has shrunk");
-    for entry in &mut entries {
-        let (text, trace) = open(&entry.link);
-        let made_here = format!("{ENGINE_EPOCH} ");
-        let is_made_here = |trace: &&String| trace.starts_with(&made_here);
-        // Only what is missing is filled in, so `UPDATE=1` cannot change a recorded line.
-        entry.text.get_or_insert(text.clone());
-        if entry.traces.iter().find(is_made_here).is_none() {
-            entry.traces.push(trace.clone());
-        }
-        let link = &entry.link;
-        assert_eq!(entry.text, Some(text), "{link} opens something else");
-        let known = entry.traces.iter().find(is_made_here);
-        assert_eq!(known, Some(&trace), "{link} runs otherwise under the same engine");
-    }
-    assert_snapshot(path, &print(&entries));
-}
-
-#[test]
 fn a_link_of_epoch_2_warns_only_if_its_run_may_have_changed() {
     use Comparison::{OlderEngine, Same, Unsaid};
     let amnesia = "vr?until=320&q=20-3-timeout.150-0-wx1.240-1-rx&f=21d3-2-1.21l3-4-1-60000.25c3\
@@ -106,4 +83,31 @@ fn print(entries: &[Entry]) -> String {
         format!("link {}\ntext {text}\n{traces}", entry.link)
     };
     entries.iter().map(block).collect::<Vec<_>>().join("\n")
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn old_links_open_what_they_opened() {
+        let path = repo_path("tests/links/corpus.txt");
+        let file = fs::read_to_string(&path).expect("the corpus");
+        let mut entries = parse(&file);
+        assert!(entries.len() >= 20, "the corpus has shrunk");
+        for entry in &mut entries {
+            let (text, trace) = open(&entry.link);
+            let made_here = format!("{ENGINE_EPOCH} ");
+            let is_made_here = |trace: &&String| trace.starts_with(&made_here);
+            // Only what is missing is filled in, so `UPDATE=1` cannot change a recorded line.
+            entry.text.get_or_insert(text.clone());
+            if entry.traces.iter().find(is_made_here).is_none() {
+                entry.traces.push(trace.clone());
+            }
+            let link = &entry.link;
+            assert_eq!(entry.text, Some(text), "{link} opens something else");
+            let known = entry.traces.iter().find(is_made_here);
+            assert_eq!(known, Some(&trace), "{link} runs otherwise under the same engine");
+        }
+        assert_snapshot(path, &print(&entries));
+    }
 }

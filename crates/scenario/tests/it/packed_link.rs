@@ -84,33 +84,6 @@ fn packed(deflated: &[u8]) -> String {
     format!("1.{length}.{body}.{:08x}", !crc)
 }
 
-#[test]
-fn what_is_packed_wrongly_is_refused() {
-    let deflated = |text: &[u8]| deflate::compress_to_vec(text, 6);
-    let whole = packed(&deflated(br#"{"scenario": "beacon", "seed": 9}"#));
-    assert_eq!(decode(&whole).map(|decoded| decoded.scenario.seed), Ok(9));
-    let bomb = deflated(&vec![b' '; 20 << 20]);
-    assert!(bomb.len() < 48 * 1024, "fits in a link");
-    let cases = [
-        (packed(&bomb), "can't be decompressed"),
-        (packed(b""), "can't be decompressed"),
-        (packed(&[7; 40]), "can't be decompressed"),
-        (packed(&deflated(b"\xff\xfe")), "can't be decompressed"),
-        (packed(&deflated(b"[]")), "in the packed link: a scenario file must be a JSON object"),
-        (packed(&deflated(br#"{"v": 2, "x": 1}"#)), "in the packed link: the file is version 2"),
-        (packed(&deflated(br#"{"sead": 2}"#)), "in the packed link: unknown field sead"),
-        (packed(&deflated(br#"{"made": "1.xyz"}"#)), "in the packed link: made is \"1.xyz\""),
-        (whole.replacen("1.", "2.", 1), "can't be decompressed"),
-        (whole.replacen("1.", "5.", 1), "uses a newer format"),
-        (whole.replacen("1.", "1x.", 1), "the link was changed: \"x\""),
-        (format!("{whole}0"), "the link was changed"),
-    ];
-    for (link, said) in cases {
-        let error = decode(&link).expect_err(said);
-        assert!(error.to_string().contains(said), "{error}");
-    }
-}
-
 /// It was once given out.
 const LECTURE: &str = "1.BG.jZDBSsNAFEX3_YrHLFyFkhalNDs_wC8QkTF9pYE0U2Ym1loCVYvUlbgt2XSnICjqQoLox5iMfoYviUarLppFZua-O_dcZlwDYPvMgYaV75SLAZeeIIEN-IFQ9QFyF1kx1J72kSZjOtARg9y1NQIfXR1KdEAECK7kqlf4yXLYyy1mdvE2n77fPDvp48RcL7KHK5OcMLJEJTTs97kc_U7ebIKnoCOGAXSFBA7DnucjrEEg9kRnRIv2XFT1ZRjdyo7iNDklVvo0z6YvlrlbmPgsTRJzf2mm59ns9nVy_I2nHFR0dbuIKSuQzPVumMtNmz7rS_1TLRBDVk1_VjBxwgo9ov9OQery0Ncro8qXdCpbUbWDJYF9ilGJsP4PbC8FSlSaS71iZNW6z0tHo96211v2ht1itegD.2465e0a8";
 
@@ -195,5 +168,35 @@ mod thorough {
                 validate::well_formed(&decoded.scenario, &protocols()).expect("well-formed");
             }
         });
+    }
+
+    #[test]
+    fn what_is_packed_wrongly_is_refused() {
+        let deflated = |text: &[u8]| deflate::compress_to_vec(text, 6);
+        let whole = packed(&deflated(br#"{"scenario": "beacon", "seed": 9}"#));
+        assert_eq!(decode(&whole).map(|decoded| decoded.scenario.seed), Ok(9));
+        let bomb = deflated(&vec![b' '; 20 << 20]);
+        assert!(bomb.len() < 48 * 1024, "fits in a link");
+        let cases = [
+            (packed(&bomb), "can't be decompressed"),
+            (packed(b""), "can't be decompressed"),
+            (packed(&[7; 40]), "can't be decompressed"),
+            (packed(&deflated(b"\xff\xfe")), "can't be decompressed"),
+            (packed(&deflated(b"[]")), "in the packed link: a scenario file must be a JSON object"),
+            (
+                packed(&deflated(br#"{"v": 2, "x": 1}"#)),
+                "in the packed link: the file is version 2",
+            ),
+            (packed(&deflated(br#"{"sead": 2}"#)), "in the packed link: unknown field sead"),
+            (packed(&deflated(br#"{"made": "1.xyz"}"#)), "in the packed link: made is \"1.xyz\""),
+            (whole.replacen("1.", "2.", 1), "can't be decompressed"),
+            (whole.replacen("1.", "5.", 1), "uses a newer format"),
+            (whole.replacen("1.", "1x.", 1), "the link was changed: \"x\""),
+            (format!("{whole}0"), "the link was changed"),
+        ];
+        for (link, said) in cases {
+            let error = decode(&link).expect_err(said);
+            assert!(error.to_string().contains(said), "{error}");
+        }
     }
 }

@@ -66,19 +66,6 @@ fn quoted_printable(link: &str) -> String {
     text
 }
 
-#[test]
-fn a_text_survives_whatever_its_run_does() {
-    let text = "scenario paxos\ntitle 我的 run\n# Why?\ncrash A1";
-    let story = Story { title: LocalizedText::same("我的 run"), ..Story::default() };
-    let scenario = valid(&Scenario { story, ..from_gallery(4).remove(0) });
-    let payload = link::encode(&scenario, None, &protocols()).expect("short");
-    for (name, change) in CHANGES {
-        let arrived = change(&format!("{SITE}{}", link_with_text(&payload, text)));
-        assert_eq!(opened(&arrived).as_ref(), Some(&scenario), "{name}");
-        assert_eq!(text_of_link(&arrived).as_deref(), Some(text), "{name}");
-    }
-}
-
 /// What happens to a link, with its name.
 type Change = (&'static str, fn(&str) -> String);
 
@@ -306,5 +293,18 @@ mod thorough {
             });
         }
         assert!(repaired > 500 && refused > 500, "{repaired} repaired, {refused} refused");
+    }
+
+    #[test]
+    fn a_text_survives_whatever_its_run_does() {
+        let text = "scenario paxos\ntitle 我的 run\n# Why?\ncrash A1";
+        let story = Story { title: LocalizedText::same("我的 run"), ..Story::default() };
+        let scenario = valid(&Scenario { story, ..from_gallery(4).remove(0) });
+        let payload = link::encode(&scenario, None, &protocols()).expect("short");
+        for (name, change) in CHANGES {
+            let arrived = change(&format!("{SITE}{}", link_with_text(&payload, text)));
+            assert_eq!(opened(&arrived).as_ref(), Some(&scenario), "{name}");
+            assert_eq!(text_of_link(&arrived).as_deref(), Some(text), "{name}");
+        }
     }
 }

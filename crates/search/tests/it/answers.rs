@@ -14,20 +14,6 @@ fn first_stories() -> Vec<Entry> {
 }
 
 #[test]
-fn a_protocols_name_finds_its_first_story_its_chapter_and_its_sandbox() {
-    for story in first_stories() {
-        for lang in [Lang::En, Lang::Zh] {
-            let answer = search(story.context.get(lang));
-            let first: Vec<Entry> = answer.hits.iter().take(3).map(|hit| hit.entry).collect();
-            let kinds: Vec<Kind> = first.iter().map(|entry| entry.kind).collect();
-            assert_eq!((first[0].id, &answer.protocols[..]), (story.id, &[story.context][..]));
-            assert_eq!(kinds, [Kind::Story, Kind::Docs, Kind::Sandbox], "{}", story.id);
-            assert_eq!(first[2].context, story.context);
-        }
-    }
-}
-
-#[test]
 fn a_protocols_name_lists_its_own_chapter_before_other_pages() {
     let answer = search("raft");
     let first: Vec<&str> = answer.sections().take(3).map(|hit| hit.entry.id).collect();
@@ -94,23 +80,6 @@ fn without_the_documentation_nothing_leads_there() {
     }
 }
 
-#[test]
-fn any_text_can_be_searched_for() {
-    let pieces =
-        ["", " ", "raft", "é", "脑", "的", "'", "ß", "🙂", "8", "pre", "\0", "<b>", "ｘ", "İ"];
-    for a in pieces {
-        for b in pieces {
-            let mut found = ids(&search(&format!("{a}{b}{a}")));
-            let count = found.len();
-            found.sort_unstable();
-            found.dedup();
-            assert_eq!(found.len(), count, "{a}{b}{a} finds an entry twice");
-        }
-    }
-    assert!(search("?!").hits.is_empty());
-    assert_eq!(ids(&search(&"livelock ".repeat(100_000)))[0], "paxos.duel");
-}
-
 mod thorough {
     use super::*;
 
@@ -131,5 +100,36 @@ mod thorough {
             }
         }
         assert!(misses.is_empty(), "{misses:#?}");
+    }
+
+    #[test]
+    fn a_protocols_name_finds_its_first_story_its_chapter_and_its_sandbox() {
+        for story in first_stories() {
+            for lang in [Lang::En, Lang::Zh] {
+                let answer = search(story.context.get(lang));
+                let first: Vec<Entry> = answer.hits.iter().take(3).map(|hit| hit.entry).collect();
+                let kinds: Vec<Kind> = first.iter().map(|entry| entry.kind).collect();
+                assert_eq!((first[0].id, &answer.protocols[..]), (story.id, &[story.context][..]));
+                assert_eq!(kinds, [Kind::Story, Kind::Docs, Kind::Sandbox], "{}", story.id);
+                assert_eq!(first[2].context, story.context);
+            }
+        }
+    }
+
+    #[test]
+    fn any_text_can_be_searched_for() {
+        let pieces =
+            ["", " ", "raft", "é", "脑", "的", "'", "ß", "🙂", "8", "pre", "\0", "<b>", "ｘ", "İ"];
+        for a in pieces {
+            for b in pieces {
+                let mut found = ids(&search(&format!("{a}{b}{a}")));
+                let count = found.len();
+                found.sort_unstable();
+                found.dedup();
+                assert_eq!(found.len(), count, "{a}{b}{a} finds an entry twice");
+            }
+        }
+        assert!(search("?!").hits.is_empty());
+        assert_eq!(ids(&search(&"livelock ".repeat(100_000)))[0], "paxos.duel");
     }
 }

@@ -42,16 +42,24 @@ fn a_run_shows_its_summary() {
     assert_eq!(excerpt("ballot", "paxos.first", Lang::En), entry("paxos.first").summary.en);
 }
 
-#[test]
-fn every_section_with_an_opening_has_a_plain_excerpt_whatever_the_query() {
-    let excerpts = INDEX.excerpts("leader crashes before the write");
-    let mut sections = entries();
-    sections.retain(|entry| matches!(entry.target, Target::Docs(_)));
-    for section in sections {
-        for lang in [Lang::En, Lang::Zh] {
-            let shown = excerpts.of(&section, lang);
-            assert!(!shown.is_empty() || section.summary.get(lang).is_empty(), "{}", section.id);
-            assert!(!shown.contains(char::is_control), "{}: {shown:?}", section.id);
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_section_with_an_opening_has_a_plain_excerpt_whatever_the_query() {
+        let excerpts = INDEX.excerpts("leader crashes before the write");
+        let mut sections = entries();
+        sections.retain(|entry| matches!(entry.target, Target::Docs(_)));
+        for section in sections {
+            for lang in [Lang::En, Lang::Zh] {
+                let shown = excerpts.of(&section, lang);
+                assert!(
+                    !shown.is_empty() || section.summary.get(lang).is_empty(),
+                    "{}",
+                    section.id
+                );
+                assert!(!shown.contains(char::is_control), "{}: {shown:?}", section.id);
+            }
         }
     }
 }

@@ -18,19 +18,6 @@ fn describe(disk: &Disk) -> String {
 }
 
 #[test]
-fn a_restarted_program_continues_from_its_disk() {
-    let first = run(&mut rust("files"), "mkdir d; mkdir empty; open d/a wc; write x 5000; sync");
-    let mut node = RUST.start(Launch { disk: first.clone(), ..launch("files") });
-    assert_eq!(node.send("ls empty").stdout(), "Ok(\"[]\")\n");
-    let second = run(&mut node, "open d/a a; write y 1; sync");
-    assert_eq!(second.read("d/a"), Some(format!("{}y", "x".repeat(5000)).into_bytes()));
-    assert_eq!(Vec::from_iter(first.files()), [("d/a", 5000)]);
-    assert_ne!(first, second);
-    assert_eq!(run(&mut node, "resize 5000; sync"), first);
-    assert_ne!(run(&mut node, "open d/a w; write z 1; sync"), first);
-}
-
-#[test]
 fn unsynced_changes_are_written_back_after_five_seconds() {
     let mut node = rust("files");
     run(&mut node, "open a wc; write old 1; sync");
@@ -54,34 +41,6 @@ fn no_path_leads_to_the_host() {
         assert_eq!(node.send(&format!("cat {path}")).stdout(), NOT_FOUND);
     }
     assert_eq!(node.send("ls ../..").stdout(), node.send("ls /").stdout());
-}
-
-#[cfg(target_os = "linux")]
-#[test]
-fn random_commands_have_the_results_that_linux_gives() {
-    use std::process::Command;
-
-    use splitbrain_testkit::chance::Chance;
-
-    for seed in splitbrain_testkit::slow::seeds(20) {
-        let mut chance = Chance::new(seed);
-        let commands: Vec<String> = (0..200).map(|_| random_command(&mut chance)).collect();
-        let folder = tempfile::tempdir().expect("a folder");
-        let script = folder.path().join("script");
-        std::fs::write(&script, commands.join("\n")).expect("written");
-        let native = Command::new(crate::guests::path("native"))
-            .arg("files")
-            .current_dir(&folder)
-            .stdin(std::fs::File::open(&script).expect("opened"))
-            .output()
-            .expect("runs");
-        let expected = String::from_utf8(native.stdout).expect("UTF-8");
-        assert_eq!(expected.lines().count(), commands.len());
-        let mut node = rust("files");
-        for (index, (command, expected)) in commands.iter().zip(expected.lines()).enumerate() {
-            assert_eq!(node.send(command).stdout().trim(), expected, "{:?}", &commands[..=index]);
-        }
-    }
 }
 
 #[cfg(target_os = "linux")]
@@ -134,5 +93,52 @@ mod thorough {
         }
         assert_eq!(node.send("rmtree d").stdout(), "Ok(\"\")\n");
         assert_eq!(node.send("stat d").stdout(), NOT_FOUND);
+    }
+
+    #[test]
+    fn a_restarted_program_continues_from_its_disk() {
+        let first =
+            run(&mut rust("files"), "mkdir d; mkdir empty; open d/a wc; write x 5000; sync");
+        let mut node = RUST.start(Launch { disk: first.clone(), ..launch("files") });
+        assert_eq!(node.send("ls empty").stdout(), "Ok(\"[]\")\n");
+        let second = run(&mut node, "open d/a a; write y 1; sync");
+        assert_eq!(second.read("d/a"), Some(format!("{}y", "x".repeat(5000)).into_bytes()));
+        assert_eq!(Vec::from_iter(first.files()), [("d/a", 5000)]);
+        assert_ne!(first, second);
+        assert_eq!(run(&mut node, "resize 5000; sync"), first);
+        assert_ne!(run(&mut node, "open d/a w; write z 1; sync"), first);
+    }
+
+    #[cfg(target_os = "linux")]
+    #[test]
+    fn random_commands_have_the_results_that_linux_gives() {
+        use std::process::Command;
+
+        use splitbrain_testkit::chance::Chance;
+
+        for seed in splitbrain_testkit::slow::seeds(20) {
+            let mut chance = Chance::new(seed);
+            let commands: Vec<String> = (0..200).map(|_| random_command(&mut chance)).collect();
+            let folder = tempfile::tempdir().expect("a folder");
+            let script = folder.path().join("script");
+            std::fs::write(&script, commands.join("\n")).expect("written");
+            let native = Command::new(crate::guests::path("native"))
+                .arg("files")
+                .current_dir(&folder)
+                .stdin(std::fs::File::open(&script).expect("opened"))
+                .output()
+                .expect("runs");
+            let expected = String::from_utf8(native.stdout).expect("UTF-8");
+            assert_eq!(expected.lines().count(), commands.len());
+            let mut node = rust("files");
+            for (index, (command, expected)) in commands.iter().zip(expected.lines()).enumerate() {
+                assert_eq!(
+                    node.send(command).stdout().trim(),
+                    expected,
+                    "{:?}",
+                    &commands[..=index]
+                );
+            }
+        }
     }
 }

@@ -9,26 +9,6 @@ fn forever(definitions: &str, body: &str) -> End {
 }
 
 #[test]
-fn instructions_are_limited_in_each_reaction() {
-    let launch = Launch { instructions_max: 10_000_000, ..Launch::default() };
-    let definitions = import("random_get", "i32 i32") + &import("fd_read", "i32 i32 i32 i32");
-    let run = |body: &str| {
-        Programs::load(&wat(&definitions, &format!("(loop {body} (br 0))"))).start(launch.clone())
-    };
-    let fill = "(memory.fill (i32.const 100) (i32.const 1) (i32.const 60000))";
-    for body in ["", fill, "(drop (call $random_get (i32.const 0) (i32.const 60000)))"] {
-        assert_eq!(run(body).end(), End::Limit(Limit::Instructions(10_000_000)), "{body}");
-    }
-    let mut node = run(&format!(
-        "{fill} (i32.store (i32.const 0) (i32.const 100)) (i32.store (i32.const 4) (i32.const 9))
-        (drop (call $fd_read (i32.const 0) (i32.const 0) (i32.const 1) (i32.const 8)))"
-    ));
-    for _ in 0..300 {
-        assert_eq!(node.send("").last.end, None);
-    }
-}
-
-#[test]
 fn recursion_is_limited() {
     assert_eq!(forever("(func $f (call $f) (call $f))", "(call $f)"), End::Limit(Limit::Stack));
 }
@@ -88,6 +68,27 @@ mod thorough {
             ),
         ] {
             assert_eq!(forever(&definitions.concat(), &body), End::Limit(limit));
+        }
+    }
+
+    #[test]
+    fn instructions_are_limited_in_each_reaction() {
+        let launch = Launch { instructions_max: 10_000_000, ..Launch::default() };
+        let definitions = import("random_get", "i32 i32") + &import("fd_read", "i32 i32 i32 i32");
+        let run = |body: &str| {
+            Programs::load(&wat(&definitions, &format!("(loop {body} (br 0))")))
+                .start(launch.clone())
+        };
+        let fill = "(memory.fill (i32.const 100) (i32.const 1) (i32.const 60000))";
+        for body in ["", fill, "(drop (call $random_get (i32.const 0) (i32.const 60000)))"] {
+            assert_eq!(run(body).end(), End::Limit(Limit::Instructions(10_000_000)), "{body}");
+        }
+        let mut node = run(&format!(
+            "{fill} (i32.store (i32.const 0) (i32.const 100)) (i32.store (i32.const 4) (i32.const 9))
+        (drop (call $fd_read (i32.const 0) (i32.const 0) (i32.const 1) (i32.const 8)))"
+        ));
+        for _ in 0..300 {
+            assert_eq!(node.send("").last.end, None);
         }
     }
 }

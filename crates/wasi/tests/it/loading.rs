@@ -51,43 +51,6 @@ fn a_module_for_another_target_is_explained() {
     }
 }
 
-#[test]
-fn a_damaged_module_is_refused_or_runs() {
-    let definitions = r#"(import "wasi" "thread-spawn" (func $spawn (param i32) (result i32)))
-        (import "env" "memory" (memory 1 2 shared))
-        (table 2 funcref) (elem (i32.const 0) $start) (global $g (mut i32) (i32.const 7))
-        (data $d "abc") (data (i32.const 9) "def") (start $start)
-        (func $start (memory.init $d (i32.const 0) (i32.const 0) (i32.const 3)))
-        (func (export "wasi_thread_start") (param i32 i32)
-            (drop (i64.atomic.rmw8.cmpxchg_u (i32.const 8) (i64.const 0) (i64.const 1)))
-            (drop (memory.atomic.notify (i32.const 16) (i32.const 1))))"#;
-    let main = "(drop (call $spawn (global.get $g))) (call_indirect (i32.const 0))
-        (call $print32 (memory.atomic.wait32 (i32.const 16) (i32.const 0) (i64.const 5)))
-        (call $print32 (memory.grow (i32.const 1)))";
-    let original = wat(definitions, main);
-    let (cases, mut ran) = (splitbrain_testkit::slow::cases(10_000), 0);
-    for seed in 0..cases {
-        let (mut chance, mut bytes) = (Chance::new(seed), original.clone());
-        for _ in 0..chance.between(1, 2) {
-            let at = chance.between(0, bytes.len() as u64 - 1) as usize;
-            match chance.between(0, 9) {
-                0 => bytes.truncate(at + 1),
-                1 => bytes.insert(at, chance.between(0, 255) as u8),
-                2..=5 => bytes[at] = chance.between(0, 255) as u8,
-                _ => bytes[at] ^= 1 << chance.between(0, 7),
-            }
-        }
-        let Ok(module) = Module::new(&bytes) else { continue };
-        // The rewrite of a valid module is valid.
-        let engine =
-            Wasmi::new(&module).unwrap_or_else(|error: LoadError| panic!("{seed}: {error}"));
-        let launch = Launch { instructions_max: 100_000, ..Launch::default() };
-        Program::new(module, engine).start(launch).react(Clocks::default(), Some("line"));
-        ran += 1;
-    }
-    assert!(ran > cases / 20, "only {ran} damaged modules were valid");
-}
-
 #[cfg(feature = "wasmtime")]
 #[test]
 fn wasmtime_caches_modules_and_needs_no_cache() {
@@ -106,4 +69,45 @@ fn wasmtime_caches_modules_and_needs_no_cache() {
         assert_eq!(process.react(Clocks::default(), None).end, Some(End::Exited(status)));
     }
     assert!(folder.path().join("modules").is_dir());
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_damaged_module_is_refused_or_runs() {
+        let definitions = r#"(import "wasi" "thread-spawn" (func $spawn (param i32) (result i32)))
+        (import "env" "memory" (memory 1 2 shared))
+        (table 2 funcref) (elem (i32.const 0) $start) (global $g (mut i32) (i32.const 7))
+        (data $d "abc") (data (i32.const 9) "def") (start $start)
+        (func $start (memory.init $d (i32.const 0) (i32.const 0) (i32.const 3)))
+        (func (export "wasi_thread_start") (param i32 i32)
+            (drop (i64.atomic.rmw8.cmpxchg_u (i32.const 8) (i64.const 0) (i64.const 1)))
+            (drop (memory.atomic.notify (i32.const 16) (i32.const 1))))"#;
+        let main = "(drop (call $spawn (global.get $g))) (call_indirect (i32.const 0))
+        (call $print32 (memory.atomic.wait32 (i32.const 16) (i32.const 0) (i64.const 5)))
+        (call $print32 (memory.grow (i32.const 1)))";
+        let original = wat(definitions, main);
+        let (cases, mut ran) = (splitbrain_testkit::slow::cases(10_000), 0);
+        for seed in 0..cases {
+            let (mut chance, mut bytes) = (Chance::new(seed), original.clone());
+            for _ in 0..chance.between(1, 2) {
+                let at = chance.between(0, bytes.len() as u64 - 1) as usize;
+                match chance.between(0, 9) {
+                    0 => bytes.truncate(at + 1),
+                    1 => bytes.insert(at, chance.between(0, 255) as u8),
+                    2..=5 => bytes[at] = chance.between(0, 255) as u8,
+                    _ => bytes[at] ^= 1 << chance.between(0, 7),
+                }
+            }
+            let Ok(module) = Module::new(&bytes) else { continue };
+            // The rewrite of a valid module is valid.
+            let engine =
+                Wasmi::new(&module).unwrap_or_else(|error: LoadError| panic!("{seed}: {error}"));
+            let launch = Launch { instructions_max: 100_000, ..Launch::default() };
+            Program::new(module, engine).start(launch).react(Clocks::default(), Some("line"));
+            ran += 1;
+        }
+        assert!(ran > cases / 20, "only {ran} damaged modules were valid");
+    }
 }

@@ -130,29 +130,6 @@ fn scenario(model: &ProtocolModel<Toy>, chance: &mut Chance) -> SimulationConfig
     }
 }
 
-#[test]
-fn the_simulator_reaches_no_state_that_zones_miss() {
-    let (mut chance, mut steps) = (Chance::new(1), 0);
-    for search in [searches(60, 0, 1_000), searches(60, 200, 1_000)].iter().flatten() {
-        let model = search.model();
-        for _ in 0..20 {
-            let (run, mut state) = (scenario(model, &mut chance), model.start().clone());
-            for action in actions_of(&run, 40) {
-                // The run goes on when the budget of timers is used up.
-                let mut allowed = Vec::new();
-                model.actions(&state, &mut allowed);
-                if !allowed.contains(&action) {
-                    break;
-                }
-                state = model.next(&state, &action).expect("an allowed action");
-                assert!(search.run_to(&state).is_some(), "{action:?} in {run:?}");
-                steps += 1;
-            }
-        }
-    }
-    assert!(steps > 5_000, "{steps}");
-}
-
 mod thorough {
     use super::*;
 
@@ -218,5 +195,28 @@ mod thorough {
                 missed.join("\n")
             );
         }
+    }
+
+    #[test]
+    fn the_simulator_reaches_no_state_that_zones_miss() {
+        let (mut chance, mut steps) = (Chance::new(1), 0);
+        for search in [searches(60, 0, 1_000), searches(60, 200, 1_000)].iter().flatten() {
+            let model = search.model();
+            for _ in 0..20 {
+                let (run, mut state) = (scenario(model, &mut chance), model.start().clone());
+                for action in actions_of(&run, 40) {
+                    // The run goes on when the budget of timers is used up.
+                    let mut allowed = Vec::new();
+                    model.actions(&state, &mut allowed);
+                    if !allowed.contains(&action) {
+                        break;
+                    }
+                    state = model.next(&state, &action).expect("an allowed action");
+                    assert!(search.run_to(&state).is_some(), "{action:?} in {run:?}");
+                    steps += 1;
+                }
+            }
+        }
+        assert!(steps > 5_000, "{steps}");
     }
 }

@@ -56,22 +56,6 @@ fn a_lease_holds_with_a_margin_and_breaks_without() {
 }
 
 #[test]
-fn fischer_needs_a_wait_longer_than_the_delays_can_differ() {
-    for (processes, least_ms, wait_ms, answer) in [
-        (2, 0, 20, Violated(16)),
-        (2, 0, 21, Holds(147)),
-        (3, 0, 20, Violated(16)),
-        (3, 0, 21, Holds(3_142)),
-        (2, 5, 10, Violated(16)),
-        (2, 5, 11, Holds(280)),
-    ] {
-        let toy = Toy::new(Design::Fischer { wait: ms(wait_ms) });
-        let toy = Toy { nodes: processes + 1, delay: Some(ms_between(least_ms, 10)), ..toy };
-        assert_answer(&model(toy, &[1, 2, 3][..processes.into()], "timer=9"), answer);
-    }
-}
-
-#[test]
 fn an_elector_has_to_wait_for_the_duration_in_the_record() {
     // The other checker's disks take no time.
     let disk = DiskConfig { force: Latency::Fixed { us: 0 }, ..DiskConfig::default() };
@@ -99,4 +83,24 @@ fn the_search_stops_at_its_limits() {
     let (states, memory) = (SearchStatus::StoppedAtStates, SearchStatus::StoppedAtMemory);
     assert_eq!(status(Settings { states_max: 50, ..Settings::default() }), states);
     assert_eq!(status(Settings { bytes_max: 5_000, ..Settings::default() }), memory);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn fischer_needs_a_wait_longer_than_the_delays_can_differ() {
+        for (processes, least_ms, wait_ms, answer) in [
+            (2, 0, 20, Violated(16)),
+            (2, 0, 21, Holds(147)),
+            (3, 0, 20, Violated(16)),
+            (3, 0, 21, Holds(3_142)),
+            (2, 5, 10, Violated(16)),
+            (2, 5, 11, Holds(280)),
+        ] {
+            let toy = Toy::new(Design::Fischer { wait: ms(wait_ms) });
+            let toy = Toy { nodes: processes + 1, delay: Some(ms_between(least_ms, 10)), ..toy };
+            assert_answer(&model(toy, &[1, 2, 3][..processes.into()], "timer=9"), answer);
+        }
+    }
 }

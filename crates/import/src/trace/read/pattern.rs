@@ -179,13 +179,6 @@ mod tests {
     }
 
     #[test]
-    fn no_expression_goes_on_for_ever() {
-        let text = "a".repeat(40);
-        let pattern = Pattern::new("(a*)*(a*)*(a*)*b").unwrap();
-        assert_eq!(pattern.find(&text, 0, &mut StepBudget::of(&text)), Err(TooSlow));
-    }
-
-    #[test]
     fn lines_that_do_not_match_take_linear_time() {
         let text = format!("{}myid=1 is elected", format!("{}\n", "a, b ".repeat(400)).repeat(20));
         for pattern in [".*myid=.*", "(.*) (.*) (.*)d$", ".*?myid=.*", r"[^\n]+id=\d.*"] {
@@ -209,5 +202,16 @@ mod tests {
         let pattern = Pattern::folded("pRe[A-C]pare").unwrap();
         let text = "x PREbPARE";
         assert!(pattern.find(text, 0, &mut StepBudget::of(text)).unwrap().is_some());
+    }
+
+    mod thorough {
+        use super::*;
+
+        #[test]
+        fn no_expression_goes_on_for_ever() {
+            let text = "a".repeat(40);
+            let pattern = Pattern::new("(a*)*(a*)*(a*)*b").unwrap();
+            assert_eq!(pattern.find(&text, 0, &mut StepBudget::of(&text)), Err(TooSlow));
+        }
     }
 }

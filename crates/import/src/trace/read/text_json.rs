@@ -321,18 +321,6 @@ mod tests {
     }
 
     #[test]
-    fn reads_what_serde_json_writes() {
-        check(2_000, values(), |value| {
-            for text in [format!("{value}"), format!("{value:#}")] {
-                assert!(parse(&text).is_ok_and(|json| is_same(&json, &value)), "{text}");
-                if value.is_array() || value.is_object() {
-                    assert!(text.char_indices().all(|(end, _)| parse(&text[..end]).is_err()));
-                }
-            }
-        });
-    }
-
-    #[test]
     fn reads_the_invalid_json_of_real_logs() {
         let json = parse("[\"a\tb\", \"\\d+\", 007, 1.]").expect("a list");
         let values: Vec<_> = json.list().iter().filter_map(TextJson::plain).collect();
@@ -345,6 +333,22 @@ mod tests {
             let others: String = (0..others).map(|name| format!("\"{name}\": 0, ")).collect();
             let repeated = format!("{{\"a\": 1, {others}\"a\": 2, \"z\": 3}}");
             assert_eq!(parse(&repeated), parse(&format!("{{\"a\": 2, {others}\"z\": 3}}")));
+        }
+    }
+
+    mod thorough {
+        use super::*;
+
+        #[test]
+        fn reads_what_serde_json_writes() {
+            check(2_000, values(), |value| {
+                for text in [format!("{value}"), format!("{value:#}")] {
+                    assert!(parse(&text).is_ok_and(|json| is_same(&json, &value)), "{text}");
+                    if value.is_array() || value.is_object() {
+                        assert!(text.char_indices().all(|(end, _)| parse(&text[..end]).is_err()));
+                    }
+                }
+            });
         }
     }
 }

@@ -156,24 +156,6 @@ fn edits_of_the_scenario_carry_over_and_keep_their_undo_history() {
 }
 
 #[test]
-fn every_protocol_has_an_experiment_in_which_every_variable_has_values_to_begin_with() {
-    for info in catalog::PROTOCOLS {
-        let mut model = opened(info.id, Options::default());
-        send(&mut model, ExperimentMsg::Entered);
-        assert_eq!(
-            (model.place, &model.notices.problem),
-            (Place::Experiment, &None),
-            "{}",
-            info.id
-        );
-        for variable in state(&model).form.variables.clone() {
-            edit(&mut model, Field::Variable(0), &variable.key);
-            assert_eq!(mistake(&model), None, "{} of {}", variable.key, info.id);
-        }
-    }
-}
-
-#[test]
 fn every_story_leads_to_its_experiment_and_knows_its_variation() {
     for texts in catalog::experiment_stories() {
         let mut model = opened(texts.story, Options::default());
@@ -201,38 +183,6 @@ fn latencies_are_typed_in_milliseconds_and_losses_in_percent() {
         assert_eq!(values::print(Some(&kind), &parsed), typed);
     }
     assert!(values::parse(Some(&VariableKind::Loss), "101").is_err());
-}
-
-#[test]
-fn crashing_the_leader_of_the_sandbox_measures_its_failover() {
-    let mut model = opened("sandbox", Options::default());
-    send(&mut model, ExperimentMsg::Entered);
-    for (field, text) in [
-        (Field::Runs, "2"),
-        (Field::Duration, "3000"),
-        (Field::Fault(0), "crash-leader"),
-        (Field::FaultTime(0), "900"),
-    ] {
-        edit(&mut model, field, text);
-    }
-    let link = model.experiments.shown.link.clone();
-    assert!(link.contains("&f=900cL&runs=2&measure=failover&load=50-100"), "{link}");
-    assert!(!link.contains("timeout") && link.contains("&q="), "{link}");
-    assert_eq!((finish(&mut model), state(&model).plot.samples[0].finished().len()), (2, 2));
-
-    send(&mut model, ExperimentMsg::RunOpened { mark: Mark { setting: 0, seed: 2 } });
-    assert_eq!(*model.run().unwrap().scenario, state(&model).experiment().scenario(0, 2));
-    send(&mut model, ExperimentMsg::Returned);
-    for (field, text, in_link) in [
-        (Field::Fault(0), "isolate-leader", "f=900xL&"),
-        (Field::Fault(1), "pause", "pause-600-60&"),
-        (Field::Target(1), "leader", "pause-600-60-L&"),
-        (Field::Deadline, "200", "deadline=200&"),
-    ] {
-        edit(&mut model, field, text);
-        assert!(model.experiments.shown.link.contains(in_link), "{in_link}");
-        assert_eq!(finish(&mut model), 2, "{in_link} needs new runs");
-    }
 }
 
 #[test]
@@ -307,4 +257,58 @@ fn a_question_gets_the_settings_that_answer_it() {
     let mut model = opened("ring?n=4&q=none&runs=2&measure=messages", Options::default());
     edit(&mut model, Field::Measure, "peak");
     assert!(model.experiments.shown.link.contains("keys=8000&"));
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_protocol_has_an_experiment_in_which_every_variable_has_values_to_begin_with() {
+        for info in catalog::PROTOCOLS {
+            let mut model = opened(info.id, Options::default());
+            send(&mut model, ExperimentMsg::Entered);
+            assert_eq!(
+                (model.place, &model.notices.problem),
+                (Place::Experiment, &None),
+                "{}",
+                info.id
+            );
+            for variable in state(&model).form.variables.clone() {
+                edit(&mut model, Field::Variable(0), &variable.key);
+                assert_eq!(mistake(&model), None, "{} of {}", variable.key, info.id);
+            }
+        }
+    }
+
+    #[test]
+    fn crashing_the_leader_of_the_sandbox_measures_its_failover() {
+        let mut model = opened("sandbox", Options::default());
+        send(&mut model, ExperimentMsg::Entered);
+        for (field, text) in [
+            (Field::Runs, "2"),
+            (Field::Duration, "3000"),
+            (Field::Fault(0), "crash-leader"),
+            (Field::FaultTime(0), "900"),
+        ] {
+            edit(&mut model, field, text);
+        }
+        let link = model.experiments.shown.link.clone();
+        assert!(link.contains("&f=900cL&runs=2&measure=failover&load=50-100"), "{link}");
+        assert!(!link.contains("timeout") && link.contains("&q="), "{link}");
+        assert_eq!((finish(&mut model), state(&model).plot.samples[0].finished().len()), (2, 2));
+
+        send(&mut model, ExperimentMsg::RunOpened { mark: Mark { setting: 0, seed: 2 } });
+        assert_eq!(*model.run().unwrap().scenario, state(&model).experiment().scenario(0, 2));
+        send(&mut model, ExperimentMsg::Returned);
+        for (field, text, in_link) in [
+            (Field::Fault(0), "isolate-leader", "f=900xL&"),
+            (Field::Fault(1), "pause", "pause-600-60&"),
+            (Field::Target(1), "leader", "pause-600-60-L&"),
+            (Field::Deadline, "200", "deadline=200&"),
+        ] {
+            edit(&mut model, field, text);
+            assert!(model.experiments.shown.link.contains(in_link), "{in_link}");
+            assert_eq!(finish(&mut model), 2, "{in_link} needs new runs");
+        }
+    }
 }

@@ -247,13 +247,17 @@ mod tests {
     }
 
     #[test]
-    fn an_empty_list_is_left_out_and_a_single_list_is_whole() {
-        assert_eq!(outline("raft", Scope::WithoutDocs, false), [("Runs", RUNS_MAX, false)]);
-        assert_eq!(outline("pizza", Scope::Everything, false), []);
-    }
-
-    #[test]
     fn the_title_of_the_runs_names_tools_if_there_are_any() {
         assert_eq!(outline("model checker", Scope::Everything, false)[0].0, "Runs and tools");
+    }
+
+    mod thorough {
+        use super::*;
+
+        #[test]
+        fn an_empty_list_is_left_out_and_a_single_list_is_whole() {
+            assert_eq!(outline("raft", Scope::WithoutDocs, false), [("Runs", RUNS_MAX, false)]);
+            assert_eq!(outline("pizza", Scope::Everything, false), []);
+        }
     }
 }

@@ -88,32 +88,6 @@ const DEPARTURES: [Act; 6] = [
 ];
 
 #[test]
-fn every_kind_of_work_survives_every_departure() {
-    for (kind, (start, make)) in WORKS.into_iter().enumerate() {
-        for (way, depart) in DEPARTURES.into_iter().enumerate() {
-            let profile = Rc::default();
-            let page = Page::open_in(&profile, start);
-            page.send(PlaybackMsg::Stepped { events: 3 });
-            assert!(drafts(&page).is_empty());
-            make(&page);
-            let place = |page: &Page| (work(page), page.run().playhead.time);
-            let (before, undo) = (place(&page), page.model().edits.undo.len());
-            depart(&page);
-            page.go(-1);
-            assert_eq!(place(&page), before, "Back: {kind}, {way}");
-            assert_eq!(page.model().edits.undo.len(), undo);
-            assert_eq!(place(&page.reload()), before, "reload: {kind}, {way}");
-            let later = Page::open_in(&profile, "gallery");
-            let mut listed = drafts(&later).into_iter().map(|(item, _)| {
-                later.send(DraftMsg::Opened(item));
-                work(&later)
-            });
-            assert!(listed.any(|work| work == before.0), "the list: {kind}, {way}");
-        }
-    }
-}
-
-#[test]
 fn two_tabs_that_change_one_draft_keep_both_versions() {
     let profile = Rc::default();
     let [first, second] = [0, 1].map(|_| Page::open_in(&profile, "own"));
@@ -257,5 +231,31 @@ mod thorough {
             &["// 我的 <b>script"],
         ];
         assert_drafts_open("4e9d69f7/storage.json", &latest_first);
+    }
+
+    #[test]
+    fn every_kind_of_work_survives_every_departure() {
+        for (kind, (start, make)) in WORKS.into_iter().enumerate() {
+            for (way, depart) in DEPARTURES.into_iter().enumerate() {
+                let profile = Rc::default();
+                let page = Page::open_in(&profile, start);
+                page.send(PlaybackMsg::Stepped { events: 3 });
+                assert!(drafts(&page).is_empty());
+                make(&page);
+                let place = |page: &Page| (work(page), page.run().playhead.time);
+                let (before, undo) = (place(&page), page.model().edits.undo.len());
+                depart(&page);
+                page.go(-1);
+                assert_eq!(place(&page), before, "Back: {kind}, {way}");
+                assert_eq!(page.model().edits.undo.len(), undo);
+                assert_eq!(place(&page.reload()), before, "reload: {kind}, {way}");
+                let later = Page::open_in(&profile, "gallery");
+                let mut listed = drafts(&later).into_iter().map(|(item, _)| {
+                    later.send(DraftMsg::Opened(item));
+                    work(&later)
+                });
+                assert!(listed.any(|work| work == before.0), "the list: {kind}, {way}");
+            }
+        }
     }
 }

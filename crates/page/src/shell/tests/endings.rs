@@ -146,50 +146,11 @@ fn keep_running_plays_past_the_end_of_a_story_until_it_is_undone() {
 }
 
 #[test]
-fn every_sandbox_plays_at_once_and_stays_a_second_ahead() {
-    let names = catalog::PROTOCOLS.iter().map(|info| format!("{}.sandbox", info.id));
-    for name in names.chain([String::from("#sandbox")]) {
-        let mut model = opened_at(&name, 0);
-        assert!(model.is_sandbox() && model.story.mode == Mode::Workbench, "{name}");
-        send(&mut model, PlaybackMsg::SpeedPicked { index: usize::MAX });
-        for frame in 0..80 {
-            let before = run(&model).playhead.time;
-            play_for(&mut model, 1);
-            if frame == 20 {
-                crash(&mut model, NodeId(1));
-            }
-            let now = run(&model).playhead.time;
-            assert!(model.playback.playing && now >= before, "{name}");
-            assert!(model.simulated().since(now) >= 1_000_000, "{name}");
-        }
-        assert!(run(&model).playhead.time > Time::from_ms(3_000), "{name}");
-        let shared = opened_at(&current_link(&model).expect("a link"), 0);
-        assert_eq!(shared.trace_hash(), model.trace_hash(), "{name}");
-    }
-}
-
-#[test]
 fn with_reduced_motion_nothing_plays_by_itself() {
     let options = Options { reduced_motion: Some(true), ..Options::default() };
     let mut model = opened_with(options, "sandbox");
     crash(&mut model, S1);
     assert!(model.is_sandbox() && !model.playback.playing);
-}
-
-#[test]
-fn an_endless_run_says_when_its_memory_is_full_and_does_not_rewind() {
-    // Each message causes two more, until the simulator ends the run.
-    let script = "node A { every tick(1) { send Ping() to me; send Ping() to me }\n\
-        on Ping() { send Ping() to me; send Ping() to me } }";
-    let scenario = catalog::own_scripts::scenario(script).expect("a script");
-    let link = crate::features::sharing::import_export::link_to(&scenario).expect("a link");
-    let mut model = opened_at(&link, 400);
-    send(&mut model, EditMsg::KeptRunning);
-    send(&mut model, PlaybackMsg::WentToEnd);
-    let banner = model.notices.banner.as_ref().expect("a banner");
-    assert!(banner.en.contains("memory limit") && !model.is_endless());
-    send(&mut model, PlaybackMsg::Played);
-    assert_eq!(run(&model).playhead.time, run(&model).until());
 }
 
 #[test]
@@ -242,5 +203,44 @@ mod thorough {
             }
         }
         assert!(undecided.is_empty(), "{undecided:?}");
+    }
+
+    #[test]
+    fn every_sandbox_plays_at_once_and_stays_a_second_ahead() {
+        let names = catalog::PROTOCOLS.iter().map(|info| format!("{}.sandbox", info.id));
+        for name in names.chain([String::from("#sandbox")]) {
+            let mut model = opened_at(&name, 0);
+            assert!(model.is_sandbox() && model.story.mode == Mode::Workbench, "{name}");
+            send(&mut model, PlaybackMsg::SpeedPicked { index: usize::MAX });
+            for frame in 0..80 {
+                let before = run(&model).playhead.time;
+                play_for(&mut model, 1);
+                if frame == 20 {
+                    crash(&mut model, NodeId(1));
+                }
+                let now = run(&model).playhead.time;
+                assert!(model.playback.playing && now >= before, "{name}");
+                assert!(model.simulated().since(now) >= 1_000_000, "{name}");
+            }
+            assert!(run(&model).playhead.time > Time::from_ms(3_000), "{name}");
+            let shared = opened_at(&current_link(&model).expect("a link"), 0);
+            assert_eq!(shared.trace_hash(), model.trace_hash(), "{name}");
+        }
+    }
+
+    #[test]
+    fn an_endless_run_says_when_its_memory_is_full_and_does_not_rewind() {
+        // Each message causes two more, until the simulator ends the run.
+        let script = "node A { every tick(1) { send Ping() to me; send Ping() to me }\n\
+            on Ping() { send Ping() to me; send Ping() to me } }";
+        let scenario = catalog::own_scripts::scenario(script).expect("a script");
+        let link = crate::features::sharing::import_export::link_to(&scenario).expect("a link");
+        let mut model = opened_at(&link, 400);
+        send(&mut model, EditMsg::KeptRunning);
+        send(&mut model, PlaybackMsg::WentToEnd);
+        let banner = model.notices.banner.as_ref().expect("a banner");
+        assert!(banner.en.contains("memory limit") && !model.is_endless());
+        send(&mut model, PlaybackMsg::Played);
+        assert_eq!(run(&model).playhead.time, run(&model).until());
     }
 }

@@ -247,15 +247,19 @@ fn the_page_says_where_a_log_or_its_link_is_damaged() {
     page.document().assert_says(".problem", &format!("{} of {}", link.len() - 20, link.len()));
 }
 
-#[test]
-fn a_log_that_is_too_long_for_a_link_says_how_long_it_is() {
-    let event = |count: u64| {
-        let noise = count.wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        format!("{noise:x}\na {{\"a\":{count}}}\n")
-    };
-    let page = Page::open("paxos.peace");
-    hand(&page, "noise.log", &(1..=9_000).map(event).collect::<String>());
-    assert!(page.run().events == 9_000 && current_link(&page.model()).is_err());
-    page.send(Msg::DialogOpened { dialog: Dialog::Share });
-    page.document().assert_says(".share .reason", r"is \d+ bytes, but the limit for a link is");
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn a_log_that_is_too_long_for_a_link_says_how_long_it_is() {
+        let event = |count: u64| {
+            let noise = count.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+            format!("{noise:x}\na {{\"a\":{count}}}\n")
+        };
+        let page = Page::open("paxos.peace");
+        hand(&page, "noise.log", &(1..=9_000).map(event).collect::<String>());
+        assert!(page.run().events == 9_000 && current_link(&page.model()).is_err());
+        page.send(Msg::DialogOpened { dialog: Dialog::Share });
+        page.document().assert_says(".share .reason", r"is \d+ bytes, but the limit for a link is");
+    }
 }

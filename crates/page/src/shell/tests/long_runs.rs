@@ -33,30 +33,34 @@ fn last_event(model: &Model, at: Moment) -> String {
     event.expect("an event").text.clone()
 }
 
-#[test]
-fn an_edit_keeps_playhead_and_past() {
-    let mut model = long_run();
-    // All events of this time are simulated.
-    let time = Time(run(&model).simulated.us() - 1);
-    update(&mut model, Msg::Playback(PlaybackMsg::SoughtTo { time }));
-    let at = run(&model).playhead;
-    let last = last_event(&model, at);
-    update(
-        &mut model,
-        Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Pause { node: NodeId(1) } }),
-    );
-    assert_eq!(run(&model).playhead.time, time);
-    assert!(run(&model).playhead.applied > at.applied, "the fault is an event of its own");
-    assert_eq!(last_event(&model, at), last);
-    // The way back is as short.
-    update(&mut model, Msg::Edit(EditMsg::Undone));
-    assert_eq!(run(&model).playhead, at);
-    assert_eq!(last_event(&model, at), last);
-}
+mod thorough {
+    use super::*;
 
-#[test]
-fn another_seed_starts_anew() {
-    let mut model = long_run();
-    update(&mut model, Msg::Edit(EditMsg::SeedChanged { seed: 77 }));
-    assert!(run(&model).events < EVENTS);
+    #[test]
+    fn an_edit_keeps_playhead_and_past() {
+        let mut model = long_run();
+        // All events of this time are simulated.
+        let time = Time(run(&model).simulated.us() - 1);
+        update(&mut model, Msg::Playback(PlaybackMsg::SoughtTo { time }));
+        let at = run(&model).playhead;
+        let last = last_event(&model, at);
+        update(
+            &mut model,
+            Msg::Fault(FaultMsg::FaultInjected { fault: Fault::Pause { node: NodeId(1) } }),
+        );
+        assert_eq!(run(&model).playhead.time, time);
+        assert!(run(&model).playhead.applied > at.applied, "the fault is an event of its own");
+        assert_eq!(last_event(&model, at), last);
+        // The way back is as short.
+        update(&mut model, Msg::Edit(EditMsg::Undone));
+        assert_eq!(run(&model).playhead, at);
+        assert_eq!(last_event(&model, at), last);
+    }
+
+    #[test]
+    fn another_seed_starts_anew() {
+        let mut model = long_run();
+        update(&mut model, Msg::Edit(EditMsg::SeedChanged { seed: 77 }));
+        assert!(run(&model).events < EVENTS);
+    }
 }

@@ -1,5 +1,6 @@
 //! The page without a browser: what happens to the model.
 
+mod arrival;
 mod cells;
 mod commitment;
 mod document;
@@ -25,6 +26,7 @@ mod sandboxes;
 mod script;
 mod servers;
 mod sides;
+mod stand_in;
 mod story;
 mod text_scenario;
 mod timeline;
@@ -418,26 +420,30 @@ fn fields_and_buttons_keep_their_keys() {
 }
 
 #[test]
-fn every_gallery_scenario_opens_whole() {
-    for entry in splitbrain_catalog::entries() {
-        let mut model = opened(entry.id);
-        if model.is_time_sliced() {
-            // A slice of a script's steps takes a few milliseconds, so two fit in a frame.
-            run(&model).player.borrow_mut().advance(u32::MAX);
-            playback::update::follow_simulation(&mut model);
-        }
-        let run = run(&model);
-        assert!(run.finished, "{} is not simulated at once", entry.id);
-        assert!(run.events > 0, "{}", entry.id);
-    }
-}
-
-#[test]
 fn widths_choose_the_layout() {
     let mut model = opened("");
     for (width, layout) in [(360.0, Layout::Narrow), (640.0, Layout::Medium), (900.0, Layout::Wide)]
     {
         update(&mut model, Msg::Settings(SettingsMsg::Resized { width, height: 720.0 }));
         assert_eq!(model.settings.layout, layout);
+    }
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn every_gallery_scenario_opens_whole() {
+        for entry in splitbrain_catalog::entries() {
+            let mut model = opened(entry.id);
+            if model.is_time_sliced() {
+                // A slice of a script's steps takes a few milliseconds, so two fit in a frame.
+                run(&model).player.borrow_mut().advance(u32::MAX);
+                playback::update::follow_simulation(&mut model);
+            }
+            let run = run(&model);
+            assert!(run.finished, "{} is not simulated at once", entry.id);
+            assert!(run.events > 0, "{}", entry.id);
+        }
     }
 }

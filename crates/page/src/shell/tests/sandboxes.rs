@@ -178,23 +178,6 @@ fn edits_that_pile_up_on_the_ring_are_counted_once() {
 }
 
 #[test]
-fn a_failure_opens_its_story_and_back_returns_to_the_edited_sandbox() {
-    for name in PROTOCOLS.iter().map(|info| info.id).chain(["consumer"]) {
-        for failure in failures::of_scenario(&catalog::sandbox(name).expect("a sandbox")) {
-            let page = Page::open(&format!("{name}.sandbox"));
-            page.send(EditMsg::SeedChanged { seed: 7 });
-            page.follow(failure.story);
-            let story = page.model().story.clone();
-            assert!(story.is_story() && !story.notes().is_empty(), "{}", failure.story);
-            page.go(-1);
-            let model = page.model();
-            assert!(model.is_sandbox() && !model.story.is_story(), "{}", failure.story);
-            assert_eq!((run(&model).scenario.seed, model.edits.undo.len()), (7, 1));
-        }
-    }
-}
-
-#[test]
 fn abbreviations_and_sandboxes_are_names() {
     for (name, protocol, is_story) in [
         ("2pc", "commit", false),
@@ -273,6 +256,23 @@ mod thorough {
             let wrong = LESSONS.iter().flat_map(|lesson| false_steps(lesson.sandbox, delay_ms));
             let wrong: Vec<String> = wrong.collect();
             assert!(wrong.is_empty(), "after {delay_ms} ms:\n{}", wrong.join("\n\n"));
+        }
+    }
+
+    #[test]
+    fn a_failure_opens_its_story_and_back_returns_to_the_edited_sandbox() {
+        for name in PROTOCOLS.iter().map(|info| info.id).chain(["consumer"]) {
+            for failure in failures::of_scenario(&catalog::sandbox(name).expect("a sandbox")) {
+                let page = Page::open(&format!("{name}.sandbox"));
+                page.send(EditMsg::SeedChanged { seed: 7 });
+                page.follow(failure.story);
+                let story = page.model().story.clone();
+                assert!(story.is_story() && !story.notes().is_empty(), "{}", failure.story);
+                page.go(-1);
+                let model = page.model();
+                assert!(model.is_sandbox() && !model.story.is_story(), "{}", failure.story);
+                assert_eq!((run(&model).scenario.seed, model.edits.undo.len()), (7, 1));
+            }
         }
     }
 }

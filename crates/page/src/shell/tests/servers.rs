@@ -144,35 +144,6 @@ fn a_chosen_file_goes_to_its_field_and_a_log_still_opens() {
 }
 
 #[test]
-fn the_pool_that_differs_is_shown_or_named() {
-    let files = ["pools-before.yml", "pools-after.yml"].map(|it| (it.into(), sample(it).into()));
-    let page = Page::open("servers");
-    assert_says(&answer(&page, Msg::FilesRead { files: files.into() }), &["28320 of 100000"]);
-    assert_says(
-        &answer(&page, edit(Field::Pool, "sessions")),
-        &[">0 of 100000", "changes in: cache"],
-    );
-}
-
-#[test]
-fn pasted_text_goes_to_the_fields_and_a_link_still_opens() {
-    for (text, said) in [
-        (&*sample("service.conf"), "3 nodes from line 2"),
-        ("MEMCACHED_URL=a:11211,b:11211", "2 nodes from line 1"),
-        ("10.0.0.1:80，10.0.0.2:80", "2 nodes from line 1"),
-        ("{\"nodes\": [\"a:80\", \"b:80\"]}", "2 nodes from line 1"),
-        ("cache1\ncache2\ncache3", "3 nodes, one per line"),
-        ("user = me\npassword = secret", "line 1: this is no server"),
-    ] {
-        let page = Page::open("servers");
-        assert_says(&answer(&page, paste(text)), &[said]);
-        assert_eq!(texts(&page), [text; 2]);
-        page.send(paste("paxos.crash"));
-        assert_eq!(page.model().place, Place::Run);
-    }
-}
-
-#[test]
 fn unrecognized_text_enters_no_address_and_no_draft() {
     for view in ["servers", "gallery"] {
         for text in [
@@ -240,4 +211,38 @@ fn the_form_survives_a_reload_and_the_address_waits_for_a_pause() {
     assert_says(&answer(&page, edit(AFTER, "10.0.0.2:80")), &["2 of your 2 keys"]);
     page.platform.session.is_full.set(true);
     assert_says(&answer(&page, edit(Field::Keys, "k")), &["a reload will lose"]);
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_pool_that_differs_is_shown_or_named() {
+        let files =
+            ["pools-before.yml", "pools-after.yml"].map(|it| (it.into(), sample(it).into()));
+        let page = Page::open("servers");
+        assert_says(&answer(&page, Msg::FilesRead { files: files.into() }), &["28320 of 100000"]);
+        assert_says(
+            &answer(&page, edit(Field::Pool, "sessions")),
+            &[">0 of 100000", "changes in: cache"],
+        );
+    }
+
+    #[test]
+    fn pasted_text_goes_to_the_fields_and_a_link_still_opens() {
+        for (text, said) in [
+            (&*sample("service.conf"), "3 nodes from line 2"),
+            ("MEMCACHED_URL=a:11211,b:11211", "2 nodes from line 1"),
+            ("10.0.0.1:80，10.0.0.2:80", "2 nodes from line 1"),
+            ("{\"nodes\": [\"a:80\", \"b:80\"]}", "2 nodes from line 1"),
+            ("cache1\ncache2\ncache3", "3 nodes, one per line"),
+            ("user = me\npassword = secret", "line 1: this is no server"),
+        ] {
+            let page = Page::open("servers");
+            assert_says(&answer(&page, paste(text)), &[said]);
+            assert_eq!(texts(&page), [text; 2]);
+            page.send(paste("paxos.crash"));
+            assert_eq!(page.model().place, Place::Run);
+        }
+    }
 }

@@ -136,25 +136,6 @@ fn a_printed_text_has_no_note_that_an_edit_has_made_false() {
 }
 
 #[test]
-fn the_front_page_leads_to_an_example_whose_steps_and_rows_light_each_other() {
-    let page = Page::visit("");
-    assert_eq!(page.document().attributes(".sample", "href"), ["#write"]);
-    page.follow("write");
-    assert!(
-        text(&page).contains("wait until R1 commits") && storage::all(&*page.platform).is_empty()
-    );
-    page.send(TextMsg::StepPicked { line: 6 });
-    assert_eq!(page.run().playhead.time, page.run().scenario.faults[1].at);
-    assert_eq!(page.document().text(".step-row.lit"), "6");
-    page.send(EditorMsg::LinePointed { line: Some(2) });
-    assert_eq!(page.document().text(".step-row.lit"), "3");
-    for address in page.document().attributes(".example-texts a", "href") {
-        page.follow(address);
-        assert!(page.link().contains("scenario.text=") && page.model().shows_text(), "{address}");
-    }
-}
-
-#[test]
 fn a_link_with_a_title_opens_as_a_story_however_it_was_carried() {
     let (writer, titled) = (Page::open("write"), format!("{TEXT}title Mine"));
     type_text(&writer, &titled);
@@ -240,4 +221,31 @@ fn a_branch_keeps_its_comment_and_escape_keeps_half_a_note() {
     assert_eq!(text(&page), TEXT);
     page.press("n");
     assert_eq!(page.model().story.writing.as_ref().expect("the form").text, "Half");
+}
+
+mod thorough {
+    use super::*;
+
+    #[test]
+    fn the_front_page_leads_to_an_example_whose_steps_and_rows_light_each_other() {
+        let page = Page::visit("");
+        assert_eq!(page.document().attributes(".sample", "href"), ["#write"]);
+        page.follow("write");
+        assert!(
+            text(&page).contains("wait until R1 commits")
+                && storage::all(&*page.platform).is_empty()
+        );
+        page.send(TextMsg::StepPicked { line: 6 });
+        assert_eq!(page.run().playhead.time, page.run().scenario.faults[1].at);
+        assert_eq!(page.document().text(".step-row.lit"), "6");
+        page.send(EditorMsg::LinePointed { line: Some(2) });
+        assert_eq!(page.document().text(".step-row.lit"), "3");
+        for address in page.document().attributes(".example-texts a", "href") {
+            page.follow(address);
+            assert!(
+                page.link().contains("scenario.text=") && page.model().shows_text(),
+                "{address}"
+            );
+        }
+    }
 }
