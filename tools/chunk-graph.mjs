@@ -1,65 +1,148 @@
 // The chunk graph. wasm-split makes a small piece for each set of chunks that share code. Here the pieces
-// are joined into a few files, and a chunk waits for those that hold a piece of its own.
-import { PROTOCOL_CHUNKS } from "./protocol-chunks.mjs";
+// are joined into a few files, so that each visit downloads little that it doesn't need.
+import { CHUNKS_OF, WITH_LOGS } from "./protocol-chunks.mjs";
 
-/** What shares code with this chunk is in the first download, because every protocol needs most of it. */
-const FIRST = "paxos";
-const FRONT_PAGE = ["backup", "start"];
-/** What a figure may need before its reader edits: for its picture, and for other views. */
-const FOR_PICTURES = [...PROTOCOL_CHUNKS, "scripts", "logs", "grid"];
-/** What the first picture of a shared run may need. */
-const FOR_LINKS = ["links", "logs", ...PROTOCOL_CHUNKS.filter((chunk) => chunk !== "own")];
-const FOR_VIEWS = ["lanes", "experiment", "trace_import"];
-const FOR_SCRIPTS = ["own", "scripts", "editor", "frozen"];
-const STORIES_OF_SCRIPTS = ["scripts", "frozen"];
-
-const isOfScripts = (/** @type {string} */ user) => FOR_SCRIPTS.includes(user);
+/** The file that every visit downloads. */
+export const MAIN = "page";
+/** What a further file costs, in bytes of code: its request, its imports, and compression that starts again. */
+const FILE_BYTES = 5000;
+/**
+ * How much a visit counts: most if it has a budget in size.mjs, and more for a first picture than for what
+ * follows it.
+ */
+const WEIGHT = { figure: 100, budgeted: 20, first: 4, later: 1 };
+/** The chunks that the page fetches for any run. */
+const WHOLE_PAGE = ["full_page", "viewing", "figure", "editing"];
+/** The chunks that run scripts. What only they share is the interpreter, whose file has a budget. */
+const OF_SCRIPTS = ["own", "scripts", "editor", "frozen"];
 
 /**
- * The file for a piece that these chunks share.
- * @param {string[]} users
+ * @typedef {{ name: string, users: string[], bytes: number }} Piece Code that these chunks need.
+ * @typedef {{ chunks: string[], weight: number }} Visit Chunks that are fetched together.
+ * @typedef {{ name: string, pieces: Piece[], bytes: number, visits: Set<Visit>, isOpen: boolean }} File
+ *   Its `visits` download it. Only an open file takes the code of further visits.
  */
-function fileOf(users) {
-  if (users.includes(FIRST)) return "early";
-  if (users.join() === "figure,full_page") return "full_page";
-  // The ring's algorithms and picture stay out of the file that other protocols fetch.
-  if (users.join() === "ring,servers") return "ring";
-  const [isOfPage, isOfFront] = [users.includes("full_page"), users.some((user) => FRONT_PAGE.includes(user))];
-  // A shared run is drawn without the rest of what `viewing` shares.
-  const isOfLink = users.includes("links") || (users.includes("viewing") && users.some((user) => FOR_LINKS.includes(user)));
-  if (isOfLink) return isOfPage || isOfFront ? "shared_first" : "links";
-  if (users.includes("viewing")) return isOfPage || isOfFront ? "shared" : "common";
-  const pictures = users.filter((user) => FOR_PICTURES.includes(user));
-  if (isOfPage || users.includes("figure")) {
-    // Figures and the front page share little with the full page, and don't wait for the rest.
-    return isOfFront || pictures.some((user) => user !== "grid") ? "shared_small" : "shared_page";
+
+/**
+ * @param {string[]} all the names of all chunks
+ * @returns {Visit[]}
+ */
+function visitsOf(all) {
+  const visits = [
+    { chunks: CHUNKS_OF.paxos, weight: WEIGHT.figure },
+    { chunks: [...CHUNKS_OF.paxos, "viewing"], weight: WEIGHT.budgeted },
+    { chunks: [...CHUNKS_OF.paxos, "full_page"], weight: WEIGHT.budgeted },
+    { chunks: [...CHUNKS_OF.paxos, "viewing", "editing"], weight: WEIGHT.later },
+    { chunks: [...CHUNKS_OF.backup, "start"], weight: WEIGHT.budgeted },
+    { chunks: ["own", "viewing"], weight: WEIGHT.later },
+  ];
+  for (const [id, [protocol, stories]] of Object.entries(CHUNKS_OF)) {
+    const picture = WITH_LOGS.includes(id) ? [protocol, "logs"] : [protocol];
+    visits.push(
+      { chunks: [...picture, "links"], weight: WEIGHT.first },
+      { chunks: [...picture, stories], weight: WEIGHT.first },
+      { chunks: [...picture, stories, "viewing"], weight: WEIGHT.later },
+      { chunks: [...picture, stories, ...WHOLE_PAGE], weight: WEIGHT.later },
+    );
   }
-  if (isOfFront) return "clients";
-  if (users.every((user) => STORIES_OF_SCRIPTS.includes(user))) return "scripts";
-  if (users.every(isOfScripts)) return "interpreter";
-  // Scripts share little with other protocols, and the history checker only with lanes and tools.
-  if (pictures.some(isOfScripts)) return pictures.every(isOfScripts) ? "judging" : "clients";
-  if (pictures.length) return "protocols";
-  return users.some((user) => FOR_VIEWS.includes(user)) ? "views" : "shared_editing";
+  const others = all.filter((chunk) => !visits.some(({ chunks }) => chunks.includes(chunk)));
+  return [...visits, ...others.map((chunk) => ({ chunks: [chunk, "viewing"], weight: WEIGHT.later }))];
 }
 
 /**
- * The pieces of the first download and of each shared file, and the shared files that each chunk needs.
- * @param {string} loader the JavaScript that wasm-split writes
+ * The bytes that all visits together save if a file's code moves to another file. It may be negative.
+ * @param {File} file the other one
+ * @param {File} code
  */
-export function chunkGraph(loader) {
-  /** @type {Record<string, string[]>} */
-  const files = {};
+function savingOfJoining(file, code) {
+  let saving = 0;
+  for (const visit of code.visits) {
+    if (file.visits.has(visit)) saving += visit.weight * FILE_BYTES;
+    else if (file.isOpen) saving -= visit.weight * file.bytes;
+    else return -Infinity;
+  }
+  for (const visit of file.visits) {
+    if (!code.visits.has(visit)) saving -= visit.weight * code.bytes;
+  }
+  return saving;
+}
+
+/**
+ * @param {File} file
+ * @param {File} code
+ */
+function join(file, code) {
+  file.pieces.push(...code.pieces);
+  file.bytes += code.bytes;
+  for (const visit of code.visits) file.visits.add(visit);
+}
+
+/** @param {File[]} files */
+function takeSmallest(files) {
+  return files.sort((a, b) => b.bytes - a.bytes).pop();
+}
+
+/** @param {Piece} piece */
+function isOfInterpreter({ users }) {
+  return users.every((user) => OF_SCRIPTS.includes(user)) && users.some((user) => user === "own" || user === "editor");
+}
+
+/**
+ * Gives each piece a file. Pieces of the same visits begin in one file. The smallest file then joins the one
+ * where that saves most, until no joining saves anything.
+ * @param {Piece[]} own each chunk's own code
+ * @param {Piece[]} shared
+ */
+function filesOf(own, shared) {
+  const visits = visitsOf(own.map(({ users }) => users[0]));
+  /** @type {(name: string, pieces: Piece[], isOpen: boolean) => File} */
+  const fileWith = (name, pieces, isOpen) => {
+    const users = new Set(pieces.flatMap((piece) => piece.users));
+    const needing = visits.filter(({ chunks }) => chunks.some((chunk) => users.has(chunk)));
+    return { name, pieces, bytes: pieces.reduce((sum, { bytes }) => sum + bytes, 0), visits: new Set(needing), isOpen };
+  };
+  /** @type {Map<string, File>} */
+  const groups = new Map();
+  for (const piece of shared.filter((it) => !isOfInterpreter(it))) {
+    const code = fileWith("", [piece], true);
+    const key = [...code.visits].map(({ chunks }) => chunks).join(" ");
+    const group = groups.get(key);
+    if (group) join(group, code);
+    else groups.set(key, code);
+  }
+  const main = { ...fileWith(MAIN, [], false), visits: new Set(visits) };
+  const files = [main, ...own.map((piece) => fileWith(piece.users[0], [piece], false))];
+  const unsettled = [...groups.values()];
+  for (let code = takeSmallest(unsettled); code; code = takeSmallest(unsettled)) {
+    const others = [...files, ...unsettled];
+    const savings = others.map((file) => savingOfJoining(file, code));
+    const most = Math.max(...savings);
+    if (most > 0) join(others[savings.indexOf(most)], code);
+    else files.push({ ...code, name: `shared_${files.length - own.length}` });
+  }
+  return [...files, fileWith("interpreter", shared.filter(isOfInterpreter), false)];
+}
+
+/**
+ * The pieces of each file, and the other files that each chunk needs.
+ * @param {string} loader the JavaScript that wasm-split writes
+ * @param {string[]} chunks
+ * @param {(piece: string) => number} bytesOf
+ */
+export function chunkGraph(loader, chunks, bytesOf) {
+  /** @type {(name: string, users: string[]) => Piece} */
+  const piece = (name, users) => ({ name, users, bytes: bytesOf(name) });
+  const listed = [...loader.matchAll(/^\/\* ([\w, ]+) \*\/\nconst __(chunk_\d+) = /gm)];
+  if (!listed.length) throw new Error("wasm-split's loader lists no shared pieces");
+  const own = chunks.map((chunk) => piece(`split_${chunk}`, [chunk]));
+  const files = filesOf(own, listed.map(([, users, name]) => piece(name, users.split(", "))));
   /** @type {Record<string, string[]>} */
   const needs = {};
-  for (const [, list, piece] of loader.matchAll(/^\/\* ([\w, ]+) \*\/\nconst __(chunk_\d+) = /gm)) {
-    const users = list.split(", ");
-    const file = fileOf(users);
-    (files[file] ??= []).push(piece);
-    if (file === "early") continue;
-    for (const user of users.filter((it) => it !== file)) needs[user] = [...new Set(needs[user]).add(file)];
+  for (const chunk of chunks) {
+    // Stories bring their protocol along.
+    const wanted = Object.values(CHUNKS_OF).find(([, stories]) => stories === chunk) ?? [chunk];
+    const needed = files.filter(({ pieces }) => pieces.some(({ users }) => users.some((user) => wanted.includes(user))));
+    needs[chunk] = needed.map(({ name }) => name).filter((name) => name !== MAIN && name !== chunk);
   }
-  const { early, ...later } = files;
-  if (!early) throw new Error("wasm-split's loader lists no shared pieces");
-  return { early, later, needs };
+  return { pieces: Object.fromEntries(files.map((file) => [file.name, file.pieces.map(({ name }) => name)])), needs };
 }

@@ -1,29 +1,32 @@
 // Goes to the end of the program's JavaScript half (tools/split.mjs), where `wasm` is what the
-// program exports and `needs` the chunk graph. Each chunk is linked from the page by its name.
-const chunks = {};
+// program exports. Each file is linked from the page by its name, with those of the others that it needs.
+const files = {};
 /** A worker is told the links (www/worker.js), perhaps after this was read. */
 const links = () => globalThis.splitbrainChunks ?? [...document.querySelectorAll("link[data-chunk]")];
-const needed = (name) => links().filter((link) => needs[name]?.includes(link.dataset.chunk));
+const needed = ({ dataset }) => links().filter((link) => dataset.needs?.split(" ").includes(link.dataset.chunk));
 
 /** A frame that is removed or reloaded aborts its downloads, which is no failure to warn of. */
 let isLeaving = false;
 globalThis.addEventListener?.("pagehide", ({ persisted }) => (isLeaving = !persisted));
 
-/** Fetches a chunk once; after a failure it may be asked for again. */
-function chunk(link) {
+/** Loads a chunk's file, and the others that have code of it. */
+const chunk = (link) => Promise.all([link, ...needed(link)].map(file));
+
+/** Fetches a file once; after a failure it may be asked for again. */
+function file(link) {
     const name = link.dataset.chunk;
-    chunks[name] ??= Promise.all([fetch(link.href), ...needed(name).map(chunk)])
-        .then(([response]) => {
+    files[name] ??= fetch(link.href)
+        .then((response) => {
             link.dataset.gone = globalThis.splitbrainBoot?.isGone(response);
             if (!response.ok) throw new Error(`${response.status} ${link.href}`);
             globalThis.splitbrainBoot?.count(response);
             return __wbg_load(response, { __wasm_split: wasm, page: wasm });
         })
         .catch((error) => {
-            delete chunks[name];
+            delete files[name];
             throw error;
         });
-    return chunks[name];
+    return files[name];
 }
 
 /** What the program imports: a loader for each chunk, which calls back whether it is there. */

@@ -21,10 +21,12 @@ const data = (name, type) => `data:${type};base64,${file(name).toString("base64"
 const local = '"?\\./([^" >]+)"?';
 
 let html = readFileSync(join(SITE, "index.html"), "utf8");
+// The program is in this file, so its front page needs no stand-in.
+html = every("<template>.*</template>", () => "");
 html = every(`<link href=${local} rel=stylesheet>`, (name) => `<style>${file(name)}</style>`);
 html = every(`<link href=${local} rel=icon>`, (name) => `<link href="${data(name, "image/svg+xml")}" rel=icon>`);
-html = every(`<link href=${local} data-chunk="?(\\w+)[^>]*>`, (name, chunk) =>
-  `<link href="${data(name, "application/wasm")}" data-chunk="${chunk}">`);
+html = every(`<link href=${local} (data-chunk=[^>]*)>`, (name, graph) =>
+  `<link href="${data(name, "application/wasm")}" ${graph}>`);
 // The documentation is in files of its own, and so is embed.js, which Share must not name.
 html = every(`<link href=${local} rel=help>`, () => '<link href="data:," rel=single-file>');
 html = every(`<link href=${local} data-start="?code-(js|wasm)"?>`, (name, kind) =>

@@ -6,31 +6,25 @@
 //     tools/size.mjs [--check | --figures]
 import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { CHUNK_OF, WITH_LOGS } from "./protocol-chunks.mjs";
+import { CHUNKS_OF, WITH_LOGS } from "./protocol-chunks.mjs";
 
 /** What is opened, the chunks that it asks for, and its budget in bytes. */
 const VISITS = [
-  ["a figure before its first picture", ["paxos"], 335_000],
-  ["a figure that is only watched", ["paxos", "viewing"], 615_000],
-  ["a figure once its reader edits", ["paxos", "viewing", "editing"]],
-  ["the page before its first picture", ["paxos", "full_page"], 476_000],
-  ["the front page before its first picture", ["backup", "start"], 440_000],
+  ["a figure before its first picture", CHUNKS_OF.paxos, 344_000],
+  ["a figure that is only watched", [...CHUNKS_OF.paxos, "viewing"], 630_000],
+  ["a figure once its reader edits", [...CHUNKS_OF.paxos, "viewing", "editing"]],
+  ["the page with what stands around its first picture", [...CHUNKS_OF.paxos, "full_page"], 490_000],
+  ["the front page before its picture plays", [...CHUNKS_OF.backup, "start"], 440_000],
+  ["the README's link before its first picture", ["commit", "links"], 420_000],
+  ["a Raft story before its first picture", [...CHUNKS_OF.raft, "logs"], 505_000],
 ];
-/** A story of each protocol's chunk, and what its figure fetches besides `viewing` while it is only watched. */
-const FIGURES = {
-  "paxos.crash": ["paxos"],
-  "commit.blocked": ["commit"],
-  "ring.join": ["ring"],
-  "register.first": ["register"],
-  "backup.failover": ["backup"],
-  "raft.figure8": ["raft", "logs"],
-  "pbft.first": ["pbft", "logs"],
-  "swim.first": ["swim"],
-  "disks.first": ["disks"],
-  "own.kafka": ["own", "scripts"],
-};
+/** The stories whose figures are measured while they are only watched. */
+const FIGURES = [
+  "paxos.crash", "commit.blocked", "ring.join", "register.first", "backup.failover", "raft.figure8", "pbft.first",
+  "swim.first", "disks.first", "own.kafka",
+];
 const HEAVIEST_FIGURE_MAX = 1_000_000;
-const SHARED_RUN_MAX = 650_000;
+const SHARED_RUN_MAX = 540_000;
 const INTERPRETER_MAX = 70_000;
 const FIRST_DOWNLOAD = /^(page|boot|styles)-|\.html$/;
 const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
@@ -45,17 +39,19 @@ for (const file of readdirSync(DIST).filter((name) => /\.(wasm|js|css|html)$/.te
   say(`${kb(bytes.length)} raw ${kb(sizes.get(file))} gzip  dist/${file}`);
 }
 const links = readFileSync(`${DIST}/index.html`, "utf8").matchAll(/href="\.\/([^"]+)" data-chunk="(\w+)" data-needs="([^"]*)"/g);
-const chunks = new Map([...links].map(([, file, name, needs]) => [name, { file, needs: needs.split(" ") }]));
-const filesOf = (name) => (chunks.has(name) ? [chunks.get(name).file, ...chunks.get(name).needs.flatMap(filesOf)] : []);
+const chunks = new Map([...links].map(([, file, name, needs]) => [name, { file, needs: needs.split(" ").filter(Boolean) }]));
+const filesOf = (name) => [name, ...chunks.get(name).needs].map((name) => chunks.get(name).file);
+const logsOf = (protocol) => (WITH_LOGS.includes(protocol) ? ["logs"] : []);
 const first = [...sizes.keys()].filter((file) => FIRST_DOWNLOAD.test(file));
 
 for (const [what, names, budget] of VISITS) report(what, [...first, ...names.flatMap(filesOf)], budget);
-const figures = Object.entries(FIGURES).map(([story, names]) => [story, [...first, ...[...names, "viewing"].flatMap(filesOf)]]);
+const watched = (protocol) => [...first, ...[...CHUNKS_OF[protocol], ...logsOf(protocol), "viewing"].flatMap(filesOf)];
+const figures = FIGURES.map((story) => [story, watched(story.split(".")[0])]);
 const [heaviest, itsFiles] = figures.reduce((most, figure) => (sum(figure[1]) > sum(most[1]) ? figure : most));
 report(`the heaviest protocol's figure (${heaviest}), only watched`, itsFiles, HEAVIEST_FIGURE_MAX);
 if (process.argv.includes("--figures")) console.log(JSON.stringify(Object.fromEntries(figures.map(([story, files]) => [story, sum(files)]))));
-const builtIn = Object.entries(CHUNK_OF).filter(([protocol]) => protocol !== "own");
-const shared = builtIn.map(([protocol, chunk]) => [protocol, [...first, ...[chunk, "links", WITH_LOGS.includes(protocol) && "logs"].flatMap(filesOf)]]);
+const builtIn = Object.entries(CHUNKS_OF).filter(([protocol]) => protocol !== "own");
+const shared = builtIn.map(([protocol, [chunk]]) => [protocol, [...first, ...[chunk, "links", ...logsOf(protocol)].flatMap(filesOf)]]);
 const [protocol, sharedFiles] = shared.reduce((most, visit) => (sum(visit[1]) > sum(most[1]) ? visit : most));
 report(`a shared run of the heaviest built-in protocol (${protocol}) before its first picture`, sharedFiles, SHARED_RUN_MAX);
 report("the interpreter of scripts", filesOf("interpreter"), INTERPRETER_MAX);

@@ -8,8 +8,8 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFile
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { chunkGraph } from "./chunk-graph.mjs";
-import { CHUNK_OF, WITH_LOGS } from "./protocol-chunks.mjs";
+import { chunkGraph, MAIN } from "./chunk-graph.mjs";
+import { CHUNKS_OF, SANDBOX, WITH_LOGS } from "./protocol-chunks.mjs";
 import { TARGET_DIR } from "./target-dir.mjs";
 
 // Binaryen as a library: each start of one of its programs takes seconds.
@@ -52,8 +52,10 @@ const at = (name) => join(work, name);
 run("wasm-split-cli", join(TARGET_DIR, "wasm32-unknown-unknown/page/page.wasm"), work);
 const made = readdirSync(work).filter((name) => name.endsWith(".wasm"));
 for (const name of made) writeFileSync(at(name), withFunctionNamesOnly(readFileSync(at(name))));
-const chunks = made.filter((name) => name.startsWith("split_"));
-const { early, later, needs } = chunkGraph(readFileSync(at("__wasm_split.js"), "utf8"));
+const declared = made.flatMap((name) => name.match(/^split_(\w+)\.wasm$/)?.[1] ?? []);
+const bytesOf = (piece) => codeBytes(readFileSync(at(`${piece}.wasm`)));
+const { pieces, needs } = chunkGraph(readFileSync(at("__wasm_split.js"), "utf8"), declared, bytesOf);
+const { [MAIN]: early, ...later } = pieces;
 run(
   "wasm-bindgen", at("main.wasm"), "--target", "web", "--no-typescript",
   // The chunks use its table.
@@ -61,30 +63,32 @@ run(
 );
 const named = (files) => files.flatMap((name) => [at(`${name}.wasm`), name]);
 run("wasm-merge", ...MERGE_FLAGS, at("start/page_bg.wasm"), "__wasm_split", ...named(early), "-o", at("all"));
+// Every piece takes the program's memory and table, and some its stack pointer too.
+const importsOf = (piece) => WebAssembly.Module.imports(new WebAssembly.Module(readFileSync(at(`${piece}.wasm`))));
+const takingAll = early.find((piece) => importsOf(piece).some(({ kind }) => kind === "global"));
+writeFileSync(at("passed.wasm"), passedOn(at(`${takingAll}.wasm`)));
 for (const [chunk, files] of Object.entries(later)) {
-  if (chunks.includes(`split_${chunk}.wasm`)) files.push(`split_${chunk}`);
-  else chunks.push(`split_${chunk}.wasm`);
-  writeFileSync(at("passed.wasm"), passedOn(at(`${files[0]}.wasm`)));
+  if (files.join() === `split_${chunk}`) continue;
   run("wasm-merge", ...MERGE_FLAGS, at("passed.wasm"), "__wasm_split", ...named(files), "-o", at(`split_${chunk}.wasm`));
 }
 
 let html = readFileSync(join(site, "index.html"), "utf8");
-const links = chunks.map((name) => {
-  shrink(at(name));
-  const chunk = name.slice("split_".length, -".wasm".length);
-  return `<link href="./${place(at(name), chunk, "wasm")}" data-chunk="${chunk}" data-needs="${needs[chunk]?.join(" ") ?? ""}">`;
+const links = Object.keys(later).map((chunk) => {
+  const file = at(`split_${chunk}.wasm`);
+  shrink(file);
+  return `<link href="./${place(file, chunk, "wasm")}" data-chunk="${chunk}" data-needs="${needs[chunk]?.join(" ") ?? ""}">`;
 });
 shrink(at("all"));
 const { program, names } = withShortImports(readFileSync(at("all")), "./page_bg.js");
 writeFileSync(at("all"), program);
-const js = linked(readFileSync(at("start/page.js"), "utf8"), chunks.length);
+const js = linked(readFileSync(at("start/page.js"), "utf8"), links.length);
 writeFileSync(at("page.mjs"), renamed(js, names));
 run("esbuild", at("page.mjs"), "--minify", "--format=esm", `--outfile=${at("page.js")}`);
 html = replaced(html, /page-\w+_bg\.wasm/g, place(at("all"), "page", "wasm"));
 html = replaced(html, /page-\w+\.js/g, place(at("page.js"), "page", "js"));
 const boot = join(site, html.match(/boot-\w+\.js/)[0]);
 const withLogs = `--define:globalThis.PROTOCOLS_WITH_LOGS=${JSON.stringify(WITH_LOGS)}`;
-const chunksOfProtocols = `--define:globalThis.CHUNKS_OF_PROTOCOLS=${JSON.stringify(CHUNK_OF)}`;
+const chunksOfProtocols = `--define:globalThis.CHUNKS_OF_PROTOCOLS=${JSON.stringify({ ...CHUNKS_OF, sandbox: CHUNKS_OF[SANDBOX] })}`;
 run("esbuild", boot, withLogs, chunksOfProtocols, "--minify", "--format=esm", `--outfile=${at("boot.js")}`);
 html = replaced(html, /boot-\w+\.js/g, place(at("boot.js"), "boot", "js"));
 // To esbuild, the element's style sheet is only a string.
@@ -157,6 +161,12 @@ function mapSections(bytes, start, change) {
     at = from + length;
   }
   return Buffer.concat(out);
+}
+
+/** The size of a module's code and data. */
+function codeBytes(bytes) {
+  const [CODE, DATA] = [10, 11];
+  return mapSections(bytes, HEADER_BYTES, (id, section) => [CODE, DATA].includes(id) && section).length;
 }
 
 /** Functions are sorted by their names. Of other names Binaryen warns, once for each file. */
@@ -252,5 +262,5 @@ function linked(js, count) {
   let linked = js.replace(imports, "");
   for (const name of names) linked = linked.replace(`"./__wasm_split.js": ${name},`, "");
   linked = linked.replace(/("\.\/page_bg\.js": \w+,)/, '$1\n        "./__wasm_split.js": loaders(),');
-  return `${linked}\nconst needs = ${JSON.stringify(needs)};\n${loader}`;
+  return `${linked}\n${loader}`;
 }

@@ -3,8 +3,8 @@ onmessage = async ({ data }) => {
   onmessage = null;
   const [js, wasm, ...chunks] = data.split("\n");
   globalThis.splitbrainChunks = chunks.map((line) => {
-    const [chunk, href] = line.split(" ");
-    return { href, dataset: { chunk } };
+    const [chunk, href, ...needs] = line.split(" ");
+    return { href, dataset: { chunk, needs: needs.join(" ") } };
   });
   try {
     const program = await import(js);

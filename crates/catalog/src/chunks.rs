@@ -7,26 +7,30 @@ use splitbrain_scenario::gallery::Gallery;
 
 /// The id of each protocol, in the order of [`crate::PROTOCOLS`]. It needs no chunk.
 pub fn protocol_ids() -> impl Iterator<Item = &'static str> {
-    crate::PARTS.iter().map(|(id, _)| *id)
+    crate::PARTS.iter().map(|chunks| chunks.id)
 }
 
-/// The file of each protocol's chunk, in the order of [`crate::PROTOCOLS`].
-pub fn protocol_files() -> impl Iterator<Item = &'static File> {
-    crate::PARTS.iter().map(|(_, chunk)| chunk.file)
+/// The file of each protocol and that of its stories, in the order of [`crate::PROTOCOLS`].
+pub fn protocol_files() -> impl Iterator<Item = [&'static File; 2]> {
+    crate::PARTS.iter().map(|chunks| [chunks.part.file, chunks.stories.file])
 }
 
 /// The files of all chunks of this crate and of its dependencies. A file may come more than once.
 pub fn all_files() -> impl Iterator<Item = &'static File> {
-    let stories = [crate::SCRIPT_STORIES.file, crate::WITH_FROZEN.file];
-    protocol_files().chain(stories).chain([crate::DEBUG_TEXT.file, MISTAKES.file])
+    let others = [crate::WITH_FROZEN.file, crate::DEBUG_TEXT.file, MISTAKES.file];
+    protocol_files().flatten().chain(others)
 }
 
-/// The chunk to load before a protocol or one of its stories can be opened by its exact id. The
-/// first download has this, and not [`crate::absent`], which knows all other names too.
+/// The chunk to load before a protocol, its sandbox or one of its stories can be opened by its
+/// exact id. The first download has this, and not [`crate::absent`], which knows all other names.
 pub fn chunk_of(name: &str) -> Option<&'static File> {
-    let id = name.split('.').next()?;
-    let (_, chunk) = crate::PARTS.iter().find(|(known, _)| *known == id)?;
-    let is_script_story = id == OwnProtocol::ID && id != name;
-    let stories = if is_script_story { crate::SCRIPT_STORIES.file } else { chunk.file };
-    [chunk.file, stories].into_iter().find(|file| !file.is_here())
+    let (id, story) = name.split_at(name.find('.').unwrap_or(name.len()));
+    let chunks = crate::PARTS.iter().find(|chunks| chunks.id == id)?;
+    // The sandboxes of scripts come with their stories.
+    let is_story = !story.is_empty() && (story != ".sandbox" || id == OwnProtocol::ID);
+    // The stories come first, because the loader fetches their protocol along with them.
+    if is_story && !chunks.stories.file.is_here() {
+        return Some(chunks.stories.file);
+    }
+    (!chunks.part.file.is_here()).then_some(chunks.part.file)
 }

@@ -1,6 +1,7 @@
 //! The lessons that "Try next" follows. Each step stands for one whole scenario, so what its author
 //! says of the run is true whenever the step is taken.
 
+use splitbrain_base::chunk::File;
 use splitbrain_base::lang::StaticText;
 use splitbrain_protocols::internal::lessons::{Edit, LESSONS, Step};
 use splitbrain_scenario::gallery::build;
@@ -31,10 +32,22 @@ impl LessonStep {
 /// The lesson in the sandbox of the scenario's protocol or script. It is empty if there is none,
 /// and for a story or a comparison.
 pub fn lesson_steps(scenario: &Scenario) -> Vec<LessonStep> {
-    if scenario.story.tells() || !scenario.compared_with.is_empty() {
-        return Vec::new();
-    }
-    steps_of(bare_base(scenario).unwrap_or(scenario.protocol)).unwrap_or_default()
+    sandbox_with_lesson(scenario).and_then(steps_of).unwrap_or_default()
+}
+
+/// The chunk to load before [`lesson_steps`] has a step that leads to another protocol.
+pub fn lesson_chunk(scenario: &Scenario) -> Option<&'static File> {
+    let name = sandbox_with_lesson(scenario)?;
+    let lesson = LESSONS.iter().find(|lesson| lesson.sandbox == name)?;
+    (lesson.steps)().into_iter().find_map(|step| match step {
+        Step::Edit(_) => None,
+        Step::LeadsTo { sandbox, .. } => crate::absent(sandbox),
+    })
+}
+
+fn sandbox_with_lesson(scenario: &Scenario) -> Option<&'static str> {
+    let has_lesson = !scenario.story.tells() && scenario.compared_with.is_empty();
+    has_lesson.then(|| bare_base(scenario).unwrap_or(scenario.protocol))
 }
 
 fn steps_of(name: &str) -> Option<Vec<LessonStep>> {

@@ -1,5 +1,6 @@
 //! The catalog: the one file that names every protocol, and the way from a scenario to its player.
-//! Each protocol is a chunk, which the page loads when one of its scenarios is opened.
+//! Each protocol is a chunk, which the page loads when one of its scenarios is opened. Its stories
+//! are another, which only a scenario that names one of them needs.
 //!
 //! Start with [`built_in`] or [`decode_link`] to get a scenario, and [`play`] to run it.
 //! [`PROTOCOLS`] lists the protocols and [`entries`] their stories. [`model_check()`] searches for
@@ -77,21 +78,20 @@ pub trait ProtocolWork {
     fn run<P: ProtocolView + Configured>(&mut self, info: &ProtocolInfo);
 }
 
-/// Declares the protocols in the order of the page, each with the file that its chunk comes in. A
-/// protocol `beside` another one shares that one's file, as its second, third… part. With
-/// `telling`, its chunk has these stories only.
+/// Declares the protocols in the order of the page, each with the files of its two chunks. A chunk
+/// `beside` another one shares that one's file. With `of`, the second chunk has these stories only.
 macro_rules! protocols {
     ($(
-        $name:ident: $protocol:ty,
-            in $file:literal $(beside($beside:expr, $nth:literal))? $(telling $stories:expr)?;
+        $name:ident: $protocol:ty, in $file:literal $(beside($beside:expr, $nth:literal))?,
+            $stories:ident in $stories_file:literal $(of $entries:expr)?;
     )*) => {
         chunk! {$(
             pub static $name: Part = $file $(beside($beside, $nth))? of Part {
-                info: ProtocolInfo { $(gallery: $stories,)? ..ProtocolInfo::of::<$protocol>() },
+                info: ProtocolInfo { gallery: &[], ..ProtocolInfo::of::<$protocol>() },
                 make: make::<$protocol>,
-                sources: <$protocol as Gallery>::SOURCES,
-                experiments: <$protocol as Gallery>::EXPERIMENTS,
             };
+            static $stories: Stories =
+                $stories_file of Stories { $(entries: $entries,)? ..Stories::of::<$protocol>() };
         )*}
 
         /// Every protocol, in the order of the page.
@@ -110,35 +110,35 @@ macro_rules! protocols {
             $(work.run::<$protocol>(&ProtocolInfo::of::<$protocol>());)*
         }
 
-        /// The chunk of every protocol, by the protocol's id.
-        const PARTS: &[(&str, &Chunk<Part>)] = &[$((<$protocol as Gallery>::ID, &$name)),*];
+        /// The chunks of every protocol.
+        const PARTS: &[Chunks] =
+            &[$(Chunks { id: <$protocol as Gallery>::ID, part: &$name, stories: &$stories }),*];
     };
 }
 
 protocols! {
-    PAXOS: Paxos, in "paxos";
-    COMMIT: TwoPhase, in "commit";
-    THREE_PHASE: ThreePhase, in "commit" beside(COMMIT.file, "1");
-    PAXOS_COMMIT: PaxosCommit, in "commit" beside(COMMIT.file, "2");
-    RING: HashRing, in "ring";
-    REGISTER: QuorumRegister, in "register";
-    LOCK: DistributedLock, in "register" beside(REGISTER.file, "1");
-    BACKUP: PrimaryBackup, in "backup";
-    CHAIN: ChainReplication, in "register" beside(REGISTER.file, "2");
-    DYNAMO: Dynamo, in "register" beside(REGISTER.file, "3");
-    RAFT: Raft, in "raft";
-    MULTI_PAXOS: MultiPaxos, in "raft" beside(RAFT.file, "1");
-    VIEWSTAMPED: Viewstamped, in "raft" beside(RAFT.file, "2");
-    PBFT: Pbft, in "pbft";
-    SWIM: Swim, in "swim";
-    DISKS: Disks, in "disks";
-    OWN: OwnProtocol, in "own" beside(CONSTANTS.file, "8") telling &[];
+    PAXOS: Paxos, in "paxos", PAXOS_STORIES in "paxos_stories";
+    COMMIT: TwoPhase, in "commit", COMMIT_STORIES in "commit_stories";
+    THREE_PHASE: ThreePhase, in "threephase", THREE_PHASE_STORIES in "threephase_stories";
+    PAXOS_COMMIT: PaxosCommit, in "paxoscommit", PAXOS_COMMIT_STORIES in "paxoscommit_stories";
+    RING: HashRing, in "ring", RING_STORIES in "ring_stories";
+    REGISTER: QuorumRegister, in "register", REGISTER_STORIES in "register_stories";
+    LOCK: DistributedLock, in "lock", LOCK_STORIES in "lock_stories";
+    BACKUP: PrimaryBackup, in "backup", BACKUP_STORIES in "backup_stories";
+    CHAIN: ChainReplication, in "chain", CHAIN_STORIES in "chain_stories";
+    DYNAMO: Dynamo, in "dynamo", DYNAMO_STORIES in "dynamo_stories";
+    RAFT: Raft, in "raft", RAFT_STORIES in "raft_stories";
+    MULTI_PAXOS: MultiPaxos, in "multipaxos", MULTI_PAXOS_STORIES in "multipaxos_stories";
+    VIEWSTAMPED: Viewstamped, in "vr", VIEWSTAMPED_STORIES in "vr_stories";
+    PBFT: Pbft, in "pbft", PBFT_STORIES in "pbft_stories";
+    SWIM: Swim, in "swim", SWIM_STORIES in "swim_stories";
+    DISKS: Disks, in "disks", DISKS_STORIES in "disks_stories";
+    OWN: OwnProtocol, in "own" beside(CONSTANTS.file, "8"),
+        SCRIPT_STORIES in "scripts" of CURRENT_ENTRIES;
 }
 
 chunk! {
-    /// The stories of scripts. Whoever opens a link with a script needs none of them.
-    static SCRIPT_STORIES: &'static [&'static [Entry]] = "scripts" of CURRENT_ENTRIES;
-    /// The same with the frozen stories, which only links of older engines need.
+    /// The stories of scripts with the frozen ones, which only links of older engines need.
     static WITH_FROZEN: &'static [&'static [Entry]] = "frozen" of OwnProtocol::ENTRIES;
 }
 
@@ -179,22 +179,47 @@ pub struct Part {
     info: ProtocolInfo,
     /// Makes the protocol of a scenario's parameters.
     make: fn(&Params) -> Result<DynProtocol, ParamError>,
+}
+
+/// The contents of the chunk with a protocol's stories.
+struct Stories {
+    entries: &'static [&'static [Entry]],
     sources: &'static [Source],
     experiments: &'static [ExperimentStory],
 }
 
-/// The protocols whose chunks have loaded.
+impl Stories {
+    const fn of<P: Gallery>() -> Stories {
+        Stories { entries: P::ENTRIES, sources: P::SOURCES, experiments: P::EXPERIMENTS }
+    }
+}
+
+/// A protocol's id and its two chunks.
+struct Chunks {
+    id: &'static str,
+    part: &'static Chunk<Part>,
+    stories: &'static Chunk<Stories>,
+}
+
+/// The protocols whose chunks have loaded, each with its stories if those have loaded too.
 pub fn protocols() -> Vec<ProtocolInfo> {
-    let mut infos: Vec<ProtocolInfo> = parts().map(|part| part.info).collect();
-    if let Some(stories) = WITH_FROZEN.get().or(SCRIPT_STORIES.get()) {
-        let own = infos.iter_mut().find(|info| info.id == OwnProtocol::ID);
-        own.into_iter().for_each(|info| info.gallery = stories);
+    let mut infos = Vec::new();
+    for chunks in PARTS {
+        let Some(part) = chunks.part.get() else { continue };
+        let with_frozen = WITH_FROZEN.get().copied().filter(|_| chunks.id == OwnProtocol::ID);
+        let current = chunks.stories.get().map(|stories| stories.entries);
+        let gallery = with_frozen.or(current).unwrap_or_default();
+        infos.push(ProtocolInfo { gallery, ..part.info });
     }
     infos
 }
 
 fn parts() -> impl Iterator<Item = &'static Part> {
-    PARTS.iter().filter_map(|(_, chunk)| chunk.get())
+    PARTS.iter().filter_map(|chunks| chunks.part.get())
+}
+
+fn stories() -> impl Iterator<Item = &'static Stories> {
+    PARTS.iter().filter_map(|chunks| chunks.stories.get())
 }
 
 /// The chunk to load before the protocol or gallery entry `scenario` can be opened; `None` if it
@@ -202,7 +227,8 @@ fn parts() -> impl Iterator<Item = &'static Part> {
 /// id, which is enough here.
 pub fn absent(scenario: &str) -> Option<&'static File> {
     let name = names::unabbreviated(scenario);
-    let id = if name == "sandbox" { Raft::ID } else { name.split('.').next().unwrap_or_default() };
+    let name = if name == "sandbox" { Raft::ID } else { &name };
+    let id = name.split('.').next().unwrap_or_default();
     let of_scripts = |more: &[&'static File]| {
         [OWN.file].iter().chain(more).copied().find(|file| !file.is_here())
     };
@@ -215,10 +241,10 @@ pub fn absent(scenario: &str) -> Option<&'static File> {
     if sandboxes::is_sandbox_name(id) {
         return of_scripts(&[SCRIPT_STORIES.file]);
     }
-    let exact = PARTS.iter().find(|(known, _)| *known == id);
-    let begun = || PARTS.iter().find(|(known, _)| !id.is_empty() && known.starts_with(id));
-    let (known, _) = exact.or_else(begun)?;
-    chunks::chunk_of(if *known == OwnProtocol::ID && exact.is_some() { &name } else { known })
+    if chunks::protocol_ids().any(|known| known == id) {
+        return chunks::chunk_of(name);
+    }
+    chunks::chunk_of(chunks::protocol_ids().find(|known| !id.is_empty() && known.starts_with(id))?)
 }
 
 /// The result of decoding a link or a file.
@@ -255,7 +281,7 @@ fn done_or_needs<E>(
 
 /// The chunks of protocols that have not loaded.
 pub fn all_absent() -> Vec<&'static File> {
-    let files = PARTS.iter().map(|(_, chunk)| chunk.file).chain([SCRIPT_STORIES.file]);
+    let files = PARTS.iter().map(|chunks| chunks.part.file).chain([SCRIPT_STORIES.file]);
     files.filter(|file| !file.is_here()).collect()
 }
 
@@ -271,7 +297,7 @@ pub fn entry(id: &str) -> Option<&'static Entry> {
 
 /// The sources of all loaded stories about real systems.
 pub fn sources() -> impl Iterator<Item = &'static Source> {
-    parts().flat_map(|part| part.sources)
+    stories().flat_map(|stories| stories.sources)
 }
 
 /// The source of the gallery entry of that id, if it is about a real system.
@@ -281,7 +307,7 @@ pub fn source(id: &str) -> Option<&'static Source> {
 
 /// The experiments of all loaded stories.
 pub fn experiment_stories() -> impl Iterator<Item = &'static ExperimentStory> {
-    parts().flat_map(|part| part.experiments)
+    stories().flat_map(|stories| stories.experiments)
 }
 
 /// The experiment that the gallery entry of that id leads to.
@@ -310,7 +336,7 @@ pub fn built_in(id: &str) -> Option<ValidScenario> {
 pub fn sandbox_protocol(name: &str) -> Option<&'static str> {
     let name = names::unabbreviated(name);
     let id = names::of_sandbox(&name)?;
-    PARTS.iter().map(|(known, _)| *known).find(|known| *known == id)
+    chunks::protocol_ids().find(|known| *known == id)
 }
 
 /// The scenario with which the sandbox of a protocol begins, or that of a topic such as `kafka`.

@@ -10,7 +10,7 @@ const AGAIN = "[role=alert] >> role=button|Try again";
 
 /** The chunks that were asked for, by name, in this order. */
 function fetched(tab) {
-  const names = tab.requests.map((url) => url.match(/([a-z_]+)-[0-9a-f]+\.wasm$/)?.[1]);
+  const names = tab.requests.map((url) => url.match(/(\w+)-[0-9a-f]+\.wasm$/)?.[1]);
   return [...new Set(names.filter(Boolean))];
 }
 
@@ -25,12 +25,40 @@ export default [
     name: "chunks: what is done to a run is fetched behind it, other protocols when they are shown",
     async run(tab) {
       await open(tab);
-      const shared = ["clients", "common", "links", "protocols", "shared", "shared_editing", "shared_first", "shared_page", "shared_small", "views"];
-      // Whether editing needs a piece of the history checker is up to the compiler.
-      assert.deepEqual(fetched(tab).filter((name) => name !== "judging").sort(), ["editing", "figure", "full_page", "page", "paxos", "viewing", ...shared].sort());
+      const own = fetched(tab).filter((name) => !name.startsWith("shared_"));
+      assert.deepEqual(own.sort(), ["editing", "figure", "full_page", "page", "paxos", "paxos_stories", "viewing"]);
       await open(tab, "ring.join");
       assert.ok(fetched(tab).includes("ring"));
       assert.ok(!fetched(tab).includes("commit"));
+    },
+  },
+  {
+    name: "chunks: a first picture needs only its protocol, and stories only if it is one",
+    async run(tab, { server }) {
+      const visits = {
+        "commit?f=26c0": ["commit", "links"],
+        "raft?c=LINK": ["links", "logs", "raft"],
+        "raft.figure8": ["logs", "raft", "raft_stories"],
+        "ring.sandbox": ["links", "ring"],
+        sandbox: ["links", "logs", "raft"],
+        chain: ["chain"],
+      };
+      await open(tab, "raft?f=26c0");
+      const { link } = await state(tab);
+      for (const [address, names] of Object.entries(visits)) {
+        const isAllowed = (path) => !path.endsWith(".wasm") || new RegExp(`/(page|shared_\\d+|${names.join("|")})-`).test(path);
+        server.answers[0] = (path) => !isAllowed(path) && new Promise(() => {});
+        await tab.goto(`${BASE}#${address.includes("LINK") ? link : address}`);
+        await tab.find(node(""));
+      }
+    },
+  },
+  {
+    name: "chunks: a lesson fetches the protocol that its last step leads to",
+    async run(tab) {
+      await open(tab, "commit.sandbox");
+      await tab.until("Paxos Commit", () => performance.getEntries().some(({ name }) => name.includes("/paxoscommit-")));
+      assert.deepEqual(fetched(tab).filter((name) => /threephase|_stories/.test(name)), []);
     },
   },
   {
@@ -210,7 +238,7 @@ export default [
       await tab.goto(`${BASE}#ring.join`);
       await tab.find(AGAIN);
       const { error } = await tab.evaluate(() => window.splitbrain.run("ring.join"));
-      assert.match(error, /ring could not be fetched/);
+      assert.match(error, /ring_stories could not be fetched/);
       assert.equal((await state(tab)).events, 0);
       server.refused.length = 0;
       await tab.click(AGAIN);

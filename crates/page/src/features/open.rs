@@ -158,12 +158,17 @@ pub fn open_fresh(
 pub fn open_sandbox(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
     model.story.mode = Mode::Workbench;
     let cmds = open_fresh(model, scenario.lengthened(ahead_of(Time::ZERO)), None);
+    play_sandbox(model);
+    cmds
+}
+
+/// Makes the run that has just opened endless, and plays it.
+pub fn play_sandbox(model: &mut Model) {
     model.playback.length =
         RunLength { endless: Some(Endless::Sandbox), grows: true, is_full: false };
     if !model.reduced_motion() {
         playback::update::update(model, PlaybackMsg::Played);
     }
-    cmds
 }
 
 pub fn show_fresh(

@@ -26,6 +26,7 @@ use splitbrain_timeline::axis::Axis;
 use yew::prelude::*;
 
 use crate::features::faults::timing::is_in_flight;
+use crate::features::gallery::demo;
 use crate::features::ring::ring_tools;
 use crate::features::selection::aim;
 use crate::features::selection::menu::{MenuProps, Subject, act_menu};
@@ -54,7 +55,7 @@ const TEST_FLIGHTS_IN_VIEW: u64 = 30;
 /// The nodes, beside their hash ring if they have one.
 pub fn cluster(context: &RenderContext) -> Html {
     match context.loaded.ring {
-        Some(ring) => (ring.drawing)(context, nodes(context)),
+        Some(ring) => ring(context, nodes(context)),
         None => nodes(context),
     }
 }
@@ -105,6 +106,11 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
     let label_lang = if in_chinese.is_some() { Lang::Zh } else { Lang::En };
     let labels = Rc::new(player.labels(picture, run.playhead, label_lang));
     let is_cutting = model.selection.tool == Tool::Cut && (ui.editable || model.has_test());
+    let (arrangement, size) = if model.place == Place::Start {
+        (Arrangement::Facing, demo::picture_size(model))
+    } else {
+        (Arrangement::ByRole, cluster::SIZE)
+    };
     let props = ClusterProps {
         surface: ui.surface.clone(),
         lang: ui.lang,
@@ -115,11 +121,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
         hues: Rc::new(cluster::message_hues(&**player, picture)),
         state: context.derived.content.state.clone(),
         cells: cells(context),
-        arrangement: if model.place == Place::Start {
-            Arrangement::Facing
-        } else {
-            Arrangement::ByRole
-        },
+        arrangement,
         on_cell: (model.layer() == Layer::Full || player.has_stripe())
             .then(|| callbacks.on_cell.clone()),
         named: model.story.named.clone(),
@@ -129,7 +131,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, is_narrated: bool) -> H
         playing: model.playback.playing,
         glide: context.gliding(|views| views.gliding_messages),
         still: model.reduced_motion(),
-        size: cluster::SIZE,
+        size,
         on_node: callbacks.on_node.clone(),
         on_node_pointed: model.story.is_story().then(|| callbacks.on_node_pointed.clone()),
         on_message: callbacks.on_message.clone(),

@@ -127,7 +127,7 @@ fn follow_link(model: &mut Model, payload: &str) -> Outcome {
     if let Some(outcome) = open::name(model, payload, DEFERRED) {
         return outcome;
     }
-    if payload.contains('?')
+    if (payload.contains('?') || payload.ends_with("sandbox"))
         && let Some(outcome) = loaded(&LINKS)?(model, payload)
     {
         return outcome;

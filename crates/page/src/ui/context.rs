@@ -99,6 +99,8 @@ pub type DrawPicture = fn(&RenderContext, &Rc<Picture>) -> Html;
 /// Draws a part of the page for all sides together.
 pub type DrawSides = fn(&[RenderContext]) -> Html;
 
+/// Draws something beside a drawing of the nodes.
+pub type DrawBesideNodes = fn(&RenderContext, Html) -> Html;
 /// Draws a page without a run.
 pub type DrawPage = fn(&UiContext, &Model) -> Html;
 
@@ -108,7 +110,8 @@ pub struct LoadedViews {
     pub viewing: Option<&'static ViewingViews>,
     pub editing: Option<&'static EditingViews>,
     pub full_page: Option<&'static FullPageViews>,
-    pub ring: Option<&'static RingViews>,
+    pub ring: Option<DrawBesideNodes>,
+    pub ring_tools: Option<&'static RingViews>,
     pub grid: Option<&'static GridViews>,
     pub lanes: Option<&'static LaneViews>,
     /// The logs of the servers.
@@ -215,10 +218,8 @@ pub struct FullPageViews {
     pub diagram_or_table: DrawSide,
 }
 
-/// Views of the hash ring.
+/// The views of the chunk `ring_tools`.
 pub struct RingViews {
-    /// The ring beside a drawing of its nodes.
-    pub drawing: fn(&RenderContext, Html) -> Html,
     pub palette: DrawSide,
     pub bar: DrawSide,
     /// The controls in the stage's foot.
@@ -393,9 +394,9 @@ impl RenderContext<'_> {
         self.loaded.editing.filter(|_| !self.model.options.embed).map(|views| &views.glossary)
     }
 
-    /// A view of the hash ring; nothing until its chunk has loaded.
+    /// One of the hash ring's tools; nothing until its chunk has loaded.
     pub fn ring(&self, view: fn(&RingViews) -> DrawSide) -> Html {
-        self.loaded.ring.map_or_else(Html::default, |views| view(views)(self))
+        self.loaded.ring_tools.map_or_else(Html::default, |views| view(views)(self))
     }
 
     /// The editor, if the run is that of a script.

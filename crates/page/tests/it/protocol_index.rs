@@ -2,8 +2,6 @@
 //!
 //! `UPDATE=1 cargo test --workspace golden` rewrites the file; read the diff.
 
-use std::collections::BTreeMap;
-
 use splitbrain_catalog::internal::protocol_files;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_page::state::editor::OWN;
@@ -22,26 +20,39 @@ fn clusters() -> Vec<(&'static str, ClusterInfo)> {
 
 #[test]
 fn the_golden_list_has_the_chunks_of_every_protocol() {
-    let mut files: Vec<&str> = protocol_files().map(|file| file.name).collect();
-    files.sort_unstable();
-    files.dedup();
     let with_logs = clusters().into_iter().filter(|(_, cluster)| cluster.has_terms());
     let mut with_logs: Vec<&str> = with_logs.map(|(id, _)| id).collect();
-    if catalog::sandbox_protocol("sandbox").is_some_and(|id| with_logs.contains(&id)) {
+    let sandbox = catalog::sandbox_protocol("sandbox").expect("a protocol");
+    if with_logs.contains(&sandbox) {
         with_logs.push("sandbox");
     }
     let ids = PROTOCOLS.iter().map(|info| info.id);
-    let chunk_of = BTreeMap::from_iter(ids.zip(protocol_files().map(|file| file.name)));
+    let files = protocol_files().map(|files| files.map(|file| file.name));
+    let rows: String = ids.zip(files).map(|(id, files)| format!("  {id}: {files:?},\n")).collect();
     let code = format!(
         "// {GENERATED} from the catalog.
 
-/** The chunks that hold protocols. */
-export const PROTOCOL_CHUNKS = {files:?};
-/** The chunk of each protocol. */
-export const CHUNK_OF = {chunk_of:?};
+/**
+ * The chunk of each protocol, and that of its stories.
+ * @type {{Record<string, [string, string]>}}
+ */
+export const CHUNKS_OF = {{
+{rows}}};
+/** The protocol that the bare name `sandbox` opens. */
+export const SANDBOX = {sandbox:?};
 /** The names in links whose pictures also need the chunk `logs`. */
 export const WITH_LOGS = {with_logs:?};
 "
     );
     assert_snapshot(repo_path("tools/protocol-chunks.mjs"), &code);
+}
+
+/// The page finds the chunks of a story by the beginning of its id.
+#[test]
+fn a_story_is_named_after_the_protocol_whose_chunk_has_it() {
+    for info in PROTOCOLS {
+        for entry in info.entries() {
+            assert_eq!((entry.id.split('.').next(), entry.protocol), (Some(info.id), info.id));
+        }
+    }
 }

@@ -14,6 +14,18 @@ pub const RUN: &str = "backup.redis";
 /// The moment that is shown with reduced motion: both sides have a primary, and x=2 is being lost.
 pub const SPLIT_BRAIN: Time = Time::from_ms(215);
 
+/// The sizes of the picture in px, each with the least width of a page that has it. They are few
+/// and fixed, so that `index.html` can hold the first picture for every window.
+pub const PICTURE_SIZES: [(f64, (f64, f64)); 6] = [
+    (0.0, (302.0, 296.0)),
+    (360.0, (342.0, 296.0)),
+    (540.0, (518.0, 330.0)),
+    (790.0, (736.0, 330.0)),
+    // From here on the headline stands beside the picture.
+    (900.0, (518.0, 330.0)),
+    (1240.0, (736.0, 330.0)),
+];
+
 /// The segments of the loop: the simulated millisecond at which each ends, and its duration in real
 /// milliseconds. Idle time is fast-forwarded, and the two key moments almost stand still.
 const SEGMENTS: [(u32, u32); 12] = [
@@ -39,6 +51,11 @@ pub fn start(model: &mut Model) {
     model.story.mode = Mode::Workbench;
     model.playback.playing = true;
     follow_motion_setting(model);
+}
+
+pub fn picture_size(model: &Model) -> (f64, f64) {
+    let fitting = PICTURE_SIZES.iter().rfind(|(least, _)| *least <= model.settings.width);
+    fitting.unwrap_or(&PICTURE_SIZES[0]).1
 }
 
 pub fn is_looping(model: &Model) -> bool {

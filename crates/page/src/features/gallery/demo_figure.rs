@@ -31,6 +31,7 @@ pub const CAPTIONS: [(Time, StaticText, StaticText); 4] = [
 pub fn figure(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let is_looping = demo::is_looping(model);
+    let (width, height) = demo::picture_size(model);
     let (icon, label) = if model.playback.playing {
         (Icon::Pause, strings::PAUSE)
     } else {
@@ -53,7 +54,9 @@ pub fn figure(context: &RenderContext) -> Html {
                 }
                 { verdict(context) }
             </div>
-            <div class="stage">{ pictures::cluster(context) }</div>
+            <div class="stage" style={format!("width:{width}px;height:{height}px")}>
+                { pictures::cluster(context) }
+            </div>
             <div class="demo-foot">
                 <button
                     type="button" class="round" aria-label={ui.t(label)}

@@ -13,31 +13,38 @@ use splitbrain_scenario::link::checksum::sealed_link;
 use splitbrain_scenario::link::reader::Reader;
 use splitbrain_scenario::link::repair::is_of_links;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_sim::time::Time;
 
-use crate::features::open::{has_story_of_gallery, mode_of, show_fresh};
+use crate::features::open::{has_story_of_gallery, mode_of, play_sandbox, show_fresh};
 use crate::state::editor::OWN;
 use crate::state::model::Model;
 use crate::state::msg::Outcome;
+use crate::state::playback::ahead_of;
 use crate::state::story::Mode;
 use crate::state::text_scenario::{Origin, ScenarioText};
 
-/// Opens an undamaged link to one run of a built-in protocol. Returns `None` for any other link,
-/// which takes much more code.
+/// Opens an undamaged link to one run of a built-in protocol, whether the page has made it or
+/// somebody has typed it, or to such a protocol's sandbox. Returns `None` for any other link, which
+/// takes much more code.
 pub fn open_intact(
     model: &mut Model,
     fragment: &str,
     deferred: Deferred<DynProtocol>,
 ) -> Option<Outcome> {
     let link = fragment.strip_prefix('#').unwrap_or(fragment);
-    let payload = sealed_link(link)?;
+    if let Some(protocol) = catalog::sandbox_protocol(link) {
+        return open_built_in_sandbox(model, protocol, deferred);
+    }
+    let payload = sealed_link(link).unwrap_or(link);
     let rest = &link[payload.len()..];
     let has_text = rest.starts_with(LINK_KEY) && rest.chars().all(is_of_links);
-    let protocol = payload.split(['.', '?']).next()?;
+    let (name, _) = payload.split_once('?')?;
+    let protocol = name.split('.').next()?;
     let is_built_in = protocol != OWN && catalog::internal::protocol_ids().any(|id| id == protocol);
     if !is_built_in || !(rest.is_empty() || has_text) {
         return None;
     }
-    if let Some(file) = catalog::internal::chunk_of(protocol) {
+    if let Some(file) = catalog::internal::chunk_of(name) {
         return Some(Err(file));
     }
     let Decoded { scenario, provenance } =
@@ -51,6 +58,25 @@ pub fn open_intact(
     if has_text {
         keep_text(model, link.to_string());
     }
+    Some(Ok(cmds))
+}
+
+fn open_built_in_sandbox(
+    model: &mut Model,
+    protocol: &str,
+    deferred: Deferred<DynProtocol>,
+) -> Option<Outcome> {
+    if protocol == OWN {
+        return None;
+    }
+    if let Some(file) = catalog::internal::chunk_of(protocol) {
+        return Some(Err(file));
+    }
+    let scenario = catalog::sandbox(protocol)?.lengthened(ahead_of(Time::ZERO));
+    let side = catalog::open_deferring(&scenario, deferred).ok()?;
+    model.story.mode = Mode::Workbench;
+    let cmds = show_fresh(model, &scenario, vec![side], None);
+    play_sandbox(model);
     Some(Ok(cmds))
 }
 

@@ -182,7 +182,7 @@ fn compare_dialog(
     let room = model.runs.len() < most;
     let protocol = run.scenario.protocol;
     let body = memo(compare, CompareProps { ui: ui.clone(), protocol, room });
-    let algorithms = loaded.ring.filter(|_| derived.ring.picture.is_some());
+    let algorithms = loaded.ring_tools.filter(|_| derived.ring.picture.is_some());
     let algorithms = algorithms.map(|views| (views.algorithms)(ui, derived));
     let is_wide = algorithms.is_some();
     framed(ui, model, strings::PUT_BESIDE_TITLE, is_wide, html! { <>{ algorithms }{ body }</> })

@@ -126,6 +126,6 @@ fn switch(context: &RenderContext) -> Html {
 }
 
 fn algorithms(context: &RenderContext) -> Html {
-    let views = context.loaded.ring;
+    let views = context.loaded.ring_tools;
     views.map_or_else(Html::default, |views| (views.algorithms)(context.ui, context.derived))
 }

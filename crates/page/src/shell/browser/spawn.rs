@@ -66,7 +66,7 @@ pub fn post(worker: &Worker, text: &str) {
 }
 
 /// The URLs that a worker loads the program from, one per line: the JavaScript, the WebAssembly,
-/// and each chunk after its name.
+/// and each chunk, between its name and those of the files that it needs.
 fn addresses() -> Option<String> {
     let document = document()?;
     let address = |link: Element| {
@@ -82,7 +82,8 @@ fn addresses() -> Option<String> {
     for index in 0..chunks.length() {
         let link = chunks.get(index)?.dyn_into::<Element>().ok()?;
         let name = link.get_attribute("data-chunk")?;
-        lines.push(format!("{name} {}", address(link)?));
+        let needs = link.get_attribute("data-needs").unwrap_or_default();
+        lines.push(format!("{name} {} {needs}", address(link)?));
     }
     Some(lines.join("\n"))
 }

@@ -63,7 +63,8 @@ macro_rules! styles {
 }
 
 chunk! {
-    /// The reader of intact links, which is all that a shared run needs for its first picture.
+    /// The reader of intact links, which is all that a shared run or a sandbox needs for its first
+    /// picture.
     pub static LINKS: tables::OpenIntactLink = "links" of |model, payload| {
         features::sharing::arrival::open_intact(model, payload, DEFERRED)
     };
@@ -162,6 +163,7 @@ chunk! {
         writing: story::writing::update::update,
         refresh: derived::details::refresh,
         chunk_needed_by: input::chunk_needed_by,
+        lesson_chunk: catalog::internal::lesson_chunk,
         links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
         run: input::run,
         scenario_file: host_events::scenario_file,
@@ -186,8 +188,8 @@ chunk! {
     pub static FIGURE: Figure = "figure" of Figure {
         diagram: splitbrain_draw::figure::diagram::draw,
         styles: styles!("timeline"),
-rows: features::timeline::rows,
-refresh: derived::timeline::refresh,
+        rows: features::timeline::rows,
+        refresh: derived::timeline::refresh,
     };
 
     /// The model checker.
@@ -240,7 +242,7 @@ refresh: derived::timeline::refresh,
         open_files: servers::open::files,
         update: servers::update::update,
         link: servers::state::link,
-follow: servers::visit::follow,
+        follow: servers::visit::follow,
     };
 
     pub static TRACE_IMPORT: TraceImport = "trace_import" of TraceImport {
@@ -300,6 +302,15 @@ follow: servers::visit::follow,
         refresh: derived::grid::refresh,
     };
 
+    /// The ring's controls and tables, which stand around its picture in the page.
+    static RING_TOOLS: RingViews = "ring_tools" of RingViews {
+        palette: ring::views::palette,
+        bar: ring::views::bar,
+        foot: ring::views::foot,
+        load: ring::views::load,
+        algorithms: ring::views::algorithms,
+    };
+
     /// The table of replicated logs.
     pub static LOGS: Logs = "logs" of Logs {
         styles: styles!("logs"),
@@ -318,14 +329,7 @@ follow: servers::visit::follow,
 // These come in the file of the protocol that they show.
 chunk! {
     pub static RING: Ring = "ring" beside(catalog::RING.file, "1") of Ring {
-        views: RingViews {
-            drawing: ring::views::drawing,
-            palette: ring::views::palette,
-            bar: ring::views::bar,
-            foot: ring::views::foot,
-            load: ring::views::load,
-            algorithms: ring::views::algorithms,
-        },
+        drawing: ring::views::drawing,
         figure: splitbrain_draw::figure::with_ring::draw,
         shares: splitbrain_draw::ring::cells::at,
         styles: styles!("ring"),
@@ -401,7 +405,8 @@ pub fn loaded_views() -> LoadedViews {
         viewing: VIEWING.get().map(|chunk| &chunk.views),
         editing: editing().ok().map(|chunk| &chunk.views),
         full_page: FULL_PAGE.get().map(|chunk| &chunk.views),
-        ring: RING.get().map(|chunk| &chunk.views),
+        ring: RING.get().map(|chunk| chunk.drawing),
+        ring_tools: RING_TOOLS.get(),
         grid: GRID.get().map(|chunk| &chunk.views),
         lanes: LANES.get().map(|chunk| &chunk.views),
         logs: LOGS.get().map(|chunk| &chunk.views),

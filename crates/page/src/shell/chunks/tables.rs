@@ -10,6 +10,7 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Inspection};
 use splitbrain_presentation::player::{LocalizedText, Picture, Player};
 use splitbrain_render::story::explanation::Explain;
+use splitbrain_scenario::scenario::Scenario;
 
 use crate::features::explorer::engine::ScenarioLinks;
 use crate::features::imported_history::open as history;
@@ -27,8 +28,8 @@ use crate::state::{
     imported_trace, lanes, panels, playback, ring, selection, sharing, story,
 };
 use crate::ui::context::{
-    CodeViews, DrawPage, DrawRows, EditingViews, ExperimentViews, FullPageViews, GridViews,
-    LaneViews, LogViews, RingViews, TextViews, TraceViews, ViewingViews,
+    CodeViews, DrawBesideNodes, DrawPage, DrawRows, EditingViews, ExperimentViews, FullPageViews,
+    GridViews, LaneViews, LogViews, TextViews, TraceViews, ViewingViews,
 };
 use crate::ui::derived::{self, DerivedState};
 use crate::ui::platform::Platform;
@@ -89,6 +90,7 @@ pub struct Editing {
     pub writing: Update<story::WritingMsg>,
     pub refresh: Refresh<DerivedState>,
     pub chunk_needed_by: fn(&str) -> Option<&'static File>,
+    pub lesson_chunk: fn(&Scenario) -> Option<&'static File>,
     pub links: ScenarioLinks,
     pub run: RunLink,
     pub scenario_file: fn(&Model) -> Result<String, String>,
@@ -181,7 +183,7 @@ pub struct Lanes {
 
 pub struct Ring {
     pub styles: &'static str,
-    pub views: RingViews,
+    pub drawing: DrawBesideNodes,
     pub figure: DrawRing,
     pub shares: CellsAt,
     pub refresh: Refresh<derived::ring::RingState>,

@@ -6,7 +6,8 @@ use splitbrain_scenario::comparison::SIDES_MAX;
 
 use crate::shell::app::panels;
 use crate::shell::chunks::{
-    EDITING, EDITOR, FIGURE, FULL_PAGE, GALLERY, GRID, LANES, LOGS, SEARCH, START, VIEWING,
+    EDITING, EDITOR, FIGURE, FULL_PAGE, GALLERY, GRID, LANES, LOGS, RING, RING_TOOLS, SEARCH,
+    START, VIEWING,
 };
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::options::{Layer, View};
@@ -33,6 +34,7 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
         (SEARCH.file, model.search.is_open),
         (FULL_PAGE.file, model.run().is_some() && needs_full_page(model)),
         (EDITOR.file, is_full && model.run().and_then(Run::script).is_some()),
+        (RING_TOOLS.file, has_lanes && model.run().is_some() && RING.file.is_here()),
         (GRID.file, model.runs.iter().any(Run::shows_grid)),
         (LANES.file, model.runs.len() > SIDES_MAX || model.runs.iter().any(is_judged)),
         (LOGS.file, model.runs.iter().any(|run| run.cluster.has_terms())),
@@ -48,6 +50,9 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
     };
     let absent = wanted.iter().filter(|(file, is_wanted)| *is_wanted && !file.is_here());
     missing.extend(absent.map(|(file, _)| *file));
+    if let Some((editing, run)) = EDITING.get().zip(model.run()) {
+        missing.extend((editing.lesson_chunk)(run.edited()));
+    }
     missing
 }
 
