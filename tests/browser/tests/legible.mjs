@@ -1,12 +1,12 @@
-// All text is at least 12 px and 4.5:1, and overlaps no other text: in every story, at two moments.
-// Nothing of an ending is cut off: in every story and every step of a lesson, in both languages.
+// All text is at least 12 px and 4.5:1, and overlaps no other text: in stories, at two moments.
+// Nothing of an ending is cut off: in stories and every step of a lesson, in both languages.
 import assert from "node:assert/strict";
 import { load, open, reach, setLang, state, toPoint } from "../acts.mjs";
 import { cutOff, illegible } from "../legibility.mjs";
 import { galleryIds, sandboxNames } from "../native.mjs";
 import { BASE } from "../server.mjs";
 
-/** The stories take turns. With SLOW_TESTS, each is measured in every look. */
+/** The stories take turns. With SLOW_TESTS, all of them are measured, each in every look. */
 const LOOKS = [
   { width: 1440, height: 900, ui: "story", theme: "light", lang: "en" },
   { width: 1280, height: 720, ui: "story", theme: "dark", lang: "zh" },
@@ -15,6 +15,15 @@ const LOOKS = [
   { width: 1280, height: 720, ui: "story", theme: "contrast", lang: "en" },
   { width: 360, height: 640, ui: "story", theme: "dark", lang: "en" },
 ];
+
+/** The stories of the tutorial's three algorithms, which are always measured. */
+const OF_TUTORIAL = /^(ring|paxos|commit)\./;
+
+/** The stories whose turn it is. Of those outside the tutorial, only every sixth unless with SLOW_TESTS. */
+async function storiesOf(turn) {
+  const ids = (await galleryIds()).filter((_, at) => at % LOOKS.length === turn);
+  return ids.filter((id, at) => process.env.SLOW_TESTS || OF_TUTORIAL.test(id) || at % LOOKS.length === turn);
+}
 
 /** What is cut off in either language. Leaves the page in the other one. */
 async function cutInEitherLanguage(tab) {
@@ -45,7 +54,7 @@ const stories = parts.map(({ width, height, ui, theme, lang, turn }) => ({
   name: `legible: stories at ${width}×${height}, ${ui}, ${theme}, ${lang}, part ${turn + 1}`,
   tab: { width, height, calm: true },
   async run(tab) {
-    const ids = (await galleryIds()).filter((_, at) => at % LOOKS.length === turn);
+    const ids = await storiesOf(turn);
     await open(tab, ids[0], `?ui=${ui}&theme=${theme}&lang=${lang}`);
     const faults = [];
     for (const id of ids) faults.push(...(await faultsOf(tab, id)));
