@@ -34,10 +34,12 @@ stage_page() {
 }
 
 # Without the documentation, which is for the page's own readers: its help leads there only if it can.
+# This copy shows figures, so it has no stand-in for the front page either.
 stage_page_alone() {
     stage_page "$1"
     rm -rf "$1/splitbrain/docs"
-    sed -e "$WITHOUT_PREVIEWS" -e 's/<link href=[^>]* rel=help>//' dist/index.html > "$1/splitbrain/index.html"
+    sed -e "$WITHOUT_PREVIEWS" -e 's/<link href=[^>]* rel=help>//' -e 's|<template>.*</template>||' \
+        dist/index.html > "$1/splitbrain/index.html"
 }
 
 package_page() {

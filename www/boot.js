@@ -112,36 +112,108 @@ globalThis.splitbrainBoot = {
   fail: (error) => tellDownload({ why: error.message }),
 };
 
-// A link begins with the name of its protocol; a packed one, with a digit, does not say it. The
-// chunks that its first picture takes are fetched beside the program, and what stands around the picture,
-// unless that is all that a figure shows. Without a link the page opens on its front door.
 const options = new URLSearchParams(location.search);
 const isFigure = options.has("embed") && ["player", "diagram"].includes(options.get("ui"));
-const [, protocol, more] = location.hash.match(/^#([a-z]*)[a-z0-9.]*(.?)/) ?? [];
-// What clients of another system saw is judged without a run.
-const isHistory = protocol === "history";
-const isFrontPage =
+const isFrontPage = () =>
   location.hash.length < 2 && !options.has("embed") && !options.has("s") && !["player", "diagram"].includes(options.get("ui"));
-const isExperiment = /[?&](runs|vary|measure|goal)=/.test(location.hash);
-// tools/split.mjs fills in this table and the list below. Until then the page has no chunks.
-const chunkOfProtocol = globalThis.CHUNKS_OF_PROTOCOLS?.[protocol];
-// A shared run of a built-in protocol is drawn before all that stands around it.
-const isShared = chunkOfProtocol && protocol !== "own" && /\?c=/.test(location.hash) && !/&beside=/.test(location.hash) && !isExperiment;
-const isText = ["write", "input"].includes(protocol);
-const chunks = [
-  isHistory ? "lanes" : chunkOfProtocol || protocol || (isFrontPage ? "backup" : "paxos"),
-  more && (isShared ? "links" : "viewing"),
-  ...(isText ? ["viewing", "editing", "text"] : []),
-  !isFigure && !isHistory && !isFrontPage && !isExperiment && !isShared && "full_page",
-  globalThis.PROTOCOLS_WITH_LOGS?.includes(protocol) && "logs",
-  isFrontPage && "start",
-  isExperiment && "experiment",
-];
-const linkOf = (name) => document.querySelector(`link[data-chunk="${name}"]`);
-for (const name of new Set(chunks.flatMap((name) => [name, ...(linkOf(name)?.dataset.needs?.split(" ") ?? [])]))) {
-  const chunk = linkOf(name);
-  if (chunk && !chunk.href.startsWith("data:")) Object.assign(chunk, { crossOrigin: "", as: "fetch", rel: "preload" });
+
+/** The chunks that the first picture of the address takes. */
+function firstChunks() {
+  // A link begins with the name of its protocol; a packed one, with a digit, does not say it.
+  const link = location.hash.slice(1) || (isFrontPage() ? "backup.redis" : "paxos.crash");
+  const [, name, story, more] = link.match(/^([a-z]*)([a-z0-9.]*)(.?)/);
+  // tools/split.mjs fills in this table and the list below. Until then the page has no chunks.
+  const [protocol, stories] = globalThis.CHUNKS_OF_PROTOCOLS?.[name] ?? [];
+  const isSandbox = name === "sandbox" || story === ".sandbox";
+  const ofRun = [protocol ?? name, story && !isSandbox && stories, globalThis.PROTOCOLS_WITH_LOGS?.includes(name) && "logs"];
+  if (isFrontPage()) return [...ofRun, "start"];
+  // What clients of another system saw is judged without a run.
+  if (name === "history") return ["lanes"];
+  if (/[?&](runs|vary|measure|goal)=/.test(link)) return [...ofRun, "viewing", "experiment"];
+  // One run of a built-in protocol is drawn before all that stands around it.
+  if (protocol && name !== "own" && !/[?&]beside=/.test(link)) return [...ofRun, (more || isSandbox) && "links"];
+  const ofText = ["write", "input"].includes(name) ? ["viewing", "editing", "text"] : [];
+  return [...ofRun, more && "viewing", ...ofText, !isFigure && "full_page"];
 }
+
+/** Fetches those chunks beside the program. */
+function preload() {
+  const linkOf = (name) => document.querySelector(`link[data-chunk="${name}"]`);
+  for (const name of new Set(firstChunks().flatMap((name) => [name, ...(linkOf(name)?.dataset.needs?.split(" ") ?? [])]))) {
+    const chunk = linkOf(name);
+    if (chunk && !chunk.href.startsWith("data:") && !chunk.rel) Object.assign(chunk, { crossOrigin: "", as: "fetch", rel: "preload" });
+  }
+}
+
+// The stand-in is the front page as plain HTML (tools/stand-in.mjs), until the program has drawn its own.
+const root = document.body.appendChild(Object.assign(document.createElement("div"), { id: "app" }));
+const standIn = Object.assign(document.createElement("div"), { id: "stand-in" });
+
+/** What the page has remembered in this browser. A frame may be denied its storage. */
+function remembered() {
+  try {
+    return { ...localStorage };
+  } catch {
+    return {};
+  }
+}
+
+/** Shows the stand-in, if the program will draw the same: in English, and without progress or drafts. */
+function showStandIn() {
+  const template = document.querySelector("template");
+  const stored = remembered();
+  const setting = (name, known) => [options.get(name), stored[`splitbrain.${name}`]].find((value) => known.includes(value));
+  const isChinese = (setting("lang", ["en", "zh"]) ?? navigator.language).startsWith("zh");
+  const hasReturned = Object.keys(stored).some((key) => /^splitbrain\.(seen$|script$|draft\.)/.test(key));
+  if (!template || !isFrontPage() || isChinese || hasReturned) return;
+  const theme = setting("theme", ["auto", "light", "dark", "contrast"]) ?? "auto";
+  const ofDevice = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+  document.documentElement.dataset.theme = theme === "auto" ? ofDevice : theme;
+  standIn.replaceChildren(template.content.cloneNode(true));
+  // Only its links work, and nothing may be typed that would be lost.
+  for (const control of standIn.querySelectorAll("button, input, .stage")) control.inert = true;
+  root.after(standIn);
+  // Twice, because the page may bring a scroll bar.
+  fitStandIn();
+  fitStandIn();
+}
+
+/** Picks the variant of each part that is meant for the page's width. */
+function fitStandIn() {
+  const width = standIn.clientWidth;
+  const isMeant = (range) => range.split("-")[0] <= width && width < range.split("-")[1];
+  for (const part of standIn.querySelectorAll("[data-widths]")) {
+    const fits = part.dataset.widths.split(" ").some(isMeant);
+    if (fits && part.value) part.parentElement.className = `${part.value} fetching`;
+    part.style.display = fits && !part.value ? "" : "none";
+  }
+}
+
+/** Follows the address until the program does, and hands it the page with the reader's focus. */
+function awaitProgram() {
+  const follow = () => {
+    standIn.remove();
+    showStandIn();
+    preload();
+  };
+  const observer = new MutationObserver(() => {
+    // The program draws an empty page while it waits for its first run.
+    if (!root.querySelector("main:not(.empty, [aria-busy]), .stage, [role=alert]")) return;
+    const linksOf = (page) => [...page.querySelectorAll("a")].filter((link) => link.offsetParent);
+    const focused = linksOf(standIn).indexOf(document.activeElement);
+    standIn.remove();
+    linksOf(root)[focused]?.focus({ preventScroll: true });
+    observer.disconnect();
+    removeEventListener("hashchange", follow);
+    removeEventListener("resize", fitStandIn);
+  });
+  observer.observe(root, { childList: true, subtree: true });
+  addEventListener("hashchange", follow);
+  addEventListener("resize", fitStandIn);
+  follow();
+}
+
+awaitProgram();
 
 // Not at the top level, where the minifiers of bundlers can't read an `await`.
 async function start() {
@@ -152,6 +224,8 @@ async function start() {
     // A cached page may name the program of an earlier deployment.
     await isHosted();
     if (splitbrainBoot.isOutdated() && splitbrainBoot.reload()) return;
+    standIn.remove();
+    root.remove();
     notStarted.textContent = `Splitbrain has not started. Splitbrain 没有启动。 ${error}`;
     document.body.append(notStarted);
     splitbrainBoot.fail(error);

@@ -243,7 +243,13 @@ export class Tab {
     this.isHandedOver = true;
   }
 
+  /** Loads a page. On the front page, waits until the program has taken over from the stand-in. */
   async goto(path) {
+    await this.gotoEarly(path);
+    if (!path.includes("#")) await this.until("the program", () => !document.getElementById("stand-in"));
+  }
+
+  async gotoEarly(path) {
     [this.path, this.isHandedOver] = [path, false];
     // A new fragment alone would not load the page again.
     if (this.page.url() !== "about:blank") await this.page.goto("about:blank");

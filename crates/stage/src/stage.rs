@@ -7,7 +7,7 @@ use splitbrain_sim::sort::sort_by_number;
 
 use crate::bands::{self, HEADING, HEADS, Stack, UNDER_ROWS};
 use crate::columns::Columns;
-use crate::plan::Plan;
+use crate::plan::{Arrangement, Plan};
 
 /// The most cut links within groups that are marked.
 const CUT_LINKS_MAX: usize = 300;
@@ -16,6 +16,9 @@ const TOOTH: f64 = 38.0;
 const TOOTH_DEPTH: f64 = 3.5;
 /// The space between a node's body and its neighbours, for its timer.
 const AROUND_BODY: f64 = 4.0;
+/// How far the ground of facing columns reaches beyond the stage on either side. Such a stage keeps
+/// its size, in the middle of a wider element.
+const BLEED: f64 = 200.0;
 
 pub type Link = (NodeId, NodeId);
 
@@ -44,6 +47,8 @@ pub struct Stage {
     /// The pairs within a group that exchange messages and are not cut in both directions.
     pub links: Vec<Link>,
     pub cut_links: Vec<CutLink>,
+    /// How far the bands' ground reaches beyond the left and the right edge.
+    bleed: f64,
     /// The cut links, sorted for binary search.
     cuts: Vec<Link>,
 }
@@ -119,6 +124,7 @@ impl Stage {
             has_upright_crack: plan.has_upright_crack(),
             totals: columns
                 .cells(height - plan.cells.totals_height - 3.0, plan.cells.totals_height),
+            bleed: if plan.arrangement == Arrangement::Facing { BLEED } else { 0.0 },
             cuts,
             ..Stage::default()
         };
@@ -278,6 +284,13 @@ impl Stage {
         match self.cracks.get(band) {
             Some(crack) => corners.extend(crack.points.iter().rev()),
             None => corners.extend([Point::new(width, height), across]),
+        }
+        for corner in &mut corners {
+            if corner.x <= 0.0 {
+                corner.x -= self.bleed;
+            } else if corner.x >= width {
+                corner.x += self.bleed;
+            }
         }
         corners
     }

@@ -26,7 +26,7 @@ export default [
         await tab.evaluate(translate);
         await tab.find(".told-note font");
         await tab.press("PageDown");
-        await tab.until("a fresh note", () => !document.querySelector("#splitbrain font"));
+        await tab.until("a fresh note", () => !document.querySelector("#app font"));
       }
     },
   },

@@ -76,7 +76,7 @@ fn mount() {
     let store = StoreHandle::new(model);
     let browser = Browser::new(&store);
     store.0.set_platform(PlatformHandle(browser.clone()), SurfaceHandle(Rc::new(BrowserSurface)));
-    let Some(root) = make_root(&document) else { return };
+    let Some(root) = root(&document) else { return };
     dom_events::start(&window, &document, &root, &store, &browser);
     api::install(&window, &store, &browser);
     store.0.dispatch(Msg::Settings(SettingsMsg::SchemeChanged { dark: system.dark }));
@@ -85,18 +85,9 @@ fn mount() {
     yew::Renderer::<App>::with_root_and_props(root.into(), AppProps { store }).render();
 }
 
-/// The element that the page lives in. It is never the body, which belongs to the host page.
-fn make_root(document: &Document) -> Option<HtmlElement> {
-    let root: HtmlElement = match document.get_element_by_id("splitbrain") {
-        Some(found) => found.dyn_into().ok()?,
-        None => {
-            let made = document.create_element("div").ok()?;
-            made.set_id("splitbrain");
-            document.body()?.append_child(&made).ok()?;
-            made.dyn_into().ok()?
-        }
-    };
-    root.set_text_content(None);
+/// The element that the page lives in, which `www/boot.js` has made.
+fn root(document: &Document) -> Option<HtmlElement> {
+    let root: HtmlElement = document.get_element_by_id("app")?.dyn_into().ok()?;
     // A browser's translation replaces text nodes, which Yew then fails to update.
     root.set_attribute("translate", "no").ok()?;
     Some(root)

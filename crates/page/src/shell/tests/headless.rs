@@ -273,6 +273,8 @@ pub struct Headless {
     at: Cell<usize>,
     timers: RefCell<Vec<Msg>>,
     search: Cell<Option<Rc<SearchRequest>>>,
+    /// The address of the documentation, if it is published with the page.
+    pub docs: Cell<Option<&'static str>>,
     /// The name and the text of the last file that was saved.
     pub download: RefCell<(String, String)>,
 }
@@ -375,7 +377,7 @@ impl Platform for Headless {
     fn reload(&self, _: bool, _: bool) -> bool {
         false
     }
-    fn link(&self, _: &str) -> Option<String> {
-        None
+    fn link(&self, rel: &str) -> Option<String> {
+        self.docs.get().filter(|_| rel == "help").map(String::from)
     }
 }
