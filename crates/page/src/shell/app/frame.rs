@@ -141,25 +141,36 @@ fn download_banner(ui: &UiContext, model: &Model, loaded: LoadedViews) -> Html {
 }
 
 /// The placeholder shown until the chunk `full_page` has loaded: the first picture and the playback
-/// controls.
+/// controls, where the page will have them.
 fn skeleton(context: &RenderContext, contexts: &[RenderContext]) -> Html {
     let model = context.model;
+    let is_phone = model.settings.layout == Layout::Narrow;
+    let picture = first_picture(context, contexts);
     html! {
         <>
             <header class="top" />
             <main class="run" aria-busy="true">
-                <div class="center">
-                    if model.has_tools() {
-                        <div class="toolbar" />
-                    }
-                    <div class="bench">
-                        { first_picture(context, contexts) }
+                if is_phone {
+                    <div class="sheet">{ picture }</div>
+                    <div class="told-note"><div /></div>
+                } else {
+                    <div class="center">
+                        if model.has_tools() {
+                            <div class="toolbar" />
+                        }
+                        <div class="bench">{ picture }</div>
+                        <div class="told-note" />
                     </div>
-                    <div class="told-note" />
-                </div>
-                <div class="right-pane" />
+                    <div class="right-pane" />
+                }
             </main>
-            { panels::transport(context) }
+            // On a phone, a story is played from its note.
+            if !(is_phone && model.story.is_story()) {
+                { panels::transport(context) }
+            }
+            if model.settings.layout != Layout::Wide {
+                <div class="sheets"><div class="tabs" /></div>
+            }
         </>
     }
 }
