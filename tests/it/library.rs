@@ -109,7 +109,8 @@ fn root_package() -> Value {
 
 fn cargo(folder: &Path) -> Command {
     let mut cargo = Command::new(env!("CARGO"));
-    cargo.current_dir(folder);
+    // An outside project has the default profile, whichever these tests are built with.
+    cargo.current_dir(folder).env_remove("CARGO_PROFILE_DEV_OPT_LEVEL");
     cargo
 }
 

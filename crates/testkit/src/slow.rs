@@ -21,3 +21,17 @@ pub fn first_seed() -> u64 {
 pub fn seeds(usual: u64) -> Range<u64> {
     first_seed()..first_seed() + cases(usual)
 }
+
+/// Every second case, or all where slow tests are asked for. It is for the tests that take longest.
+pub fn half<T>(cases: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    cases.into_iter().step_by(if is_asked_for() { 1 } else { 2 })
+}
+
+/// [`half`] of a protocol's cases. The tutorial's three algorithms keep all of theirs.
+pub fn half_for<T>(protocol: &str, cases: impl IntoIterator<Item = T>) -> Vec<T> {
+    if ["ring", "commit", "paxos"].contains(&protocol) {
+        cases.into_iter().collect()
+    } else {
+        half(cases).collect()
+    }
+}

@@ -148,7 +148,7 @@ mod thorough {
     fn the_page_shows_an_edited_run_as_it_shows_one_from_the_start() {
         for info in PROTOCOLS {
             let plan = Plan { until: Time::from_ms(400), ..anything(info) };
-            for seed in slow::seeds(20) {
+            for seed in slow::half_for(info.id, slow::seeds(20)) {
                 let mut chance = Chance::new(seed ^ 0x9a6e);
                 let old: Scenario = scenario(seed, &plan);
                 let nodes = (info.names)(&old.params).expect("names").len() as u16;

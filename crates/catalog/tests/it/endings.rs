@@ -238,6 +238,8 @@ fn a_grown_run_is_the_run_of_a_link_with_its_length() {
 }
 
 mod thorough {
+    use splitbrain_testkit::slow;
+
     use super::*;
 
     #[test]
@@ -246,17 +248,19 @@ mod thorough {
         for entry in catalog::entries() {
             let story = (entry.make)();
             let nodes = catalog::open(&story).expect("a valid story").cluster().nodes.len();
+            let mut cases = Vec::new();
             for node in (0..nodes.min(NODES_MAX) as u16).map(NodeId) {
                 let isolate = (nodes > 1).then(|| Fault::Partition { side: vec![node] });
                 for fault in
                     [Fault::Crash { node }, Fault::Pause { node }].into_iter().chain(isolate)
                 {
-                    for at in MOMENTS.map(|percent| Time(story.until.us() * percent / 100)) {
-                        let found = mistake(&with_fault(story.clone(), at, fault.clone()));
-                        mistakes
-                            .extend(found.map(|why| format!("{} {fault:?} {at}: {why}", entry.id)));
-                    }
+                    cases.extend(MOMENTS.map(|percent| (fault.clone(), percent)));
                 }
+            }
+            for (fault, percent) in slow::half_for(entry.protocol, cases) {
+                let at = Time(story.until.us() * percent / 100);
+                let found = mistake(&with_fault(story.clone(), at, fault.clone()));
+                mistakes.extend(found.map(|why| format!("{} {fault:?} {at}: {why}", entry.id)));
             }
         }
         assert!(mistakes.is_empty(), "{} mistakes:\n{}", mistakes.len(), mistakes.join("\n"));

@@ -83,7 +83,7 @@ mod thorough {
     #[test]
     fn the_same_link_runs_the_same_however_it_is_watched() {
         for info in PROTOCOLS {
-            for seed in slow::seeds(40) {
+            for seed in slow::half_for(info.id, slow::seeds(40)) {
                 let scenario = scenario(seed, &anything(info));
                 let watched = run(&scenario, 7, true);
                 let payload =

@@ -73,6 +73,8 @@ fn the_cluster_of_disks_is_saved_with_every_bit() {
 }
 
 mod thorough {
+    use splitbrain_testkit::slow;
+
     use super::*;
 
     #[test]
@@ -81,7 +83,8 @@ mod thorough {
             let scenario = (entry.make)();
             let player = finished(&scenario);
             for (index, of) in FigureKind::ALL.into_iter().enumerate() {
-                for part in [1, 2, 3] {
+                // Each kind gets both languages, in the middle of a run and at its end.
+                for part in slow::half_for(entry.protocol, [2, 1, 3]) {
                     let until = Time(scenario.until.us() * part / 3);
                     let mut figure = figure(&*player, of, until, entry.id);
                     figure.theme = THEMES[(index + part as usize) % THEMES.len()];

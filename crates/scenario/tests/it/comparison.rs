@@ -162,7 +162,7 @@ mod thorough {
                 let error = link::decode(&payload[..len], PROTOCOLS).expect_err(&payload[..len]);
                 assert!(error.to_string().starts_with("the link was truncated: "), "{error}");
             }
-            for at in 0..payload.len() {
+            for at in slow::half(0..payload.len()) {
                 for other in others.iter().filter(|c| !payload[at..].starts_with(**c)) {
                     let changed = format!("{}{other}{}", &payload[..at], &payload[at + 1..]);
                     if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {
@@ -178,7 +178,7 @@ mod thorough {
         let others: Vec<char> = "a0-._~&=N%中".chars().collect();
         for whole in generated(slow::cases(4)) {
             let text = link::spell_out(&valid(&whole), PROTOCOLS);
-            for at in 0..text.len() {
+            for at in slow::half(0..text.len()) {
                 for other in &others {
                     let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
                     if let Ok(decoded) = link::decode(&changed, PROTOCOLS) {

@@ -289,7 +289,7 @@ mod thorough {
             let text = link::spell_out(&valid(&scenario), &protocols());
             let prefixes = (0..text.len()).map(|len| text[..len].to_string());
             let changed = changed(&text, &others).map(|(mutant, _)| mutant);
-            for mutant in prefixes.chain(changed) {
+            for mutant in prefixes.chain(slow::half(changed)) {
                 match decode(&mutant) {
                     Ok(decoded) => {
                         validate::well_formed(&decoded.scenario, &protocols()).expect(&mutant);

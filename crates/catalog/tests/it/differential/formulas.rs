@@ -84,7 +84,7 @@ fn crashing(chance: &mut Chance) -> Design {
 /// Runs a comparison for each seed, and requires that some of them were not in vain.
 fn for_each_design(compare: impl Fn(&Design, &mut Chance) -> Result<bool, String>) {
     let mut telling = 0;
-    for seed in seeds().chain([EXCEEDS_TIMERS]) {
+    for seed in seeds().into_iter().chain([EXCEEDS_TIMERS]) {
         let chance = &mut Chance::new(seed);
         let design = crashing(chance);
         match compare(&design, chance) {

@@ -17,6 +17,7 @@ use splitbrain_sim::protocol::Goal;
 use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::scheduler::Simulation;
 use splitbrain_testkit::chance::Chance;
+use splitbrain_testkit::slow;
 
 use self::audit::Audit;
 use self::design::Design;
@@ -27,10 +28,10 @@ const STATES_MAX: u64 = 6_000;
 const SCHEDULES: u32 = 200;
 const GOAL_EVENTS: u32 = 20_000;
 
-fn seeds() -> std::ops::Range<u64> {
-    let Ok(seeds) = std::env::var("DESIGNS") else { return splitbrain_testkit::slow::seeds(24) };
+fn seeds() -> Vec<u64> {
+    let Ok(seeds) = std::env::var("DESIGNS") else { return slow::half(slow::seeds(24)).collect() };
     let (from, to) = seeds.split_once("..").unwrap();
-    from.parse().unwrap()..to.parse().unwrap()
+    (from.parse().unwrap()..to.parse().unwrap()).collect()
 }
 
 fn check(design: &Design, states_max: u64, reduces: bool) -> Box<dyn ModelCheck> {
@@ -170,9 +171,8 @@ mod thorough {
 
     #[test]
     fn the_checker_agrees_with_the_simulator_and_is_monotonic() {
-        let seeds = seeds();
         let (mut verdicts, mut failed) = (Vec::new(), Vec::new());
-        for seed in seeds.clone().chain(REGRESSIONS) {
+        for seed in seeds().into_iter().chain(REGRESSIONS) {
             let design = Design::new(&mut Chance::new(seed));
             assert!(design.scenario().is_some(), "{:?}", stories::errors(&design.text()));
             match compare(&design, seed) {
