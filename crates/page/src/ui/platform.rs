@@ -10,6 +10,9 @@ use crate::state::model::Model;
 use crate::state::msg::Cmd;
 use crate::state::selection::Point;
 
+/// The id of the element that the page lives in, which `www/boot.js` makes.
+pub const ROOT: &str = "app";
+
 /// Returns the focus to the element that had it.
 pub type ReturnFocus = Box<dyn FnOnce()>;
 

@@ -25,6 +25,7 @@ use crate::state::options::Layer;
 use crate::state::settings::Layout;
 use crate::state::story::Mode;
 use crate::ui::context::UiContext;
+use crate::ui::platform::ROOT;
 use crate::ui::strings;
 
 /// The pixels that a figure needs for its borders, and because measured sizes are rounded down.
@@ -78,7 +79,7 @@ fn use_arrival(props: &ArrivalProps) -> Html {
                 send.emit(ExperimentMsg::Seen.into());
             }
         });
-        let watch = ui.platform.watch_in_view("splitbrain", report);
+        let watch = ui.platform.watch_in_view(ROOT, report);
         move || drop(watch)
     });
     Html::default()

@@ -46,7 +46,7 @@ use crate::state::model::Model;
 use crate::state::msg::Msg;
 use crate::state::options::{Options, Theme};
 use crate::state::settings::{SettingsMsg, System};
-use crate::ui::platform::{PlatformHandle, Storage};
+use crate::ui::platform::{PlatformHandle, ROOT, Storage};
 
 /// Starts the page, or in a worker the explorer.
 pub fn start() {
@@ -85,9 +85,9 @@ fn mount() {
     yew::Renderer::<App>::with_root_and_props(root.into(), AppProps { store }).render();
 }
 
-/// The element that the page lives in, which `www/boot.js` has made.
+/// The element that the page lives in.
 fn root(document: &Document) -> Option<HtmlElement> {
-    let root: HtmlElement = document.get_element_by_id("app")?.dyn_into().ok()?;
+    let root: HtmlElement = document.get_element_by_id(ROOT)?.dyn_into().ok()?;
     // A browser's translation replaces text nodes, which Yew then fails to update.
     root.set_attribute("translate", "no").ok()?;
     Some(root)
