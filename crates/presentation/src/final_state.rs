@@ -49,7 +49,6 @@ impl FinalState {
     pub fn at(player: &dyn Player, activity: &Activity, at: Moment) -> FinalState {
         let picture = player.picture(at);
         let roles = player.roles(at);
-        let awake = picture.clone().with_paused_as_crashed();
         let goal = open_goal(player, at, Lang::En);
         let lanes = player.lanes().whole(player.clients());
         let operations = lanes.operations.iter().filter(|it| it.end == OperationEnd::Open);
@@ -60,7 +59,7 @@ impl FinalState {
             .filter(|node| goal.is_some() && picture.nodes[node.index()].status != Status::Crashed);
         let coordinators = coordinators.collect();
         let blocked = goal.iter().flat_map(|goal| &goal.blocked).map(|view| view.block.clone());
-        let is_awake = |block: &Block| awake.nodes[block.node.index()].status != Status::Crashed;
+        let is_awake = |block: &Block| picture.nodes[block.node.index()].status.is_running();
         let blocked: Vec<Block> = blocked.filter(is_awake).collect();
         // A commit protocol's goal also waits for nodes that are down, which holds nobody up.
         let is_moot = |verdict: &Verdict| {
@@ -69,7 +68,7 @@ impl FinalState {
                 && blocked.is_empty()
         };
         FinalState {
-            groups: player.groups(&awake, at),
+            groups: player.groups(&picture, at),
             open_goal: goal.map(|goal| goal.verdict).filter(|verdict| !is_moot(verdict)),
             blocked,
             operations: operations.copied().collect(),

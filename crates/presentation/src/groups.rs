@@ -5,7 +5,7 @@ use splitbrain_base::text;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::byzantine::{Byzantine, Twin};
-use crate::picture::{Picture, Status};
+use crate::picture::Picture;
 use crate::roles::{NodeRole, Quorum};
 
 /// A strongly connected component of the links that are not cut.
@@ -13,7 +13,8 @@ use crate::roles::{NodeRole, Quorum};
 pub struct Group {
     /// In ascending order, clients included.
     pub nodes: Vec<NodeId>,
-    /// The voters in the group that have not crashed. Without quorums every server counts.
+    /// The voters in the group that are neither crashed nor paused. Without quorums every server
+    /// counts.
     pub running: usize,
     /// The voters of the whole cluster.
     pub voters: usize,
@@ -60,7 +61,7 @@ pub fn groups_with_twins(
         [] => is_server(node),
         _ => quorums.iter().any(|quorum| votes_in(quorum, *node)),
     };
-    let is_running = |node: &NodeId| picture.nodes[node.index()].status != Status::Crashed;
+    let is_running = |node: &NodeId| picture.nodes[node.index()].status.is_running();
     let count_voters = |nodes: &[NodeId]| {
         let is_double = |twin: &&Twin| nodes.contains(&twin.id) && nodes.contains(&twin.original);
         nodes.len() - byzantine.twins.iter().filter(is_double).count()
@@ -87,6 +88,22 @@ pub fn groups_with_twins(
         group.nodes.iter().copied().find(is_server).map_or(usize::MAX, NodeId::index)
     });
     groups
+}
+
+/// The side of a partition that is said to be cut off, given the groups that it leaves: the one
+/// without a quorum if the other has one, and else the smaller. On a tie it is `side`.
+pub(crate) fn cut_off(side: &[NodeId], groups: &[Group]) -> Vec<NodeId> {
+    let all = groups.iter().flat_map(|group| &group.nodes).copied();
+    let mut rest: Vec<NodeId> = all.filter(|node| !side.contains(node)).collect();
+    rest.sort_unstable();
+    let has_quorum = |nodes: &[NodeId]| {
+        groups.iter().any(|group| group.has_quorum == Some(true) && nodes.contains(&group.nodes[0]))
+    };
+    if (has_quorum(&rest), rest.len()) < (has_quorum(side), side.len()) {
+        rest
+    } else {
+        side.to_vec()
+    }
 }
 
 /// The strongly connected components of `count` nodes, ordered by their lowest node.

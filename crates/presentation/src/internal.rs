@@ -40,6 +40,9 @@ pub mod narration {
     pub use crate::narration::consequence::*;
     pub use crate::narration::cued::*;
     pub use crate::narration::generated::*;
+    pub use crate::narration::highlights::faults::{
+        fault_sentence, faults_sentence, share_highlight,
+    };
     pub use crate::narration::highlights::leaders::{Takeover, date_takeover, undated_takeovers};
     pub use crate::narration::highlights::refusals::refusal_of;
     pub use crate::narration::last_note::*;

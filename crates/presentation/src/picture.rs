@@ -24,16 +24,6 @@ pub struct Picture {
     pub partition: Option<(Time, Vec<NodeId>)>,
 }
 
-impl Picture {
-    /// Returns the picture with paused nodes marked as crashed, for counting quorums.
-    pub(crate) fn with_paused_as_crashed(mut self) -> Picture {
-        for node in self.nodes.iter_mut().filter(|node| node.status == Status::Paused) {
-            node.status = Status::Crashed;
-        }
-        self
-    }
-}
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLook {
     pub status: Status,
@@ -89,6 +79,13 @@ pub enum Status {
     Writing,
     Paused,
     Crashed,
+}
+
+impl Status {
+    /// Whether the node answers others, and so counts toward a quorum.
+    pub(crate) fn is_running(self) -> bool {
+        matches!(self, Status::Up | Status::Writing)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -3,16 +3,15 @@
 use std::ops::Range;
 
 use splitbrain_layout::{Point, Rect};
+use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::lanes::{ClientOperation, OperationEnd};
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
-use splitbrain_sim::world::network::Link;
 
 use crate::Timeline;
 use crate::layout::columns::{Columns, LEFT};
 use crate::overlay::after;
-use crate::partition::smaller_side;
 use crate::rows::Span;
 use crate::shape::{Fill, Shape, Stroke};
 use crate::step::{Bar, NEVER};
@@ -35,10 +34,11 @@ pub fn ground(
 ) -> Vec<(Shape, Hue)> {
     let (rows, columns) = (&timeline.rows, &timeline.layout.columns);
     let mut shapes = Vec::new();
-    for (index, (from, cuts)) in rows.cuts.iter().enumerate() {
-        let to = rows.cuts.get(index + 1).map_or(NEVER, |next| next.0);
+    for (index, (from, groups)) in rows.partitions.iter().enumerate() {
+        let to = rows.partitions.get(index + 1).map_or(NEVER, |next| next.0);
         if let Some(heights) = extent(timeline, None, *from..to, window) {
-            shapes.extend(partition(columns, cuts, &heights).into_iter().map(|it| (it, Hue::Red)));
+            shapes
+                .extend(partition(columns, groups, &heights).into_iter().map(|it| (it, Hue::Red)));
         }
     }
     for node in &columns.lanes {
@@ -110,23 +110,31 @@ fn strip(x: f64, half: f64, heights: &Range<f64>) -> Rect {
     Rect { left: x - half, top: heights.start, right: x + half, bottom: heights.end }
 }
 
-/// A tint on the smaller side of a partition, with cracks at its edges. Other cuts have only a
-/// crack beside the times.
-fn partition(columns: &Columns, cuts: &[Link], heights: &Range<f64>) -> Vec<Shape> {
-    let side = smaller_side(&columns.lanes, cuts);
-    if side.is_empty() {
-        return Vec::from_iter((!cuts.is_empty()).then(|| crack(LEFT + 1.0, heights)));
+/// Cracks between the lanes of different groups, and a tint on those without a quorum, as on the
+/// stage. Cuts that separate no lanes have a crack beside the times.
+fn partition(columns: &Columns, groups: &[Group], heights: &Range<f64>) -> Vec<Shape> {
+    if groups.is_empty() {
+        return Vec::new();
+    }
+    // A twin that does not exist yet is in no group, and goes with the lane before it.
+    let mut of_lanes: Vec<usize> = Vec::new();
+    for node in &columns.lanes {
+        let own = groups.iter().position(|group| group.nodes.contains(node));
+        of_lanes.push(own.or(of_lanes.last().copied()).unwrap_or(0));
     }
     let mut shapes = Vec::new();
     let mut cracks = Vec::new();
     let mut left = LEFT;
-    for run in columns.lanes.chunk_by(|one, next| side.contains(one) == side.contains(next)) {
+    for run in of_lanes.chunk_by(|one, next| one == next) {
         let width = columns.gap * run.len() as f64;
-        if side.contains(&run[0]) {
+        if groups[run[0]].has_quorum == Some(false) {
             shapes.push(Shape::Area(strip(left + width / 2.0, width / 2.0, heights), Fill::CutOff));
         }
         cracks.extend((left > LEFT).then(|| crack(left, heights)));
         left += width;
+    }
+    if cracks.is_empty() {
+        cracks.push(crack(LEFT + 1.0, heights));
     }
     shapes.extend(cracks);
     shapes

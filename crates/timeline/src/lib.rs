@@ -19,7 +19,6 @@ pub mod axis;
 pub mod ground;
 pub mod layout;
 pub mod overlay;
-mod partition;
 pub mod reader;
 pub mod rows;
 pub mod shape;

@@ -1,5 +1,6 @@
 //! A step: an event as the timeline tells it, whatever its protocol.
 
+use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::player::{Hue, LossReason, Moment};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
@@ -26,6 +27,8 @@ pub struct Step {
     pub dependencies: Vec<Dependency>,
     /// The bars that begin on the node's lane, or with `None` end.
     pub bars: Vec<(Bar, Option<Hue>)>,
+    /// The partition groups after a fault that may change them. There are none unless a link is cut.
+    pub groups: Option<Vec<Group>>,
     /// A fingerprint of what it changes without showing it: a disk, or a script's variables.
     pub unseen_change: Option<u64>,
     pub forces_write: bool,
@@ -161,6 +164,7 @@ impl Step {
             chips: Vec::new(),
             dependencies: Vec::new(),
             bars: Vec::new(),
+            groups: None,
             unseen_change: None,
             forces_write: false,
         }

@@ -37,6 +37,35 @@ fn has_rows(arguments: &[&str]) -> bool {
 }
 
 #[test]
+fn a_fault_has_the_words_of_its_note() {
+    let cases = [
+        ("paxos p=1\npartition P1 A1", "P1 and A1 are cut off from the rest"),
+        // The majority is the smaller side here.
+        ("paxos p=3\npartition A2 A3", "P1, P2, P3 and A1 are cut off from the rest"),
+        (
+            "paxos n=5\npartition A1 A2\nwait 5ms\npartition A3 P2",
+            "P2 and A3 are cut off from the rest",
+        ),
+        ("paxos\ndrift_clock A2 1500", "A2’s clock runs at 150% speed"),
+    ];
+    for (faults, sentence) in cases {
+        let text = format!("scenario {faults}\nwait 5ms\nP1: propose blue\nwait 40ms");
+        let rows =
+            rendered(&["-", "--view", "spacetime", "--axis", "rows", "--width", "900"], &text);
+        assert!(texts(&rows).join(" ").contains(sentence), "{faults}: {:?}", texts(&rows));
+        let notes = printed(&["run", "-", "--explain"], &text);
+        assert!(notes.contains(sentence), "{faults}: {notes}");
+    }
+}
+
+#[test]
+fn a_paused_node_is_no_part_of_a_majority() {
+    let text = "scenario paxos\npause A1\npause A2\nP1: propose blue\nwait 40ms";
+    let stage = texts(&rendered(&["-", "--view", "cluster", "--at", "20"], text));
+    assert!(stage.iter().any(|text| text == "1 of 3: no majority"), "{stage:?}");
+}
+
+#[test]
 fn the_witness_and_the_cut_of_a_snapshot_are_drawn() {
     let witness = texts(&rendered(&["register.readers"], ""));
     assert!(witness.windows(3).any(|three| three == ["✗", "1", "2"]), "{witness:?}");

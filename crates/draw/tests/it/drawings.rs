@@ -256,7 +256,7 @@ fn every_state_is_told_in_words() {
         "Prepare 2, P2 → A3, lost",
         "Accept 2, P2 → A1, duplicate",
         "cut at 120 ms",
-        "3 of 5 nodes (P1 P2 A1 A2)",
+        "2 of 5 nodes (P1 P2 A1 A2)",
         "A1 to P2 only",
     ] {
         assert!(text.contains(words), "{words}");

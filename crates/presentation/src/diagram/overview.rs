@@ -113,7 +113,10 @@ fn partitions(player: &dyn Player) -> Vec<Partition> {
         let matters = match outline.kind {
             EventCategory::Cut | EventCategory::Heal => true,
             // A group may lose or regain its quorum.
-            EventCategory::Crash | EventCategory::Restart => open.is_some(),
+            EventCategory::Crash
+            | EventCategory::Restart
+            | EventCategory::Pause
+            | EventCategory::Resume => open.is_some(),
             _ => matches!(outcome.fault, Fault::Twin { .. }),
         };
         if !matters {

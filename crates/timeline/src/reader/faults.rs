@@ -1,12 +1,14 @@
 //! The sentences and bars of faults.
 
 use splitbrain_base::text;
+use splitbrain_presentation::internal::narration::{
+    fault_sentence, faults_sentence, share_highlight,
+};
+use splitbrain_presentation::lanes::At;
 use splitbrain_presentation::player::{EventCategory, Hue};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
-use splitbrain_sim::world::network::Link;
 
-use crate::partition::smaller_side;
 use crate::reader::{Event, Reader};
 use crate::step::{Bar, Sign, Step, Tone};
 use crate::words::duration;
@@ -44,7 +46,10 @@ impl Reader {
                 let pause = duration(event.at.time.since(shown.paused_at));
                 text!(lang, "{name} resumes after {pause}", "{name} 暂停 {pause} 后继续")
             }
-            _ => of_node(event, name),
+            _ => match fault_sentence(event.player, event.index) {
+                Some(sentence) => sentence.get(lang).to_string(),
+                None => of_node(event, name),
+            },
         };
         step.cause = Some(Tone::Fault.says(words));
         let sign = sign(category);
@@ -64,47 +69,23 @@ fn summary(event: &Event) -> String {
     event.player.event(event.index, event.lang).map(|it| it.text).unwrap_or_default()
 }
 
-/// The sentence for a fault that changes the cut links from `before` to `after`.
-pub(super) fn of_network(event: &Event, before: &[Link], after: &[Link]) -> String {
-    let lang = event.lang;
-    let cut: Vec<Link> = after.iter().filter(|it| !before.contains(it)).copied().collect();
-    let healed: Vec<Link> = before.iter().filter(|it| !after.contains(it)).copied().collect();
-    if cut.is_empty() && healed.is_empty() {
-        return summary(event);
-    }
-    if after.is_empty() {
-        return text!(lang, "The network heals", "网络恢复");
-    }
-    if cut.is_empty() {
-        return text!(lang, "Healed: {}", "恢复：{}", links(event, &healed));
-    }
-    let nodes = event.player.cluster().nodes.iter().map(|node| node.id);
-    let nodes: Vec<NodeId> = nodes.collect();
-    match (&smaller_side(&nodes, after)[..], &cut[..]) {
-        ([], [(from, to)]) => {
-            let (from, to) = (event.name(*from), event.name(*to));
-            text!(lang, "{from} can no longer reach {to}", "{from} 无法再发送到 {to}")
+/// The words for a fault of the network, as the note has them. Simultaneous faults that share a
+/// note have one sentence, at the last of them.
+pub(super) fn of_network(event: &Event) -> Option<String> {
+    let outcomes = event.player.fault_outcomes();
+    let Some(own) = outcomes.iter().find(|it| it.event == Some(event.index)) else {
+        return Some(summary(event));
+    };
+    let mut faults = Vec::new();
+    for other in &outcomes {
+        let is_alike = other.at == own.at && share_highlight(&other.fault, &own.fault);
+        if is_alike && other.event > own.event {
+            return None;
         }
-        ([], _) => text!(lang, "Cut: {}", "切断：{}", links(event, &cut)),
-        ([node], _) => {
-            text!(lang, "Partition: {} is cut off", "网络分区：{} 被隔离", event.name(*node))
-        }
-        (side, _) => {
-            let names: Vec<&str> = side.iter().map(|node| event.name(*node)).collect();
-            let names = names.join(&text!(lang, ", ", "、"));
-            text!(lang, "Partition: {names} are cut off", "网络分区：{names} 被隔离")
+        if other.event == own.event || is_alike && other.event.is_some() {
+            faults.push(&other.fault);
         }
     }
-}
-
-fn links(event: &Event, links: &[Link]) -> String {
-    let mut names = Vec::new();
-    for &(from, to) in links {
-        let is_mutual = links.contains(&(to, from));
-        if !is_mutual || from < to {
-            let arrow = if is_mutual { '↔' } else { '→' };
-            names.push(format!("{}{arrow}{}", event.name(from), event.name(to)));
-        }
-    }
-    names.join(", ")
+    let sentence = faults_sentence(event.player, &faults, At { event: event.index, time: own.at });
+    Some(sentence.get(event.lang).to_string())
 }

@@ -23,7 +23,6 @@ use splitbrain_presentation::roles::NodeRole;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
-use splitbrain_sim::world::network::Link;
 
 use crate::step::{Bar, Chip, Kind, Sentence, Step, Tone, Traffic};
 use crate::words::verdict;
@@ -106,7 +105,8 @@ pub struct Reader {
     comments_read: usize,
     nodes: Vec<Shown>,
     clients: Vec<NodeId>,
-    cuts: Vec<Link>,
+    /// Whether any link is cut.
+    has_cuts: bool,
     /// The ids of the messages that have been replaced with lies.
     lies: Vec<u32>,
     /// The ids of the routine messages that have arrows all the same, in ascending order.
@@ -149,7 +149,7 @@ impl Reader {
             comments_read: 0,
             nodes: vec![Shown::default(); player.cluster().nodes.len()],
             clients: roles.filter(|(_, role)| role.style.is_client()).map(|it| it.0).collect(),
-            cuts: Vec::new(),
+            has_cuts: false,
             lies: Vec::new(),
             revealed: Vec::new(),
             prevote_ends: Time::ZERO,
@@ -221,10 +221,15 @@ impl Reader {
         if let Some(node) = step.node {
             self.describe(event, node, &mut step);
         } else if let Kind::Network(cuts) = &step.kind {
-            step.cause = Some(Tone::Fault.says(faults::of_network(event, &self.cuts, cuts)));
-            self.cuts.clone_from(cuts);
+            step.cause = faults::of_network(event).map(|words| Tone::Fault.says(words));
+            self.has_cuts = !cuts.is_empty();
+            step.groups = Some(Vec::new());
         } else if is_at_node {
             return None;
+        }
+        // A node's fault may cost its group the quorum.
+        if self.has_cuts && matches!(step.kind, Kind::Network(_) | Kind::Fault(_)) {
+            step.groups = Some(event.player.groups(&event.player.picture(event.at), event.at));
         }
         Some(step)
     }

@@ -7,6 +7,7 @@ mod routine;
 
 use std::collections::BTreeSet;
 
+use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -118,8 +119,8 @@ pub struct Rows {
     pub rows: Vec<Row>,
     pub arrows: Vec<Arrow>,
     pub spans: Vec<Span>,
-    /// The links that are cut after each change of the network.
-    pub cuts: Vec<(Moment, Vec<Link>)>,
+    /// The partition groups after each change of their nodes or quorums; none unless a link is cut.
+    pub partitions: Vec<(Moment, Vec<Group>)>,
     /// The moments at which a row changes, in order, each with that row.
     pub changes: Vec<(Moment, usize)>,
     lanes: Vec<Lane>,
@@ -224,7 +225,10 @@ impl Rows {
             self.landmark_row = row;
         }
         if let Kind::Network(cuts) = &step.kind {
-            self.change_network(cuts, step.at, row);
+            self.change_network(cuts, row);
+        }
+        if let Some(groups) = &step.groups {
+            self.change_groups(groups, step.at);
         }
         if !step.findings.is_empty() {
             // A finding stands below all that it rests on.
@@ -266,14 +270,21 @@ impl Rows {
         }
     }
 
-    fn change_network(&mut self, cuts: &[Link], at: Moment, row: usize) {
+    fn change_network(&mut self, cuts: &[Link], row: usize) {
         self.network_row = Some(row);
         self.reopened.retain(|(link, _)| !cuts.contains(link));
         for (_, first) in &mut self.reopened {
             *first = (*first).min(row + 1);
         }
         self.reopened.extend(cuts.iter().map(|link| (*link, usize::MAX)));
-        self.cuts.push((at, cuts.to_vec()));
+    }
+
+    fn change_groups(&mut self, groups: &[Group], at: Moment) {
+        let drawn = |group: &Group| (group.nodes.clone(), group.has_quorum);
+        let before = self.partitions.last().map_or(&[][..], |(_, groups)| groups);
+        if !before.iter().map(drawn).eq(groups.iter().map(drawn)) {
+            self.partitions.push((at, groups.to_vec()));
+        }
     }
 
     fn comment(&mut self, step: Step) {

@@ -1,4 +1,4 @@
-//! The five invariants that make the picture true, over the gallery and over random faults.
+//! The invariants that make the picture true, over the gallery and over random faults.
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Point, Rect};
@@ -8,6 +8,7 @@ use splitbrain_scenario_testkit::runs::{finished, link_of, open};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_timeline::Timeline;
 use splitbrain_timeline::axis::lanes_fit;
+use splitbrain_timeline::ground::{Window, ground};
 use splitbrain_timeline::layout::Layout;
 use splitbrain_timeline::rows::{Arrow, Fate, RowKind, Rows};
 use splitbrain_timeline::shape::{Fill, Item, Shape, Stroke};
@@ -36,6 +37,7 @@ fn check(player: &dyn Player, lang: Lang) -> Outcome {
         }
         if event % 97 == 20 {
             timeline.lay_out(columns(player, 720.0));
+            tints_are_those_of_the_stage(&timeline, player, event)?;
         }
     }
     lanes_are_in_order(&timeline.rows, player)?;
@@ -49,6 +51,25 @@ fn check(player: &dyn Player, lang: Lang) -> Outcome {
     }
     ensure!(grown.blocks == timeline.layout.blocks, "a growing run has another layout");
     nothing_precedes_its_row(&timeline)
+}
+
+/// Below the row of `event`, the lanes are tinted whose group has no quorum on the stage.
+fn tints_are_those_of_the_stage(timeline: &Timeline, player: &dyn Player, event: u32) -> Outcome {
+    let seen = Moment { applied: event + 1, time: player.outline(event).expect("an event").time };
+    let bottom = 1e5;
+    let shapes = ground(timeline, &[], &Window { heights: bottom - 1.0..bottom, seen });
+    let picture = player.picture(seen);
+    for group in player.groups(&picture, seen) {
+        let is_wanted = !picture.cuts.is_empty() && group.has_quorum == Some(false);
+        for node in group.nodes.iter().filter(|node| timeline.layout.columns.lanes.contains(node)) {
+            let x = timeline.layout.columns.x(*node);
+            let is_tinted = shapes.iter().any(|(shape, _)| {
+                matches!(shape, Shape::Area(rect, Fill::CutOff) if rect.left < x && x < rect.right)
+            });
+            ensure!(is_tinted == is_wanted, "at {seen:?}, the tint of {node:?} is {is_tinted}");
+        }
+    }
+    Ok(())
 }
 
 fn add_changing_only_open_rows(rows: &mut Rows, step: Step) -> Outcome {

@@ -7,14 +7,14 @@ use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::groups::Group;
+use crate::groups::{Group, cut_off};
 use crate::lanes::At;
 use crate::localized;
 use crate::narration::highlights::leaders::{Suspect, noun};
 use crate::narration::highlights::{Highlight, Highlights, Rank, byzantine};
 use crate::narration::news::{dropped_message, previous_loss};
 use crate::narration::words::{ms, name, names};
-use crate::player::{FaultOutcome, Moment, Player, Status};
+use crate::player::{FaultOutcome, Moment, Player};
 use crate::roles::{NodeRole, RoleStyle};
 
 /// The titles of a fault: as injected by the reader ("You …"), and as part of the scenario.
@@ -231,14 +231,13 @@ fn titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
 
 fn cut_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
     let cluster = player.cluster();
+    let after = Moment { applied: at.event + 1, time: at.time };
+    let groups_after = || player.groups(&player.picture(after), after);
     let (links, is) = match faults {
         [Fault::Partition { side }] => {
-            let count = player.picture(Moment { applied: at.event, time: at.time }).nodes.len();
-            let rest = (0..count as u16).map(NodeId).filter(|id| !side.contains(id));
-            let rest: Vec<NodeId> = rest.collect();
-            let smaller = if rest.len() < side.len() { &rest } else { side };
-            let who = names(cluster, smaller);
-            let is = if smaller.len() == 1 { "is" } else { "are" };
+            let nodes = cut_off(side, &groups_after());
+            let who = names(cluster, &nodes);
+            let is = if nodes.len() == 1 { "is" } else { "are" };
             return Titles(
                 localized!("You cut {} off from the rest", "你把 {} 与其他节点隔开", who),
                 localized!("{} {is} cut off from the rest", "{} 与其他节点断开", who),
@@ -255,8 +254,7 @@ fn cut_titles(player: &dyn Player, faults: &[&Fault], at: At) -> Titles {
             (localized!("the link from {from} to {to}", "{from} 到 {to} 的单向链路"), "is")
         }
         _ => {
-            let moment = Moment { applied: at.event + 1, time: at.time };
-            let count = player.groups(&player.picture(moment), moment).len();
+            let count = groups_after().len();
             if count > 1 {
                 return Titles(
                     localized!(
@@ -460,8 +458,7 @@ fn effect(player: &dyn Player, faults: &[&Fault], at: At) -> LocalizedText {
     }
 }
 
-/// The connected groups and their leaders at one moment. A paused node counts as down, because it
-/// answers nobody.
+/// The connected groups and their running leaders at one moment.
 struct Connectivity {
     /// The groups that have running voters.
     groups: Vec<Group>,
@@ -474,10 +471,10 @@ struct Connectivity {
 
 impl Connectivity {
     fn at(player: &dyn Player, at: Moment) -> Connectivity {
-        let picture = player.picture(at).with_paused_as_crashed();
+        let picture = player.picture(at);
         let nodes = player.cluster().nodes.iter().zip(&picture.nodes).zip(player.roles(at));
         let leaders = nodes.filter(|((_, look), role)| {
-            role.style == RoleStyle::Leader && look.status != Status::Crashed
+            role.style == RoleStyle::Leader && look.status.is_running()
         });
         let leaders = leaders.map(|((node, _), _)| node.id).collect();
         let mut groups = player.groups(&picture, at);

@@ -4,7 +4,7 @@
 mod byzantine;
 pub(crate) mod clients;
 mod fault_effects;
-mod faults;
+pub(crate) mod faults;
 pub(crate) mod leaders;
 mod messages;
 pub(crate) mod refusals;
