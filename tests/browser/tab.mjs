@@ -246,7 +246,7 @@ export class Tab {
   /** Loads a page. On the front page, waits until the program has taken over from the stand-in. */
   async goto(path) {
     await this.gotoEarly(path);
-    if (!path.includes("#")) await this.until("the program", () => !document.getElementById("stand-in"));
+    if (!/#./.test(path)) await this.until("the program", () => !document.getElementById("stand-in"));
   }
 
   async gotoEarly(path) {
