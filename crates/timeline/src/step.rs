@@ -27,7 +27,7 @@ pub struct Step {
     pub dependencies: Vec<Dependency>,
     /// The bars that begin on the node's lane, or with `None` end.
     pub bars: Vec<(Bar, Option<Hue>)>,
-    /// The partition groups after a fault that may change them. There are none unless a link is cut.
+    /// The partition groups after a fault that may change them; none unless a link is cut.
     pub groups: Option<Vec<Group>>,
     /// A fingerprint of what it changes without showing it: a disk, or a script's variables.
     pub unseen_change: Option<u64>,
