@@ -193,10 +193,10 @@ export default [
     ownPage: true,
     async run(tab) {
       await open(tab, "raft.partition", "?ui=story&t=100");
-      assert.doesNotMatch(await tab.text(".sequence ol"), /partition/i);
+      assert.doesNotMatch(await tab.text(".sequence ol"), /cut off/);
       await timelineOptions(tab);
       await tab.click(button("Future events"));
-      await tab.until("the partition", () => /partition/i.test(document.querySelector(".sequence ol").textContent));
+      await tab.until("the partition", () => /cut off/.test(document.querySelector(".sequence ol").textContent));
       for (const drawing of [".spacetime", ".sequence"]) {
         await switchAxis(tab);
         await tab.find(`.time ${drawing}`);
