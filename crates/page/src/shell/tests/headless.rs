@@ -378,6 +378,6 @@ impl Platform for Headless {
         false
     }
     fn link(&self, rel: &str) -> Option<String> {
-        self.docs.get().filter(|_| rel == "help").map(String::from)
+        if rel == "help" { self.docs.get().map(String::from) } else { None }
     }
 }

@@ -27,7 +27,8 @@ fn width_ranges() -> Vec<Range<u32>> {
     starts.iter().zip(ends).map(|(start, end)| *start..end).collect()
 }
 
-/// The front page of a new visitor, cut into its opening tag and its parts.
+/// The HTML of a new visitor's front page at this width, in pieces that can be compared across
+/// widths: the opening tag, the header, the picture, the footer, and the markup between them.
 fn parts_at(width: u32) -> Vec<String> {
     let page = Page::open("");
     page.platform.docs.set(Some("./docs/"));
