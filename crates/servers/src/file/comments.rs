@@ -1,6 +1,6 @@
 //! Removes the comments of the usual languages from a list of servers.
 
-use crate::detect::is_header;
+use crate::file::header::is_header;
 
 const BLOCKS: [(&str, &str); 2] = [("/*", "*/"), ("<!--", "-->")];
 /// Signs that begin a comment only at the start of a line.

@@ -3,13 +3,16 @@
 pub mod choice;
 mod comments;
 mod embedded;
-mod nginx;
+pub(crate) mod header;
+pub(crate) mod list;
+pub(crate) mod nginx;
 mod pool;
 mod server;
 mod shape;
 #[cfg(test)]
 mod tests;
-mod twemproxy;
+pub(crate) mod twemproxy;
+pub(crate) mod unmodeled;
 mod words;
 
 use splitbrain_base::lang::LocalizedText;
@@ -18,11 +21,12 @@ use splitbrain_placement::internal::{Routing, Server, read_servers, with_ascii_s
 use splitbrain_placement::node_list::{Layout, ListedNode, NodeListError, NodeListProblem};
 use splitbrain_placement::software::Software;
 
-use crate::detect::{Unmodeled, is_header, unmodeled_software};
 use crate::error::{at_line, of_list};
 use crate::file::comments::without_comments;
 use crate::file::embedded::{Doubt, Excerpt};
+use crate::file::header::is_header;
 use crate::file::pool::Pool;
+use crate::file::unmodeled::Unmodeled;
 
 /// The servers in a file, and the settings around them.
 pub struct ServerFile {
@@ -42,7 +46,9 @@ impl ServerFile {
     /// Reads the servers. `pool` chooses among several pools, upstreams or lists.
     pub fn read(text: &str, pool: Option<&str>) -> Result<ServerFile, LocalizedText> {
         let file = parse(text, pool).map_err(|error| {
-            let Some(Unmodeled { line, name, .. }) = unmodeled_software(text) else { return error };
+            let Some(Unmodeled { line, name, .. }) = unmodeled::software(text) else {
+                return error;
+            };
             let known = Software::ALL.map(Software::name).join(", ");
             let cause = localized!(
                 "this configures {name}, which is not modeled (modeled: {known})",
@@ -190,7 +196,7 @@ fn parse(text: &str, name: Option<&str>) -> Result<ServerFile, LocalizedText> {
 }
 
 /// A list of servers without its comments, and with ordinary colons and commas.
-fn plain_text(text: &str) -> Result<String, LocalizedText> {
+pub(crate) fn plain_text(text: &str) -> Result<String, LocalizedText> {
     let unclosed = |line| at_line(line, localized!("this comment is never closed", "注释没有闭合"));
     Ok(with_ascii_signs(&without_comments(text).map_err(unclosed)?).into_owned())
 }
@@ -207,7 +213,7 @@ fn is_setting(line: &str) -> bool {
 fn may_embed(text: &str, error: &NodeListError) -> bool {
     let is_table = text.lines().any(is_header) && !is_setting(failed_line(text, error))
         || matches!(error.problem, NodeListProblem::Inactive { .. });
-    error.line > 0 && !is_table && unmodeled_software(text).is_none()
+    error.line > 0 && !is_table && unmodeled::software(text).is_none()
 }
 
 /// The lists inside a text that is no list itself, the longest first.

@@ -36,6 +36,31 @@ pub fn looks(text: &str) -> bool {
     false
 }
 
+/// Whether a text is nginx's, even if it might be a log: it opens a block for servers, or it can
+/// be read and has a `server` directive without prose.
+pub fn recognizes(text: &str) -> bool {
+    let has_server = |pool: &Pool| pool.servers.iter().any(has_only_parameters);
+    text.lines().any(opens_block_for_servers)
+        || looks(text) && upstreams(text).is_ok_and(|pools| pools.iter().any(has_server))
+}
+
+/// Whether the words after a server's address have the form of parameters, known or not.
+fn has_only_parameters(server: &ServerLine) -> bool {
+    let mut parameters = server.text.split(' ').skip(1);
+    parameters.all(|word| word.contains('=') || ["down", "backup"].contains(&word))
+}
+
+fn opens_block_for_servers(mut line: &str) -> bool {
+    let tokens: Vec<&str> = std::iter::from_fn(|| token(&mut line)).take(4).collect();
+    match tokens[..] {
+        ["upstream", _, "{", ref inside @ ..] | ["http" | "stream", "{", ref inside @ ..] => {
+            // In a log, the brace may begin a vector clock.
+            !inside.first().is_some_and(|first| first.starts_with('"'))
+        }
+        _ => false,
+    }
+}
+
 /// Takes the next word with its quotes, semicolon or brace. As in `ngx_conf_read_token`, a closing
 /// brace does not end a word.
 fn token<'a>(rest: &mut &'a str) -> Option<&'a str> {

@@ -36,6 +36,13 @@ pub fn looks(text: &str) -> bool {
     false
 }
 
+/// Whether a text is a pool's YAML, even if it might be a log: it has the key `servers`, and its
+/// servers have weights or it has the key `listen`.
+pub fn recognizes(text: &str) -> bool {
+    let has_key = |key: &str| text.lines().any(|line| line.trim_start().starts_with(key));
+    has_key("servers:") && (has_key("listen:") || looks(text))
+}
+
 pub fn pools(text: &str) -> Result<Vec<Pool>, LocalizedText> {
     let mut pools = vec![Pool::default()];
     let (mut key, mut depth, mut is_in_servers) = (None::<String>, 0, false);

@@ -1,0 +1,17 @@
+//! The header of a table of servers.
+
+/// Whether a line names the columns of a table of servers, and is neither prose nor a log's header.
+pub fn is_header(line: &str) -> bool {
+    let separator = [',', ';', '\t'].into_iter().find(|it| line.contains(*it)).unwrap_or(' ');
+    let columns = line.split(separator).map(|cell| cell.trim_matches([' ', '"']));
+    let columns = columns.filter(|column| !column.is_empty());
+    let count = |names: &str| {
+        let is_named = |column: &&str| names.split(' ').any(|it| column.eq_ignore_ascii_case(it));
+        columns.clone().filter(is_named).count()
+    };
+    let (hosts, numbers) =
+        (count("host hostname address addr ip server node"), count("port weight"));
+    let is_prose =
+        separator == ' ' && hosts + numbers + count("rack zone") < columns.clone().count();
+    hosts > 0 && numbers > 0 && !is_prose && count("time timestamp ts date message msg event") == 0
+}
