@@ -4,14 +4,18 @@ import { Decoration, EditorView, gutterLineClass, GutterMarker, WidgetType } fro
 
 /** @typedef {{ number: number, classes: string, remark: string }} Line */
 
+/** How many characters of a line are coloured. Each token is an element, and a line with thousands blocks the page. */
+const COLOURED_MAX = 1_000;
+
 /**
  * The extension that colours the text.
  * @param {(text: string) => [number, number, string][]} tokensOf The start, end and class of each token.
  */
 export const colours = (tokensOf) =>
-  EditorView.decorations.compute(["doc"], ({ doc }) =>
-    Decoration.set(tokensOf(doc.toString()).map(([from, to, name]) => Decoration.mark({ class: name }).range(from, to))),
-  );
+  EditorView.decorations.compute(["doc"], ({ doc }) => {
+    const tokens = tokensOf(doc.toString()).filter(([from]) => from - doc.lineAt(from).from < COLOURED_MAX);
+    return Decoration.set(tokens.map(([from, to, name]) => Decoration.mark({ class: name }).range(from, to)));
+  });
 
 class Remark extends WidgetType {
   /** @param {string} text */

@@ -176,4 +176,16 @@ export default [
       await noOverflow(tab, "unwrapped lines");
     },
   },
+  {
+    name: "editor: a very long line is coloured only at its start, and the next line as usual",
+    async run(tab) {
+      await open(tab, linkTo(`const many = [${"1, ".repeat(900)}1]\n${SMALL}`));
+      await tab.find(".cm-line span");
+      const [long, next] = await tab.evaluate(() =>
+        [...document.querySelectorAll(".cm-line")].map((line) => line.querySelectorAll("span").length),
+      );
+      assert.ok(long > 300 && long < 400, `${long} tokens`);
+      assert.ok(next > 0);
+    },
+  },
 ];
