@@ -83,8 +83,9 @@ async function servers(tab, { lang, suffix }) {
 
 /** @param {Tab} tab */
 async function readme(tab) {
-  await open(tab, "raft.partition");
-  await pauseAt(tab, 345);
+  const [, link] = readFileSync(new URL("../README.md", DOCS), "utf8").split(/<http:\/\/127\.0\.0\.1:8080\/#(.*?)>/);
+  await open(tab, link);
+  await tab.find("role=button|~Turn off");
   await save(tab, "page");
   await open(tab, "ring.first");
   await toEnd(tab);

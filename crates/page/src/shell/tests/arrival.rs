@@ -2,6 +2,7 @@
 
 use splitbrain_catalog::internal::protocol_ids;
 
+use super::headless::Page;
 use super::*;
 use crate::features::sharing::arrival::open_intact;
 use crate::shell::chunks::DEFERRED;
@@ -29,9 +30,21 @@ fn typed_links_and_sandboxes_need_only_the_small_reader() {
     for link in ["#paxos.crash?seed=2", "#commit.sandbox?f=26c0", "#ring.sandbox", "#sandbox"] {
         assert_opens_alike(link);
     }
+    assert_opens_alike(link_of_readme());
+}
+
+fn link_of_readme() -> &'static str {
     let readme = include_str!("../../../../../README.md");
     let (_, link) = readme.split_once("<http://127.0.0.1:8080/").expect("the README's link");
-    assert_opens_alike(link.split('>').next().expect("its end"));
+    link.split('>').next().expect("its end")
+}
+
+#[test]
+fn the_link_of_the_readme_opens_at_its_answer() {
+    let page = Page::visit(link_of_readme());
+    page.document().assert_says(".answer strong", "so they are blocked");
+    let answer = page.model().story.answer.clone().expect("an answer");
+    assert_eq!(page.run().playhead, answer.moment);
 }
 
 #[test]
