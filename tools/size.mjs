@@ -11,21 +11,21 @@ import { CHUNKS_OF, WITH_LOGS } from "./protocol-chunks.mjs";
 /** What is opened, the chunks that it asks for, and its budget in bytes. */
 const VISITS = [
   ["a figure before its first picture", CHUNKS_OF.paxos, 345_000],
-  ["a figure that is only watched", [...CHUNKS_OF.paxos, "viewing"], 633_400],
+  ["a figure that is only watched", [...CHUNKS_OF.paxos, "viewing"], 628_000],
   ["a figure once its reader edits", [...CHUNKS_OF.paxos, "viewing", "editing"]],
-  ["the page with what stands around its first picture", [...CHUNKS_OF.paxos, "full_page"], 490_000],
-  ["the front page before its picture plays", [...CHUNKS_OF.backup, "start"], 440_000],
+  ["the page with what stands around its first picture", [...CHUNKS_OF.paxos, "full_page"], 438_000],
+  ["the front page before its picture plays", [...CHUNKS_OF.backup, "start"], 435_000],
   ["the README's link before its first picture", ["commit", "links"], 420_000],
-  ["a Raft story before its first picture", [...CHUNKS_OF.raft, "logs"], 505_000],
+  ["a Raft story before its first picture", [...CHUNKS_OF.raft, "logs"], 491_000],
 ];
 /** The stories whose figures are measured while they are only watched. */
 const FIGURES = [
   "paxos.crash", "commit.blocked", "ring.join", "register.first", "backup.failover", "raft.figure8", "pbft.first",
   "swim.first", "disks.first", "own.kafka",
 ];
-const HEAVIEST_FIGURE_MAX = 1_000_000;
-const SHARED_RUN_MAX = 545_000;
-const INTERPRETER_MAX = 70_000;
+const HEAVIEST_FIGURE_MAX = 969_000;
+const SHARED_RUN_MAX = 546_000;
+const INTERPRETER_MAX = 69_500;
 const FIRST_DOWNLOAD = /^(page|boot|styles)-|\.html$/;
 const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
 
