@@ -85,7 +85,7 @@ async function servers(tab, { lang, suffix }) {
 async function readme(tab) {
   const [, link] = readFileSync(new URL("../README.md", DOCS), "utf8").split(/<http:\/\/127\.0\.0\.1:8080\/#(.*?)>/);
   await open(tab, link);
-  await tab.find("role=button|~Turn off");
+  await tab.find("role=button|The same crash in Paxos Commit");
   await save(tab, "page");
   await open(tab, "ring.first");
   await toEnd(tab);
