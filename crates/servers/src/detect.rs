@@ -12,7 +12,7 @@ pub fn is_servers(text: &str) -> bool {
     let plain = plain_text(text).unwrap_or_else(|_| text.to_string());
     nginx::recognizes(text)
         || twemproxy::recognizes(text)
-        || plain.lines().find(|line| !line.trim().is_empty()).is_some_and(header::is_header)
+        || header::recognizes(&plain)
         || list::recognizes(&plain)
         || unmodeled::software(text).is_some_and(|software| software.is_certain)
 }
@@ -30,6 +30,8 @@ mod tests {
             "[\n\"[::1]:80\",\n\"[::2]:80\"\n]",
             "a.example.com\nb.example.com",
             "Host;Port\na;1",
+            "sep=;\nhost;port\na;1",
+            "Our caches\n\nhost,port\na,1",
             "redis://cache1:6379\nredis://:secret@cache2:6379/0",
             "10.0.1.1：11211，10.0.1.2：11211",
             "upstream cache { server a; }",

@@ -1,5 +1,13 @@
 //! The header of a table of servers.
 
+/// How many lines may stand above a header: a title, or Excel's line that names the separator.
+const LINES_ABOVE_MAX: usize = 2;
+
+/// Whether a text without comments begins as a table of servers.
+pub fn recognizes(text: &str) -> bool {
+    text.lines().filter(|line| !line.trim().is_empty()).take(LINES_ABOVE_MAX + 1).any(is_header)
+}
+
 /// Whether a line names the columns of a table of servers, and is neither prose nor a log's header.
 pub fn is_header(line: &str) -> bool {
     let separator = [',', ';', '\t'].into_iter().find(|it| line.contains(*it)).unwrap_or(' ');
