@@ -13,7 +13,8 @@ const SCHEMES: [&str; 5] = ["redis", "rediss", "memcache", "memcached", "tcp"];
 const LINES_READ: usize = 50;
 /// The lowest port of a service. Keys such as `user:1` have lower numbers.
 const PORT_MIN: u16 = 80;
-/// How many of the first hosts have to differ, if none is surely a host.
+/// How many of a list's first names are compared to tell servers (`a:6379`, `b:6379`) from keys
+/// (`user:1001`, `user:1002`), which repeat the name before the colon.
 const HOSTS_COMPARED: usize = 20;
 
 /// Whether a text without comments is a list of addresses, perhaps with a few mistakes, or has

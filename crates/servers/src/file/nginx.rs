@@ -44,7 +44,8 @@ pub fn recognizes(text: &str) -> bool {
         || looks(text) && upstreams(text).is_ok_and(|pools| pools.iter().any(has_server))
 }
 
-/// Whether the words after a server's address have the form of parameters, known or not.
+/// Whether only parameters such as `weight=2` or `down` follow a server's address, and no prose as
+/// in a log. A misspelt `wieght=2` counts too, so that the reader gets to report it.
 fn has_only_parameters(server: &ServerLine) -> bool {
     let mut parameters = server.text.split(' ').skip(1);
     parameters.all(|word| word.contains('=') || ["down", "backup"].contains(&word))

@@ -5,7 +5,8 @@ use splitbrain_placement::internal::read_servers;
 /// First words among those of [`UNMODELED`] that a line of a log may have, too.
 const ORDINARY_WORDS: [&str; 2] = ["Datacenter:", "vcl"];
 
-/// Software that is not modeled, by the first word of a line that its configuration has.
+/// Pairs of a directive and the software whose configuration has lines that begin with it.
+/// Splitbrain does not know how any of these places keys.
 const UNMODELED: [(&str, &str); 12] = [
     ("hash-type", "HAProxy"),
     ("lb_policy:", "Envoy"),
@@ -21,11 +22,13 @@ const UNMODELED: [(&str, &str); 12] = [
     ("loadBalancer:", "Traefik"),
 ];
 
-/// Software that is not modeled, with the line of a text that shows it.
+/// The software that a text seems to configure, such as HAProxy, if Splitbrain does not know how it
+/// places keys. `line` is the number of the first line that is typical of it.
 pub struct Unmodeled {
     pub line: usize,
     pub name: &'static str,
-    /// Whether only a configuration has such a line. Otherwise it can merely explain a refusal.
+    /// Whether the line proves that the text is a configuration. If a log could have it too, the
+    /// software is named only in the error for a text that has failed to read as servers.
     pub is_certain: bool,
 }
 
