@@ -2,5 +2,7 @@
 
 pub use crate::node_list::servers::{Server, read_servers};
 pub use crate::node_list::state::{inactive_state, is_inactive};
-pub use crate::node_list::syntax::with_ascii_signs;
+pub use crate::node_list::syntax::{
+    HOST_COLUMNS, PORT_COLUMNS, RACK_COLUMNS, WEIGHT_COLUMNS, with_ascii_signs,
+};
 pub use crate::router::{Router, Routing};

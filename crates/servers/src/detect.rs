@@ -30,6 +30,8 @@ mod tests {
             "[\n\"[::1]:80\",\n\"[::2]:80\"\n]",
             "a.example.com\nb.example.com",
             "Host;Port\na;1",
+            "endpoint,weight\na,1",
+            "instance port az\na 1 eu",
             "sep=;\nhost;port\na;1",
             "Our caches\n\nhost,port\na,1",
             "redis://cache1:6379\nredis://:secret@cache2:6379/0",

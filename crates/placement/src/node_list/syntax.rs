@@ -7,14 +7,18 @@ use crate::node_list::servers::Server;
 use crate::node_list::state::inactive_state;
 use crate::node_list::{Layout, ListedNode, NodeListError, NodeListProblem};
 
-/// Column names, in lower case. Of several for the host, the first in this list is taken.
-const HOST: [&str; 11] = [
+/// The names of a table's column of hosts, in lower case. If it has several of them, the first in
+/// this list is taken.
+pub const HOST_COLUMNS: [&str; 11] = [
     "host", "hostname", "address", "addr", "ip", "endpoint", "server", "node", "instance", "name",
     "backend",
 ];
-const PORT: [&str; 1] = ["port"];
-const WEIGHT: [&str; 1] = ["weight"];
-const RACK: [&str; 3] = ["rack", "zone", "az"];
+/// The names of a table's column of ports, in lower case.
+pub const PORT_COLUMNS: [&str; 1] = ["port"];
+/// The names of a table's column of weights, in lower case.
+pub const WEIGHT_COLUMNS: [&str; 1] = ["weight"];
+/// The names of a table's column of racks, in lower case.
+pub const RACK_COLUMNS: [&str; 3] = ["rack", "zone", "az"];
 /// The weight of a server of nginx, and the parameters that move no key while it is up.
 const PARAMETERS: [&str; 5] =
     ["weight=", "max_conns=", "max_fails=", "fail_timeout=", "slow_start="];
@@ -72,17 +76,20 @@ impl Header {
         let separator = separator.unwrap_or(b' ');
         let names: Vec<String> =
             cells(line, separator).iter().map(|it| it.to_lowercase()).collect();
-        let host = column(&names, &HOST)?;
+        let host = column(&names, &HOST_COLUMNS)?;
         // "server 2" and "server 10.0.0.1:80;" are nodes.
         let is_data = |name: &String| name.contains(':') || whole_number(name).is_some();
         let is_alone = names.len() == 1 && !["host", "hostname"].contains(&&*names[0]);
-        let knows_more = [&PORT[..], &WEIGHT, &RACK].iter().any(|it| column(&names, it).is_some());
+        let knows_more = [&PORT_COLUMNS[..], &WEIGHT_COLUMNS, &RACK_COLUMNS]
+            .iter()
+            .any(|it| column(&names, it).is_some());
         let is_header = !is_alone && (separator != b' ' || names.len() == 1 || knows_more);
         (is_header && !names.iter().any(is_data)).then_some(Header { separator, names, host })
     }
 
     fn read(&self, rows: &[(u32, &str)]) -> Nodes {
-        let [port, weight, rack] = [&PORT[..], &WEIGHT, &RACK].map(|it| column(&self.names, it));
+        let [port, weight, rack] =
+            [&PORT_COLUMNS[..], &WEIGHT_COLUMNS, &RACK_COLUMNS].map(|it| column(&self.names, it));
         let is_used = |at: &usize| [Some(self.host), port, weight, rack].contains(&Some(*at));
         let row = |line: u32, text: &str| {
             let cells = cells(text, self.separator);
