@@ -17,8 +17,9 @@ use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::generate::{Plan, anything, scenario};
-use splitbrain_scenario_testkit::runs::{finished, link_of};
-use splitbrain_sim::protocol::{Configured, Protocol};
+use splitbrain_scenario_testkit::runs::{finished, link_of, scripted};
+use splitbrain_sim::fault::Fault;
+use splitbrain_sim::protocol::{Configured, NodeId, Protocol};
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
@@ -48,18 +49,20 @@ pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) ->
     simulation.record_actions();
     let requests = config.requests.iter().map(|(_, node, request)| (*node, request.clone()));
     let (mut world, _) = World::new(&config.protocol, requests, FaultBudget::UNLIMITED);
-    let mut path = Vec::new();
-    while simulation.step(config).is_some() {
-        for action in simulation.take_actions() {
-            // A clock's reading is data that the schedulers supply, not a choice among actions.
-            let is_tick = matches!(action, Action::Tick { .. });
-            assert!(
-                is_tick || world.enabled().contains(&action),
-                "{case}: {action:?} is not enabled after {path:#?}"
-            );
-            world.apply(&config.protocol, &action);
-            path.push(action);
-        }
+    while simulation.step(config).is_some() {}
+    let mut path = simulation.take_actions();
+    if config.protocol.reliable_links().is_some() {
+        path = with_drops_before_lost_disks(path);
+    }
+    for (done, action) in path.iter().enumerate() {
+        // A clock's reading is data that the schedulers supply, not a choice among actions.
+        let is_tick = matches!(action, Action::Tick { .. });
+        assert!(
+            is_tick || world.enabled().contains(action),
+            "{case}: {action:?} is not enabled after {:#?}",
+            &path[..done]
+        );
+        world.apply(&config.protocol, action);
     }
     // A reliable link's lost messages and duplicates are no steps of the relation.
     if config.protocol.reliable_links().is_none() {
@@ -73,6 +76,25 @@ pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) ->
         assert_eq!(in_flight, flying, "{case}");
     }
     assert_eq!(world.for_timed_run(), *simulation.world(), "{case}");
+    path
+}
+
+/// The actions on reliable links, with each loss moved before the restart at which its sender lost
+/// its disk. The relation loses such messages while the sender is down, the newest first. A timed run
+/// gives them up later and the oldest first, which no node can tell apart.
+fn with_drops_before_lost_disks<P: Protocol>(actions: Vec<Action<P>>) -> Vec<Action<P>> {
+    let mut path: Vec<Action<P>> = Vec::new();
+    for action in actions {
+        let mut position = path.len();
+        if let Action::Drop(envelope) = &action {
+            let lost_disk = Action::Restart { node: envelope.from, disk_lost: true };
+            position = path.iter().rposition(|earlier| *earlier == lost_disk).unwrap_or(position);
+            while position > 0 && matches!(path[position - 1], Action::Drop(_)) {
+                position -= 1;
+            }
+        }
+        path.insert(position, action);
+    }
     path
 }
 
@@ -116,6 +138,28 @@ fn assert_all_same_when_typed<P: ProtocolView + Configured + Gallery>() {
         for side in sides.iter().filter(|side| side.scenario.protocol == info.id) {
             assert_same_when_typed::<P>(&side.scenario);
         }
+    }
+}
+
+#[test]
+fn messages_that_are_lost_with_their_senders_disk_are_lost_in_the_untimed_relation() {
+    for network in ["reliable", "reliable, ordered"] {
+        let text = format!(
+            "network {network}
+             node Receiver {{ on Note(n) {{ note n }} }}
+             node Sender {{
+               on request go {{ send Note(1) to Receiver; send Note(2) to Receiver; answer true }}
+             }}
+             ask Sender go at 5"
+        );
+        let (receiver, sender) = (NodeId(0), NodeId(1));
+        let faults = [
+            (1, Fault::Crash { node: receiver }),
+            (50, Fault::Crash { node: sender }),
+            (60, Fault::RestartDiskLost { node: sender }),
+        ];
+        let path = assert_included(&config(&scripted(&text, &faults)), network);
+        assert_eq!(path.iter().filter(|action| matches!(action, Action::Drop(_))).count(), 2);
     }
 }
 
