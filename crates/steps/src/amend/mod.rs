@@ -6,6 +6,7 @@ mod placement;
 
 use splitbrain_scenario::internal::text::{self, Action, StepKind};
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::time::Time;
 
 use crate::base::Source;
 use crate::input::{Input, without};
@@ -61,7 +62,13 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
         number += 1;
         !doomed.contains(&number)
     });
-    let steps = steps_for(&mut added, after)?;
+    let mut fault_times = Vec::new();
+    for (input, line) in &origins {
+        if matches!(input, Input::Fault(_)) && *line != 0 && !doomed.contains(line) {
+            fault_times.push(input.time());
+        }
+    }
+    let steps = steps_for(&mut added, after, &fault_times)?;
     of_header.added = added;
     header::amend(&mut lines, (before, after), &of_header, is_only_edit)?;
     for step in &steps {
@@ -82,7 +89,15 @@ fn is_divisible(text: &str, line: u32) -> bool {
 
 /// Takes the inputs that steps can say out of `added`, and returns those steps in order of time. A
 /// fault without effect stays, because its step would be an error that stops all later ones.
-fn steps_for(added: &mut Vec<Input>, after: &ValidScenario) -> Option<Vec<Phrase>> {
+///
+/// `fault_times` are the times at which the text's steps inject faults. A fault without effect at
+/// such a time is discarded: the first line would put it before those steps, where it could have
+/// one. In a comparison it is kept, because it may act on another side.
+fn steps_for(
+    added: &mut Vec<Input>,
+    after: &ValidScenario,
+    fault_times: &[Time],
+) -> Option<Vec<Phrase>> {
     let mut all = phrases(after).ok()?;
     for input in added.iter() {
         if let Input::Note(_, text) = input {
@@ -94,12 +109,21 @@ fn steps_for(added: &mut Vec<Input>, after: &ValidScenario) -> Option<Vec<Phrase
         }
     }
     let mut steps: Vec<Phrase> = Vec::new();
-    for phrase in all {
-        if !phrase.is_idle && phrase.inputs.iter().any(|input| added.contains(input)) {
-            *added = without(added, &phrase.inputs);
-            let time = phrase.inputs[0].time();
-            steps.insert(steps.partition_point(|it| it.inputs[0].time() <= time), phrase);
+    let mut idle = Vec::new();
+    // Of equal inputs, the last one is the new one.
+    for phrase in all.into_iter().rev() {
+        if !phrase.inputs.iter().any(|input| added.contains(input)) {
+            continue;
         }
+        let others = without(added, &phrase.inputs);
+        let time = phrase.inputs[0].time();
+        if !phrase.is_idle {
+            steps.insert(steps.partition_point(|it| it.inputs[0].time() < time), phrase);
+        } else if !fault_times.contains(&time) || !after.compared_with.is_empty() {
+            idle.splice(..0, without(added, &others));
+        }
+        *added = others;
     }
+    added.extend(idle);
     Some(steps)
 }

@@ -50,6 +50,16 @@ fn a_fault_without_effect_goes_into_the_first_line_and_stops_no_step() {
 }
 
 #[test]
+fn a_fault_without_effect_does_not_overtake_the_step_of_its_instant() {
+    let text = "scenario paxos\nwait 5ms\ncrash A1\nP1: propose blue\n";
+    let again = amended(text, |it| it.faults.push(it.faults[0].clone()));
+    assert_eq!(again, text);
+    let text = "scenario paxos\ncrash A1\nwait 5ms\nrestart A1\n";
+    let again = amended(text, |it| it.faults.push(it.faults[1].clone()));
+    assert_eq!(again, text);
+}
+
+#[test]
 fn a_removed_fault_takes_its_line_and_leaves_the_others_of_that_line() {
     let text = "scenario paxos f=1r0\nP1: propose blue\nwait 5ms\ncrash A1 A2\npause A3\n";
     let without = |index| amended(text, |it| drop(it.faults.remove(index)));
