@@ -35,6 +35,8 @@ pub struct Step {
     pub writes: bool,
     /// Whether it completes a count, so that further replies come late.
     pub meets_count: bool,
+    /// Whether it adds a reply to a count that still needs more.
+    pub adds_to_count: bool,
     /// Whether it forces a write, in a run in which a fault concerns such writes.
     pub shows_write: bool,
     /// Whether a note stands directly after it, or a violation blames it.
@@ -174,6 +176,7 @@ impl Step {
             groups: None,
             writes: false,
             meets_count: false,
+            adds_to_count: false,
             shows_write: false,
             is_named: false,
             is_landmark: false,

@@ -22,7 +22,10 @@ impl Reader {
         for mut count in before.into_iter().filter(|count| !count.is_met()) {
             match now.iter().find(|other| other.is_same(&count)) {
                 Some(later) if later.is_met() => count = later.clone(),
-                Some(_) => continue,
+                Some(later) => {
+                    step.adds_to_count |= later.counted.len() > count.counted.len();
+                    continue;
+                }
                 // A state may drop a count in the event that completes it.
                 None => count.counted.extend(last_reply(event, &count, step)),
             }

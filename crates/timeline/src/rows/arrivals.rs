@@ -54,7 +54,8 @@ impl Rows {
         if flight.is_none() && !message.is_named && (step.is_silent() || is_repeat) {
             return self.miss(&arrow);
         }
-        let is_late = !arrow.is_lost() && step.is_silent() && self.is_late(&arrow);
+        let has_no_effect = !arrow.is_lost() && step.is_silent() && !step.adds_to_count;
+        let is_late = has_no_effect && self.is_late(&arrow);
         self.conclude(step, &arrow);
         let routine = match (is_repeat, is_late) {
             _ if message.is_named || step.is_named => None,

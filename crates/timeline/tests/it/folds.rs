@@ -65,7 +65,13 @@ pub fn folds_hide_no_evidence(rows: &Rows, steps: &[Step]) -> Outcome {
     let asked = |arrow: &Arrow| *asked.get(&arrow.message.sent).unwrap_or(&arrow.message.sent);
     // For each receiver and label, each sender's silent message; `None` once one has been seen.
     let mut pending: BTreeMap<_, BTreeMap<NodeId, Option<&Arrow>>> = BTreeMap::new();
+    let mut arrived = BTreeSet::new();
     for (arrow, row, step) in with_steps(rows, steps).into_iter().filter(|it| !it.0.is_lost()) {
+        // A silent duplicate says nothing that its first copy has not said.
+        let is_first_copy = arrived.insert((arrow.message.link(), arrow.message.name.nth));
+        if !is_first_copy && step.is_silent() {
+            continue;
+        }
         let key = (arrow.receiver(), &arrow.message.label);
         let is_folded = rows.rows[row].routine.is_some();
         if step.is_silent() {

@@ -103,6 +103,14 @@ fn a_crash_at_any_moment_stands_above_its_effects() {
     assert_eq!(assert_true_pictures((2..46).step_by(2).map(crashed)), 22);
 }
 
+/// In each run, a node has acted on one message and then counts equal ones toward a quorum.
+#[test]
+fn a_reply_that_is_counted_is_not_drawn_as_late() {
+    let view_change = "vr?n=7&log=longest&recovery=off&transfer=paper&seed=12211500380229635263&until=600&net=e6799-5530&dup=10000&fifo=1&disk=e2784-9219.13653&q=2479u-1-ry.13340u-1-wx1&f=117s5-2982.136k0-n184.141i8-6-59163.175w1.253d5-8-1.301o6-3.357d5-6-1.386c3.419t0.420t3.429o2-6.584l2-6-1-35405";
+    let commit = "vr?clients=3&n=8&transfer=paper&sessions=off&seed=311550&until=600&net=u5806-14903&loss=10000&fifo=1&ln=3-2-e11129-7227-l150000-d10000&q=8276u-2-wx5.12225u-2-wx3.60222u-0-wx3.67188u-1-wx4.69950u-0-ry&f=60505us8-4390.564151um10-2-3";
+    assert_eq!(assert_true_pictures([view_change, commit].into_iter().map(open)), 2);
+}
+
 mod thorough {
     use splitbrain_catalog::{PROTOCOLS, entries};
     use splitbrain_scenario_testkit::generate::{anything, scenario};

@@ -66,8 +66,10 @@ pub fn tails_show_the_senders_state(rows: &Rows) -> Outcome {
         let start = if let Tail::Track { top, .. } = arrow.tail { top } else { row };
         ensure!(start <= row, "{arrow:?} goes up");
         for &(step, other) in &shown {
-            let is_wrong =
-                step.node == Some(arrow.sender()) && (step.at <= sent) != (other < start);
+            // A finding has a row of its own, across all lanes.
+            let is_on_lane =
+                step.node == Some(arrow.sender()) && (step.marks_lane() || step.kind.is_barrier());
+            let is_wrong = is_on_lane && (step.at <= sent) != (other < start);
             ensure!(!is_wrong, "{arrow:?} starts on the wrong side of {:?}", step.at);
             let passes_fault = step.kind.is_fault() && other < row && step.at > sent;
             ensure!(!passes_fault || arrow.tail != Tail::Dot, "{arrow:?} seems to follow a fault");
