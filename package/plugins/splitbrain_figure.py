@@ -76,16 +76,21 @@ def anchor(block: str, site: str, words: str) -> str:
     return f'<a href="{site}{escaped(parts(block)[0])}" target="_self">{escaped(words)}</a>'
 
 
-def element(block, content, options, report=None):
+def hides_title(block: str, options: dict[str, str]) -> bool:
+    """Whether the picture leaves its title to the caption. An author's own `hide` decides instead."""
     link, title, _ = parts(block)
+    return bool(title) and "hide" not in options and "hide=" not in link.partition("#")[0]
+
+
+def element(block, content, options, report=None):
+    link = parts(block)[0]
     attributes = ""
     for name, value in options.items():
         if name in OPTIONS and name not in ("run", "label"):
             attributes += f' {name}="{escaped(value)}"'
         elif report and name not in ("label", "title") and name[0] not in ".#":
             report(link_parts(link)[1], f'a figure has no option "{name}"', False)
-    # The caption has the title already.
-    if title and "hide" not in options and "hide=" not in link.partition("#")[0]:
+    if hides_title(block, options):
         attributes += ' hide="title"'
     label = escaped(label_of(block, options))
     return f'<split-brain run="{escaped(link)}" label="{label}"{attributes}>{content}</split-brain>'

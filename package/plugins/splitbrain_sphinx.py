@@ -14,7 +14,7 @@ from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective
 from sphinx.util.osutil import relative_uri
 from splitbrain_figure import FOLDER, OPTIONS, anchor, copy_page, element, label_of, link_parts, named_file, parts
-from splitbrain_figure import marked, options_of, write_if_changed
+from splitbrain_figure import hides_title, marked, options_of, write_if_changed
 from splitbrain_images import ON_PAPER, Page, render, with_images, with_link
 from splitbrain_renderer import has_renderer
 from splitbrain_steps import Step, lines_with, script_of
@@ -214,6 +214,8 @@ def for_the_web(block, options, page, images):
 def for_paper(block, options, page, app):
     """The image, if the format has images."""
     attributes = {**options, "run": parts(block)[0], "label": label_of(block, options)}
+    if hides_title(block, options):
+        attributes["hide"] = "title"
     supported = app.builder.supported_image_types
     for image in render(attributes, page, [ON_PAPER]) if has_renderer() else []:
         if "image/svg+xml" in supported:

@@ -9,8 +9,10 @@ import { ROOT, folderWith, run, succeeds } from "../tools/support.mjs";
 const { GENERATORS, VERSION } = process.env;
 assert.ok(GENERATORS && VERSION, "run this with tools/docs.sh");
 const env = { PATH: join(GENERATORS, "wheel/bin") + delimiter + process.env.PATH, NO_MKDOCS_2_WARNING: "1", NO_COLOR: "1" };
-const PLAYER = ["render", "raft.figure8", "--view", "player", "--width", "720"];
+// A figure with a caption hides its own title.
+const PLAYER = ["render", "?hide=title#raft.figure8", "--view", "player", "--width", "720"];
 const NATIVE = succeeds(PROGRAM, PLAYER);
+const sizeOf = (svg) => svg.match(/^<svg [^>]*(width="\d+" height="\d+")/)[1];
 
 const GOOD = "```splitbrain\nraft.figure8\nFigure 8\n```\n";
 const BROKEN = "```splitbrain\npaxos.dule\n```\n";
@@ -20,7 +22,8 @@ const files = (folder) => readdirSync(folder, { recursive: true });
 /** The page's image is the one that the native program draws, and the site has the page but not the renderer. */
 function assertDrawn(site, page) {
   const html = read(site, page);
-  const [, image] = html.match(/<img src="([^"]+)" width="720" height="554" alt="Figure 8\. /) ?? assert.fail(html);
+  const [, image, size] = html.match(/<img src="([^"]+)" (width="\d+" height="\d+") alt="Figure 8\. /) ?? assert.fail(html);
+  assert.equal(size, sizeOf(NATIVE));
   assert.ok(read(site, page, "..", image) === NATIVE);
   assert.match(html, /prefers-color-scheme: dark/);
   assert.match(html, /splitbrain\/embed\.css/);
@@ -91,7 +94,8 @@ test("Sphinx: draws for the web, EPUB and LaTeX, and warns of a broken figure", 
   assert.equal(readFileSync(join(cwd, ".latex", `${stem}.png`)).readUInt32BE(16), 3 * 720);
   assert.equal(build("epub").status, 0);
   // Paper has no controls.
-  assert.match(read(cwd, ".epub", read(cwd, ".epub/index.xhtml").match(/<img [^>]*src="([^"]+)"/)[1]), /^<svg [^>]*width="720" height="504"/);
+  const printed = read(cwd, ".epub", read(cwd, ".epub/index.xhtml").match(/<img [^>]*src="([^"]+)"/)[1]);
+  assert.equal(sizeOf(printed), 'width="720" height="482"');
 });
 
 test("Sphinx and Python-Markdown: a block with steps is drawn, and an error has its line", (t) => {
