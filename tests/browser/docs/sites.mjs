@@ -1,9 +1,9 @@
 // Figures in sites of real documentation generators (tests/docs, built by tools/docs.sh): a fenced block
 // on the first page, which a plugin draws, and an element on the second.
 import assert from "node:assert/strict";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { GZIP } from "../server.mjs";
+import { DIST, GZIP } from "../server.mjs";
 
 const BUILT = fileURLToPath(new URL("../../../target/docs", import.meta.url));
 
@@ -135,14 +135,25 @@ async function links(tab) {
 
 const isBuilt = ({ home }) => existsSync(BUILT + home.replace(/^\/docs|index\.html$/g, ""));
 
+/** The name of the chunk at an address. Bundlers rename files, so it is found by its content. */
+async function chunkAt(url) {
+  const content = Buffer.from(await (await fetch(url)).arrayBuffer());
+  const files = readdirSync(DIST).filter((file) => file.endsWith(".wasm"));
+  const file = files.find((file) => content.equals(readFileSync(`${DIST}/${file}`)));
+  return file ? file.replace(/-\w+\.wasm$/, "") : url;
+}
+
 const applications = ["react", "vite", "webpack"].map((name) => ({ name, home: `/docs/${name}/` })).filter(isBuilt);
 const inApplications = applications.map(({ name, home }) => ({
   name: `docs: a figure in an application built with ${name}`,
   async run(tab) {
     await tab.goto(home);
     await run(tab, "commit.blocked");
-    const files = tab.requests.filter((url) => /\.(wasm|htm)/.test(url));
-    assert.ok(files.length < 12 && !files.some((url) => /offline|raft|editing/.test(url)), files.join(" "));
+    const chunks = await Promise.all(tab.requests.filter((url) => url.endsWith(".wasm")).map(chunkAt));
+    const named = chunks.filter((chunk) => !/^(shared_\d+|viewing)$/.test(chunk));
+    assert.deepEqual(named.sort(), ["commit", "commit_stories", "page"]);
+    // The frame, and not the whole application in one file.
+    assert.equal(tab.requests.filter((url) => url.endsWith(".htm")).length, 1);
     await tab.evaluate(() => document.querySelector("split-brain").load("raft?q=none&runs=20"));
     await tab.until("an experiment", async () => (await document.querySelector("split-brain").getState()).experiment?.done === 20);
     if (name !== "react") return;
