@@ -131,9 +131,14 @@ export function cutOff() {
     const by = Math.max(box.left - inner.left, inner.right - box.right, box.top - inner.top, inner.bottom - box.bottom);
     return (clips(part) && by > SLACK) || (part.parentElement !== null && sticksOut(inner, part.parentElement));
   };
+  // A closed list is not laid out as its reader would see it.
+  const closed = document.querySelectorAll("details.changed-rules:not([open])");
+  for (const list of closed) list.open = true;
   const faults = [];
   for (const root of document.querySelectorAll(".told-note, .changed-rule")) {
     if (root.offsetHeight > 0.45 * innerHeight) faults.push("the note is too high");
+    // On a phone, a line with a summary scrolls with its stage, because it would cover the ring's bars.
+    root.closest(".narrow .stage-line.has-summary")?.scrollIntoView({ block: "nearest" });
     const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { data, parentElement } = texts.currentNode;
@@ -144,5 +149,6 @@ export function cutOff() {
       if (box.width > 0 && !parentElement.closest(".hidden") && sticksOut(box, parentElement)) faults.push(`cut off: "${data}"`);
     }
   }
+  for (const list of closed) list.open = false;
   return faults;
 }
