@@ -123,26 +123,29 @@ pub fn former_owners(map: &RingMap, handed: &[Handed], labels: &[(Label, NodeId)
     html! { <>{ for lines }{ for names }</> }
 }
 
-/// The points of the nodes that the change has removed: named discs, or dashes if they are many.
+/// The points of the nodes that the change has removed: named discs, or dashes if they are many
+/// or would cover each other.
 pub fn removed_points(scene: &Scene) -> Html {
     let (map, removed) = (&scene.of.map, &scene.of.view.details.removed);
     if scene.of.has_discs || !map.shows_points(removed.len()) {
         return Html::default();
     }
-    let mut shapes = Vec::new();
-    if removed.len() > DISCS_MAX {
-        let ends = [map.radius - map.band, map.radius + map.band];
-        let dash = |turn: f64| line(map.place(turn, ends[0]), map.place(turn, ends[1]));
-        shapes.push(path(
-            "dash",
-            removed.iter().map(|it| dash(turns(it.position))).collect::<String>(),
-        ));
-    } else {
-        for point in removed {
-            let at = map.place(turns(point.position), map.radius);
+    let (mut shapes, mut dashes, mut discs) = (Vec::new(), String::new(), Vec::<Point>::new());
+    for point in removed {
+        let turn = turns(point.position);
+        let at = map.place(turn, map.radius);
+        let is_crowded = discs.iter().any(|other| other.distance(at) < 2.0 * REMOVED_RADIUS);
+        if removed.len() > DISCS_MAX || is_crowded {
+            let [inner, outer] = [-map.band, map.band].map(|by| map.place(turn, map.radius + by));
+            dashes += &line(inner, outer);
+        } else {
+            discs.push(at);
             shapes.push(path("shape", circle(at, REMOVED_RADIUS)));
             shapes.push(words("", at, "middle", name(&scene.of.cluster, point.owner)));
         }
+    }
+    if !dashes.is_empty() {
+        shapes.insert(0, path("dash", dashes));
     }
     html! { <g class="removed">{ for shapes }</g> }
 }

@@ -56,8 +56,7 @@ pub fn keys(scene: &Scene, paths: &[&KeyPath]) -> Html {
 /// The name of a key that is not looked up, with a leader if it can't stand next to its dot.
 fn small_name(scene: &Scene, key: &str, dot: Point, placer: &mut LabelPlacer) -> Option<Html> {
     let label = placer.place(places(scene, key, dot, 12.0, 1))?;
-    let Rect { left, top, right, bottom } = label.rect;
-    let nearest = Point::new(dot.x.max(left).min(right), dot.y.max(top).min(bottom));
+    let nearest = nearest_point(label.rect, dot);
     Some(html! {
         <>
             if dot.distance(nearest) > KEY_RADIUS + 2.0 {
@@ -66,6 +65,10 @@ fn small_name(scene: &Scene, key: &str, dot: Point, placer: &mut LabelPlacer) ->
             { text(&label, classes!("amount", "key-name")) }
         </>
     })
+}
+
+fn nearest_point(Rect { left, top, right, bottom }: Rect, to: Point) -> Point {
+    Point::new(to.x.max(left).min(right), to.y.max(top).min(bottom))
 }
 
 /// Where a key is drawn, or would be if keys were drawn one by one.
@@ -113,6 +116,24 @@ fn places(scene: &Scene, widest: &str, dot: Point, font: f64, lines: u8) -> Vec<
     places
 }
 
+/// The places outside the ring for a key's label of one line, the nearest to its dot first.
+fn places_outside(scene: &Scene, words: &str, dot: Point) -> Vec<Label> {
+    let map = &scene.of.map;
+    let size = Label::new(words, dot, Anchor::Middle, FONT_PX).rect;
+    let outward = map.centre.direction(dot);
+    let mut places = Vec::new();
+    for depth in [4.0, 22.0, 40.0] {
+        for sideways in [0.0, 0.25, -0.25, 0.5, -0.5] {
+            let way = Point::default().direction(outward.along(outward.turned(), sideways));
+            let reach = (way.x.abs() * size.width() + way.y.abs() * size.height()) / 2.0;
+            let middle = map.centre.along(way, map.radius + map.band + depth + reach);
+            let at = Point::new(middle.x, middle.y + 0.36 * FONT_PX);
+            places.push(Label::new(words, at, Anchor::Middle, FONT_PX));
+        }
+    }
+    places
+}
+
 /// A key as a large dot with its name and its owner. Its details, which it has only if there is
 /// room, are its position and its other replicas.
 fn looked_up(
@@ -144,23 +165,33 @@ fn looked_up(
         whole.truncate(PLACES_BESIDE);
     }
     let mut label = placer.place(whole);
+    let mut is_outside = false;
     if label.is_none() {
         details.clear();
         if is_among_names {
             first = shown;
         }
         let places = places(scene, &first, dot, FONT_PX, 1);
+        label = placer.place(places.clone());
+        if label.is_none() && scene.buckets.is_none() {
+            label = placer.place(places_outside(scene, &first, dot));
+            is_outside = label.is_some();
+        }
         // The key that was asked for has its name even over other text.
-        label = placer.place(places.clone()).or(places.into_iter().next());
+        label = label.or(places.into_iter().next());
     }
     let label = label?;
+    let leader_end = match is_outside {
+        true => nearest_point(label.rect, dot),
+        false => dot.towards(label.rect.centre(), 0.5),
+    };
     let lines = details.iter().zip(1_u8..).map(|(words, nth)| {
         let at = Point::new(label.at.x, label.at.y + LINE_PX * f64::from(nth));
         text(&Label::new(words, at, Anchor::Middle, 12.0), classes!("amount", "key-detail"))
     });
     Some(html! {
         <g class={classes!("named-key", owner_class(*owner))}>
-            { path("leader", line(dot, dot.towards(label.rect.centre(), 0.5))) }
+            { path("leader", line(dot, leader_end)) }
             { text(&Label::new(&first, label.at, Anchor::Middle, FONT_PX), classes!("amount")) }
             { for lines }
             { path("load", circle(dot, KEY_RADIUS)) }
