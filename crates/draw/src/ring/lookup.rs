@@ -39,8 +39,8 @@ pub fn keys(scene: &Scene, paths: &[&KeyPath]) -> Html {
     }
     let mut shapes: Vec<Html> = paths.iter().take(WAYS_MAX).map(|key| way(scene, key)).collect();
     shapes.extend(scene.buckets.is_none().then(|| removed_points(scene)));
-    let has_details = paths.len() == 1 && scene.of.map.radius >= DETAILS_RADIUS_MIN;
-    shapes.extend(paths.iter().filter_map(|key| looked_up(scene, key, has_details, &mut placer)));
+    let is_alone = paths.len() == 1;
+    shapes.extend(paths.iter().filter_map(|key| looked_up(scene, key, is_alone, &mut placer)));
     if let RingKeys::Each(keys) = &scene.of.view.picture.keys
         && keys.len() <= NAMED_KEYS_MAX
     {
@@ -134,14 +134,15 @@ fn places_outside(scene: &Scene, words: &str, dot: Point) -> Vec<Label> {
     places
 }
 
-/// A key as a large dot with its name and its owner. Its details, which it has only if there is
-/// room, are its position and its other replicas.
+/// A key as a large dot with its name and its owner. Its details, which it has only if it is alone
+/// and there is room, are its position and its other replicas. One of several may lack its name.
 fn looked_up(
     scene: &Scene,
     key: &KeyPath,
-    has_details: bool,
+    is_alone: bool,
     placer: &mut LabelPlacer,
 ) -> Option<Html> {
+    let has_details = is_alone && scene.of.map.radius >= DETAILS_RADIUS_MIN;
     let (dot, (owner, others)) = (key_place(scene, key)?, key.replicas.split_first()?);
     let cluster = &scene.of.cluster;
     let mut shown: String = key.name.chars().take(NAME_CHARS_MAX).collect();
@@ -177,10 +178,14 @@ fn looked_up(
             label = placer.place(places_outside(scene, &first, dot));
             is_outside = label.is_some();
         }
-        // The key that was asked for has its name even over other text.
-        label = label.or(places.into_iter().next());
+        // A single key has its name even over other text.
+        if label.is_none() && is_alone {
+            label = places.into_iter().next();
+        }
     }
-    let label = label?;
+    let class = classes!("named-key", owner_class(*owner));
+    let disc = path("load", circle(dot, KEY_RADIUS));
+    let Some(label) = label else { return Some(html! { <g {class}>{ disc }</g> }) };
     let leader_end = match is_outside {
         true => nearest_point(label.rect, dot),
         false => dot.towards(label.rect.centre(), 0.5),
@@ -190,11 +195,11 @@ fn looked_up(
         text(&Label::new(words, at, Anchor::Middle, 12.0), classes!("amount", "key-detail"))
     });
     Some(html! {
-        <g class={classes!("named-key", owner_class(*owner))}>
+        <g {class}>
             { path("leader", line(dot, leader_end)) }
             { text(&Label::new(&first, label.at, Anchor::Middle, FONT_PX), classes!("amount")) }
             { for lines }
-            { path("load", circle(dot, KEY_RADIUS)) }
+            { disc }
         </g>
     })
 }
