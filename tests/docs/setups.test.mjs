@@ -162,7 +162,7 @@ test("MyST: a fenced block keeps its options, as in the documentation", (t) => {
   const others = ["splitbrain {#duel t=5}", "splitbrain loop t=6"].map((info) => DUEL.replace("splitbrain", info));
   const { site } = sphinx(t, { "index.md": ["# Test\n\nSee {ref}`duel`.\n", documented, ...others, "```{splitbrain} paxos.crash\n```\n"].join("\n") });
   assert.match(figureIn(site, "index.html"), / pause="notes" hide="title">.*<figcaption>.*The coordinator crashes/s);
-  assert.match(read(site, "index.html"), /href="#duel".*id="duel".* t="5" .* loop="" t="6" .*run="#paxos\.crash"/s);
+  assert.match(read(site, "index.html"), /href="#duel".*id="duel".* t="5" hide="title">.* loop="" t="6" hide="title">.*run="#paxos\.crash"/s);
 });
 
 test("Sphinx: titles and texts reach the catalog of gettext, and are translated", (t) => {
