@@ -35,7 +35,7 @@ pub struct Step {
     pub writes: bool,
     /// Whether it completes a count, so that further replies come late.
     pub meets_count: bool,
-    /// Whether it adds a reply to a count that still needs more.
+    /// Whether its node counts a further reply toward a quorum that is still incomplete.
     pub adds_to_count: bool,
     /// Whether it forces a write, in a run in which a fault concerns such writes.
     pub shows_write: bool,

@@ -116,7 +116,7 @@ fn places(scene: &Scene, widest: &str, dot: Point, font: f64, lines: u8) -> Vec<
     places
 }
 
-/// The places outside the ring for a key's label of one line, the nearest to its dot first.
+/// The positions outside the ring at which to try a key's name, the nearest to the ring first.
 fn places_outside(scene: &Scene, words: &str, dot: Point) -> Vec<Label> {
     let map = &scene.of.map;
     let size = Label::new(words, dot, Anchor::Middle, FONT_PX).rect;

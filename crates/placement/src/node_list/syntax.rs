@@ -7,17 +7,17 @@ use crate::node_list::servers::Server;
 use crate::node_list::state::inactive_state;
 use crate::node_list::{Layout, ListedNode, NodeListError, NodeListProblem};
 
-/// The names of a table's column of hosts, in lower case. If it has several of them, the first in
-/// this list is taken.
+/// The lower-case headings under which a table of servers may list their hosts. If a table has
+/// several of them, the first in this list is taken.
 pub const HOST_COLUMNS: [&str; 11] = [
     "host", "hostname", "address", "addr", "ip", "endpoint", "server", "node", "instance", "name",
     "backend",
 ];
-/// The names of a table's column of ports, in lower case.
+/// The lower-case headings under which a table of servers may list their ports.
 pub const PORT_COLUMNS: [&str; 1] = ["port"];
-/// The names of a table's column of weights, in lower case.
+/// The lower-case headings under which a table of servers may list their weights.
 pub const WEIGHT_COLUMNS: [&str; 1] = ["weight"];
-/// The names of a table's column of racks, in lower case.
+/// The lower-case headings under which a table of servers may list their racks.
 pub const RACK_COLUMNS: [&str; 3] = ["rack", "zone", "az"];
 /// The weight of a server of nginx, and the parameters that move no key while it is up.
 const PARAMETERS: [&str; 5] =

@@ -103,7 +103,8 @@ fn a_crash_at_any_moment_stands_above_its_effects() {
     assert_eq!(assert_true_pictures((2..46).step_by(2).map(crashed)), 22);
 }
 
-/// In each run, a node has acted on one message and then counts equal ones toward a quorum.
+/// Two runs of Viewstamped Replication in which a replica acts on one message, and still needs
+/// equal ones from other replicas for a quorum. The timeline must not fold those or draw them hollow.
 #[test]
 fn a_reply_that_is_counted_is_not_drawn_as_late() {
     let view_change = "vr?n=7&log=longest&recovery=off&transfer=paper&seed=12211500380229635263&until=600&net=e6799-5530&dup=10000&fifo=1&disk=e2784-9219.13653&q=2479u-1-ry.13340u-1-wx1&f=117s5-2982.136k0-n184.141i8-6-59163.175w1.253d5-8-1.301o6-3.357d5-6-1.386c3.419t0.420t3.429o2-6.584l2-6-1-35405";
