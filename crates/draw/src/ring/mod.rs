@@ -8,6 +8,7 @@ mod dial;
 mod discs;
 mod handover;
 mod highlights;
+mod key_labels;
 mod lookup;
 pub mod moved_arcs;
 mod pointer;

@@ -8,8 +8,10 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::ring::view::RingView;
 use splitbrain_draw::ring::{RingProps, ring};
 use splitbrain_draw::ring_labels;
+use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::ring::Hit;
 use splitbrain_layout::ring_nodes::RingNodes;
+use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::*;
 use splitbrain_presentation::ring_data::*;
 use splitbrain_presentation::roles::unnamed_role;
@@ -233,6 +235,69 @@ fn an_empty_ring_is_drawn_too() {
     empty.change = None;
     let text = render(ring(props(empty, 5, (860.0, 470.0))));
     assert!(text.contains("keys on 0 nodes"));
+}
+
+/// The boxes of the names of keys that are looked up at these positions, in a ring of this size.
+fn names_of_keys(positions: &[u32], size: (f64, f64)) -> Vec<Rect> {
+    let path = |(index, position): (usize, &u32)| KeyPath {
+        name: format!("account-{index}"),
+        steps: Vec::new(),
+        position: *position,
+        replicas: vec![NodeId(0)],
+    };
+    let lookups = Rc::new(positions.iter().enumerate().map(path).collect());
+    let svg = render(ring(RingProps { lookups, ..props(picture(5, 1, 240), 5, size) }));
+    assert_eq!(svg.matches("class=\"named-key").count(), positions.len(), "each has its dot");
+    let mut names = Vec::new();
+    for line in svg.lines().filter(|line| line.starts_with("<text") && line.contains(">account-")) {
+        let values: Vec<&str> = line.split('"').collect();
+        let at = Point::new(values[1].parse().expect("x"), values[3].parse().expect("y"));
+        let words = line.split(['>', '<']).nth(2).expect("a text");
+        names.push(Label::new(words, at, Anchor::Middle, 14.0).rect);
+    }
+    names
+}
+
+#[test]
+fn in_a_small_ring_the_names_of_keys_never_cover_each_other() {
+    let mut counts = Vec::new();
+    for case in 0..40 {
+        let positions: Vec<u32> = (0..6).map(|index| scatter(6 * case + index)).collect();
+        let names = names_of_keys(&positions, (344.0, 220.0));
+        for (index, name) in names.iter().enumerate() {
+            // Coordinates are written to a tenth of a pixel.
+            let inner = Rect::around(name.centre(), name.width() - 0.2, name.height() - 0.2);
+            assert!(!names[..index].iter().any(|other| other.overlaps(&inner)), "{positions:?}");
+        }
+        counts.push(names.len());
+    }
+    assert!(counts.iter().all(|count| *count > 0), "{counts:?}");
+    assert!(counts.iter().any(|count| *count < 6), "no case lacks room: {counts:?}");
+}
+
+#[test]
+fn a_single_key_has_its_name_in_any_ring() {
+    for size in [(344.0, 330.0), (344.0, 220.0), (120.0, 160.0)] {
+        for case in 0..20 {
+            assert_eq!(names_of_keys(&[scatter(case)], size).len(), 1, "{size:?}, case {case}");
+        }
+    }
+}
+
+#[test]
+fn a_removed_point_is_a_dash_if_its_disc_would_cover_another() {
+    let discs_and_dashes = |positions: [u32; 2]| {
+        let mut view = RingView::plain(Rc::new(picture(5, 16, 240)));
+        let point = |position| RingPoint { position, owner: NodeId(3), fresh: false, number: None };
+        view.details.removed = positions.map(point).to_vec();
+        let props = props(picture(5, 16, 240), 5, (344.0, 330.0));
+        let svg = render(ring(RingProps { view: Rc::new(view), ..props }));
+        let group = svg.split("<g class=\"removed\">").nth(1).expect("removed points");
+        let group = group.split("</g>").next().unwrap_or_default();
+        ["shape", "dash"].map(|class| group.matches(&format!("class=\"{class}\"")).count())
+    };
+    assert_eq!(discs_and_dashes([0, 1 << 30]), [2, 0]);
+    assert_eq!(discs_and_dashes([0, 1 << 24]), [1, 1]);
 }
 
 mod thorough {
