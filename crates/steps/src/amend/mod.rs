@@ -68,8 +68,8 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
             fault_times.push(input.time());
         }
     }
-    let steps = steps_for(&mut added, after, &fault_times)?;
-    of_header.added = added;
+    let (steps, rest) = steps_for(added, after, &fault_times)?;
+    of_header.added = rest;
     header::amend(&mut lines, (before, after), &of_header, is_only_edit)?;
     for step in &steps {
         placement::insert(&mut lines, step);
@@ -87,19 +87,20 @@ fn is_divisible(text: &str, line: u32) -> bool {
     })
 }
 
-/// Takes the inputs that steps can say out of `added`, and returns those steps in order of time. A
-/// fault without effect stays, because its step would be an error that stops all later ones.
+/// The steps that say the `added` inputs, in order of time, and the inputs that are left for the
+/// first line. A fault without effect is left, because its step would be an error that stops all
+/// later ones.
 ///
 /// `fault_times` are the times at which the text's steps inject faults. A fault without effect at
 /// such a time is discarded: the first line would put it before those steps, where it could have
 /// one. In a comparison it is kept, because it may act on another side.
 fn steps_for(
-    added: &mut Vec<Input>,
+    mut added: Vec<Input>,
     after: &ValidScenario,
     fault_times: &[Time],
-) -> Option<Vec<Phrase>> {
+) -> Option<(Vec<Phrase>, Vec<Input>)> {
     let mut all = phrases(after).ok()?;
-    for input in added.iter() {
+    for input in &added {
         if let Input::Note(_, text) = input {
             all.push(Phrase {
                 inputs: vec![input.clone()],
@@ -115,15 +116,15 @@ fn steps_for(
         if !phrase.inputs.iter().any(|input| added.contains(input)) {
             continue;
         }
-        let others = without(added, &phrase.inputs);
+        let others = without(&added, &phrase.inputs);
         let time = phrase.inputs[0].time();
         if !phrase.is_idle {
             steps.insert(steps.partition_point(|it| it.inputs[0].time() < time), phrase);
         } else if !fault_times.contains(&time) || !after.compared_with.is_empty() {
-            idle.splice(..0, without(added, &others));
+            idle.splice(..0, without(&added, &others));
         }
-        *added = others;
+        added = others;
     }
     added.extend(idle);
-    Some(steps)
+    Some((steps, added))
 }
