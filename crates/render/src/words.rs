@@ -32,7 +32,7 @@ pub fn value_words(lang: Lang, param: &ParamText, value: &str) -> String {
 /// The state of a rule as a sentence. A rule with several values is told by its `value`.
 pub fn rule_sentence(title: &str, value: Option<&str>, is_on: bool, lang: Lang) -> String {
     match value {
-        Some(value) => text!(lang, "{title} is set to “{value}”.", "{title} 设为“{value}”。"),
+        Some(value) => text!(lang, "“{title}” is set to “{value}”.", "“{title}”设为“{value}”。"),
         None if is_on => text!(lang, "The rule “{title}” is on.", "规则“{title}”已开启。"),
         None => text!(lang, "The rule “{title}” is off.", "规则“{title}”已关闭。"),
     }

@@ -24,7 +24,7 @@ export default [
     async run(tab) {
       await open(tab, "paxos.first?q2=all", STORY);
       await tab.find(".crumb .alarm");
-      assert.match(await tab.text(".changed-rule"), /^Phase 2 quorum is set to “all/);
+      assert.match(await tab.text(".changed-rule"), /^“Phase 2 quorum” is set to “all/);
       await tab.click(".crumb .pick");
       await tab.click(button("Restore the original"));
       await tab.until("the author's run", () => !document.querySelector(".crumb .alarm"));
