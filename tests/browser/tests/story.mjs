@@ -83,6 +83,13 @@ export default [
       // It opens at the step that the rule forbids. Buttons and arrow keys lead to the others.
       const isAtRule = () => document.querySelector(".told-note.broken").textContent.includes("Adopt the accepted value");
       await tab.until("the rule's step", isAtRule);
+      const [heading, text] = await tab.evaluate(() =>
+        [...document.querySelectorAll(".told-note.broken :is(h2, p) > span")].map((span) => {
+          const { fontSize, fontWeight } = getComputedStyle(span);
+          return { fontSize, fontWeight };
+        }),
+      );
+      assert.deepEqual(heading, { fontSize: text.fontSize, fontWeight: "700" });
       await tab.click(button("Previous step"));
       await tab.until("the step before", () => document.querySelector(".told-note.broken .nav b").textContent === "2 of 4");
       await tab.press("ArrowRight");

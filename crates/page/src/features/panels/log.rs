@@ -60,7 +60,7 @@ pub fn list(ui: &UiContext, page: &LogPage, applied: u32, rows: Html) -> Html {
         <section class="log" aria-labelledby="log-title">
             <h2 id="log-title">
                 { ui.t(strings::LOG) }
-                <span>{ format!("{applied} / {}", page.total) }</span>
+                <span class="aside">{ format!("{applied} / {}", page.total) }</span>
             </h2>
             <div
                 class="scroll" data-scroll="y" tabindex="0" role="group"

@@ -54,7 +54,7 @@ pub fn load(load: &Load) -> Html {
             { selected_card(load) }
             <h2 id="load-title">
                 { ui.t(words::LOAD) }
-                <span class="unit">{ ui.t(unit) }</span>
+                <span class="aside">{ ui.t(unit) }</span>
             </h2>
             <ul class={classes!("bars", scale.serves.then_some("serves"))}>{ for rows }</ul>
             <p class="foot">{ foot(load, left_out) }</p>
