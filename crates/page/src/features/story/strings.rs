@@ -39,6 +39,7 @@ words! {
         "暂时还没有。播放时，选举、故障、提交和响应会显示在这里。";
     FIX_RULES: "Turn the rules back on", "重新启用这些规则";
     FIX_RULE: "Turn the rule back on", "重新启用规则";
+    COMPARE_RULES: "Compare with the rules on", "与启用这些规则时对比";
     COMPARE_RULE: "Compare with the rule on", "与启用规则时对比";
     BACK_TO_VIOLATION: "Back to the violation", "回到违反处";
     STEP_BACK: "Previous step", "上一步";

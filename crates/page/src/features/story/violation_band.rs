@@ -174,12 +174,13 @@ fn fix_button(context: &RenderContext, violation: &ViolationStory) -> Html {
 
 /// The button that puts a run with every rule on beside this one, if that prevents the violation.
 fn compare(context: &RenderContext, violation: &ViolationStory) -> Html {
-    let RenderContext { ui, model, .. } = *context;
+    let RenderContext { ui, model, run, .. } = *context;
     let has_room = model.runs.len() == 1;
+    let broken = run.cluster.rules_off(&run.scenario.params).count();
     html! {
         if ui.editable && has_room && violation.is_mended_by_rules {
             <button type="button" onclick={ui.on_click(EditMsg::RulesCompared)}>
-                { ui.t(words::COMPARE_RULE) }
+                { ui.t(if broken == 1 { words::COMPARE_RULE } else { words::COMPARE_RULES }) }
             </button>
         }
     }
