@@ -119,6 +119,13 @@ fn every_other_protocol_shows_the_state_that_its_story_is_about() {
 }
 
 #[test]
+fn a_commit_that_only_a_byzantine_node_knows_of_is_unknown_to_honest_ones() {
+    let mark = |link, us| stage(link, us).pop().expect("a mark");
+    assert_eq!(mark("raft.first", 70_000), "👁 committed, but no live node knows");
+    assert_eq!(mark("pbft.three", 55_000), "👁 committed, but no live honest node knows");
+}
+
+#[test]
 fn a_rejection_fills_no_socket() {
     let player = finished(&open("paxos.duel"));
     let mut given_up = 0;

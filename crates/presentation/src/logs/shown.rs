@@ -56,7 +56,7 @@ fn cell(found: &table::Cell, is_void: bool) -> Cell {
 }
 
 /// The one thing that matters most: the first index with a violation, or else the last committed
-/// entry if no running server knows that it is committed.
+/// entry if no honest running server knows that it is committed.
 fn mark(table: &LogTable, slot: Slot) -> Option<ShownMark> {
     let logs = &table.logs;
     for index in logs.folded() + 1..=logs.longest().max(logs.committed) {
@@ -69,7 +69,11 @@ fn mark(table: &LogTable, slot: Slot) -> Option<ShownMark> {
     if honest(table).any(|server| server.is_up && table.known(server) >= index) {
         return None;
     }
-    let text = localized!("committed, but no live node knows", "已提交，但存活节点都不知道");
+    let text = if table.byzantine.nodes.is_empty() {
+        localized!("committed, but no live node knows", "已提交，但存活节点都不知道")
+    } else {
+        localized!("committed, but no live honest node knows", "已提交，但存活的诚实节点都不知道")
+    };
     let holders = cells(table, slot, index, &|cell| cell.entry.is_committed);
     (!holders.is_empty()).then(|| ShownMark::new(text, holders))
 }
