@@ -24,7 +24,7 @@ use splitbrain_placement::software::Software;
 use crate::error::{at_line, of_list};
 use crate::file::comments::without_comments;
 use crate::file::embedded::{Doubt, Excerpt};
-use crate::file::header::is_header;
+use crate::file::header::{is_header, title_error};
 use crate::file::pool::Pool;
 use crate::file::unmodeled::Unmodeled;
 
@@ -190,7 +190,8 @@ fn parse(text: &str, name: Option<&str>) -> Result<ServerFile, LocalizedText> {
         let servers = twemproxy::servers(&pool)?;
         return Ok(ServerFile { servers, source: Source::Twemproxy(pool) });
     }
-    let file = read_list(text, name)?;
+    let text = plain_text(text)?;
+    let file = read_list(&text, name).map_err(|error| title_error(&text).unwrap_or(error))?;
     shape::check(&file.servers, matches!(file.source, Source::List(Layout::Table { .. })))?;
     Ok(file)
 }
@@ -225,23 +226,23 @@ fn lists_inside(text: &str) -> Vec<embedded::List> {
     }
 }
 
-/// Reads a text that is a list, or else the list inside it that has this name or is the longest.
+/// Reads a text without comments as a list, or else the list inside it that has this name or is the
+/// longest.
 fn read_list(text: &str, name: Option<&str>) -> Result<ServerFile, LocalizedText> {
-    let text = plain_text(text)?;
-    let error = match read_servers(&text) {
+    let error = match read_servers(text) {
         Ok((servers, layout)) => return Ok(ServerFile { servers, source: Source::List(layout) }),
         Err(error) => error,
     };
-    if !may_embed(&text, &error) {
+    if !may_embed(text, &error) {
         return Err(of_list(error));
     }
-    let failed = failed_line(&text, &error);
+    let failed = failed_line(text, &error);
     let is_setting = is_setting(failed);
     let is_item = !is_setting
         && !failed.contains(") \"")
         && !failed.split(": ").nth(1).is_some_and(|value| value.starts_with(char::is_alphabetic))
         && failed.split(' ').filter(|word| word.contains(':')).count() < 2;
-    match embedded::find(&text, name) {
+    match embedded::find(text, name) {
         Ok(Some((servers, excerpt))) => {
             server::check_all(&servers)?;
             Ok(ServerFile { servers, source: Source::Embedded(excerpt) })

@@ -131,6 +131,23 @@ fn what_may_be_misread_is_refused_with_its_line() {
 }
 
 #[test]
+fn a_title_above_a_table_is_named_as_the_mistake() {
+    let error = |text: &str| ServerFile::read(&expanded(text), None).err().map(|it| it.en);
+    for (above, first, header) in [
+        ("Caches\n", 1, 2),
+        ("Our caches,\n,\n", 1, 3),
+        ("# exported\nCaches (prod)\n\n", 2, 4),
+        ("sep=,\nCaches:\n", 2, 3),
+    ] {
+        let cause = format!("the table's header is in line {header}: delete what stands above it");
+        let text = format!("{above}endpoint,weight\n$1,1\n$2,2");
+        assert_eq!(error(&text), Some(format!("line {first}: {cause}")), "{above}");
+    }
+    let weight = "line 3: \"x\" is not a weight: expected a positive integer";
+    assert_eq!(error("sep=,\nendpoint,weight\n$1,x").as_deref(), Some(weight));
+}
+
+#[test]
 fn what_a_link_holds_has_the_same_servers() {
     for text in [
         "p:\n servers:\n - /run/a:2\n - /run/b:1 b\n - ::1:80:1 \"c,d\"",
