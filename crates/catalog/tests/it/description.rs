@@ -122,7 +122,7 @@ fn every_other_protocol_shows_the_state_that_its_story_is_about() {
 fn a_commit_that_only_a_byzantine_node_knows_of_is_unknown_to_honest_ones() {
     let mark = |link, us| stage(link, us).pop().expect("a mark");
     assert_eq!(mark("raft.first", 70_000), "👁 committed, but no live node knows");
-    assert_eq!(mark("pbft.three", 55_000), "👁 committed, but no live honest node knows");
+    assert_eq!(mark("pbft.three", 55_000), "👁 committed; no live honest node knows");
 }
 
 #[test]

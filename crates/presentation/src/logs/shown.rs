@@ -72,7 +72,7 @@ fn mark(table: &LogTable, slot: Slot) -> Option<ShownMark> {
     let text = if table.byzantine.nodes.is_empty() {
         localized!("committed, but no live node knows", "已提交，但存活节点都不知道")
     } else {
-        localized!("committed, but no live honest node knows", "已提交，但存活的诚实节点都不知道")
+        localized!("committed; no live honest node knows", "已提交，但存活的诚实节点都不知道")
     };
     let holders = cells(table, slot, index, &|cell| cell.entry.is_committed);
     (!holders.is_empty()).then(|| ShownMark::new(text, holders))
