@@ -24,7 +24,7 @@ const FIGURES = [
   "swim.first", "disks.first", "own.kafka",
 ];
 const HEAVIEST_FIGURE_MAX = 969_000;
-const SHARED_RUN_MAX = 547_000;
+const SHARED_RUN_MAX = 546_000;
 const INTERPRETER_MAX = 69_500;
 const FIRST_DOWNLOAD = /^(page|boot|styles)-|\.html$/;
 const kb = (bytes) => `${(bytes / 1000).toFixed(1)} KB`.padStart(10);
