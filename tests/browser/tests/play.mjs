@@ -1,6 +1,7 @@
 // Time: play, pause, step, rewind, seek, and no work at rest.
 import assert from "node:assert/strict";
 import { button, open, openTab, PAUSE, reach, simulated, state } from "../acts.mjs";
+import { BASE } from "../server.mjs";
 
 const REST_FRAMES = 45;
 /** Accepting needs everybody and one is down: it never ends. Some 300,000 events. */
@@ -125,15 +126,28 @@ export default [
     ownPage: true,
     firefox: "slow",
     async run(tab) {
-      await open(tab, LONG);
-      const { events, until } = await state(tab);
-      assert.ok(events > 200_000, `${events} events`);
-      for (const share of [0.9, 0.1, 0.618, 0.236, 0.99, 0.5, 0.05]) {
-        const time = Math.round(until * share);
-        await tab.evaluate((us) => window.splitbrain.seek(us), time);
-        assert.equal((await state(tab)).time, time);
-      }
+      // Not `open`, which waits for the end of the simulation.
+      await tab.goto(`${BASE}?ui=full#${LONG}`);
+      await tab.until("the first events", () => window.splitbrain?.getState()?.events > 1_000);
+      // One task seeks and reads, so that the simulation can't go on in between.
+      const seek = (share) =>
+        tab.evaluate((share) => {
+          const target = Math.round(window.splitbrain.getState().simulated * share);
+          window.splitbrain.seek(target);
+          return { ...window.splitbrain.getState(), target };
+        }, share);
+      const early = await seek(0.5);
+      assert.ok(early.simulated < early.until, "the simulation is under way");
+      assert.equal(early.time, early.target);
+
       await simulated(tab);
+      const { events, time } = await state(tab);
+      assert.ok(events > 200_000, `${events} events`);
+      assert.equal(time, early.target, "the playhead stays where it was put");
+      for (const share of [0.9, 0.1, 0.618, 0.236, 0.99, 0.5, 0.05]) {
+        const { time, target } = await seek(share);
+        assert.equal(time, target);
+      }
     },
   },
 ];
