@@ -43,8 +43,6 @@
 //! The [`Player`](presentation::player::Player) also has the run's events, messages and states.
 //! To search every schedule instead of playing one, use [`catalog::model_check()`].
 
-#[doc(hidden)]
-pub use splitbrain_base::chunk;
 pub use splitbrain_base::lang;
 pub use splitbrain_catalog as catalog;
 pub use splitbrain_experiment as experiment;
@@ -71,7 +69,5 @@ pub mod scenario {
 pub mod presentation {
     pub use splitbrain_import::history::view as imported_history;
     pub use splitbrain_import::trace::view as imported_trace;
-    #[doc(hidden)]
-    pub use splitbrain_layout as layout;
     pub use splitbrain_presentation::*;
 }

@@ -11,13 +11,13 @@ use splitbrain::catalog;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::export::Format;
 use splitbrain::presentation::imported_trace::ImportedTracePlayer;
-use splitbrain::presentation::layout::Size;
-use splitbrain::presentation::layout::axes::{Axes, View};
-use splitbrain::presentation::layout::diagram::{self, Highlight};
 use splitbrain::presentation::player::Player;
 use splitbrain::scenario::imported_trace::Source;
 use splitbrain::scenario::link;
 use splitbrain::sim::time::Time;
+use splitbrain_layout::Size;
+use splitbrain_layout::axes::{Axes, View};
+use splitbrain_layout::diagram::{self, Highlight};
 
 /// Two proposers that never agree, because one of the acceptors that all have to accept is down.
 const ENDLESS: &str = "paxos?p=2&n=5&q2=all&until=1000000000&q=0-0-blue.0-1-green&f=1c6";

@@ -14,10 +14,9 @@ use splitbrain_placement::node_list;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::search_job::{Budget, JobRequest, Report};
 use splitbrain_scenario::file::{self, faults};
-use splitbrain_scenario::image_metadata;
-use splitbrain_scenario::internal::text as scenario_text;
 use splitbrain_scenario::link::{self, compressed};
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_scenario::{image_metadata, text as scenario_text};
 use splitbrain_script::lexer;
 use splitbrain_sim::time::Time;
 

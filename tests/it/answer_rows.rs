@@ -10,10 +10,10 @@ mod thorough {
     use splitbrain::sim::fault::{Fault, TimedFault};
     use splitbrain::sim::time::Time;
     use splitbrain_base::lang::Lang;
-    use splitbrain_presentation::internal::narration::{
-        Answer, Emphasis, Row, client_requests, noticed_violation,
-    };
     use splitbrain_presentation::lanes::Clients;
+    use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row};
+    use splitbrain_presentation::narration::noticed::noticed_violation;
+    use splitbrain_presentation::narration::requests::client_requests;
     use splitbrain_presentation::player::Player;
     use splitbrain_presentation::remark::RemarkKind;
     use splitbrain_render::run::Run;

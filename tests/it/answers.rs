@@ -10,11 +10,12 @@ mod thorough {
     use splitbrain::sim::protocol::NodeId;
     use splitbrain_base::lang::Lang;
     use splitbrain_judge::operation::Action;
-    use splitbrain_presentation::internal::ledger::Request;
-    use splitbrain_presentation::internal::narration::{
-        Absence, RequestFate, Standing, Tally, client_requests, fate, tallies,
-    };
+    use splitbrain_presentation::ledger::Request;
     use splitbrain_presentation::narration::Note;
+    use splitbrain_presentation::narration::answer::{RequestFate, fate};
+    use splitbrain_presentation::narration::counts::{Absence, Standing, Tally};
+    use splitbrain_presentation::narration::highlights::counts::tallies;
+    use splitbrain_presentation::narration::requests::client_requests;
     use splitbrain_presentation::player::{
         EventCategory, MessageEnd, MessageView, Moment, Player, Status,
     };
@@ -50,7 +51,7 @@ mod thorough {
         for seed in 0..8 {
             let built_in = catalog::PROTOCOLS.iter().filter(|info| info.id != "own");
             scenarios.extend(built_in.map(|it| generate::scenario(seed, &generate::anything(it))));
-            for (index, sandbox) in catalog::internal::sandboxes().iter().enumerate() {
+            for (index, sandbox) in catalog::sandboxes::sandboxes().iter().enumerate() {
                 let mut chance = Chance::new(7_000 + seed * 100 + index as u64);
                 scenarios.push(with_fault((sandbox.start)(), &mut chance));
             }

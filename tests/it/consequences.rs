@@ -9,7 +9,7 @@ use splitbrain::sim::protocol::NodeId;
 use splitbrain::sim::time::Time;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_presentation::history::ClientAct;
-use splitbrain_presentation::internal::narration::{
+use splitbrain_presentation::narration::consequence::{
     Consequence, Difference, Observation, Observed,
 };
 use splitbrain_presentation::player::{Moment, Player, Verdict};
@@ -171,7 +171,7 @@ mod thorough {
     fn every_topic_works_on_a_slower_network_or_says_that_its_timeouts_are_too_short() {
         // The other topics retry until they succeed.
         let limits_ms = [("generals", 20), ("storm", 40)];
-        for sandbox in catalog::internal::sandboxes() {
+        for sandbox in catalog::sandboxes::sandboxes() {
             let limit = limits_ms.iter().find(|(name, _)| *name == sandbox.name);
             for ms in [1, 5, 17, 20, 30, 40, 60, 150] {
                 let link = format!("{}?net=f{ms}000&until=8000", sandbox.name);
@@ -196,7 +196,7 @@ mod thorough {
         for seed in 0..12 {
             let generated = |info| generate::scenario(seed, &generate::anything(info));
             scenarios.extend(catalog::PROTOCOLS.iter().map(generated));
-            for (index, sandbox) in catalog::internal::sandboxes().iter().enumerate() {
+            for (index, sandbox) in catalog::sandboxes::sandboxes().iter().enumerate() {
                 let mut chance = Chance::new(seed * 100 + index as u64);
                 scenarios.push(with_fault((sandbox.start)(), &mut chance));
             }

@@ -80,7 +80,6 @@ mod answers;
 mod consequences;
 mod errors;
 mod explanations;
-mod former_names;
 mod library;
 mod one_folder;
 mod tidy;

@@ -8,8 +8,7 @@ use regex_lite::Regex;
 
 /// The orphan rule keeps a protocol's view and stories in its crate. These are their files; all
 /// others are the protocol itself.
-const VIEW_FILES: &[&str] =
-    &["view", "stories", "story_file", "facts", "listing", "deprecated", "lessons"];
+const VIEW_FILES: &[&str] = &["view", "stories", "story_file", "facts", "listing", "lessons"];
 /// These word a script's violations, because its released `Finding` can hold only a text.
 const WORD_VIOLATIONS: [&str; 2] = ["own::history", "own::wording"];
 /// What a protocol itself must not know: how it is shown, and how time passes.
@@ -23,19 +22,6 @@ const NOT_FOR_PROTOCOLS: &[&str] = &[
 
 /// From the lowest.
 const PAGE_LAYERS: [&str; 4] = ["state", "ui", "features", "shell"];
-/// A trait's methods cannot move to another module, and a protocol may override the deprecated ones
-/// of `ProtocolView`. These modules declare them and call them. Nor can a field of `Overview`, or a
-/// variant of `RingKeys`.
-const USE_DEPRECATED_VIEWS: [&str; 8] = [
-    "crates/layout/src::drag_preview",
-    "crates/presentation/src::ring_data",
-    "crates/presentation/src::diagram::overview",
-    "crates/presentation/src::protocol_view",
-    "crates/presentation/src::dyn_protocol::optional_views",
-    "crates/presentation/src::dyn_protocol::view",
-    "crates/presentation/src::measures",
-    "crates/presentation/src::playback",
-];
 
 /// The modules of the narration that may look into a text: for highlighting and roles, for
 /// capitals and spaces around a word, and for the markers in users' stories.
@@ -99,29 +85,6 @@ fn no_layer_of_the_page_imports_from_a_higher_one() {
     report("against the page's layers", &wrong);
 }
 
-/// The compiler warns of each call to a deprecated item, so it is enough that nothing silences it.
-#[test]
-fn superseded_items_stay_in_the_deprecated_module() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        let module = module_of(&source);
-        if !is_deprecated(&module) && !USE_DEPRECATED_VIEWS.contains(&module.as_str()) {
-            let lines = deprecated_uses(&source.code).into_iter();
-            wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
-        }
-    }
-    report("deprecated items declared or used outside of `deprecated`", &wrong);
-}
-
-#[test]
-fn only_a_re_export_may_name_a_deprecated_item() {
-    let released = "mod deprecated;\n#[expect(deprecated)]\npub use crate::deprecated::old;";
-    assert!(deprecated_uses(released).is_empty());
-    assert_eq!(deprecated_uses("#[deprecated]\npub fn old() {}"), [1]);
-    assert_eq!(deprecated_uses("#[allow(deprecated)]\nfn new() { old() }"), [1]);
-    assert_eq!(deprecated_uses("fn new() {\n    crate::deprecated::helper()\n}"), [2]);
-}
-
 /// Rewording a sentence must not change what code does with it.
 #[test]
 fn the_narration_does_not_take_its_own_text_apart() {
@@ -152,32 +115,6 @@ fn text_surgery(code: &str) -> Vec<usize> {
     let method = r"\.(contains|starts_with|ends_with|r?find|r?split|strip_|replace|trim_|match)";
     let call = Regex::new(&format!("{text}{method}")).expect("a pattern");
     call.find_iter(code).map(|found| code[..found.end()].lines().count()).collect()
-}
-
-/// A folder says what its code does, and not that it is newer than a release.
-#[test]
-fn internal_only_re_exports() {
-    let mut wrong = Vec::new();
-    for source in sources() {
-        let module = module_of(&source);
-        let path: Vec<&str> = module.split("::").skip(1).collect();
-        let is_wrong = match path[..] {
-            ["internal"] => !only_re_exports(&source.code),
-            _ => path.contains(&"internal") || source.code.contains(" crate::internal"),
-        };
-        if is_wrong {
-            wrong.push(source.path.display().to_string());
-        }
-    }
-    report("code in `internal`, or imports from the crate's own `internal`", &wrong);
-}
-
-#[test]
-fn code_among_re_exports_is_found() {
-    assert!(only_re_exports("pub use a::{b, c};\npub mod d {\n    pub use crate::d::*;\n}\n"));
-    assert!(!only_re_exports("pub mod d;"));
-    assert!(!only_re_exports("pub use a::b;\npub fn c() {}"));
-    assert!(!only_re_exports("pub mod d {\n    pub const E: u8 = 1;\n}"));
 }
 
 #[test]
@@ -358,33 +295,6 @@ fn every_parameter_that_breaks_a_rule_is_named_beside_the_rule() {
     report("parameters that no numbered rule names", &wrong);
 }
 
-fn is_deprecated(module: &str) -> bool {
-    module.split("::").nth(1) == Some("deprecated")
-}
-
-/// Whether the code has only `pub use`, and modules in braces that group them.
-fn only_re_exports(code: &str) -> bool {
-    let item = Regex::new(r"pub use [^;]+;|pub mod \w+ \{|\}").expect("a pattern");
-    item.replace_all(code, "").trim().is_empty()
-}
-
-/// The numbers of the lines that say `deprecated` other than to declare or re-export that module.
-fn deprecated_uses(code: &str) -> Vec<usize> {
-    let lines: Vec<&str> = code.lines().map(str::trim).collect();
-    let is_re_export = |line: &str| line.starts_with("pub use crate::deprecated::");
-    let mut found = Vec::new();
-    for (index, line) in lines.iter().enumerate() {
-        let next = lines.get(index + 1).unwrap_or(&"");
-        let is_allowed = *line == "mod deprecated;"
-            || is_re_export(line)
-            || line.starts_with("#[expect(deprecated") && is_re_export(next);
-        if line.contains("deprecated") && !is_allowed {
-            found.push(index + 1);
-        }
-    }
-    found
-}
-
 /// The numbers of the lines with a function for one language, a tuple of both, or a `match` on the
 /// language that has Chinese in its arms.
 fn languages_apart(text: &str) -> Vec<usize> {
@@ -508,8 +418,7 @@ fn package_of(source: &Source) -> String {
     src.expect("inside src").display().to_string()
 }
 
-/// The modules that a file names, by their positions. Its tests don't count, nor do the deprecated
-/// items that it only re-exports.
+/// The modules that a file names, by their positions. Its tests don't count.
 fn imported(source: &Source, modules: &BTreeMap<String, usize>) -> Vec<usize> {
     let code = source.code.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default();
     let module_of_item = |path: String| {
@@ -517,9 +426,7 @@ fn imported(source: &Source, modules: &BTreeMap<String, usize>) -> Vec<usize> {
         let ends = path.match_indices("::").map(|(end, _)| end).chain([path.len()]);
         ends.filter_map(|end| modules.get(&path[..end])).last().copied()
     };
-    let mut paths = with_paths_below(code, imports(code));
-    paths.retain(|path| !path.starts_with("deprecated::"));
-    paths.into_iter().filter_map(module_of_item).collect()
+    with_paths_below(code, imports(code)).into_iter().filter_map(module_of_item).collect()
 }
 
 /// Adds the paths that begin with an imported module: `ring::update::f` after `use crate::ring`.
@@ -642,7 +549,7 @@ mod thorough {
             let is_below = ["crates/base", "crates/protocol-files"]
                 .iter()
                 .any(|it| source.path.starts_with(it));
-            if !is_deprecated(&module_of(&source)) && !is_below {
+            if !is_below {
                 let lines = languages_apart(&source.text).into_iter();
                 wrong.extend(lines.map(|line| format!("{}:{line}", source.path.display())));
             }

@@ -104,7 +104,6 @@ impl<T> Chunk<T> {
 ///     pub static FILES: Files = "files" of Files { read: file::read };
 /// }
 /// ```
-#[doc(hidden)]
 #[macro_export]
 macro_rules! chunk {
     ($(
@@ -139,7 +138,6 @@ macro_rules! chunk {
 
 // Defined twice because a `cfg` inside a macro would test the features of the calling crate.
 #[cfg(not(feature = "split"))]
-#[doc(hidden)]
 #[macro_export]
 macro_rules! chunk_part {
     (@file $file:literal) => {
@@ -153,7 +151,6 @@ macro_rules! chunk_part {
 }
 
 #[cfg(feature = "split")]
-#[doc(hidden)]
 #[macro_export]
 macro_rules! chunk_part {
     (@file $file:literal) => {{

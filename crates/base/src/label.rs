@@ -51,10 +51,9 @@ impl Display for Label {
 }
 
 /// Formats a [`Label`](crate::label::Label), with a format string for each field.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! label {
     ($first:literal $(, $field:literal)* $(,)?) => {
-        $crate::internal::Label::new(&format_args!($first))$(.with(&format_args!($field)))*
+        $crate::label::Label::new(&format_args!($first))$(.with(&format_args!($field)))*
     };
 }

@@ -5,11 +5,8 @@
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
-#[doc(hidden)]
 pub mod chunk;
-#[doc(hidden)]
-pub mod internal;
-mod label;
+pub mod label;
 pub mod lang;
 mod macros;
-mod text;
+pub mod prose;

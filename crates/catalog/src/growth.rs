@@ -2,7 +2,7 @@
 
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::settling::{MEMORY_EVENTS_MAX, settling};
-use splitbrain_scenario::internal::typed::has_late_inputs;
+use splitbrain_scenario::typed::has_late_inputs;
 use splitbrain_scenario::validate::{ScenarioError, TIME_MAX, ValidScenario};
 use splitbrain_sim::time::Time;
 

@@ -2,12 +2,12 @@
 
 use std::fmt::Display;
 
-use splitbrain_protocols::internal::listing::{SETTING_VALUES, TITLES, successor};
-use splitbrain_protocols::internal::sandboxes::TOPIC_TITLES;
+use splitbrain_protocols::listing::{SETTING_VALUES, TITLES, successor};
 use splitbrain_protocols::own::OwnProtocol;
+use splitbrain_protocols::own::stories::sandboxes::TOPIC_TITLES;
 use splitbrain_scenario::gallery::Gallery;
 use splitbrain_scenario::names::unabbreviated;
-use splitbrain_script::internal::similar;
+use splitbrain_script::spelling::similar;
 
 use crate::chunks::protocol_ids;
 use crate::sandboxes::is_sandbox_name;

@@ -3,10 +3,10 @@
 
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::StaticText;
-use splitbrain_protocols::internal::lessons::{Edit, LESSONS, LessonAction};
+use splitbrain_protocols::lessons::{Edit, LESSONS, LessonAction};
+use splitbrain_scenario::constants;
 use splitbrain_scenario::gallery::build;
-use splitbrain_scenario::internal::constants;
-use splitbrain_scenario::internal::sandboxes::listed;
+use splitbrain_scenario::sandboxes::listed;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::params::ParamSpec;
 use splitbrain_sim::time::Time;

@@ -9,16 +9,14 @@
 //! [`PROTOCOLS`] lists the protocols and [`entries`] their stories. [`model_check()`] searches for
 //! a violation.
 
-mod chunks;
-mod experiments;
-mod growth;
-mod hints;
-#[doc(hidden)]
-pub mod internal;
-mod lessons;
-mod sandboxes;
-mod scripts;
-mod snapshots;
+pub mod chunks;
+pub mod experiments;
+pub mod growth;
+pub mod hints;
+pub mod lessons;
+pub mod sandboxes;
+pub mod scripts;
+pub mod snapshots;
 
 use std::any::Any;
 
@@ -37,39 +35,37 @@ use splitbrain_presentation::violation_search::{self, SearchScope, ViolationSear
 use splitbrain_protocols::atomic_commit::paxos_commit::PaxosCommit;
 use splitbrain_protocols::atomic_commit::three_phase::ThreePhase;
 use splitbrain_protocols::atomic_commit::two_phase::TwoPhase;
+use splitbrain_protocols::atomic_commit::two_phase::stories::course::OTHERS_OF_COMMIT;
 use splitbrain_protocols::backup::PrimaryBackup;
 use splitbrain_protocols::chain::ChainReplication;
 use splitbrain_protocols::disks::Disks;
 use splitbrain_protocols::dynamo::Dynamo;
 use splitbrain_protocols::hash_ring::HashRing;
-use splitbrain_protocols::internal::course::{OTHERS_OF_COMMIT, OTHERS_OF_PAXOS, OTHERS_OF_RING};
-use splitbrain_protocols::internal::sandboxes::CURRENT_ENTRIES;
+use splitbrain_protocols::hash_ring::stories::course::OTHERS_OF_RING;
 use splitbrain_protocols::lock::DistributedLock;
 use splitbrain_protocols::multi_paxos::MultiPaxos;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_protocols::own::program::{MISTAKES, MISTAKES_PART};
 pub use splitbrain_protocols::own::stories as own_scripts;
+use splitbrain_protocols::own::stories::sandboxes::CURRENT_ENTRIES;
 use splitbrain_protocols::paxos::Paxos;
+use splitbrain_protocols::paxos::stories::course::OTHERS_OF_PAXOS;
 use splitbrain_protocols::pbft::Pbft;
 use splitbrain_protocols::raft::Raft;
 use splitbrain_protocols::register::QuorumRegister;
 use splitbrain_protocols::swim::Swim;
 use splitbrain_protocols::viewstamped::Viewstamped;
 use splitbrain_scenario::challenge::Challenge;
-use splitbrain_scenario::comparison;
-use splitbrain_scenario::file;
+use splitbrain_scenario::constants::CONSTANTS;
 use splitbrain_scenario::file::error::FileError;
 use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topic};
-use splitbrain_scenario::internal::constants::CONSTANTS;
-use splitbrain_scenario::internal::frozen;
-use splitbrain_scenario::internal::sandboxes as successors;
-use splitbrain_scenario::internal::writer_names::WriterNames;
 use splitbrain_scenario::link::error::LinkError;
 use splitbrain_scenario::link::{self, Decoded};
-use splitbrain_scenario::names;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
+use splitbrain_scenario::writer_names::WriterNames;
+use splitbrain_scenario::{comparison, file, frozen, names, sandboxes as successors};
 use splitbrain_sim::params::{ParamError, Params};
 use splitbrain_sim::protocol::{Configured, StateValue};
 use splitbrain_sim::scheduler::SimulationConfig;
@@ -418,7 +414,6 @@ pub fn validate(scenario: Scenario) -> Result<ValidScenario, ScenarioError> {
 }
 
 /// Validates an edited copy of `original`, which keeps the writer's names of its nodes.
-#[doc(hidden)]
 pub fn validate_edit(
     edited: Scenario,
     original: &ValidScenario,

@@ -2,7 +2,9 @@
 
 use splitbrain_base::chunk;
 use splitbrain_base::chunk::File;
-use splitbrain_protocols::internal::sandboxes::{SANDBOX_NAMES, SANDBOXES, Sandbox, TOPIC_NAMES};
+use splitbrain_protocols::own::stories::sandboxes::{
+    SANDBOX_NAMES, SANDBOXES, Sandbox, TOPIC_NAMES,
+};
 use splitbrain_scenario::names;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;

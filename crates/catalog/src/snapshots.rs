@@ -1,7 +1,7 @@
 //! Players that are read once, from the first event to the last.
 
 use splitbrain_presentation::comparison::Played;
-use splitbrain_presentation::internal::snapshots::playback_with_few_snapshots;
+use splitbrain_presentation::playback::snapshots::playback_with_few_snapshots;
 use splitbrain_scenario::comparison::{self, Part};
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
 

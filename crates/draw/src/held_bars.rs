@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::diagram::bars::{Bar, BarKind, BarLabel};
-use splitbrain_layout::internal::role_forms;
-use splitbrain_presentation::internal::holdings::{Held, holdings};
+use splitbrain_layout::diagram::role_forms::role_forms;
+use splitbrain_presentation::diagram::holdings::{Held, holdings};
 use splitbrain_presentation::player::{Hue, Moment, Player};
 use splitbrain_presentation::roles::RoleStyle;
 

@@ -4,8 +4,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Point;
+use splitbrain_layout::annotations::{Annotations, Crossing, Stroke, StrokeKind};
 use splitbrain_layout::axes::Axes;
-use splitbrain_layout::internal::{Annotations, Crossing, Stroke, StrokeKind, overlay_with};
+use splitbrain_layout::diagram::annotated::overlay_with;
 use splitbrain_layout::lane_bars::{self, BarEnd, OperationBar, ProofLine, Shown};
 use splitbrain_layout::lane_overlay::Overlay;
 use splitbrain_presentation::lanes::order::order;

@@ -2,9 +2,9 @@
 //! between bars. The scene places their labels.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::internal::marks::{MarkedNote, Marks, NoteMark};
 use splitbrain_presentation::lanes::HeldSpan;
 use splitbrain_presentation::player::{MessageEnd, MessageView};
+use splitbrain_presentation::script::marks::{MarkedNote, Marks, NoteMark};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::Point;
@@ -25,7 +25,6 @@ const ARROWS_APART: f64 = 44.0;
 const ARROW_INSET: f64 = 8.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Annotations {
     /// In order of appearance.
     pub strokes: Vec<Stroke>,
@@ -36,7 +35,6 @@ pub struct Annotations {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Stroke {
     pub kind: StrokeKind,
     pub points: Vec<Point>,
@@ -48,7 +46,6 @@ pub struct Stroke {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StrokeKind {
     Cut,
     Interval,
@@ -58,7 +55,6 @@ pub enum StrokeKind {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Crossing {
     /// Sent before the cut, and not received before it.
     InFlight,

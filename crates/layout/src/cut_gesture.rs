@@ -2,10 +2,6 @@
 
 use crate::Point;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::cut_gesture::{Cut, cut_by};
-
 /// Whether two line segments cross.
 pub fn segments_cross(p: Point, q: Point, a: Point, b: Point) -> bool {
     let apart = |x: f64, y: f64| (x > 0.0) != (y > 0.0);

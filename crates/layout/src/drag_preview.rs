@@ -1,6 +1,6 @@
 //! The preview while a point of the ring is dragged: the new ring, and the keys that would move.
 
-use splitbrain_presentation::ring_data::{RingKeys, RingPicture, RingPoint};
+use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::Point;
@@ -49,9 +49,7 @@ impl Plan {
         picture.points.iter().position(|point| self.is(point))
     }
 
-    /// Previews the move: the resulting ring, and how many keys change owner. For a key density the
-    /// count is an estimate, which assigns each slot by its midpoint.
-    #[expect(deprecated, reason = "a program may still pass densities")]
+    /// Previews the move: the resulting ring, and how many keys change owner.
     pub fn outcome(&self, picture: &RingPicture) -> Outcome {
         let mut planned = picture.clone();
         for point in &mut planned.points {
@@ -65,26 +63,12 @@ impl Plan {
         let owner =
             |points: &[RingPoint], place| points.get(owner_index(points, place)).map(|p| p.owner);
         let (mut moved, mut keys) = (0, 0);
-        match &mut planned.keys {
-            RingKeys::Each(marks) => {
-                for mark in marks {
-                    let new = owner(points, mark.position).unwrap_or(mark.owner);
-                    mark.moved = new != mark.owner;
-                    mark.owner = new;
-                    moved += u64::from(mark.moved);
-                    keys += 1;
-                }
-            }
-            RingKeys::Density(slots) => {
-                let width = (1_u64 << 32) / slots.len().max(1) as u64;
-                for (index, (all, moved_in_slot)) in slots.iter_mut().enumerate() {
-                    let middle = (index as u64 * width + width / 2) as u32;
-                    let moves = owner(points, middle) != owner(&picture.points, middle);
-                    *moved_in_slot = if moves { *all } else { 0 };
-                    moved += u64::from(*moved_in_slot);
-                    keys += u64::from(*all);
-                }
-            }
+        for mark in &mut planned.keys {
+            let new = owner(points, mark.position).unwrap_or(mark.owner);
+            mark.moved = new != mark.owner;
+            mark.owner = new;
+            moved += u64::from(mark.moved);
+            keys += 1;
         }
         Outcome { picture: planned, moved, keys }
     }
@@ -119,7 +103,7 @@ mod tests {
 
     const EIGHTH: u32 = 1 << 29;
 
-    fn picture(keys: RingKeys) -> RingPicture {
+    fn picture(keys: Vec<KeyMark>) -> RingPicture {
         let point = |eighth: u32, owner, number| RingPoint {
             position: eighth * EIGHTH,
             owner: NodeId(owner),
@@ -147,12 +131,12 @@ mod tests {
             moved: true,
         };
         let keys = vec![key(EIGHTH, 0), key(2 * EIGHTH, 1), key(3 * EIGHTH, 1), key(4 * EIGHTH, 0)];
-        let picture = picture(RingKeys::Each(keys));
+        let picture = picture(keys);
         let plan = Plan::of(&picture, 1).expect("a point that can be moved");
         assert_eq!(plan.outcome(&picture).moved, 0, "it is where it was");
         let outcome = plan.at(2 * EIGHTH).outcome(&picture);
         assert_eq!((outcome.moved, outcome.keys), (1, 4));
-        let RingKeys::Each(marks) = &outcome.picture.keys else { panic!("keys one by one") };
+        let marks = &outcome.picture.keys;
         assert_eq!((marks[2].owner, marks[2].moved), (NodeId(0), true), "to the next point");
         assert!(outcome.picture.points.is_sorted_by_key(|point| point.position));
         assert_eq!(outcome.picture.points.iter().filter(|point| point.fresh).count(), 1);
@@ -163,17 +147,9 @@ mod tests {
     }
 
     #[test]
-    #[expect(deprecated, reason = "a program may still pass densities")]
-    fn densities_tell_about_how_many() {
-        let picture = picture(RingKeys::Density(vec![(10, 3); 64]));
-        let outcome = Plan::of(&picture, 1).expect("a point").at(2 * EIGHTH).outcome(&picture);
-        assert_eq!((outcome.moved, outcome.keys), (80, 640));
-    }
-
-    #[test]
     fn a_grip_is_near_a_point_on_the_band() {
         let map = RingMap::new(Size::new(800.0, 500.0));
-        let picture = picture(RingKeys::Each(Vec::new()));
+        let picture = picture(Vec::new());
         let on = map.place(3.0 / 8.0, map.radius + 3.0);
         assert_eq!(grip(&map, &picture, on, GRIP_PX), Some(1));
         assert_eq!(grip(&map, &picture, map.place(0.5, map.radius), GRIP_PX), None);

@@ -4,24 +4,15 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::verdict::{Precedence, Reason};
-use splitbrain_presentation::lanes::{ClientOperation, HeldSpan, Lanes, OperationEnd, value_text};
+use splitbrain_presentation::lanes::{ClientOperation, Lanes, OperationEnd, value_text};
 use splitbrain_sim::time::Time;
 
 use crate::axes::Axes;
 use crate::diagram::bars::BAR_HALF;
-use crate::font::Font;
-use crate::label_placer::{Anchor, Label};
+use crate::label_placer::Label;
 use crate::lane_crowd::{bands, is_crowded};
 use crate::{Point, Rect};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::lane_bars::draw;
-
-const HELD_HALF: f64 = 5.0;
-const LABELLED_HALF: f64 = 9.0;
-/// Operations are set as code.
-const FONT: Font = Font::system(12.0);
 const WIDTH_MIN: f64 = 3.0;
 /// The number of values that have a colour of their own. All others are grey.
 pub const COLOURS: usize = 5;
@@ -257,76 +248,6 @@ pub(crate) fn update_text(update: Update) -> String {
         Update::Add(addend) => format!("+{addend}"),
         Update::Swap { from, to } => format!(" {from}⇄{to}"),
     }
-}
-
-/// Places a bar's label inside it if it fits, and otherwise after its end; the flag is true for
-/// inside. Where time runs down, only the inside is tried.
-pub(crate) fn label(axes: &Axes, text: &str, rect: &Rect, end: f64) -> (Option<Label>, bool) {
-    let width = FONT.width(text);
-    let middle = rect.top + rect.height() / 2.0 + 4.0;
-    if axes.down {
-        let at = Point::new(rect.left + rect.width() / 2.0, rect.top + 14.0);
-        let fits = rect.height() >= 18.0 && width <= rect.width() + 8.0;
-        return (fits.then(|| Label::in_font(text, at, Anchor::Middle, FONT)), true);
-    }
-    if width + 18.0 <= rect.width() {
-        let left = behind_breaks(axes, rect.left + 14.0, width);
-        let label = Label::in_font(text, Point::new(left, middle), Anchor::Start, FONT);
-        return ((left + width <= rect.right).then_some(label), true);
-    }
-    let fits = end + width + 6.0 <= axes.end;
-    let at = Point::new(rect.right + 4.0, middle);
-    (fits.then(|| Label::in_font(text, at, Anchor::Start, FONT)), false)
-}
-
-/// Moves the left edge of a text past each axis break that would cut through it.
-fn behind_breaks(axes: &Axes, left: f64, width: f64) -> f64 {
-    let breaks = axes.breaks(Lang::En).into_iter();
-    breaks.fold(
-        left,
-        |left, (from, to, _)| {
-            if left < to && left + width > from { to + 6.0 } else { left }
-        },
-    )
-}
-
-pub(crate) fn held_bar(
-    axes: &Axes,
-    shown: &Shown,
-    palette: &Palette,
-    span: &HeldSpan,
-) -> Option<HeldBar> {
-    let is_known = |time: &Time| shown.until.is_none_or(|until| *time <= until);
-    if !is_known(&span.from.time) {
-        return None;
-    }
-    // What has not ended yet goes on under the playhead.
-    let to = span.end().filter(is_known).map_or(axes.end, |to| axes.along(to)).min(axes.end);
-    let from = axes.along(span.from.time).max(axes.start);
-    if to <= from {
-        return None;
-    }
-    let lane = axes.across(span.node.index());
-    let text = span.holding.text.get(shown.lang);
-    let is_labelled = shown.lanes.is_named(span);
-    let half = if is_labelled { LABELLED_HALF } else { HELD_HALF };
-    let half = half.min(axes.lane_gap() * 0.3);
-    let rect = axes.rect((from, to), (lane - half, lane + half));
-    let label = match span.holding.term {
-        // Beside its bar, the text would stand on the next term. Its number alone may fit.
-        Some(term) => {
-            let labels = [text, &term.to_string()].map(|text| label(axes, text, &rect, to));
-            labels.into_iter().find(|(label, is_inside)| *is_inside && label.is_some())
-        }
-        None => is_labelled.then(|| label(axes, text, &rect, to)),
-    };
-    Some(HeldBar {
-        rect,
-        colour: palette.colour(span.holding.value),
-        term: span.holding.term,
-        is_belief: span.holding.is_belief,
-        label: label.and_then(|(label, _)| label),
-    })
 }
 
 /// The proof of a violation as lines: the two real-time precedences that contradict each other.

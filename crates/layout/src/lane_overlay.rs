@@ -3,8 +3,8 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::operation::Action;
-use splitbrain_presentation::internal::notation::ShortHolding;
 use splitbrain_presentation::lanes::{ClientOperation, HeldSpan, Lanes, OperationEnd};
+use splitbrain_presentation::notation::ShortHolding;
 use splitbrain_presentation::player::{EventCategory, Mark};
 
 use crate::axes::Axes;

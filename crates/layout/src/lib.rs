@@ -8,37 +8,24 @@
 //! Transcendental functions come from `libm`. Those of `std` differ between platforms in the last
 //! bit, and a picture must have the same bytes natively and in WebAssembly.
 
-mod annotations;
+pub mod annotations;
 pub mod axes;
-mod byzantine_line;
-pub mod cluster;
+pub mod byzantine_line;
 pub mod cut_gesture;
-mod deprecated;
 pub mod diagram;
 pub mod drag_preview;
-mod font;
+pub mod font;
 pub mod grid;
 pub mod history;
-#[doc(hidden)]
-pub mod internal;
 pub mod label_placer;
 pub mod lane_bars;
 pub mod lane_crowd;
 pub mod lane_order;
 pub mod lane_overlay;
-mod message_hue;
+pub mod message_hue;
 pub mod plots;
 pub mod ring;
 pub mod side_row;
-pub mod stage;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::ring_nodes;
-#[doc(hidden)]
-pub use crate::deprecated::{cluster_map, log_rows, messages, partition_line, stripe};
-#[doc(hidden)]
-pub use crate::deprecated::{ring_buckets, ring_keys, ring_moves, ring_slices};
 
 use crate::font::Font;
 
@@ -149,11 +136,6 @@ impl Rect {
             && self.right <= outer.right
             && self.top >= outer.top
             && self.bottom <= outer.bottom
-    }
-
-    /// Returns whether a point lies inside this rectangle or on its edge.
-    pub(crate) fn holds(&self, at: Point) -> bool {
-        Rect::around(at, 0.0, 0.0).is_inside(self)
     }
 
     pub fn width(&self) -> f64 {

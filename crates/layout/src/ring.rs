@@ -4,9 +4,6 @@ pub use splitbrain_presentation::ring_data::{OWNER_HUES, OwnerStyle, dress};
 use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::ring::keys_in;
 use crate::{Point, Rect, Size};
 
 /// The most points drawn individually.
@@ -173,7 +170,6 @@ fn arc(points: &[RingPoint], index: usize, point: RingPoint) -> Arc {
 
 #[cfg(test)]
 pub(crate) mod tests {
-    use splitbrain_presentation::ring_data::RingKeys;
 
     use super::*;
 
@@ -183,7 +179,7 @@ pub(crate) mod tests {
             disagreeing: Vec::new(),
             has_points: true,
             points,
-            keys: RingKeys::Each(Vec::new()),
+            keys: Vec::new(),
             members: Vec::new(),
             bound_keys: None,
             change: None,

@@ -11,11 +11,8 @@ pub mod algorithm;
 pub mod anchor;
 pub mod bounded;
 pub mod compare;
-mod deprecated;
 pub mod error;
 pub mod hash;
-#[doc(hidden)]
-pub mod internal;
 pub mod jump;
 pub mod ketama;
 pub mod maglev;
@@ -23,7 +20,8 @@ pub mod node_list;
 pub mod rendezvous;
 pub mod ring;
 pub mod ring_index;
-mod router;
+#[doc(hidden)]
+pub mod router;
 pub mod software;
 
 pub use crate::algorithm::{Algorithm, Placed, Placer};

@@ -10,7 +10,6 @@ const NGINX_TRIES: usize = 21;
 
 /// The settings of a client or proxy that decide where keys go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Routing {
     /// The software, with its hash of keys.
     pub software: Software,

@@ -24,9 +24,7 @@ pub struct ClusterInfo {
     /// Nodes that accept requests, and the kinds of requests.
     pub askable: Vec<NodeId>,
     pub requests: Vec<RequestForm>,
-    /// The translations of the labels of state rows. For a protocol outside this project they are
-    /// also looked up for its values: `{}` stands for a number, and the name of a timer follows the
-    /// word `timer`.
+    /// The translations of the labels of state rows.
     pub state_labels: &'static [StaticText],
     pub unit: Unit,
 }

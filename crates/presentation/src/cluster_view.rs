@@ -119,7 +119,6 @@ impl ClusterView {
     }
 
     /// The view without its clients, payloads and recent kinds, which the stage does not read.
-    #[doc(hidden)]
     pub fn for_stage(player: &dyn Player, picture: &Picture, at: Moment) -> ClusterView {
         let nodes = player.cluster().nodes.iter().zip(&picture.nodes);
         let roles = player.roles(at).into_iter().zip(nodes);

@@ -1,6 +1,6 @@
 //! Takes the signs that a story hides out of what the stage is drawn from.
 
-pub use splitbrain_scenario::internal::hidden::{Hidden, Sign};
+pub use splitbrain_scenario::hidden::{Hidden, Sign};
 
 use crate::cluster_view::ClusterView;
 use crate::description::Description;

@@ -1,10 +1,9 @@
-//! The structure of labels and the Chinese of state, for which the released types have no fields.
+//! The parts of a node's state that are shown as text, and labels that are plain text.
 //!
-//! A built-in protocol provides both from its data. A user's protocol, script or trace has only the
-//! released methods, which return plain text. Only there is a label split at ` · `, and a value
-//! looked up in [`ClusterInfo::state_labels`](crate::player::ClusterInfo::state_labels).
+//! A built-in protocol builds its labels from data. Only those of a script or a trace are split at
+//! ` · `.
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 

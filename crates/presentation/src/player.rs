@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 pub use splitbrain_base::lang::LocalizedText;
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_scenario::writer_names::WriterNames;
 pub use splitbrain_sim::event::{EventCategory, LossReason};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
@@ -81,7 +81,6 @@ pub trait Player: Any {
     /// properties.
     fn cluster(&self) -> &ClusterInfo;
     /// Returns the names that the scenario's writer has given to nodes and accounts.
-    #[doc(hidden)]
     fn names(&self) -> &WriterNames {
         static NONE: WriterNames = WriterNames::NONE;
         &NONE
@@ -96,7 +95,6 @@ pub trait Player: Any {
     fn event(&self, index: u32, lang: Lang) -> Option<EventView>;
     /// Like [`Player::event`], but worded for people rather than programs: requests are spelled out
     /// instead of encoded, and a line of an imported log loses its level and node name.
-    #[doc(hidden)]
     fn event_in_words(&self, index: u32, lang: Lang) -> Option<EventView> {
         self.event(index, lang)
     }
@@ -107,7 +105,6 @@ pub trait Player: Any {
     }
     /// Returns fingerprints of an event's cause and effects, for comparing the event with those of
     /// another run.
-    #[doc(hidden)]
     fn identity(&self, index: u32) -> Option<EventIdentity> {
         self.event(index, Lang::En).as_ref().map(EventIdentity::of_texts)
     }
@@ -117,19 +114,16 @@ pub trait Player: Any {
         None
     }
     /// Returns an event's notes as sentences word them.
-    #[doc(hidden)]
     fn notes_in_words(&self, index: u32) -> Vec<LocalizedText> {
         let notes = |lang| self.event(index, lang).map(|event| event.notes).unwrap_or_default();
         let both = notes(Lang::En).into_iter().zip(notes(Lang::Zh));
         both.map(|(en, zh)| LocalizedText { en, zh }).collect()
     }
     /// Like [`Player::violations`], but with the names that the pictures have.
-    #[doc(hidden)]
     fn violations_in_words(&self, lang: Lang) -> Vec<ViolationView> {
         self.violations(lang)
     }
     /// Like [`Player::properties`], but with the names that the pictures have.
-    #[doc(hidden)]
     fn properties_in_words(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
         self.properties(at, lang)
     }
@@ -140,32 +134,27 @@ pub trait Player: Any {
     }
     /// Returns what a node rejects, ignores or waits for in an event because of a rule of the
     /// protocol, with the reason; `None` if the node refuses nothing.
-    #[doc(hidden)]
     fn refusal(&self, _event: u32) -> Option<Refusal> {
         None
     }
     /// Returns what a node does in an event that has no note for it, such as acknowledging a
     /// decision that it has already applied.
-    #[doc(hidden)]
     fn reaction(&self, _event: u32) -> Option<Remark> {
         None
     }
     /// Returns what the protocol has decided by a moment, such as the outcome of each transaction,
     /// without a full stop; `None` if the answers to the requests say all.
-    #[doc(hidden)]
     fn outcome_text(&self, _at: Moment) -> Option<LocalizedText> {
         None
     }
     /// Returns the English plural of a remark on an event, for a sentence about several nodes:
     /// `commit` for `commits`. Returns `None` if the protocol provides no plural.
-    #[doc(hidden)]
     fn plural_of(&self, _event: u32, _remark: &LocalizedText) -> Option<String> {
         None
     }
     /// Returns the message with this id; `None` if there is no such message yet.
     fn message(&self, id: u32) -> Option<MessageView>;
     /// Like [`Player::message`], but its label always names its unit of work.
-    #[doc(hidden)]
     fn exported_message(&self, id: u32) -> Option<MessageView> {
         self.message(id)
     }
@@ -190,14 +179,12 @@ pub trait Player: Any {
         None
     }
     /// Returns the state that is drawn for each node at a moment. All drawings of nodes share it.
-    #[doc(hidden)]
     fn describe(&self, at: Moment) -> Description {
         adapter::describe(self.cluster(), self.picture(at), self.roles(at))
     }
     /// Returns the label and colour of a message. A Byzantine fault can replace a message in
     /// flight, so this uses the content at the given moment if the message is in flight then, and
     /// otherwise its final content.
-    #[doc(hidden)]
     fn shown_message(&self, id: u32, _at: Option<Moment>) -> Option<ShownMessage> {
         let message = self.message(id)?;
         let shown = ShownMessage::of_text(&message.label, self.message_payload(id));
@@ -210,7 +197,6 @@ pub trait Player: Any {
     }
     /// Returns the list of the run's client requests, with the outcome of each; `None` if the run
     /// is not simulated here.
-    #[doc(hidden)]
     fn ledger(&self) -> Option<&Ledger> {
         None
     }
@@ -254,19 +240,16 @@ pub trait Player: Any {
         None
     }
     /// Returns the colour that this run assigns to a value, term, transaction or key owner.
-    #[doc(hidden)]
     fn hue(&self, tint: &Tint) -> Hue {
         tint.hue()
     }
     /// Returns the part of a node's state that the sequence diagram shows on the node's lane, after
     /// the first `applied` events.
-    #[doc(hidden)]
     fn lane_state(&self, _node: NodeId, _applied: u32, _lang: Lang) -> LaneState {
         LaneState::ROLE_ALONE
     }
     /// Returns what the sequence diagram needs to know about an event beyond [`Player::outline`],
     /// such as its notes and the name of the timer that fires.
-    #[doc(hidden)]
     fn event_details(&self, event: u32) -> EventDetails {
         EventDetails { notes: Vec::from_iter(self.note(event, false)), ..EventDetails::default() }
     }
@@ -278,29 +261,24 @@ pub trait Player: Any {
     }
     /// Returns the data for drawing the hash ring that [`Player::ring`] lacks, such as the dots of
     /// keys and the members before the latest membership change.
-    #[doc(hidden)]
     fn ring_details(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<RingDetails> {
         None
     }
     /// Whether the run is one of a hash ring.
-    #[doc(hidden)]
     fn has_ring(&self) -> bool {
         // A script has none, and asking would replay it.
         self.script().is_none() && self.ring(None, Moment::default()).is_some()
     }
     /// Returns the keys of the hash ring that no running node stores; `None` if there are none.
-    #[doc(hidden)]
     fn unavailable_keys(&self, _at: Moment) -> Option<UnavailableKeys> {
         None
     }
     /// Returns the facts about the hash ring that have become true in an event. Their remarks are
     /// among [`Player::remarks`].
-    #[doc(hidden)]
     fn reports(&self, _event: u32) -> Vec<Report> {
         Vec::new()
     }
     /// Returns the words for the request of an event, if its form would misdescribe it.
-    #[doc(hidden)]
     fn told_request(&self, _event: u32) -> Option<ToldRequest> {
         None
     }
@@ -348,7 +326,6 @@ pub trait Player: Any {
         false
     }
     /// Returns the contents at a moment of the table that a script declares; `None` without one.
-    #[doc(hidden)]
     fn table(&self, _at: Moment) -> Option<Table> {
         None
     }
@@ -427,7 +404,6 @@ pub trait Player: Any {
     }
 
     /// Like [`Player::findings`], with a hash in place of each text, for comparing two runs.
-    #[doc(hidden)]
     fn finding_identities(&self) -> Vec<(u32, u64)> {
         self.findings().iter().map(|(event, text)| (*event, fingerprint(&text.en))).collect()
     }
@@ -456,27 +432,22 @@ pub trait Player: Any {
     }
 
     /// Returns the queries that are specific to scripts; `None` unless the protocol is a script.
-    #[doc(hidden)]
     fn script(&self) -> Option<&dyn ScriptRun> {
         None
     }
     /// Returns the metadata from the protocol's `protocol.toml`; `None` if it has no such file.
-    #[doc(hidden)]
     fn facts(&self) -> Option<&'static Facts> {
         None
     }
     /// Returns how to shorten the label of a bar that shows a node's value, lock or term in the
     /// space-time diagram, when the full label does not fit.
-    #[doc(hidden)]
     fn short_holding(&self) -> ShortHolding {
         ShortHolding::default()
     }
     /// Translates the names of disk records into Chinese, in a window that this player returned.
-    #[doc(hidden)]
     fn translate_records(&self, _window: &mut Window) {}
     /// Returns the responses that a node sends to clients in an event, and whether the event forces
     /// a write to disk.
-    #[doc(hidden)]
     fn responses_and_write(&self, _event: u32) -> (Vec<String>, bool) {
         (Vec::new(), false)
     }

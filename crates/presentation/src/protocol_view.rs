@@ -2,19 +2,14 @@
 //! its own folder; the drawings are shared by all.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_judge::session::Session;
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::checks::SoFar;
-use crate::costs::{Attribution, Block, Lock, Written};
 use crate::description::adapter::appearance;
 use crate::facts::Facts;
-use crate::history::{Completion, Operation};
-use crate::lanes::requests::{Reaction, RequestStep};
-use crate::lanes::{Clients, Holding};
-use crate::logs::{LogMessage, Logs, Origin};
+use crate::lanes::Holding;
 use crate::model_check::report::Warning;
 use crate::notation::StatePart;
 pub use crate::picture::NodeAppearance;
@@ -22,8 +17,6 @@ use crate::player::{ClusterInfo, LocalizedText, Outline, ParamControl, ParamText
 use crate::reader_view::{Naming, ReaderView};
 use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, RemarkKind, Remarked, plain_answer};
-use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::roles::{MessageClass, NodeRole, Quorum};
 use crate::script::view::ScriptView;
 use crate::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
@@ -271,40 +264,32 @@ pub trait ProtocolView: Protocol {
     // For the built-in protocols
 
     /// `None` unless the protocol has a `protocol.toml`.
-    #[doc(hidden)]
     fn facts(&self) -> Option<&'static Facts> {
         None
     }
-    /// The rows that describe `part` in English, with Chinese values; `None` to have the English
-    /// values looked up in [`ClusterInfo::state_labels`].
-    #[doc(hidden)]
+    /// The rows that describe `part` in English, with Chinese values; `None` to keep the English.
     fn state_in_chinese(&self, _part: StatePart<Self>) -> Option<StateRows> {
         None
     }
     /// The rows that a reader sees of `part`, where those of the protocol have codes that golden
     /// runs fix. For a write they hold only what it adds.
-    #[doc(hidden)]
     fn state_in_words(&self, _part: StatePart<Self>, _lang: Lang) -> Option<StateRows> {
         None
     }
     /// The words for pictures and sentences, if they differ from those that programs get.
-    #[doc(hidden)]
     fn reader_view(&self, _naming: Naming) -> Option<Box<dyn ReaderView<Self> + '_>> {
         None
     }
     /// What the protocol has decided so far, without a full stop. An answer's lead begins with it.
-    #[doc(hidden)]
     fn outcome_text(&self, _observed: &Observed<Self>) -> Option<LocalizedText> {
         None
     }
     /// The English of a note's remark for several nodes, such as `commit`. Without it, an answer
     /// says “R1 commits, and so does R2”.
-    #[doc(hidden)]
     fn plural(&self, _note: &Self::Note) -> Option<String> {
         None
     }
     /// What the observer has tested in the first `applied` events; `None` if its findings say so.
-    #[doc(hidden)]
     fn evidence(&self, _seen: &Self::Observer, _applied: u32) -> Option<Vec<&'static [Property]>> {
         None
     }
@@ -312,12 +297,10 @@ pub trait ProtocolView: Protocol {
     // For protocols that are written as scripts
 
     /// `None` unless the protocol is written in the script language.
-    #[doc(hidden)]
     fn script(&self) -> Option<&dyn ScriptView<Self>> {
         None
     }
     /// The variables that a script's property reads in this world, each with its node.
-    #[doc(hidden)]
     fn variables_read(
         &self,
         _property: Property,
@@ -327,172 +310,32 @@ pub trait ProtocolView: Protocol {
         Vec::new()
     }
     /// Calls `react`, which runs a handler, and returns the parts of the script that ran, in order.
-    #[doc(hidden)]
     fn ran(&self, _react: &mut dyn FnMut()) -> Vec<RanPart> {
         Vec::new()
     }
     /// Returns this protocol with a script's `sometimes` as its only properties, and the list of
     /// them. Each is a safety property that is violated when its condition is true. `None` if there
     /// are none.
-    #[doc(hidden)]
     fn examples(&self) -> Option<(Self, Vec<Property>)> {
         None
     }
     /// Changes the parameters for a search with crashes, if single runs assume more of the disk
     /// than the protocol can rely on.
-    #[doc(hidden)]
     fn weaken_disk(&self, _params: &mut Params) {}
-    /// Whether the protocol is a script with timers.
-    #[deprecated(note = "the model checker no longer asks")]
-    #[doc(hidden)]
-    fn has_timers(&self) -> bool {
-        false
-    }
     /// Starts to record which parts of a script run, in this value and in all of its clones.
-    #[doc(hidden)]
     fn watch_coverage(&self) {}
     /// Warnings about the parts of a script that have not run since
     /// [`ProtocolView::watch_coverage`], and about a missing `ask`.
-    #[doc(hidden)]
     fn script_warnings(&self) -> Vec<Warning> {
         Vec::new()
     }
     /// Whether this is a script with an `exercise` line, whose goal applies only to its own run.
-    #[doc(hidden)]
     fn is_exercise(&self) -> bool {
         false
     }
     /// The line in a script of the property or `sometimes` with this name, from 1.
-    #[doc(hidden)]
     fn line_of(&self, _property: &str) -> Option<u32> {
         None
-    }
-
-    // Deprecated. Each forwards to an optional view. Playback still calls these methods, because a
-    // user's protocol may override them.
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `CostView::work`")]
-    fn work(&self, of: Attribution<Self>) -> Option<String> {
-        self.cost_view().work(of)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `CostView::written`")]
-    fn written(&self, before: &Self::Durable, after: &Self::Durable) -> Option<Written> {
-        self.cost_view().written(before, after)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `CostView::co_located`")]
-    fn co_located(&self, a: NodeId, b: NodeId) -> bool {
-        self.cost_view().co_located(a, b)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `CostView::locks`")]
-    fn locks(&self, me: NodeId, state: Option<&Self::State>, disk: &Self::Durable) -> Vec<Lock> {
-        self.cost_view().locks(me, state, disk)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `CostView::blocked`")]
-    fn blocked(&self, world: &dyn WorldView<Self>) -> Vec<Block> {
-        self.cost_view().blocked(world)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::clients`")]
-    fn clients(&self) -> Clients {
-        self.client_view().clients()
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::replication_scheme`")]
-    fn manner(&self) -> Option<ReplicationScheme> {
-        self.client_view().replication_scheme()
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::request_steps`")]
-    fn request_steps(&self, of: &Reaction<Self>) -> Vec<RequestStep> {
-        self.client_view().request_steps(of)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::session`")]
-    fn session<'a>(&self, state: &'a Self::State) -> Option<&'a Session> {
-        self.client_view().session(state)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::sessions`")]
-    #[expect(deprecated)]
-    fn sessions<'a>(&self, state: &'a Self::State, is_writing: bool) -> Vec<&'a Session> {
-        let view = self.client_view();
-        match (self.session(state), view.session(state)) {
-            // The protocol overrides the deprecated `session`.
-            (Some(session), None) => vec![session],
-            _ => view.sessions(state, is_writing),
-        }
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::operation`")]
-    fn operation(&self, request: &Self::Request) -> Operation {
-        self.client_view().operation(request)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `ClientView::completion`")]
-    fn completion(&self, response: &Self::Response) -> Completion {
-        self.client_view().completion(response)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `LogView::logs`")]
-    fn logs(&self, world: &dyn WorldView<Self>, committed: Option<&Self::Finding>) -> Option<Logs> {
-        self.log_view().logs(world, committed)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `LogView::tells_commitment`")]
-    fn tells_commitment(&self, finding: &Self::Finding) -> bool {
-        self.log_view().tells_commitment(finding)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `LogView::committed_origin`")]
-    fn committed_origin(&self, finding: &Self::Finding, index: u32) -> Option<Origin> {
-        self.log_view().committed_origin(finding, index)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `LogView::log_message`")]
-    fn log_message(&self, message: &Self::Message) -> LogMessage {
-        self.log_view().log_message(message)
-    }
-
-    #[doc(hidden)]
-    #[deprecated(note = "use `RingView::ring`")]
-    fn ring(&self, world: &dyn WorldView<Self>, viewer: Option<NodeId>) -> Option<RingPicture> {
-        self.ring_view().ring(world, viewer)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `RingView::ring_stamp`")]
-    fn ring_stamp(&self, world: &dyn WorldView<Self>, viewer: Option<NodeId>) -> Option<u64> {
-        self.ring_view().ring_stamp(world, viewer)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `RingView::ring_key`")]
-    fn ring_key(
-        &self,
-        world: &dyn WorldView<Self>,
-        viewer: Option<NodeId>,
-        name: &str,
-    ) -> Option<KeyPath> {
-        self.ring_view().ring_key(world, viewer, name)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `RingView::comparison`")]
-    fn comparison(
-        &self,
-        world: &dyn WorldView<Self>,
-        viewer: Option<NodeId>,
-    ) -> Option<Box<dyn Comparing>> {
-        self.ring_view().comparison(world, viewer)
-    }
-    #[doc(hidden)]
-    #[deprecated(note = "use `RingView::carried`")]
-    fn carried(&self, message: &Self::Message) -> Vec<((u32, u32), u32)> {
-        self.ring_view().carried(message)
     }
 }
 

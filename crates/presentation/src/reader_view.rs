@@ -11,7 +11,6 @@ use crate::shown::{Observed, ShownMessage};
 
 /// How a text refers to a unit of work, such as a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Naming {
     /// `R1 commits T1`.
     WithId,

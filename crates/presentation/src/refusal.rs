@@ -8,7 +8,6 @@ use crate::cluster_info::ClusterInfo;
 use crate::remark::Remark;
 
 /// What a protocol's view is shown of an event, to recognize a refusal or a reaction in it.
-#[non_exhaustive]
 pub struct NodeStep<'a, P: Protocol> {
     pub node: NodeId,
     /// One of the event's notes; `None` if it has none.
@@ -26,7 +25,6 @@ pub struct NodeStep<'a, P: Protocol> {
 
 /// The rule behind a refusal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Rule {
     Switch(RuleSwitch),
     /// The name of a rule that no setting turns off.
@@ -35,7 +33,6 @@ pub enum Rule {
 
 /// A rule's parameter, and the value with which the node would not refuse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RuleSwitch {
     pub key: &'static str,
     pub off: &'static str,
@@ -43,7 +40,6 @@ pub struct RuleSwitch {
 
 /// How much a refusal says about a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Weight {
     /// Part of every request, and news only after a fault.
     Routine,
@@ -54,7 +50,6 @@ pub enum Weight {
 
 /// A step at which a node refuses something.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Refusal {
     pub rule: Rule,
     /// What the node does, in the words that follow its name: `rejects Prepare 1·P1`.
@@ -67,7 +62,6 @@ pub struct Refusal {
     /// Whether the node only waits, and so decides nothing.
     pub(crate) is_wait: bool,
     /// The remark on the same note, which says less.
-    #[doc(hidden)]
     pub replaces: Option<Remark>,
 }
 

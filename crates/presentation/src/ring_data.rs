@@ -4,9 +4,6 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::cluster_info::Hue;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::DENSITY_SLOTS;
 
 /// The colours of owners. Red is reserved for problems.
 pub const OWNER_HUES: [Hue; 6] =
@@ -46,7 +43,7 @@ pub struct RingPicture {
     pub has_points: bool,
     /// Sorted by position, clockwise. A point's node owns the arc that ends at the point.
     pub points: Vec<RingPoint>,
-    pub keys: RingKeys,
+    pub keys: Vec<KeyMark>,
     /// All members sorted by id, including those that are down.
     pub members: Vec<MemberLook>,
     /// The most keys that a member of weight 1 may own, if there is a bound.
@@ -64,14 +61,6 @@ pub struct RingPoint {
     pub fresh: bool,
     /// The number of the point among those of its owner, from 0; `None` if it can't be moved.
     pub number: Option<u32>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub enum RingKeys {
-    Each(Vec<KeyMark>),
-    /// For each of 360 sectors, the number of keys and how many of them the latest change moved.
-    #[deprecated(note = "no picture has densities: `Each` has the first `KEYS_DRAWN_MAX` keys")]
-    Density(Vec<(u32, u32)>),
 }
 
 #[derive(Clone, Debug, PartialEq)]

@@ -1,8 +1,8 @@
 //! What the view of a hash ring tells besides its remarks on notes and findings.
 
-use splitbrain_base::internal::capitalised;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
+use splitbrain_base::prose::capitalised;
 
 use crate::remark::{Remark, RemarkKind};
 

@@ -5,9 +5,9 @@ use std::fmt::Write;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_sim::event::Event;
-use splitbrain_sim::internal::unhashed_simulation;
 use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::recording::unhashed::unhashed_simulation;
 
 use crate::event_text::{details, summary};
 

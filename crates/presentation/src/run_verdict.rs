@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_scenario::internal::text::Expectation;
+use splitbrain_scenario::text::Expectation;
 
 use crate::checks::{BYZANTINE_NODE, Check, READS_BYZANTINE_STATE, TOO_MANY_ORDERS};
 use crate::comparison::Played;

@@ -58,7 +58,6 @@ impl Activity {
     }
 
     /// The time at which a run that waits for something is stuck or reaches its limit.
-    #[doc(hidden)]
     pub fn deadline(&self) -> Time {
         let limit_at = self.last_input + self.patience_us().saturating_mul(LIMIT_WAITS);
         limit_at.min(self.last_progress + self.patience_us())

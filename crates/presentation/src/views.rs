@@ -17,9 +17,6 @@
 //!
 //! Every method has a default, and `()` implements each trait with these defaults.
 
-// These traits share method names with the deprecated half of `ProtocolView`. In its module they
-// would make calls ambiguous in programs that import `protocol_view::*`.
-
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_judge::session::Session;
 use splitbrain_sim::fault::TimedFault;
@@ -149,7 +146,6 @@ pub trait RingView<P: Protocol = Self> {
         None
     }
     /// What is drawn besides the picture that [`RingView::ring`] returns, except for the bars.
-    #[doc(hidden)]
     fn ring_details(
         &self,
         _world: &dyn WorldView<P>,
@@ -158,22 +154,18 @@ pub trait RingView<P: Protocol = Self> {
         None
     }
     /// What the nodes' bars count in a run with these requests.
-    #[doc(hidden)]
     fn bars(&self, _requests: &[&P::Request]) -> Bars {
         Bars::Keys
     }
     /// The keys that no running node stores, if there are any.
-    #[doc(hidden)]
     fn unavailable_keys(&self, _world: &dyn WorldView<P>) -> Option<UnavailableKeys> {
         None
     }
     /// The facts that have become true in an event. `seen` may have seen later events too.
-    #[doc(hidden)]
     fn reports(&self, _seen: &P::Observer, _event: u32) -> Vec<Report> {
         Vec::new()
     }
     /// The evidence for a property after `applied` events, if that is a report and not a finding.
-    #[doc(hidden)]
     fn reported_evidence(
         &self,
         _seen: &P::Observer,
@@ -183,7 +175,6 @@ pub trait RingView<P: Protocol = Self> {
         None
     }
     /// The words for an operator's request that `node` is about to take, unless its form has them.
-    #[doc(hidden)]
     fn told_request(
         &self,
         _world: &dyn WorldView<P>,
@@ -210,7 +201,6 @@ pub trait RingView<P: Protocol = Self> {
         None
     }
     /// Whether a message asks for or hands over only arcs without keys, which is nothing to draw.
-    #[doc(hidden)]
     fn is_for_no_key(&self, _message: &P::Message) -> bool {
         false
     }

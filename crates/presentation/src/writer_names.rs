@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_scenario::internal::writer_names::{ACCOUNTS, WriterNames};
+use splitbrain_scenario::writer_names::{ACCOUNTS, WriterNames};
 
 use crate::description::Description;
 use crate::narration::reading::{Named, Span, is_han, spans_with};

@@ -3,7 +3,7 @@
 //! `TOPIC` and `FACTS`. Single entries are constants such as `properties::AGREEMENT`.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::internal::facts::{Facts, Unused};
+use splitbrain_presentation::facts::{Facts, Unused};
 use splitbrain_presentation::player::PropertyText;
 use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ParamWords, QUORUM_VALUES};
 use splitbrain_scenario::gallery::Topic;

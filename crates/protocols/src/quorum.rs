@@ -4,10 +4,6 @@ use std::fmt;
 
 use splitbrain_sim::params::{ParamError, ParamValues};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::always_meet;
-
 /// How many of a group must agree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Quorum {

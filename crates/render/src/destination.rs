@@ -1,8 +1,8 @@
 //! Which part of the page opens a link. The page, the plugins and `check-links` all decide by this.
 
 use splitbrain_code::link::is_test;
-use splitbrain_experiment::internal::one_run::names_roles;
 use splitbrain_experiment::link::is_experiment;
+use splitbrain_experiment::one_run::names_roles;
 use splitbrain_import::trace::read::is_linked;
 
 /// The address of the page that asks for a module.

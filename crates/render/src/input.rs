@@ -4,14 +4,12 @@
 
 use std::borrow::Cow;
 
-use splitbrain_catalog::internal::is_known_name;
-use splitbrain_import::internal::has_trace_format;
+use splitbrain_catalog::hints::is_known_name;
 use splitbrain_import::trace::read::Source;
+use splitbrain_import::trace::read::formats::has_trace_format;
 use splitbrain_import::{Detected, decode_text, detect};
-use splitbrain_scenario::internal::text::{
-    BYTES_MAX, EXTENSION, after_keyword, is_scenario, name_in_header,
-};
 use splitbrain_scenario::link::repair::sealed_link_in;
+use splitbrain_scenario::text::{BYTES_MAX, EXTENSION, after_keyword, is_scenario, name_in_header};
 use splitbrain_servers::detect::is_servers;
 
 const TRACE_EXTENSIONS: [&str; 4] = [".log", ".jsonl", ".out", ".itf.json"];

@@ -3,11 +3,12 @@
 use std::ops::Range;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_layout::internal::Font;
-use splitbrain_presentation::internal::mermaid::{self, Prose};
+use splitbrain_layout::font::Font;
+use splitbrain_presentation::export::mermaid;
+use splitbrain_presentation::export::mermaid::Prose;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::Player;
-use splitbrain_scenario::internal::note_marks::prose;
+use splitbrain_scenario::note_marks::prose;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::story::cues::notes_on_side;

@@ -4,16 +4,16 @@ use std::fmt::Display;
 
 use splitbrain_catalog::{self as catalog, own_scripts};
 use splitbrain_code::link as test_link;
-use splitbrain_experiment::internal::one_run;
 use splitbrain_experiment::link::{is_experiment, with_pairs};
+use splitbrain_experiment::one_run;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_import::SCRIPT_EXTENSION;
 use splitbrain_import::trace::read::{self as trace, TraceLink};
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file::from_json;
-use splitbrain_scenario::internal::text::EXTENSION;
-use splitbrain_scenario::internal::typed;
 use splitbrain_scenario::link::{self, Decoded};
+use splitbrain_scenario::text::EXTENSION;
+use splitbrain_scenario::typed;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_steps::{Example, Source};
 
@@ -37,7 +37,7 @@ pub fn open_link(link: &str) -> Result<Opened, String> {
 fn grown_unless(is_fixed: bool, opened: Opened) -> Result<Opened, String> {
     match opened {
         Opened::Run(mut run) if !is_fixed => {
-            run.scenario = catalog::internal::grown_to_inputs(run.scenario).map_err(text)?;
+            run.scenario = catalog::growth::grown_to_inputs(run.scenario).map_err(text)?;
             Ok(Opened::Run(run))
         }
         other => Ok(other),
@@ -77,14 +77,14 @@ fn read_link(link: &str) -> Result<Opened, String> {
         }
         Destination::Experiment => {
             let (scenario, aimed) = one_run::read(link, &catalog::protocols()).map_err(text)?;
-            catalog::internal::resolve_roles(scenario, &aimed).map(run).map_err(text)
+            catalog::experiments::resolve_roles(scenario, &aimed).map(run).map_err(text)
         }
         Destination::Run if payload == MODEL_CHECK || gallery_section(&payload).is_some() => {
             Ok(Opened::Page)
         }
         Destination::Run => {
             let decoded = link::decode(link, &catalog::protocols())
-                .map_err(|error| catalog::internal::with_hint(&error, error.unknown()))?;
+                .map_err(|error| catalog::hints::with_hint(&error, error.unknown()))?;
             Ok(Opened::Run(Box::new(decoded)))
         }
     }

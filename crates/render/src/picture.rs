@@ -3,9 +3,9 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_experiment::valid::ValidExperiment;
-use splitbrain_presentation::internal::writer_names::named_note;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::Player;
+use splitbrain_presentation::writer_names::named_note;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 

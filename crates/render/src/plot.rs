@@ -3,7 +3,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::text;
 use splitbrain_draw::plots::PlotFigure;
-use splitbrain_experiment::internal::findings::{companions, notes};
+use splitbrain_experiment::findings::{companions, notes};
 use splitbrain_experiment::plot::{PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::summary::Summary;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::{self, Played};
-use splitbrain_presentation::internal::narration::Answer;
 use splitbrain_presentation::narration::Narration;
+use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_scenario::link::{self, Comparison, Provenance};
 use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario};
 use splitbrain_scenario::validate::ValidScenario;

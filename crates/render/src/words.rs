@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
-use splitbrain_catalog::internal::SCRIPTS;
-use splitbrain_presentation::internal::markers::unmarked;
+use splitbrain_catalog::scripts::SCRIPTS;
+use splitbrain_presentation::narration::markers::unmarked;
 use splitbrain_presentation::player::{ClusterInfo, ParamText, Player};
 use splitbrain_scenario::scenario::Scenario;
 

@@ -5,7 +5,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::{chunk, localized};
 use splitbrain_script::constants::{Constant, constants};
 use splitbrain_script::display::shortened;
-use splitbrain_script::internal::{constant_value, is_word, literal, number_value, replace_value};
+use splitbrain_script::literals::{constant_value, is_word, literal, number_value, replace_value};
 use splitbrain_script::program::Program;
 use splitbrain_script::value::Value;
 use splitbrain_sim::params::{ParamError, ParamSpec};

@@ -6,10 +6,6 @@ use std::fmt;
 use serde::de::{self, Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::ParseJson;
-
 /// The largest number of fields in an object.
 const FIELDS_MAX: usize = 256;
 

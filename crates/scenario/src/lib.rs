@@ -9,31 +9,28 @@
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 pub mod address;
-mod annotation;
+pub mod annotation;
 pub mod challenge;
 pub mod comparison;
-mod constants;
-mod deprecated;
+pub mod constants;
 pub mod fault_table;
 pub mod file;
-mod frozen;
+pub mod frozen;
 pub mod gallery;
-mod hidden;
+pub mod hidden;
 pub mod image_metadata;
-#[doc(hidden)]
-pub mod internal;
 pub mod json;
 pub mod link;
 pub mod names;
-mod note_marks;
+pub mod note_marks;
 pub mod numbering;
 pub mod problem;
 pub mod registry;
-mod sandboxes;
+pub mod sandboxes;
 pub mod scenario;
-mod script;
-mod settings;
-mod text;
-mod typed;
+pub mod script;
+pub mod settings;
+pub mod text;
+pub mod typed;
 pub mod validate;
-mod writer_names;
+pub mod writer_names;

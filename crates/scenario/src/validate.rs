@@ -89,13 +89,11 @@ impl ValidScenario {
     }
 
     /// The names that a writer has given to nodes and accounts.
-    #[doc(hidden)]
     pub fn names(&self) -> &WriterNames {
         &self.names
     }
 
     /// The same scenario with these names, except those of nodes that it does not have.
-    #[doc(hidden)]
     pub fn with_names(mut self, names: &WriterNames, protocols: &[ProtocolInfo]) -> ValidScenario {
         self.names = WriterNames::NONE;
         if !names.is_empty()

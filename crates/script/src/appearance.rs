@@ -1,6 +1,6 @@
 //! What a script declares about how it is shown. None of it affects a run.
 
-use splitbrain_base::internal::{filled, gaps};
+use splitbrain_base::prose::{filled, gaps};
 
 use crate::error::TextRange;
 use crate::program::Property;
@@ -17,7 +17,6 @@ pub(crate) const RULE_VALUES_MAX: usize = 12;
 pub(crate) const TRANSLATIONS_MAX: usize = 200;
 
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct Appearance {
     pub rules: Vec<Rule>,
     /// Its value is a list of rows, of which the first has the headings.
@@ -34,7 +33,6 @@ pub struct Appearance {
 
 /// `rule "text": name = true`, a constant that readers can switch.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Rule {
     pub name: String,
     pub text: String,

@@ -7,7 +7,6 @@ use crate::program::{Expr, ExprKind, Formula, Program, Statement, StatementKind}
 
 /// What the value of an expression is used for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Use {
     Condition,
     /// A condition that is reached only in some cases, as in `a > b && [a, b]`. A value may stand

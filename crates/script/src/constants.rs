@@ -14,7 +14,6 @@ use crate::{Compute, parser, read_with, spelling};
 
 /// A top-level `const`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Constant {
     pub name: String,
     /// Its value as the script writes it, such as `false` or `2 * lease`.

@@ -14,7 +14,6 @@ pub struct Coverage(Vec<AtomicBool>);
 
 /// A part of a script that never ran, although what surrounds it did.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Uncovered {
     /// A handler, such as `on Ping` or `timer retry`, of the node type `role`.
     Handler { role: String, name: String, range: TextRange },

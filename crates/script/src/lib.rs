@@ -17,30 +17,28 @@
 
 mod all_errors;
 pub mod appearance;
-mod completion;
-mod conditions;
+pub mod completion;
+pub mod conditions;
 pub mod constants;
 pub mod coverage;
-mod declared;
+pub mod declared;
 pub mod display;
 mod durations;
 pub mod error;
-mod faults;
-#[doc(hidden)]
-pub mod internal;
+pub mod faults;
 pub mod interpreter;
 pub mod lexer;
-mod literals;
+pub mod literals;
 mod parser;
 pub mod parts;
 pub mod program;
-mod requests;
+pub mod requests;
 mod resolver;
-mod shown;
-mod spelling;
-mod survey;
+pub mod shown;
+pub mod spelling;
+pub mod survey;
 mod symmetry;
-mod tagged;
+pub mod tagged;
 mod tree;
 pub mod value;
 

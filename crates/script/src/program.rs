@@ -80,7 +80,6 @@ pub struct Program {
 
 /// What a script assumes about its network and clocks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Assumptions {
     /// `network ordered`: links are connections, as in TCP.
     pub ordered: bool,

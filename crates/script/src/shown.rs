@@ -30,7 +30,6 @@ pub const LEVELS: &[&str] = &[
 ];
 
 #[derive(Debug, Default)]
-#[non_exhaustive]
 pub struct DisplayDeclarations {
     /// The text after the `else` of a property, by the range of its condition.
     pub violations: Vec<(TextRange, Template)>,

@@ -7,7 +7,6 @@ use crate::value::Value;
 pub const TAG: &str = "\n";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Verb {
     Cut,
     Interval,
@@ -45,7 +44,6 @@ pub(crate) const VERBS: [(Verb, usize); NAMES.len()] = [
 ];
 
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Tagged<'a> {
     pub verb: Verb,
     /// Of a mark, the text of its note. Of a record, the byte at which its statement begins.

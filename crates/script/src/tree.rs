@@ -94,7 +94,6 @@ pub enum AssumptionKind<'a> {
 
 /// `fault most of Role`
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Tolerance<'a> {
     pub range: TextRange,
     pub fault: FaultKind,
@@ -104,7 +103,6 @@ pub struct Tolerance<'a> {
 
 /// `"{n} lost {m.word}"`
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Template<'a> {
     pub text: &'a str,
     pub range: TextRange,
@@ -173,7 +171,6 @@ pub struct Binding<'a> {
 
 /// What a `rule` has beyond a constant.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Rule<'a> {
     pub text: &'a str,
     /// The list after `of`.
@@ -192,7 +189,6 @@ pub struct Reaction<'a> {
 
 /// `on request name(parameters) "label" { … }`, which has a name, a label or a typed parameter
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Request<'a> {
     /// The place of the word `request` and the name.
     pub range: TextRange,
@@ -203,7 +199,6 @@ pub struct Request<'a> {
 }
 
 #[derive(Debug)]
-#[non_exhaustive]
 pub enum ParameterType<'a> {
     /// `name` or `name: word`
     Word,

@@ -46,7 +46,6 @@ pub struct Assumptions {
 /// The kind of a protocol's [reliable links](crate::scheduler::link_layer).
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ReliableLinks {
     /// Reliable links that are FIFO only where the network is.
     Unordered,
@@ -56,7 +55,6 @@ pub enum ReliableLinks {
 
 /// Bounds on model checking, in addition to its budgets of faults and timers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SearchBounds {
     /// The simulated time at which runs end. In a check of liveness, only faults end then.
     pub until_us: Option<u64>,

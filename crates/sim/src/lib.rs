@@ -8,13 +8,10 @@
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 pub mod assumptions;
-mod deprecated;
 pub mod event;
 pub mod fault;
 pub mod fingerprint;
 pub mod fixed_choices;
-#[doc(hidden)]
-pub mod internal;
 mod node_id;
 pub mod params;
 pub mod protocol;

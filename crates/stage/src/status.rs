@@ -2,11 +2,11 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{text, words};
-use splitbrain_layout::internal::byzantine_line;
+use splitbrain_layout::byzantine_line::byzantine_line;
 use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::internal::description::DescribedNode;
-use splitbrain_presentation::internal::ledger::Fate;
-use splitbrain_presentation::internal::names;
+use splitbrain_presentation::description::DescribedNode;
+use splitbrain_presentation::ledger::Fate;
+use splitbrain_presentation::names;
 use splitbrain_presentation::player::{ClusterInfo, NodeLook, Status};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_sim::protocol::NodeId;

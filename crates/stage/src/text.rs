@@ -1,6 +1,6 @@
 //! The measures of the stage's text, which no browser lays out.
 
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 
 pub const FONT_PX: f64 = 12.0;
 pub(crate) const PLAIN: Font = Font::regular(FONT_PX);

@@ -1,7 +1,7 @@
 //! The parts of a scenario that its steps give.
 
-use splitbrain_scenario::internal::annotation::is_written;
-use splitbrain_scenario::internal::note_marks::is_mark;
+use splitbrain_scenario::annotation::is_written;
+use splitbrain_scenario::note_marks::is_mark;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;

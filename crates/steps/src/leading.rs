@@ -2,7 +2,8 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_scenario::internal::text::{self, Awaited, ParsedStep, StepKind, Verb, Word};
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{Awaited, ParsedStep, StepKind, Verb, Word};
 
 use crate::resolved::Start;
 use crate::resolver::{Resolver, state_named};

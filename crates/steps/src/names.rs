@@ -3,12 +3,12 @@
 use splitbrain_base::localized;
 use splitbrain_presentation::cluster_info::ClusterInfo;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::leader::{leader, term_led};
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::leader::{leader, term_led};
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_scenario::internal::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, words};
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_presentation::reader_view::Naming;
+use splitbrain_scenario::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, words};
 use splitbrain_scenario::validate::ScenarioError;
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world::World;
 use splitbrain_sim::world::byzantine::twin_name;

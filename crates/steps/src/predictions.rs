@@ -4,8 +4,9 @@ use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_scenario::internal::note_marks::{CHOICES_MAX, is_question, split_choice};
-use splitbrain_scenario::internal::text::{self, Diagnostic, ParsedStep, StepKind, Word, words};
+use splitbrain_scenario::note_marks::{CHOICES_MAX, is_question, split_choice};
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, words};
 use splitbrain_scenario::validate::ValidScenario;
 
 use crate::resolver::Resolver;

@@ -2,14 +2,14 @@
 
 use splitbrain_base::lang::{LocalizedText, Piece, pieces};
 use splitbrain_base::localized;
-use splitbrain_catalog::internal::REQUEST_PHRASES;
 use splitbrain_presentation::cluster_info::ClusterInfo;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};
-use splitbrain_scenario::internal::text::{Diagnostic, Word, keywords, words};
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_presentation::script::requests::FormsByNode;
+use splitbrain_protocols::request_phrases::REQUEST_PHRASES;
+use splitbrain_scenario::text::{Diagnostic, Word, keywords, words};
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::request_text::{RequestText, WORD_LEN_MAX};
 

@@ -5,25 +5,24 @@ use std::cell::LazyCell;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::{grown, open_sides_with_few_snapshots};
+use splitbrain_catalog::growth::grown;
+use splitbrain_catalog::snapshots::open_sides_with_few_snapshots;
 use splitbrain_presentation::comparison::Played;
-use splitbrain_presentation::internal::run_verdict::{Mismatch, RunVerdict};
-use splitbrain_scenario::internal::annotation::is_written;
-use splitbrain_scenario::internal::note_marks::{hidden, is_mark};
-use splitbrain_scenario::internal::text::{
-    self, Diagnostic, Expectation, ParsedStep, StepKind, Word,
-};
+use splitbrain_presentation::run_verdict::{Mismatch, RunVerdict};
+use splitbrain_scenario::annotation::is_written;
+use splitbrain_scenario::note_marks::{hidden, is_mark};
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{Diagnostic, Expectation, ParsedStep, StepKind, Word};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::event::MessageId;
 use splitbrain_sim::time::Time;
 
 use crate::base::{Source, base};
 use crate::input::Input;
-use crate::leading;
 use crate::names::invalid;
-use crate::predictions;
 use crate::resolver::Resolver;
 use crate::writer_names::declared;
+use crate::{leading, predictions};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Resolved {

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_catalog::internal::{is_title, titles};
-use splitbrain_scenario::internal::text::Diagnostic;
+use splitbrain_catalog::hints::{is_title, titles};
+use splitbrain_scenario::text::Diagnostic;
 
 use crate::vocabulary::Setting;
 

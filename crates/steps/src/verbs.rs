@@ -1,9 +1,9 @@
 //! The verbs that a protocol declares for waits, as in `wait until R1 commits`.
 
 use splitbrain_base::localized;
-use splitbrain_catalog::internal::event_phrases;
-use splitbrain_scenario::internal::script::OWN;
-use splitbrain_scenario::internal::text::{Diagnostic, Word, common_verbs, words};
+use splitbrain_protocols::view::event_phrases::event_phrases;
+use splitbrain_scenario::script::OWN;
+use splitbrain_scenario::text::{Diagnostic, Word, common_verbs, words};
 
 use crate::names::bare_word;
 

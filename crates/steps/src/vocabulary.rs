@@ -3,14 +3,14 @@
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText, name_and_meaning};
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::cluster_info::ParamText;
-use splitbrain_scenario::internal::constants::key;
-use splitbrain_scenario::internal::script::OWN;
-use splitbrain_scenario::internal::text::words;
-use splitbrain_scenario::internal::writer_names::{WriterNames, is_account};
+use splitbrain_scenario::constants::key;
 use splitbrain_scenario::link::syntax::print_latency;
+use splitbrain_scenario::script::OWN;
+use splitbrain_scenario::text::words;
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
+use splitbrain_scenario::writer_names::{WriterNames, is_account};
 use splitbrain_sim::params::ParamKind;
 
 use crate::base::bare;

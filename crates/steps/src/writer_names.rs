@@ -6,9 +6,9 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::Entry;
 use splitbrain_scenario::comparison;
-use splitbrain_scenario::internal::text::{Diagnostic, ParsedStep, StepKind, Word};
-use splitbrain_scenario::internal::writer_names::{ACCOUNTS, WriterNames, is_account};
+use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word};
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
+use splitbrain_scenario::writer_names::{ACCOUNTS, WriterNames, is_account};
 
 use crate::names::{invalid, position};
 use crate::verbs::verbs;

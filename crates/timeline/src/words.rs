@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
-use splitbrain_presentation::internal::narration::property_name;
+use splitbrain_presentation::narration::words::property_name;
 use splitbrain_presentation::player::{Player, ViolationView};
 use splitbrain_sim::protocol::PropertyKind;
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use clap::Args;
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
-use splitbrain::scenario::internal::settings::with_settings;
 use splitbrain::scenario::link::KERNEL_KEYS;
 use splitbrain::scenario::link::error::LinkError;
+use splitbrain::scenario::settings::with_settings;
 use splitbrain::scenario::validate::ValidScenario;
 
 use crate::error::{CliError, invalid};

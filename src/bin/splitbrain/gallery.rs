@@ -4,8 +4,8 @@ use std::io::Write;
 
 use clap::Args;
 use splitbrain::catalog;
-use splitbrain::catalog::internal::listing::successor;
-use splitbrain::scenario::internal::text::common_verbs;
+use splitbrain::protocols::listing::successor;
+use splitbrain::scenario::text::common_verbs;
 use splitbrain_steps::{Setting, Term, vocabulary};
 
 use crate::constants::Constants;
@@ -74,7 +74,7 @@ fn list(out: &mut impl Write) -> Result<(), CliError> {
     for entry in catalog::entries().filter(|entry| successor(entry.id).is_none()) {
         writeln!(out, "{:width$}  {}", entry.id, (entry.make)().story.title.en)?;
     }
-    for sandbox in catalog::internal::sandboxes() {
+    for sandbox in catalog::sandboxes::sandboxes() {
         let player = catalog::open(&(sandbox.start)()).map_err(invalid)?;
         writeln!(out, "{:width$}  {}", sandbox.name, player.cluster().protocol.en)?;
     }

@@ -15,12 +15,13 @@ use splitbrain::presentation::imported_history::limits::{Cause, Limits};
 use splitbrain::presentation::imported_history::model::Model;
 use splitbrain::presentation::imported_history::verdicts::{Stage, Verdicts};
 use splitbrain::presentation::imported_history::{Choices, ImportedHistory, Status};
-use splitbrain::presentation::internal::details::Caution;
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::imported_history::{
     self, Field, FileReader, Files, Form, Format, HISTORY_BYTES_MAX, HistoryError, Keys, Options,
     Order, Outcomes, Recording, parse_function,
 };
-use splitbrain_import::internal::{OrderedReader, unused_options};
+use splitbrain_import::history::read::in_order::OrderedReader;
+use splitbrain_import::history::view::unused::unused_options;
 
 use crate::choice::one_of;
 use crate::error::{CliError, Outcome, file_error, invalid};

@@ -5,7 +5,7 @@ use std::io::Write;
 use clap::Subcommand;
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::lang::Lang;
-use splitbrain::scenario::internal::text::text_of_link;
+use splitbrain::scenario::text::text_of_link;
 use splitbrain::scenario::{file, link};
 use splitbrain_steps::{Source, print, resolve};
 

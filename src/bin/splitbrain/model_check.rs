@@ -7,20 +7,20 @@ use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::explorer::settings::{BLOCK, Counts, Settings};
 use splitbrain::explorer::{Budget, SearchBudget};
 use splitbrain::lang::Lang;
-use splitbrain::presentation::internal::counterexample::Counterexample;
-use splitbrain::presentation::internal::details::{
-    Caution, Details, Explanation, Overall, typed_budget,
-};
+use splitbrain::presentation::model_check::assumptions::typed_budget;
+use splitbrain::presentation::model_check::counterexample::Counterexample;
+use splitbrain::presentation::model_check::details::{Caution, Details, Explanation};
 use splitbrain::presentation::model_check::report::{
     CheckReport, Expectation, Extent, Method, PropertyResult, Unchecked, Verdict,
 };
-use splitbrain::presentation::model_check::words;
-use splitbrain::presentation::model_check::{Activity, ModelCheck};
+use splitbrain::presentation::model_check::verdict_line::Overall;
+use splitbrain::presentation::model_check::{Activity, ModelCheck, words};
 use splitbrain::presentation::violation_search::SearchScope;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
-use splitbrain::script::{self, internal::repeated_keys};
+use splitbrain::script;
+use splitbrain::script::survey::repeated_keys;
 
 use crate::error::{CliError, invalid};
 use crate::progress::Progress;
@@ -150,7 +150,7 @@ pub fn bare_link(scenario: &Scenario) -> Option<String> {
 }
 
 fn link_with(scenario: &Scenario, story: Story) -> Option<String> {
-    let base = catalog::internal::bare_base(scenario);
+    let base = catalog::sandboxes::bare_base(scenario);
     let linked = Scenario { base, story, ..scenario.clone() };
     link::encode(&catalog::validate(linked).ok()?, None, PROTOCOLS).ok()
 }

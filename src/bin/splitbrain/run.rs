@@ -4,11 +4,11 @@ use std::io::Write;
 
 use clap::Args;
 use splitbrain::catalog;
-use splitbrain::experiment::internal::findings::notes_of_run;
+use splitbrain::experiment::findings::notes_of_run;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::{self, Played};
-use splitbrain::presentation::internal::run_verdict::{Gap, NotChecked, RunVerdict};
 use splitbrain::presentation::player::Player;
+use splitbrain::presentation::run_verdict::{Gap, NotChecked, RunVerdict};
 use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::sim::time::Time;

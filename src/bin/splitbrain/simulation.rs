@@ -64,7 +64,7 @@ pub fn simulate(
 ) -> Result<Vec<Played>, CliError> {
     let sides = match snapshots {
         Snapshots::Many => catalog::open_sides(scenario),
-        Snapshots::Few => catalog::internal::open_sides_with_few_snapshots(scenario),
+        Snapshots::Few => catalog::snapshots::open_sides_with_few_snapshots(scenario),
     };
     let mut sides = sides.map_err(invalid)?;
     for side in &mut sides {

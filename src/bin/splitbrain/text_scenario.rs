@@ -4,10 +4,11 @@ use std::path::Path;
 
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::lang::LocalizedText;
-use splitbrain::presentation::internal::details::Caution;
-use splitbrain::scenario::internal::settings::settings_between;
-use splitbrain::scenario::internal::text::{self, BYTES_MAX, Diagnostic};
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::link::{self, Decoded};
+use splitbrain::scenario::settings::settings_between;
+use splitbrain::scenario::text;
+use splitbrain::scenario::text::{BYTES_MAX, Diagnostic};
 use splitbrain_steps::{Resolved, Source};
 
 use crate::error::{CliError, invalid};

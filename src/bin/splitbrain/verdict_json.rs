@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::internal::counterexample::{Change, Counterexample};
-use splitbrain::presentation::internal::details::{
-    Assumption, Caution, Explanation, Growth, budget_option,
-};
+use splitbrain::presentation::model_check::assumptions::{Assumption, budget_option};
+use splitbrain::presentation::model_check::counterexample::{Change, Counterexample};
+use splitbrain::presentation::model_check::details::{Caution, Explanation, Growth};
 use splitbrain::presentation::model_check::report::{
     Bounds, Expectation, Method, PropertyResult, Unchecked, Verdict,
 };

@@ -3,12 +3,12 @@
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::lang::LocalizedText;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::internal::details::Caution;
-use splitbrain::presentation::internal::facts::Facts;
-use splitbrain::presentation::internal::scripted;
+use splitbrain::presentation::facts::Facts;
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::player::ParamControl;
 use splitbrain::presentation::protocol_view::ProtocolView;
-use splitbrain::scenario::internal::constants::key;
+use splitbrain::presentation::scripted;
+use splitbrain::scenario::constants::key;
 use splitbrain::scenario::registry;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::script::constants::constants;

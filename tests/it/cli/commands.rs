@@ -167,7 +167,7 @@ fn gallery_lists_every_entry_and_the_replaced_ones_last() {
     let listed = printed(&["gallery"], "");
     let ids: Vec<&str> = listed.lines().filter_map(|line| line.split_whitespace().next()).collect();
     let stories = catalog::entries().map(|entry| entry.id).filter(|id| !replaced.contains(id));
-    let topics = catalog::internal::sandboxes().iter().map(|sandbox| sandbox.name);
+    let topics = catalog::sandboxes::sandboxes().iter().map(|sandbox| sandbox.name);
     assert_eq!(ids, stories.chain(topics).chain(replaced).collect::<Vec<_>>());
     assert!(listed.ends_with("but not committed (replaced by raft.overwrite)\n"), "{listed}");
     assert_eq!(listed.matches("(replaced by ").count(), replaced.len());

@@ -81,7 +81,6 @@ mod thorough {
     fn with_check_the_exit_status_is_the_verdict() {
         for (arguments, status) in [
             ("2pc n=3", 0),
-            ("2pc n=3 --depth-first", 0),
             ("2pc n=3 mutant=unprepare", 1),
             ("2pc n=3 mutant=unprepare --first", 1),
             ("tests/compat/cli/count.sb", 0),
@@ -91,7 +90,6 @@ mod thorough {
             // What was not searched has not passed.
             ("2pc n=9 --limit 100", 3),
             ("2pc n=3 --walks 5", 3),
-            ("ping-pong max=1 --depth-first", 3),
         ] {
             let mut arguments: Vec<&str> =
                 ["explore"].into_iter().chain(arguments.split(' ')).collect();
@@ -119,10 +117,7 @@ mod thorough {
     }
 
     #[test]
-    fn other_orders_than_breadth_first_are_told_by_options() {
-        assert!(
-            result(&["2pc", "n=3", "--depth-first"])[0].starts_with("distinct 288 generated 1146")
-        );
+    fn random_walks_are_told_by_options() {
         let text =
             printed(&["explore", "paxos", "ballots=3", "--walks", "50", "--steps", "90"], "");
         assert!(text.contains("stopped at the limit of walks"), "{text}");

@@ -8,8 +8,8 @@ use serde_json::{Value, json};
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_code::link::decode;
 use splitbrain_presentation::comparison;
-use splitbrain_scenario::internal::text::text_of_link;
 use splitbrain_scenario::link::{self, Comparison};
+use splitbrain_scenario::text::text_of_link;
 use splitbrain_scenario::{file, image_metadata};
 use splitbrain_scenario_testkit::runs;
 

@@ -15,7 +15,7 @@ fn run(line: &str, input: &str) -> (i32, String) {
 
 /// The script of a story with all rules on.
 fn script(id: &str) -> String {
-    let sandbox = catalog::internal::sandbox_named(&format!("{id}.sandbox")).ok().flatten();
+    let sandbox = catalog::sandboxes::sandbox_named(&format!("{id}.sandbox")).ok().flatten();
     own_scripts::text(&sandbox.expect(id)).to_string()
 }
 
@@ -40,7 +40,7 @@ fn assert_between(told: &str, violated: &str, kept: &str) {
 #[test]
 fn no_topic_is_named_like_a_reference_model() {
     for model in splitbrain::explorer::reference_specs::MODELS {
-        assert!(!catalog::internal::is_sandbox_name(model.name), "{}", model.name);
+        assert!(!catalog::sandboxes::is_sandbox_name(model.name), "{}", model.name);
     }
 }
 
@@ -104,7 +104,7 @@ mod thorough {
     #[test]
     fn no_value_of_a_constant_breaks_a_topic_without_faults() {
         let (mut wrong, mut runs) = (Vec::new(), 0);
-        for sandbox in catalog::internal::sandboxes() {
+        for sandbox in catalog::sandboxes::sandboxes() {
             let text = script(sandbox.name);
             let rules = own_scripts::rules(&text);
             for constant in own_scripts::constants(&text) {

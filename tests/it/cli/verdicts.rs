@@ -204,7 +204,7 @@ mod thorough {
     fn each_default_search_catches_a_rule_that_is_off() {
         // A script has no rules of the protocol's own.
         for protocol in splitbrain::catalog::PROTOCOLS.iter().filter(|it| it.id != "own") {
-            let exploration = splitbrain::catalog::internal::listing::exploration(protocol.id);
+            let exploration = splitbrain::protocols::listing::exploration(protocol.id);
             let rule = exploration.and_then(|exploration| exploration.broken_by);
             let rule = rule.unwrap_or_else(|| panic!("{} needs `explore.broken_by`", protocol.id));
             let (status, told) = run(&format!("explore {} {rule} --first --check", protocol.id));

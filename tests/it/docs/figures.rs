@@ -5,8 +5,8 @@ use std::fs;
 use splitbrain::catalog::own_scripts;
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::lang::Lang;
-use splitbrain::scenario::internal::text;
 use splitbrain::scenario::scenario::{Scenario, Story};
+use splitbrain::scenario::text;
 use splitbrain_scenario_testkit::{docs, runs};
 use splitbrain_steps::{Source, resolve};
 

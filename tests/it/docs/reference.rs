@@ -6,10 +6,10 @@ use std::fmt::Write;
 
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::lang::{Lang, StaticText};
-use splitbrain::presentation::internal::facts::Unused;
+use splitbrain::presentation::facts::Unused;
 use splitbrain::presentation::player::{ClusterInfo, ParamText};
 use splitbrain::presentation::request_form::{Entry, RequestForm, sentence};
-use splitbrain::scenario::internal::constants;
+use splitbrain::scenario::constants;
 use splitbrain::scenario::registry::ProtocolInfo;
 use splitbrain::sim::params::ParamKind;
 use splitbrain::sim::request_text::RequestText;
@@ -101,7 +101,7 @@ fn topics(out: &mut String, lang: Lang) {
     let _ = writeln!(out, "\n## {} <a id=\"topics\"></a>\n", TOPICS.get(lang));
     let [name, title, rules] = TOPICS_HEAD.map(|text| text.get(lang));
     let _ = writeln!(out, "| {name} | {title} | {rules} |\n| --- | --- | --- |");
-    for sandbox in catalog::internal::sandboxes() {
+    for sandbox in catalog::sandboxes::sandboxes() {
         let start = (sandbox.start)();
         let title = catalog::open(&start).expect("well-formed").cluster().protocol.get(lang);
         let rules = own_scripts::rules(own_scripts::text(&start)).into_iter().map(|rule| {

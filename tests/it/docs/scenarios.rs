@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::lang::Lang;
-use splitbrain::scenario::internal::script::OWN;
-use splitbrain::scenario::internal::text;
+use splitbrain::scenario::script::OWN;
+use splitbrain::scenario::text;
 use splitbrain_scenario_testkit::docs::page;
 use splitbrain_steps::{Resolved, Source, resolve, vocabulary};
 

@@ -3,8 +3,8 @@
 //! is linked by its caption, and is listed only for the sake of its sources.
 
 use splitbrain::catalog;
-use splitbrain::catalog::internal::listing::COURSE;
 use splitbrain::lang::{Lang, StaticText};
+use splitbrain::protocols::listing::COURSE;
 use splitbrain_scenario_testkit::docs::{CodeFences, headings};
 use splitbrain_scenario_testkit::gallery::is_unlisted;
 

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog::internal::listing::COURSE;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_presentation::player::PropertyText;
+use splitbrain_protocols::listing::COURSE;
 use splitbrain_scenario::link::KERNEL_KEYS;
 use splitbrain_scenario::validate;
 use splitbrain_sim::params::{ParamKind, Params};

@@ -15,7 +15,7 @@ use std::env;
 
 use splitbrain_catalog as catalog;
 use splitbrain_scenario::gallery::Entry;
-use splitbrain_scenario::internal::note_marks::prose;
+use splitbrain_scenario::note_marks::prose;
 use splitbrain_testkit::protocol_files;
 
 use crate::claims::{self, Statement};

@@ -1,8 +1,9 @@
 //! The description of the nodes: what each protocol shows, and that it is true of the run.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::internal::description::{DescribedItem, Description, add_logs};
-use splitbrain_presentation::internal::ledger::Fate;
+use splitbrain_presentation::description::{DescribedItem, Description};
+use splitbrain_presentation::ledger::Fate;
+use splitbrain_presentation::logs::shown::add_logs;
 use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::shown::{ChipStyle, Item, Tone};
@@ -41,7 +42,6 @@ fn short(player: &dyn Player, item: &DescribedItem, now: Time) -> String {
         }
         Item::Lease(_) => format!("{}ms", item.drain.map_or(0, |it| it.left_us(now) / 1_000)),
         Item::Pointer(node) => format!("→{}", name(node)),
-        _ => unreachable!(),
     };
     if item.is_gone { format!("~{text}") } else { text }
 }

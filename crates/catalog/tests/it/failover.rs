@@ -1,7 +1,7 @@
 //! Faults that name roles, and the measures of failover and availability against known values.
 
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
-use splitbrain_experiment::internal::one_run::link_of_file;
+use splitbrain_experiment::one_run::link_of_file;
 use splitbrain_experiment::statistics::{Sample, Statistic};
 use splitbrain_experiment::table::Batch;
 use splitbrain_presentation::measures::Measure::{self, *};

@@ -9,14 +9,14 @@ use splitbrain_layout::Size;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::history::ClientAct;
-use splitbrain_presentation::internal::identity::EventIdentity;
-use splitbrain_presentation::internal::narration::{Consequence, Difference, Observations};
-use splitbrain_presentation::internal::notation::{ShortHolding, split_label};
+use splitbrain_presentation::identity::EventIdentity;
 use splitbrain_presentation::lanes::{Clients, Lanes};
+use splitbrain_presentation::narration::consequence::{Consequence, Difference, Observations};
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::narration::first_difference;
 use splitbrain_presentation::narration::node_action::first_visible_difference;
 use splitbrain_presentation::narration::repetition::time_of_repetition;
+use splitbrain_presentation::notation::{ShortHolding, split_label};
 use splitbrain_presentation::player::*;
 use splitbrain_presentation::remark::Remark;
 use splitbrain_presentation::roles::NodeRole;
@@ -66,7 +66,7 @@ impl Player for Reworded {
         violations(lang: Lang) -> Vec<ViolationView>;
         clients() -> Clients;
         lanes() -> &Lanes;
-        ledger() -> Option<&splitbrain_presentation::internal::ledger::Ledger>;
+        ledger() -> Option<&splitbrain_presentation::ledger::Ledger>;
         client_acts(event: u32) -> Vec<ClientAct>;
         request_word(event: u32) -> Option<RequestText>;
         trace_hash() -> u64;
@@ -172,9 +172,7 @@ fn a_fault_has_the_same_consequence_however_answers_and_findings_are_worded() {
     }
 }
 
-/// The deprecated `in_chinese` edits the English, and is the reference for today's labels.
 #[test]
-#[expect(deprecated)]
 fn chinese_labels_are_not_made_from_the_english_ones() {
     let mut compared = 0;
     for entry in catalog::entries().filter(|entry| ["lock", "register"].contains(&entry.protocol)) {
@@ -182,7 +180,7 @@ fn chinese_labels_are_not_made_from_the_english_ones() {
         for event in 0..run.event_count().min(80) {
             let at = Moment { applied: event + 1, time: run.outline(event).unwrap().time };
             let mut picture = run.picture(at);
-            let expected = run.cluster().in_chinese(&picture);
+            let expected = run.with_chinese_labels(&picture, at);
             picture.flying.iter_mut().for_each(|message| message.label = "reworded".into());
             assert_eq!(run.with_chinese_labels(&picture, at), expected, "{}", entry.id);
             compared += picture.flying.len();
@@ -197,9 +195,8 @@ fn first_moments(run: &dyn Player, count: u32) -> impl Iterator<Item = Moment> {
     events.map(|event| Moment { applied: event + 1, time: run.outline(event).unwrap().time })
 }
 
-/// The deprecated `state_value_zh` edits the English, and so takes a client's value for a phrase.
+/// A client's value may be spelt like one of our phrases.
 #[test]
-#[expect(deprecated)]
 fn chinese_state_is_not_made_from_the_english() {
     let run = finished(&open("paxos?q=5-0-idle"));
     let end = Moment { applied: run.event_count(), time: run.progress().simulated };
@@ -207,7 +204,6 @@ fn chinese_state_is_not_made_from_the_english() {
     let row = |label| rows.iter().find(|row| row.label == label).unwrap();
     assert_eq!([&row("phase").value, &row("learned").value], ["idle", "idle"]);
     assert_eq!([row("phase").value(Lang::Zh), row("learned").value(Lang::Zh)], ["空闲", "idle"]);
-    assert_eq!(run.cluster().state_value_zh(&row("learned").value), "空闲");
 }
 
 #[test]

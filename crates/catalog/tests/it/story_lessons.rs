@@ -7,10 +7,9 @@ use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::player::{Moment, Verdict};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::gallery::{Entry, Outcome};
-use splitbrain_scenario::internal::note_marks::predictions;
+use splitbrain_scenario::note_marks::predictions;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_scenario_testkit::docs;
-use splitbrain_scenario_testkit::runs;
+use splitbrain_scenario_testkit::{docs, runs};
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 

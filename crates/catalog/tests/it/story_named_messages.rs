@@ -6,7 +6,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::reading::{Named, spans};
 use splitbrain_presentation::narration::told::{Cast, keep_delivered, told_messages};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_scenario::internal::note_marks::prose;
+use splitbrain_scenario::note_marks::prose;
 use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario_testkit::runs;
 

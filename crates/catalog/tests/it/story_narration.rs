@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::narration::suspects;
 use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::narration::blame::suspects;
 use splitbrain_presentation::narration::highlights::{Highlights, Rank};
 use splitbrain_presentation::narration::reading::lead_length;
 use splitbrain_presentation::player::{ClusterInfo, Player};

@@ -7,7 +7,7 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_scenario::gallery::build::story;
-use splitbrain_scenario::internal::note_marks::{predictions, prose};
+use splitbrain_scenario::note_marks::{predictions, prose};
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;

@@ -1,8 +1,8 @@
 //! A topic's state has the same colour in the timeline and in the table.
 
-use splitbrain_catalog::internal::sandboxes;
-use splitbrain_presentation::internal::table::{Cell, Tone};
+use splitbrain_catalog::sandboxes::sandboxes;
 use splitbrain_presentation::player::Moment;
+use splitbrain_presentation::table::{Cell, Tone};
 use splitbrain_scenario_testkit::runs::{finished, open};
 
 #[test]

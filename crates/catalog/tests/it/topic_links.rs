@@ -1,10 +1,9 @@
 //! The names of topics, the constants of scripts as keys, and the frozen stories.
 
-use splitbrain_catalog::internal::{sandbox_of, sandboxes, topic_name};
+use splitbrain_catalog::sandboxes::{sandbox_of, sandboxes, topic_name};
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
-use splitbrain_scenario::internal::{constants, frozen};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_scenario::{file, link};
+use splitbrain_scenario::{constants, file, frozen, link};
 use splitbrain_scenario_testkit::runs::open;
 
 const SCRIPT: &str = r#"rule "Acks — who answers": acks = "all" of ["all", 1, "no-one"]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::facts::Unused;
+use splitbrain_presentation::facts::Unused;
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{link_of, open, set};

@@ -3,12 +3,13 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::internal::description::{DescribedItem, Description};
-use splitbrain_presentation::internal::hidden::{Hidden, hide_in_description};
-use splitbrain_presentation::internal::table::{self, Table};
+use splitbrain_presentation::description::{DescribedItem, Description};
+use splitbrain_presentation::hidden::{Hidden, hide_in_description};
 use splitbrain_presentation::logs::term_hue;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::shown::{Cell, Item, Slot, Slots, Tint, Tone};
+use splitbrain_presentation::table;
+use splitbrain_presentation::table::Table;
 
 use crate::cluster::cells::{Cells, Summary};
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::internal::description::DescribedItem;
+use splitbrain_presentation::description::DescribedItem;
 use splitbrain_presentation::picture::CROWD;
 use splitbrain_presentation::player::{Hue, Status};
 use splitbrain_presentation::roles::RoleStyle;

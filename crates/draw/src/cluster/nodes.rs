@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::internal::description::Description;
+use splitbrain_presentation::description::Description;
 use splitbrain_presentation::player::{ClusterInfo, Status};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_presentation::shown::Item;

@@ -4,15 +4,15 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_layout::Size;
-use splitbrain_presentation::internal::writer_names::{named_cluster, with_names};
 use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::player::Player;
+use splitbrain_presentation::writer_names::{named_cluster, with_names};
 use splitbrain_timeline::words::verdict;
 use yew::prelude::*;
 
 use crate::figure::Figure;
 use crate::svg::px;
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 
 const LEFT: f64 = 16.0;
 const ROW: f64 = 18.0;

@@ -15,15 +15,15 @@ use std::any::Any;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_layout::internal::FONT_FAMILY;
+use splitbrain_layout::font::FONT_FAMILY;
 use splitbrain_layout::{Rect, Size};
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::hideable::HideableSet;
 use splitbrain_presentation::grid::GridChoice;
-use splitbrain_presentation::internal::hidden::{Hidden, hide_in_view};
-use splitbrain_presentation::internal::narration::{Scene, emphasized};
-use splitbrain_presentation::internal::shows_grid;
+use splitbrain_presentation::grid_threshold::shows_grid;
+use splitbrain_presentation::hidden::{Hidden, hide_in_view};
 use splitbrain_presentation::narration::Note;
+use splitbrain_presentation::narration::scene::{Scene, emphasized};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 use splitbrain_stage::plan::Arrangement;
@@ -39,13 +39,10 @@ use crate::figure::player::PlayerFigure;
 use crate::figure::sheet::Sheet;
 use crate::figure::write::{escaped, with_own_ids, write};
 use crate::grid::figure::{self as grid, GridDrawings, GridFigure};
-use crate::lanes;
-use crate::logs;
-use crate::ring;
 use crate::spacetime::lane_layer::LaneLayer;
-use crate::stripe;
 use crate::surface::{Local, Surface, SurfaceHandle};
 use crate::svg::px;
+use crate::{lanes, logs, ring, stripe};
 
 pub(crate) const PALETTE: &str = include_str!("../../../../www/styles/base.css");
 const STYLES: &[&str] = &[
@@ -58,7 +55,7 @@ const STYLES: &[&str] = &[
     include_str!("../../../../www/styles/grid.css"),
     include_str!("../../../../www/styles/timeline.css"),
 ];
-/// The styles under which [`Font`](splitbrain_layout::internal::Font) measures text exactly.
+/// The styles under which [`Font`](splitbrain_layout::font::Font) measures text exactly.
 const TEXT_STYLE: &str =
     "font-kerning:none;font-variant-ligatures:none;text-rendering:geometricPrecision";
 /// The usual width of a figure, in px.

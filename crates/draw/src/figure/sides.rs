@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::figure::sheet::Sheet;
 use crate::figure::{Document, Drawings, Figure, PALETTE, STYLES};
 use crate::svg::{px, translation};
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 
 /// The least width of a side, in px. Those that do not fit beside each other stand in further rows.
 const SIDE_WIDTH_MIN: f64 = 400.0;

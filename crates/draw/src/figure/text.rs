@@ -1,6 +1,6 @@
 //! Text in a figure, whose image has no browser to break its lines.
 
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::{Point, Rect};
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The cells of the grid. Each stays within its square, so that it can be painted again alone.
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::grid::Grid;
-use splitbrain_layout::internal::Font;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::grid::{Face, GridView};
 use splitbrain_presentation::logs::term_hue;

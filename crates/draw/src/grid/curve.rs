@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_layout::axes::{Axes, View};
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::{Point, Size};
 use splitbrain_presentation::grid::rumor::{Spread, Step};
 use splitbrain_presentation::membership::Health;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::grid::Grid;
-use splitbrain_layout::internal::Font;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::grid::network::Network;
 use splitbrain_presentation::grid::rumor::{Focus, Spread, default_focus};

@@ -7,8 +7,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Rect;
-use splitbrain_presentation::internal::description::{Description, add_logs};
+use splitbrain_presentation::description::Description;
 use splitbrain_presentation::logs::explanation::{CellId, Explanation, explain};
+use splitbrain_presentation::logs::shown::add_logs;
 use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
 use splitbrain_presentation::shown::Item;

@@ -1,7 +1,7 @@
 //! The plotted rows of a script's table: numbers over time.
 
 use splitbrain_layout::Size;
-use splitbrain_layout::internal::{LINE_STYLES, curves_over_time};
+use splitbrain_layout::plots::over_time::{LINE_STYLES, curves_over_time};
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
 

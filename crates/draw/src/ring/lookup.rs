@@ -1,8 +1,8 @@
 //! The lookup of one key: its walk along the ring, the numbers that decide it, and its arrow.
 
 use splitbrain_layout::ring::{owner_index, turns};
-use splitbrain_presentation::internal::ring_details::PlacedBy;
 use splitbrain_presentation::ring_data::{KeyMark, KeyPath, RingPoint};
+use splitbrain_presentation::ring_details::PlacedBy;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -1,9 +1,8 @@
 //! The texts and batched paths of the ring's picture. Every text has a room, and takes the first
 //! wording that fits it.
 
-use splitbrain_layout::internal as layout;
 use splitbrain_layout::label_placer::Anchor;
-use splitbrain_layout::{Point, Rect};
+use splitbrain_layout::{Point, Rect, font};
 use yew::prelude::*;
 
 use crate::svg::{anchor_name, px};
@@ -34,8 +33,8 @@ impl Font {
         Font { px, is_bold: true }
     }
 
-    fn measured(self) -> layout::Font {
-        if self.is_bold { layout::Font::bold(self.px) } else { layout::Font::regular(self.px) }
+    fn measured(self) -> font::Font {
+        if self.is_bold { font::Font::bold(self.px) } else { font::Font::regular(self.px) }
     }
 
     pub fn width(self, words: &str) -> f64 {

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::internal::unavailable_keys::UnavailableKeys;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
 use splitbrain_presentation::ring_data::KeyPath;
+use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::discs::{NodeState, node_states};

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use splitbrain_layout::ring::owner_index;
-use splitbrain_presentation::internal::ring_details::{MovedArc, RingDetails};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::request_form::{self, Entry};
-use splitbrain_presentation::ring_data::{KeyMark, RingKeys, RingPicture, RingPoint};
+use splitbrain_presentation::ring_data::{KeyMark, RingPicture, RingPoint};
+use splitbrain_presentation::ring_details::{MovedArc, RingDetails};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
@@ -73,7 +73,7 @@ impl RingView {
 
 /// The keys that a picture lists, which are a sample if there are many.
 pub fn listed_keys(picture: &RingPicture) -> &[KeyMark] {
-    if let RingKeys::Each(keys) = &picture.keys { keys } else { &[] }
+    &picture.keys
 }
 
 /// The owner of a position on a ring that has points.

@@ -2,10 +2,10 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
-use splitbrain_presentation::internal::ring_details::PlacedBy;
-use splitbrain_presentation::internal::unavailable_keys::UnavailableKeys;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::ring_data::{KeyPath, RingChange};
+use splitbrain_presentation::ring_details::PlacedBy;
+use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::lookup::Lookup;

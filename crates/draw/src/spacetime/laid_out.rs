@@ -4,16 +4,16 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::annotations::Annotations;
 use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::Highlight;
+use splitbrain_layout::diagram::annotated::annotated_scene;
 use splitbrain_layout::diagram::lanes::{LanePlan, NOWHERE};
 use splitbrain_layout::diagram::scene::{Scene, SceneInput};
-use splitbrain_layout::internal::{Annotations, annotated_scene};
 use splitbrain_layout::lane_overlay::Overlay;
 use splitbrain_presentation::diagram::content::Content;
 use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::player::Hue;
+use splitbrain_presentation::player::{ClusterInfo, Hue};
 use yew::Callback;
 use yew::prelude::*;
 

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_layout::annotations::Annotations;
 use splitbrain_layout::axes::Axes;
-use splitbrain_layout::internal::Annotations;
 use splitbrain_layout::lane_overlay::Overlay;
-use splitbrain_presentation::internal::marks::Marks;
-use splitbrain_presentation::internal::notation::ShortHolding;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise};
+use splitbrain_presentation::notation::ShortHolding;
 use splitbrain_presentation::player::Window;
+use splitbrain_presentation::script::marks::Marks;
 use splitbrain_timeline::Timeline;
 use splitbrain_timeline::shape::Item;
 use yew::prelude::*;

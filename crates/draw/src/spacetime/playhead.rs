@@ -2,7 +2,7 @@
 
 use splitbrain_layout::axes::Axes;
 use splitbrain_layout::diagram::{Arrow, Detail};
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::label_placer::{Anchor, Label};
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::Unit;

@@ -6,9 +6,7 @@ use splitbrain_layout::Size;
 use splitbrain_layout::axes::{Axes, View};
 use splitbrain_layout::diagram::byzantine::lane;
 use splitbrain_layout::diagram::lanes::LanePlan;
-use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::diagram::overview::Overview;
-use splitbrain_presentation::player::Moment;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};
@@ -20,26 +18,6 @@ use crate::figure::figure;
 
 const S1: NodeId = NodeId(2);
 const TWIN: NodeId = NodeId(5);
-
-#[test]
-#[expect(deprecated, reason = "the library still offers these outlines")]
-fn one_outline_holds_both_copies_and_no_other_node() {
-    use splitbrain_layout::stage::twins::outlines;
-    use splitbrain_layout::stage::{Stage, StagePlan};
-
-    for faults in ["100y2-1-3", "100y2-1-3.100b3-4.100b0-3.100b1-4.100b0-1", "100y2"] {
-        let player = finished(&open(&format!("raft?until=150&f={faults}")));
-        let at = Moment { applied: player.event_count(), time: Time::from_ms(150) };
-        let picture = player.picture(at);
-        let view = ClusterView::new(&*player, &picture, at);
-        let plan = StagePlan::new(&picture, &view, Size::new(860.0, 470.0), (12.0, 12.0));
-        let stage = Stage::new(player.cluster(), &plan);
-        let [outline] = outlines(&stage, &view.byzantine)[..] else { panic!("{faults}") };
-        let inside = (0..6).map(NodeId).filter(|node| outline.contains(stage.place(*node)));
-        assert_eq!(inside.collect::<Vec<_>>(), [S1, TWIN], "{faults}");
-        assert!(stage.links.iter().all(|link| !view.byzantine.unlinked.contains(link)));
-    }
-}
 
 #[test]
 fn a_twins_lane_forks_from_the_lane_before_it() {

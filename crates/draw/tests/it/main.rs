@@ -1,7 +1,6 @@
 //! The integration tests of this crate, in one binary so that they are linked once.
 
 mod byzantine;
-mod deprecated_stage;
 mod diagram;
 mod drawings;
 mod figure;

@@ -13,8 +13,8 @@ use splitbrain_draw::ring::source::Source;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::turns;
 use splitbrain_layout::{Point, Rect, Size};
-use splitbrain_presentation::internal::ring_details::Bars;
 use splitbrain_presentation::player::{Moment, Player};
+use splitbrain_presentation::ring_details::Bars;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_testkit::property;
 

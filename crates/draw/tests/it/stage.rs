@@ -8,8 +8,8 @@ use splitbrain_draw::cluster::shown_messages;
 use splitbrain_draw::logs;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::cluster_view::{ClusterView, MessageLook};
+use splitbrain_presentation::description::Description;
 use splitbrain_presentation::groups::groups;
-use splitbrain_presentation::internal::description::Description;
 use splitbrain_presentation::player::{ClusterInfo, Hue, InFlightMessage, Moment, Picture, Player};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, unnamed_role};
 use splitbrain_presentation::shown::Item;
@@ -17,14 +17,13 @@ use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
-use splitbrain_stage::cell;
 use splitbrain_stage::flight::{Flight, Traffic};
 use splitbrain_stage::gesture::cuts_drawn;
 use splitbrain_stage::heading::heading;
 use splitbrain_stage::plan::Plan;
 use splitbrain_stage::state::{Contents, Mark, State, place_marks};
 use splitbrain_stage::status::phrases;
-use splitbrain_stage::{Stage, TWO_COLUMNS_MIN};
+use splitbrain_stage::{Stage, TWO_COLUMNS_MIN, cell};
 
 /// The stage in windows of 1280×720 and of 390×844.
 pub const LAPTOP: Size = Size::new(786.0, 396.0);

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::internal::description::DescribedItem;
+use splitbrain_presentation::description::DescribedItem;
 use splitbrain_presentation::player::{Hue, Moment};
 use splitbrain_presentation::shown::{Item, SlotKind, Tint};
 use splitbrain_scenario_testkit::runs::{finished, open};

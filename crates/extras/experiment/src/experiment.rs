@@ -1,7 +1,7 @@
 //! An experiment as plain data: a scenario, and the values of the six keys of its link.
 
 use splitbrain_presentation::measures::Measure;
-use splitbrain_scenario::internal::frozen::corrected_in;
+use splitbrain_scenario::frozen::corrected_in;
 use splitbrain_scenario::link::Provenance;
 use splitbrain_scenario::scenario::Scenario;
 

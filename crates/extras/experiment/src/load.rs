@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::names::is_client;
+use splitbrain_presentation::names::is_client;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};

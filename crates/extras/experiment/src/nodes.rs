@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use splitbrain_presentation::durability::Redundancy;
-use splitbrain_presentation::internal::names::is_client;
+use splitbrain_presentation::names::is_client;
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::roles::RoleStyle;

@@ -3,15 +3,15 @@
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::joined;
+use splitbrain_presentation::caveats::beyond_tolerance;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::caveats::beyond_tolerance;
-use splitbrain_presentation::internal::scripted;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::ParamControl;
 use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_presentation::scripted;
 use splitbrain_scenario::comparison::Part;
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::TimedRequest;

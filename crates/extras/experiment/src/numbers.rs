@@ -2,7 +2,8 @@
 //! large part of the standard library to the page.
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText, grouped_by};
-use splitbrain_base::{internal, text};
+use splitbrain_base::prose::capitalised;
+use splitbrain_base::text;
 use splitbrain_presentation::measures::Unit;
 
 use crate::statistics::{Estimate, Statistic, runs_needed};
@@ -157,7 +158,7 @@ pub fn p_value(p: f64) -> String {
 /// A text with its first letter in upper case, unless it begins with a quantile such as `p99`.
 pub fn capitalized(text: &str) -> String {
     let is_quantile = text.starts_with('p') && text[1..].starts_with(|c: char| c.is_ascii_digit());
-    if is_quantile { text.to_string() } else { internal::capitalised(text) }
+    if is_quantile { text.to_string() } else { capitalised(text) }
 }
 
 /// A count with an English noun: "1 run", "1,000 runs".

@@ -56,7 +56,6 @@ impl ValidExperiment {
         ValidExperiment::with_extras(experiment, Extras::default(), protocols)
     }
 
-    #[doc(hidden)]
     pub fn with_extras(
         mut experiment: Experiment,
         mut extras: Extras,
@@ -132,25 +131,21 @@ impl ValidExperiment {
         self.0.experiment.clone()
     }
 
-    #[doc(hidden)]
     pub fn extras(&self) -> &Extras {
         &self.0.extras
     }
 
     /// The scenario's requests, without the samples that the load replaces.
-    #[doc(hidden)]
     pub fn own_requests(&self) -> &[TimedRequest] {
         &self.0.own_requests
     }
 
     /// For each side, the numbers that are the same in all its settings.
-    #[doc(hidden)]
     pub fn fixed(&self) -> &[Vec<Fixed>] {
         &self.0.fixed
     }
 
     /// The extras that go with [`ValidExperiment::with_setting`].
-    #[doc(hidden)]
     pub fn extras_of(&self, setting: usize) -> &Extras {
         &self.0.templates[setting].extras
     }
@@ -219,7 +214,6 @@ impl ValidExperiment {
     }
 
     /// The same, and whether an aimed fault has found nobody in its role.
-    #[doc(hidden)]
     pub fn run(&self, setting: usize, seed: u64) -> (Scenario, bool) {
         self.0.templates[setting].scenario(self, seed)
     }

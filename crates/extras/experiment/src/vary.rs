@@ -237,7 +237,6 @@ pub(crate) fn apply(
     Ok(scenario)
 }
 
-#[doc(hidden)]
 pub fn mean_us(latency: Latency) -> u64 {
     match latency {
         Latency::Fixed { us } => us,

@@ -10,7 +10,6 @@ use crate::protocol_search::ProtocolSearch;
 use crate::settings::{BLOCK, Counts, Order, Reductions, SearchStatus, Settings, WalkSettings};
 use crate::strategies::Strategy;
 use crate::strategies::breadth_first::{Advance, BreadthFirst, on_threads};
-use crate::strategies::depth_first::DepthFirst;
 use crate::strategies::liveness::WithLiveness;
 use crate::strategies::random_walk::RandomWalks;
 
@@ -65,7 +64,7 @@ impl Finding {
 /// no finding; see [`explore_with_liveness`].
 ///
 /// Only breadth-first search is compiled for each model. [`TypedExploration::new`] does that for
-/// every order, which makes depth-first search and random walks faster.
+/// random walks too, which makes them faster.
 pub fn explore<M>(model: M, settings: Settings) -> Box<dyn Exploration>
 where
     M: Model + Sync + 'static,
@@ -121,13 +120,8 @@ impl<M: Model + 'static> TypedExploration<M> {
             Order::Breadth => {
                 TypedExploration(Box::new(BreadthFirst::new(model, settings, advance)))
             }
-            Order::Depth => TypedExploration::depth_first(model, settings),
             Order::Walks(walks) => TypedExploration::random_walks(model, settings, walks),
         }
-    }
-
-    fn depth_first(model: M, settings: Settings) -> TypedExploration<M> {
-        TypedExploration(Box::new(DepthFirst::new(model, settings)))
     }
 
     fn random_walks(model: M, settings: Settings, walks: WalkSettings) -> TypedExploration<M> {
@@ -154,7 +148,6 @@ impl<P: Protocol> TypedExploration<ProtocolModel<P>> {
         match settings.order {
             _ if model.has_byzantine_faults() => TypedExploration::on_one_thread(model, settings),
             Order::Breadth => TypedExploration(Box::new(ProtocolSearch::new(model, settings))),
-            Order::Depth => TypedExploration::depth_first(model, settings),
             Order::Walks(walks) => TypedExploration::random_walks(model, settings, walks),
         }
     }

@@ -17,7 +17,6 @@ const RISES_MIN: usize = 4;
 
 /// A variable that was still growing when a search stopped.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Growth {
     /// The variable's name, qualified by its node, as in `S1.term`.
     pub variable: String,

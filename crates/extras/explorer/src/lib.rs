@@ -11,7 +11,6 @@
 pub mod arbitrary;
 pub mod bitsets;
 pub mod budget;
-mod deprecated;
 mod erased;
 pub mod exploration;
 pub mod full_budget;
@@ -49,6 +48,3 @@ pub use crate::protocol_model::ProtocolModel;
 pub use crate::search_budget::SearchBudget;
 pub use crate::settings::{Counts, Order, SearchStatus, Settings, WalkSettings};
 pub use crate::timed_search::TimedSearch;
-
-#[doc(hidden)]
-pub use crate::deprecated::timed_run;

@@ -28,7 +28,6 @@ pub const BOUND_KEYS: &[&str] = &["partition", "heal", "until"];
 /// # Ok::<(), splitbrain_explorer::ParseBudgetError>(())
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SearchBudget {
     /// The faults and timer firings.
     pub counts: FullBudget,

@@ -25,8 +25,6 @@ pub struct Settings {
 pub enum Order {
     /// Breadth first: counterexamples are as short as possible.
     Breadth,
-    /// Depth first: reaches deep states early, but counterexamples are long.
-    Depth,
     /// Random walks: not all states, but some that are far away.
     Walks(WalkSettings),
 }

@@ -4,10 +4,6 @@
 //! other, sorting them is enough. Otherwise every permutation has to be tried, except where a key
 //! that does not depend on the numbering fixes the order.
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::places;
-
 /// The nodes sorted by key. If the key is the whole state of a node, this order gives the
 /// representative.
 pub fn sorted<K: Ord>(count: usize, key: impl Fn(usize) -> K) -> Vec<usize> {

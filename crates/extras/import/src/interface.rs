@@ -5,7 +5,6 @@ use splitbrain_base::localized;
 
 /// An option of a reader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Control {
     /// The flag without its dashes.
     pub name: &'static str,
@@ -20,7 +19,6 @@ impl Control {
 
 /// The program that shows a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Interface {
     #[default]
     CommandLine,

@@ -5,13 +5,10 @@
 //! a trace. [`history::read::read_files`] reads a history, and
 //! [`history::view::judging::Judging`] checks the history's consistency.
 
-mod deprecated;
 mod detect;
 mod encoding;
 pub mod history;
-mod interface;
-#[doc(hidden)]
-pub mod internal;
+pub mod interface;
 mod quoted;
 mod scanner;
 mod stamp;

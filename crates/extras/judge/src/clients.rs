@@ -8,10 +8,6 @@ use crate::operation::{Action, Value};
 use crate::session::{Access, Session, SessionStep};
 use crate::untimed::{Contradiction, UntimedRegister, insert};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::BrokenAnswer;
-
 /// The observer's memory of all clients and registers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WatchedClients {

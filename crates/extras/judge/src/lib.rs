@@ -16,13 +16,11 @@ pub mod bounded;
 pub mod budget;
 mod causal;
 pub mod clients;
-mod deprecated;
 mod derived;
-mod evidence;
+#[doc(hidden)]
+pub mod evidence;
 mod graph;
 mod hashing;
-#[doc(hidden)]
-pub mod internal;
 mod levels;
 mod linearizable;
 pub mod locks;
@@ -36,9 +34,11 @@ pub mod search;
 mod seen;
 mod sequential;
 pub mod session;
-mod simulated;
+#[doc(hidden)]
+pub mod simulated;
 mod sources;
-mod sums;
+#[doc(hidden)]
+pub mod sums;
 pub mod transactions;
 pub mod untimed;
 pub mod verdict;
@@ -47,10 +47,6 @@ pub use crate::locks::judge_locks;
 pub use crate::object::Object;
 pub use crate::operation::{Action, Operation, Outcome, Update, Value};
 pub use crate::verdict::{Break, Level, Reason, Verdict, Verdicts};
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::{Moment, explain};
 
 /// Checks a history of register operations against every consistency [`Level`].
 ///

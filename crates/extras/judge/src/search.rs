@@ -25,10 +25,6 @@ use crate::object::Object;
 use crate::operation::{Operation, Outcome, history_until};
 use crate::verdict::{Break, Reason, Verdict};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::{Answers, answers_at};
-
 /// A search is given up when it has met so many points, or so many for each operation.
 const POINTS_MAX: usize = 100_000;
 const POINTS_PER_OPERATION: usize = 4;

@@ -7,7 +7,6 @@
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
-// The hidden modules are public for `benches/explore`, which runs them in another model checker.
 mod abd;
 mod abstract_pbft;
 mod abstract_raft;
@@ -26,7 +25,6 @@ mod multi_paxos;
 #[cfg(test)]
 mod orbits;
 mod paxos;
-#[doc(hidden)]
 pub mod paxos_clients;
 mod paxos_commit;
 mod ping_pong;
@@ -40,14 +38,12 @@ mod raft_rot;
 mod raft_server;
 mod raft_snapshot;
 mod redlock;
-#[doc(hidden)]
 pub mod register;
 mod sequence;
 mod single_copy;
 mod sloppy_quorum;
 mod tcommit;
 mod three_phase;
-#[doc(hidden)]
 pub mod two_phase;
 mod two_phase_backup;
 mod two_phase_block;

@@ -6,8 +6,8 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_placement::compare::least_moved;
 use splitbrain_placement::error::NODES_MAX;
-use splitbrain_placement::internal::{Router, Routing};
 use splitbrain_placement::node_list::{self, LabelForm};
+use splitbrain_placement::router::{Router, Routing};
 use splitbrain_placement::{Algorithm, HashKind, Member, Placer};
 
 use crate::error::{Error, of_list};

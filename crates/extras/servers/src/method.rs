@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::Routing;
+use splitbrain_placement::router::Routing;
 use splitbrain_placement::software::Software;
 use splitbrain_placement::{Algorithm, Member};
 

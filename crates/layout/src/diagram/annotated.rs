@@ -1,6 +1,6 @@
 //! The diagram with what a protocol adds to it: annotations, and a notation of its own.
 
-use splitbrain_presentation::internal::notation::ShortHolding;
+use splitbrain_presentation::notation::ShortHolding;
 use splitbrain_presentation::player::Mark;
 
 use crate::annotations::Annotations;

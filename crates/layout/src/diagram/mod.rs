@@ -1,7 +1,7 @@
 //! The drawing of a window of a run: lanes, bands, arrows, dots and labels with their positions. It
 //! doesn't depend on the playhead, so that it stays the same while the run plays.
 
-pub(crate) mod annotated;
+pub mod annotated;
 mod arrows;
 pub mod bars;
 pub mod byzantine;
@@ -9,7 +9,7 @@ mod dots;
 pub mod lanes;
 pub(crate) mod obstacles;
 pub mod partitions;
-pub(crate) mod role_forms;
+pub mod role_forms;
 pub mod scene;
 pub mod texts;
 

@@ -1,7 +1,7 @@
 //! The words on the bar of a role.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::internal::names::BALLOT;
+use splitbrain_presentation::names::BALLOT;
 use splitbrain_presentation::roles::NodeRole;
 
 /// The label of a role's bar, and then its shorter forms. A ballot is named with its `node`,

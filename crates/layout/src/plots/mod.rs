@@ -6,7 +6,7 @@ mod frame;
 mod heat_map;
 mod line;
 mod line_labels;
-pub(crate) mod over_time;
+pub mod over_time;
 mod scale;
 mod scene;
 
@@ -14,10 +14,6 @@ pub use scene::{
     BASELINE, Cell, Cursor, DEPTHS, Dot, PlotSpec, Scene, Series, Target, TextRole, hatching,
 };
 use splitbrain_experiment::plot::PlotKind;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::over_time::over_time;
 
 /// Lays out a plot. Only a heat map with too many cells becomes wider than [`PlotSpec::width`].
 pub fn layout(spec: &PlotSpec) -> Scene {

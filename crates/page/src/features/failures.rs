@@ -1,7 +1,7 @@
 //! The characteristic failures of each protocol, each of which opens a story.
 
-use splitbrain_catalog::internal::listing::{FAILURES, Failure};
-use splitbrain_catalog::internal::sandbox_of;
+use splitbrain_catalog::sandboxes::sandbox_of;
+use splitbrain_protocols::listing::{FAILURES, Failure};
 use splitbrain_scenario::scenario::Scenario;
 
 pub fn of(protocol: &str) -> impl Iterator<Item = &'static Failure> {

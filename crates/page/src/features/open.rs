@@ -8,14 +8,14 @@ use splitbrain_base::chunk::File;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::writer_names::named_cluster;
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
+use splitbrain_presentation::writer_names::named_cluster;
 pub use splitbrain_render::destination::{GALLERY, MODEL_CHECK};
 use splitbrain_render::display::Start;
-use splitbrain_scenario::internal::note_marks::has_prose;
 use splitbrain_scenario::link::Provenance;
+use splitbrain_scenario::note_marks::has_prose;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
@@ -30,8 +30,7 @@ use crate::state::gallery;
 use crate::state::model::{Dialog, Model, Place, Run, RunSource};
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::notices::Problem;
-use crate::state::options::Layer;
-use crate::state::options::View;
+use crate::state::options::{Layer, View};
 use crate::state::panels::{PanelState, Tab, TimelineView};
 use crate::state::playback::{Endless, PlaybackMsg, RunLength, ahead_of};
 use crate::state::script::Script;
@@ -128,7 +127,7 @@ fn chunk_needed_by(name: &str) -> Option<&'static File> {
     if !name.starts_with(|first: char| first.is_ascii_lowercase()) || !name.bytes().all(is_letter) {
         return None;
     }
-    catalog::internal::chunk_of(name)
+    catalog::chunks::chunk_of(name)
 }
 
 pub fn fail(

@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::words;
-use splitbrain_catalog::internal::topic_name;
+use splitbrain_catalog::sandboxes::topic_name;
 use splitbrain_draw::memo::memo;
-use splitbrain_scenario::internal::sandboxes::listed;
+use splitbrain_scenario::sandboxes::listed;
 use yew::prelude::*;
 
 use crate::state::editor::OWN;

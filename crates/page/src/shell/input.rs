@@ -3,16 +3,16 @@
 use splitbrain_base::chunk::File;
 use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, Decoding};
-use splitbrain_experiment::internal::one_run::link_of_file;
+use splitbrain_experiment::one_run::link_of_file;
 use splitbrain_import::trace::read::{Source, is_linked};
 use splitbrain_import::{binary_kind, decode_text, is_latin1};
 use splitbrain_render::destination::{Destination, example_name};
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file::error::FileError;
-use splitbrain_scenario::internal::text::script_file;
 use splitbrain_scenario::link::repair::unescape;
 use splitbrain_scenario::names::unabbreviated;
+use splitbrain_scenario::text::script_file;
 
 use crate::features::imported_history::open::is_history;
 use crate::features::notices::problems;
@@ -189,7 +189,7 @@ pub fn chunk_needed_by(link: &str) -> Option<&'static File> {
     if is_linked(link) {
         return loaded(&TRACE_IMPORT).err();
     }
-    if let Some(file) = catalog::internal::sandbox_chunk(&payload_of(link)) {
+    if let Some(file) = catalog::sandboxes::sandbox_chunk(&payload_of(link)) {
         return Some(file);
     }
     match catalog::decode_link(link) {

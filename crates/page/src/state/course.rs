@@ -1,6 +1,6 @@
 //! The course: its lessons in order, and how far a reader is.
 
-use splitbrain_catalog::internal::listing::{COURSE, CoursePart};
+use splitbrain_protocols::listing::{COURSE, CoursePart};
 
 use crate::state::gallery::has_seen;
 use crate::state::model::Model;

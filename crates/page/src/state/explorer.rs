@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use splitbrain_draw::violation_shares::ViolationShare;
-use splitbrain_presentation::internal::search::{SearchBudget, SearchReport, SearchRequest};
+use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport, SearchRequest};
 use splitbrain_presentation::search_job::{Escape, Limits, Outcome, SearchTask};
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes

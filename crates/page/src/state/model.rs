@@ -9,7 +9,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use splitbrain_presentation::player::{ClusterInfo, Moment};
 use splitbrain_scenario::comparison::ScriptMapping;
 use splitbrain_scenario::link::Provenance;

@@ -1,6 +1,7 @@
 //! The script of a scenario, which is how the page tells one from a built-in protocol.
 
-use splitbrain_catalog::internal::{SCRIPTS, Scripts};
+use splitbrain_catalog::scripts::SCRIPTS;
+use splitbrain_catalog::scripts::Scripts;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::state::editor::OWN;

@@ -3,12 +3,11 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::internal::narration::{
-    Answer, Scene, note_on_violation, violation_stop,
-};
+use splitbrain_presentation::narration::answer::Answer;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::narration::highlights::{Highlight, Highlights};
 use splitbrain_presentation::narration::reading::Named;
+use splitbrain_presentation::narration::scene::{Scene, note_on_violation, violation_stop};
 use splitbrain_presentation::narration::schedule::{Schedule, TimeScale};
 use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::{MessageView, Moment, Picture};
@@ -16,7 +15,7 @@ use splitbrain_render::story::consequence::Rerun;
 use splitbrain_render::story::explanation::Explanation;
 use splitbrain_render::story::subject::SharedPlayer;
 use splitbrain_scenario::gallery::{ExperimentStory, Lesson, Source};
-use splitbrain_scenario::internal::note_marks::Prediction;
+use splitbrain_scenario::note_marks::Prediction;
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::protocol::NodeId;

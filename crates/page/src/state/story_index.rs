@@ -1,8 +1,8 @@
 //! All stories, from tables that the protocols' build script writes.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::{EXPERIMENT_PATH, FRONT_DOOR, SEQUELS, STORY_INDEX};
-use splitbrain_catalog::internal::protocol_ids;
+use splitbrain_catalog::chunks::protocol_ids;
+use splitbrain_protocols::listing::{EXPERIMENT_PATH, FRONT_DOOR, SEQUELS, STORY_INDEX};
 
 use crate::state::editor::OWN;
 use crate::state::gallery::has_seen;

@@ -4,12 +4,12 @@
 use std::fs;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_catalog::internal::listing::{INCIDENTS, STORY_INDEX};
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_page::features::gallery::incidents::FEATURED;
 use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::narration::reading;
-use splitbrain_scenario::internal::note_marks;
+use splitbrain_protocols::listing::{INCIDENTS, STORY_INDEX};
+use splitbrain_scenario::note_marks;
 use splitbrain_testkit::repo_path;
 
 /// Seconds in which a typical message arrives between two notes.
@@ -37,7 +37,7 @@ fn the_index_has_every_story_with_its_title_and_duration() {
 #[test]
 fn the_search_calls_a_sandbox_as_its_topic_or_its_script_does() {
     let entries = splitbrain_search::entries();
-    for sandbox in catalog::internal::sandboxes() {
+    for sandbox in catalog::sandboxes::sandboxes() {
         let id = format!("{}.sandbox", sandbox.name);
         let entry = entries.iter().find(|entry| entry.id == id).expect(&id);
         let of_script = catalog::open(&(sandbox.start)()).expect(&id).cluster().protocol;

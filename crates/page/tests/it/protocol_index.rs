@@ -2,7 +2,7 @@
 //!
 //! `UPDATE=1 cargo test --workspace golden` rewrites the file; read the diff.
 
-use splitbrain_catalog::internal::protocol_files;
+use splitbrain_catalog::chunks::protocol_files;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
 use splitbrain_page::state::editor::OWN;
 use splitbrain_presentation::player::ClusterInfo;

@@ -19,7 +19,7 @@ fn every_protocol_has_two_or_three_failures() {
 
 #[test]
 fn every_topic_has_failures_of_its_own_and_other_scripts_have_none() {
-    for sandbox in splitbrain_catalog::internal::sandboxes() {
+    for sandbox in splitbrain_catalog::sandboxes::sandboxes() {
         let count = failures::of_scenario(&(sandbox.start)()).count();
         assert!((1..=4).contains(&count), "{} has {count} stories with `failure`", sandbox.topic);
     }

@@ -6,7 +6,7 @@ use splitbrain_draw::logs;
 use splitbrain_draw::svg::hue_class;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::cluster_view::ClusterView;
-use splitbrain_presentation::internal::description::DescribedNode;
+use splitbrain_presentation::description::DescribedNode;
 use splitbrain_presentation::player::{Hue, Moment, Player, Status};
 use splitbrain_presentation::shown::{Item, Tone};
 use splitbrain_sim::protocol::NodeId;

@@ -1,9 +1,9 @@
 //! Node lists as text: one node per line, `host[:port] [weight] [rack]`, with comments after `#`.
 //! [`Layout`] has the other forms.
 
-pub(crate) mod servers;
-pub(crate) mod state;
-pub(crate) mod syntax;
+pub mod servers;
+pub mod state;
+pub mod syntax;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -34,7 +34,6 @@ pub struct ListedNode {
 
 /// The form in which a list is written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Layout {
     /// One node per line: `host[:port] [weight] [rack]`, twemproxy's `host:port:weight [name]`, or
     /// nginx's `server host:port weight=N;`.

@@ -5,7 +5,6 @@ use crate::node_list::{BYTES_MAX, Layout, ListedNode, NodeListError, NodeListPro
 
 /// A node as a server of a proxy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Server {
     /// Its line of the list.
     pub node: ListedNode,

@@ -25,7 +25,7 @@ const PARAMETERS: [&str; 5] =
 
 type Nodes = Result<(Vec<Server>, Layout), NodeListError>;
 
-pub fn read(text: &str) -> Nodes {
+pub(crate) fn read(text: &str) -> Nodes {
     let text = with_ascii_signs(text);
     let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines());
     // Excel may name the separator in a line of its own.

@@ -2,7 +2,7 @@
 //! [shows](crate::shown), with what playback adds to it.
 
 pub(crate) mod adapter;
-pub(crate) mod memory;
+pub mod memory;
 mod words;
 
 use std::rc::Rc;

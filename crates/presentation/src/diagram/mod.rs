@@ -2,5 +2,5 @@
 
 pub mod content;
 pub mod hideable;
-pub(crate) mod holdings;
+pub mod holdings;
 pub mod overview;

@@ -28,9 +28,6 @@ pub struct Overview {
     pub clients: Vec<NodeId>,
     /// The clients whose lanes stay even while they are idle.
     pub kept_clients: Vec<NodeId>,
-    /// Has no effect.
-    #[deprecated(note = "lanes are always sorted by the groups of the partitions")]
-    pub sorts_lanes: bool,
     /// The Byzantine nodes at the end of the simulated part.
     pub byzantine: Byzantine,
 }
@@ -75,8 +72,7 @@ impl Overview {
         let partitions = partitions(player);
         let end = Moment { applied: player.event_count(), time: player.progress().simulated };
         let byzantine = player.byzantine(end);
-        #[expect(deprecated, reason = "a released field")]
-        Overview { hideable, partitions, clients, kept_clients, sorts_lanes: true, byzantine }
+        Overview { hideable, partitions, clients, kept_clients, byzantine }
     }
 }
 

@@ -74,7 +74,6 @@ impl DynProtocol {
     }
 
     /// Finds the settings that have no effect with `params`, from which the protocol was made.
-    #[doc(hidden)]
     pub fn made_from(mut self, specs: &'static [ParamSpec], params: &Params) -> DynProtocol {
         for unused in self.facts().map_or(&[][..], |facts| facts.unused) {
             if unused.applies(params.values(specs)) {
@@ -537,10 +536,6 @@ impl ProtocolView for DynProtocol {
 
     fn weaken_disk(&self, params: &mut Params) {
         self.view().weaken_disk(params);
-    }
-
-    fn has_timers(&self) -> bool {
-        self.view().has_timers()
     }
 
     fn watch_coverage(&self) {

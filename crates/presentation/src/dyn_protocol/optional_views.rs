@@ -1,8 +1,6 @@
 //! The optional views of a [`DynProtocol`]. They restore the types of the arguments and call the
 //! protocol behind it.
 
-#![expect(deprecated, reason = "these methods reach a protocol's views and its old overrides")]
-
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_judge::session::Session;
 use splitbrain_sim::fault::TimedFault;
@@ -76,23 +74,23 @@ impl<P: ProtocolView> CostView<DynProtocol> for Erased<P> {
             Attribution::Response(response) => Attribution::Response(response.get()),
             Attribution::Note(note) => Attribution::Note(note.get()),
         };
-        self.0.work(of)
+        self.0.cost_view().work(of)
     }
 
     fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written> {
-        with(before, |before| with(after, |after| self.0.written(before, after)))
+        with(before, |before| with(after, |after| self.0.cost_view().written(before, after)))
     }
 
     fn co_located(&self, a: NodeId, b: NodeId) -> bool {
-        self.0.co_located(a, b)
+        self.0.cost_view().co_located(a, b)
     }
 
     fn locks(&self, me: NodeId, state: Option<&Any>, disk: &OrDefault) -> Vec<Lock> {
-        with(disk, |disk| self.0.locks(me, state.map(Value::get), disk))
+        with(disk, |disk| self.0.cost_view().locks(me, state.map(Value::get), disk))
     }
 
     fn blocked(&self, world: World) -> Vec<Block> {
-        self.0.blocked(&TypedWorld::new(world))
+        self.0.cost_view().blocked(&TypedWorld::new(world))
     }
 
     fn awaited(&self, world: World) -> Vec<(NodeId, NodeId)> {
@@ -102,15 +100,15 @@ impl<P: ProtocolView> CostView<DynProtocol> for Erased<P> {
 
 impl<P: ProtocolView> ClientView<DynProtocol> for Erased<P> {
     fn clients(&self) -> Clients {
-        self.0.clients()
+        self.0.client_view().clients()
     }
 
     fn replication_scheme(&self) -> Option<ReplicationScheme> {
-        self.0.manner()
+        self.0.client_view().replication_scheme()
     }
 
     fn request_steps(&self, of: &Reaction<DynProtocol>) -> Vec<RequestStep> {
-        self.0.request_steps(&Reaction {
+        self.0.client_view().request_steps(&Reaction {
             node: of.node,
             request: of.request.map(Value::get),
             notes: of.notes.iter().map(|note| note.get()).collect(),
@@ -120,25 +118,25 @@ impl<P: ProtocolView> ClientView<DynProtocol> for Erased<P> {
     }
 
     fn session<'a>(&self, state: &'a Any) -> Option<&'a Session> {
-        self.0.session(state.get())
+        self.0.client_view().session(state.get())
     }
 
     fn sessions<'a>(&self, state: &'a Any, is_writing: bool) -> Vec<&'a Session> {
-        self.0.sessions(state.get(), is_writing)
+        self.0.client_view().sessions(state.get(), is_writing)
     }
 
     fn operation(&self, request: &Displayable) -> Operation {
-        self.0.operation(request.get())
+        self.0.client_view().operation(request.get())
     }
 
     fn completion(&self, response: &Displayable) -> Completion {
-        self.0.completion(response.get())
+        self.0.client_view().completion(response.get())
     }
 }
 
 impl<P: ProtocolView> LogView<DynProtocol> for Erased<P> {
     fn logs(&self, world: World, committed: Option<&Displayable>) -> Option<Logs> {
-        self.0.logs(&TypedWorld::new(world), committed.map(|finding| finding.get()))
+        self.0.log_view().logs(&TypedWorld::new(world), committed.map(|finding| finding.get()))
     }
 
     fn signatures(&self, world: World, committed: Option<&Displayable>) -> Option<Signatures> {
@@ -147,25 +145,25 @@ impl<P: ProtocolView> LogView<DynProtocol> for Erased<P> {
     }
 
     fn tells_commitment(&self, finding: &Displayable) -> bool {
-        self.0.tells_commitment(finding.get())
+        self.0.log_view().tells_commitment(finding.get())
     }
 
     fn committed_origin(&self, finding: &Displayable, index: u32) -> Option<Origin> {
-        self.0.committed_origin(finding.get(), index)
+        self.0.log_view().committed_origin(finding.get(), index)
     }
 
     fn log_message(&self, message: &Displayable) -> LogMessage {
-        self.0.log_message(message.get())
+        self.0.log_view().log_message(message.get())
     }
 }
 
 impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
     fn ring(&self, world: World, viewer: Option<NodeId>) -> Option<RingPicture> {
-        self.0.ring(&TypedWorld::new(world), viewer)
+        self.0.ring_view().ring(&TypedWorld::new(world), viewer)
     }
 
     fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64> {
-        self.0.ring_stamp(&TypedWorld::new(world), viewer)
+        self.0.ring_view().ring_stamp(&TypedWorld::new(world), viewer)
     }
 
     fn ring_details(&self, world: World, viewer: Option<NodeId>) -> Option<RingDetails> {
@@ -198,11 +196,11 @@ impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
     }
 
     fn ring_key(&self, world: World, viewer: Option<NodeId>, name: &str) -> Option<KeyPath> {
-        self.0.ring_key(&TypedWorld::new(world), viewer, name)
+        self.0.ring_view().ring_key(&TypedWorld::new(world), viewer, name)
     }
 
     fn comparison(&self, world: World, viewer: Option<NodeId>) -> Option<Box<dyn Comparing>> {
-        self.0.comparison(&TypedWorld::new(world), viewer)
+        self.0.ring_view().comparison(&TypedWorld::new(world), viewer)
     }
 
     fn is_for_no_key(&self, message: &Displayable) -> bool {
@@ -210,7 +208,7 @@ impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
     }
 
     fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)> {
-        self.0.carried(message.get())
+        self.0.ring_view().carried(message.get())
     }
 }
 

@@ -9,10 +9,6 @@ use std::rc::Rc;
 use splitbrain_base::chunk;
 use splitbrain_sim::protocol::StateValue;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::print_whole_values;
-
 /// Formats a value with the `Debug` of its concrete type; `None` if the type is unknown.
 pub type DebugText = fn(&dyn Any) -> Option<String>;
 

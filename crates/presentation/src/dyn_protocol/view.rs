@@ -52,11 +52,8 @@ pub trait DynProtocolView:
 {
     fn reads_clock(&self) -> bool;
     fn assumptions(&self) -> Assumptions;
-    #[doc(hidden)]
     fn link_layer(&self) -> Option<LinkLayer<DynProtocol>>;
-    #[doc(hidden)]
     fn state_after_write(&self, me: NodeId, state: &Any) -> Option<Any>;
-    #[doc(hidden)]
     fn disk_after_crash(&self, me: NodeId, state: &Any, disk: &OrDefault) -> Option<OrDefault>;
     fn fixed_choices(&self) -> Option<&FixedChoices>;
     fn with_fixed_choices(&self, choices: &FixedChoices) -> Option<DynProtocol>;
@@ -166,14 +163,11 @@ pub trait DynProtocolView:
     fn examples(&self) -> Option<(DynProtocol, Vec<Property>)>;
     fn uses_clocks(&self) -> bool;
     fn weaken_disk(&self, params: &mut Params);
-    fn has_timers(&self) -> bool;
     fn watch_coverage(&self);
     fn script_warnings(&self) -> Vec<Warning>;
     fn is_exercise(&self) -> bool;
     fn line_of(&self, property: &str) -> Option<u32>;
-    #[doc(hidden)]
     fn script(&self) -> Option<&dyn ScriptView<DynProtocol>>;
-    #[doc(hidden)]
     fn facts(&self) -> Option<&'static Facts>;
 }
 
@@ -517,11 +511,6 @@ impl<P: ProtocolView> DynProtocolView for Erased<P> {
 
     fn weaken_disk(&self, params: &mut Params) {
         self.0.weaken_disk(params);
-    }
-
-    #[expect(deprecated, reason = "the released method still reaches the protocol")]
-    fn has_timers(&self) -> bool {
-        self.0.has_timers()
     }
 
     fn watch_coverage(&self) {

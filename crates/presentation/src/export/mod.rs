@@ -4,7 +4,7 @@ pub mod arrows;
 pub mod event_log;
 mod history;
 mod itf;
-pub(crate) mod mermaid;
+pub mod mermaid;
 mod shiviz;
 mod typed_value;
 

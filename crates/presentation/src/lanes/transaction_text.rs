@@ -1,13 +1,9 @@
 //! Why a level of isolation is broken, in sentences.
 
-use splitbrain_base::internal::capitalised;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::capitalised;
 use splitbrain_judge::transactions::verdict::{Dependency, Reason, Violation};
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::Teller;
 
 /// Puts the violations of one history into words.
 pub struct Explainer<'a> {

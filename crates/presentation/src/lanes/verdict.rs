@@ -13,9 +13,6 @@ use crate::lanes::explanation::{OperationText, explain, explain_not_linearizable
 use crate::lanes::isolation::{self, IsolationVerdicts};
 use crate::lanes::{At, ClientOperation, Clients, Lanes, OperationEnd};
 
-#[doc(hidden)]
-pub use crate::deprecated::Standing;
-
 /// The consistency models that the page shows, the strongest first. Monotonic writes and writes
 /// follow reads are left out: they follow from these in the page's protocols, or are seldom of
 /// interest.
@@ -170,7 +167,7 @@ pub fn promise_text(promise: Promise) -> (StaticText, StaticText) {
 fn verdicts(lanes: &Lanes) -> ClientVerdicts {
     let operations = &lanes.operations;
     let (history, first) = history(lanes);
-    let verdicts = judge::internal::judge_simulated(&history, &first);
+    let verdicts = judge::simulated::judge_simulated(&history, &first);
     let breaks = Level::ALL.into_iter().filter_map(|level| match verdicts.of(level) {
         Verdict::Broken(broken) => Some((level, operations[broken.operation].answered()?)),
         Verdict::Holds | Verdict::NotDecided => None,

@@ -3,9 +3,9 @@
 
 pub mod attempts;
 mod byzantine;
-pub(crate) mod commit_word;
+pub mod commit_word;
 pub mod explanation;
-pub(crate) mod shown;
+pub mod shown;
 pub mod signatures;
 pub mod status;
 pub mod table;
@@ -13,9 +13,6 @@ pub mod table;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::cluster_info::Hue;
-
-#[doc(hidden)]
-pub use crate::deprecated::standing;
 
 /// Logs up to this length are shown entry by entry. In longer ones, the committed prefix that all
 /// servers share is folded into one box.

@@ -33,7 +33,6 @@ macro_rules! measures {
         ($meaning_en:literal, $meaning_zh:literal);)*) => {
         /// One number that describes a run.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-        #[non_exhaustive]
         pub enum Measure {
             $(#[doc = $meaning_en] #[serde(rename = $key)] $name),*
         }

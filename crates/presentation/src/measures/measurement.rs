@@ -1,9 +1,9 @@
 //! Simulates a run and reduces it to a [`Row`].
 
 use splitbrain_sim::event::Event;
-use splitbrain_sim::internal::unhashed_run;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, PropertyKind};
 use splitbrain_sim::recording::run::Run;
+use splitbrain_sim::recording::unhashed::unhashed_run;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 
@@ -150,7 +150,6 @@ impl<P: ProtocolView> Measurement<P> {
     }
 
     /// Marks a run in which a fault found no target. Most measures do not apply to such a run.
-    #[doc(hidden)]
     #[must_use]
     pub fn lacking_fault(self, lacks_fault: bool) -> Measurement<P> {
         Measurement { lacks_fault, ..self }
@@ -297,7 +296,7 @@ impl<P: ProtocolView> Measurement<P> {
             Measure::LatencyMax => requests.latency_us(100),
             Measure::Answered => ratio(answered, requests.count() as u64, PPM),
             Measure::Stale => {
-                let lanes = requests.lanes().whole(protocol.clients());
+                let lanes = requests.lanes().whole(protocol.client_view().clients());
                 (!lanes.omits_keys()).then(|| stale_reads(&lanes.operations))
             }
             Measure::Messages => Some(traffic.messages),

@@ -3,8 +3,6 @@
 //!
 //! [`Subject`] says which measures apply to a scenario, and [`measure`] takes them.
 
-#![expect(deprecated, reason = "these methods reach a protocol's views and its old overrides")]
-
 mod availability;
 mod elections;
 mod failover;

@@ -24,14 +24,15 @@ pub(super) fn measured_requests<P: ProtocolView>(
     first_world: &World<P>,
 ) -> Vec<Scheduled<P>> {
     let protocol = &setup.protocol;
-    let expects_response = |node: NodeId, request: &P::Request| match protocol.clients() {
-        Clients::Nodes => {
-            let state = first_world.node(node).state.as_ref();
-            state.is_some_and(|state| !protocol.sessions(state, false).is_empty())
-        }
-        Clients::Readers | Clients::Transactors => accesses(protocol, node, request).is_some(),
-        Clients::Others => protocol.measure_view().responds(),
-    };
+    let expects_response =
+        |node: NodeId, request: &P::Request| match protocol.client_view().clients() {
+            Clients::Nodes => {
+                let state = first_world.node(node).state.as_ref();
+                state.is_some_and(|state| !protocol.client_view().sessions(state, false).is_empty())
+            }
+            Clients::Readers | Clients::Transactors => accesses(protocol, node, request).is_some(),
+            Clients::Others => protocol.measure_view().responds(),
+        };
     let requests = setup.requests.iter().filter(|(at, ..)| *at <= setup.until);
     requests.filter(|(_, node, request)| expects_response(*node, request)).cloned().collect()
 }
@@ -49,7 +50,7 @@ pub(super) fn accesses<P: ProtocolView>(
         answers: Vec::new(),
         state: None,
     };
-    let steps = protocol.request_steps(&reaction);
+    let steps = protocol.client_view().request_steps(&reaction);
     steps.into_iter().find_map(|step| match step {
         RequestStep::Asked { accesses, .. } => Some(accesses),
         _ => None,
@@ -101,7 +102,7 @@ impl<P: ProtocolView> RequestLog<P> {
             queues.entry(*node).or_default().upcoming.push_back(index);
         }
         RequestLog {
-            clients: setup.protocol.clients(),
+            clients: setup.protocol.client_view().clients(),
             progress: vec![Progress::default(); scheduled.len()],
             scheduled,
             queues,
@@ -146,8 +147,8 @@ impl<P: ProtocolView> RequestLog<P> {
                 self.pair(node, event, &vec![Outcome::Ok; count], false);
             }
             Clients::Others => {
-                let outcomes =
-                    responses(event).map(|response| protocol.completion(response).outcome);
+                let outcomes = responses(event)
+                    .map(|response| protocol.client_view().completion(response).outcome);
                 let may_overlap = (protocol.script())
                     .is_some_and(|script| script.restrictions().queuing_nodes >> node.0 & 1 == 0);
                 self.pair(node, event, &outcomes.collect::<Vec<_>>(), may_overlap);

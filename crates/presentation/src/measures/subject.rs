@@ -40,7 +40,7 @@ impl Subject {
         let world = sim.world();
         let requests = measured_requests(setup, world);
         let is_script = protocol.script().is_some();
-        let has_sessions = protocol.clients() == Clients::Nodes;
+        let has_sessions = protocol.client_view().clients() == Clients::Nodes;
         let last_fault = last_fault(setup);
         let mut faults = setup.faults.iter().filter(|fault| fault.at <= setup.until);
         // Most goals are idle until somebody asks for something.
@@ -65,7 +65,8 @@ impl Subject {
                     && !is_read(protocol, world, *node, request)
             }),
             has_queues: !requests.is_empty()
-                && (has_sessions || protocol.clients() == Clients::Others && !is_script),
+                && (has_sessions
+                    || protocol.client_view().clients() == Clients::Others && !is_script),
         }
     }
 
@@ -197,13 +198,13 @@ pub(super) fn is_read<P: ProtocolView>(
     node: NodeId,
     request: &P::Request,
 ) -> bool {
-    match (protocol.clients(), world.node(node).state.clone()) {
+    match (protocol.client_view().clients(), world.node(node).state.clone()) {
         (Clients::Readers, _) => accesses(protocol, node, request)
             .is_some_and(|all| all.iter().any(|access| !access.writes)),
         // Only the client knows what a request means, so it is given to a clone of the client.
         (Clients::Nodes, Some(mut client)) => {
             protocol.on_request(node, &mut client, request, &mut Effects::new(0));
-            let sessions = protocol.sessions(&client, false);
+            let sessions = protocol.client_view().sessions(&client, false);
             let mut accesses =
                 sessions.iter().flat_map(|session| [session.open, session.answered]).flatten();
             accesses.any(|access| matches!(access.action, Action::Read(_)))

@@ -40,7 +40,7 @@ impl<P: ProtocolView> Traffic<P> {
             let (Effect::Persist(record) | Effect::Write(record)) = effect else { continue };
             let is_forced = matches!(effect, Effect::Persist(_));
             self.forced_writes +=
-                u64::from(is_forced && protocol.written(latest, record).is_some());
+                u64::from(is_forced && protocol.cost_view().written(latest, record).is_some());
             *latest = record.clone();
         }
     }

@@ -16,7 +16,6 @@ use crate::protocol_view::ProtocolView;
 const WRITTEN_BY_AUTHOR: &[&str] =
     &["order", "delay", "crash-targets", "pause-targets", "ordered-writes"];
 
-#[non_exhaustive]
 pub struct Assumption {
     /// The name that programs match on.
     pub id: &'static str,
@@ -28,7 +27,6 @@ pub struct Assumption {
 
 /// The assumptions that follow from a scenario and its script, and not from the report's bounds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Implied {
     pub is_script: bool,
     pub has_reliable_links: bool,

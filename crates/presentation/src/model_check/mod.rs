@@ -5,17 +5,17 @@
 //! a limit, a search without faults and random walks come before those. With arbitrary faults,
 //! random runs also help out the search of the invariants (`sampling`).
 
-pub(crate) mod assumptions;
-pub(crate) mod counterexample;
+pub mod assumptions;
+pub mod counterexample;
 mod decided;
-pub(crate) mod details;
+pub mod details;
 mod explain;
 mod invariants;
 mod properties;
 pub mod report;
 mod sampling;
 mod stages;
-pub(crate) mod verdict_line;
+pub mod verdict_line;
 mod warnings;
 pub(crate) mod wire;
 pub mod words;
@@ -59,7 +59,6 @@ pub trait ModelCheck {
     fn extent(&self) -> Extent {
         Extent::default()
     }
-    #[doc(hidden)]
     fn details(&self) -> Details {
         Details::default()
     }
@@ -67,7 +66,6 @@ pub trait ModelCheck {
     fn stop(&mut self, why: Unchecked);
     /// Ends the exhaustive searches at the limit of time, and leaves their open properties to
     /// random runs.
-    #[doc(hidden)]
     fn leave_to_random_runs(&mut self) {
         self.stop(Unchecked::TimeLimit);
     }
@@ -77,7 +75,6 @@ pub trait ModelCheck {
     /// position in the report.
     fn runs(&self) -> &[(usize, Scenario)];
     /// For a goal without a verdict: its position, and the longest run found that misses it.
-    #[doc(hidden)]
     fn longest_miss(&self) -> Option<&(usize, Scenario)> {
         None
     }

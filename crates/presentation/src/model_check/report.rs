@@ -37,7 +37,6 @@ pub struct Bounds {
 
 /// The bounds and the size of a check's searches, which its report does not hold.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Extent {
     pub bounds: SearchBounds,
     /// The most states that a script's `limit` pruned in one search.

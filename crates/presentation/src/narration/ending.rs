@@ -10,10 +10,6 @@ use crate::narration::{Narration, Note};
 use crate::player::Player;
 use crate::settling::{EndState, Settling, settling_with_state};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::add_ending;
-
 /// How the scenario of a run differs from the author's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {

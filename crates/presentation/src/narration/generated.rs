@@ -1,6 +1,6 @@
 //! The notes that somebody wrote, among those that are generated for a run.
 
-use splitbrain_scenario::internal::annotation::is_written;
+use splitbrain_scenario::annotation::is_written;
 use splitbrain_scenario::scenario::Story;
 
 use crate::narration::{Narration, Note};

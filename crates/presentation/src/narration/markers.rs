@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::words;
-pub use splitbrain_scenario::internal::note_marks::is_question;
+pub use splitbrain_scenario::note_marks::is_question;
 use splitbrain_scenario::scenario::Story;
 
 words! {

@@ -2,39 +2,39 @@
 //! first event that differs from the author's run. From there on, notes are generated from the
 //! run's own events. A user's own notes stand among generated ones from the start.
 
-pub(crate) mod answer;
-pub(crate) mod blame;
+pub mod answer;
+pub mod blame;
 pub mod causes;
-pub(crate) mod consequence;
-pub(crate) mod counts;
-pub(crate) mod cued;
+pub mod consequence;
+pub mod counts;
+pub mod cued;
 pub mod dead_end;
 pub mod ending;
 mod ending_text;
-pub(crate) mod generated;
+pub mod generated;
 pub mod highlights;
-pub(crate) mod last_note;
-pub(crate) mod markers;
-pub(crate) mod news;
+pub mod last_note;
+pub mod markers;
+pub mod news;
 pub mod node_action;
-pub(crate) mod noticed;
+pub mod noticed;
 mod outcome;
-pub(crate) mod question;
+pub mod question;
 mod reactions;
 pub mod reading;
 pub mod repetition;
-pub(crate) mod requests;
-pub(crate) mod scene;
+pub mod requests;
+pub mod scene;
 pub mod schedule;
 pub mod told;
 pub(crate) mod traffic;
-pub(crate) mod unsent;
+pub mod unsent;
 mod violation;
-pub(crate) mod words;
+pub mod words;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_scenario::internal::annotation::is_annotated;
-use splitbrain_scenario::internal::note_marks::prose;
+use splitbrain_scenario::annotation::is_annotated;
+use splitbrain_scenario::note_marks::prose;
 use splitbrain_scenario::scenario::Story;
 use splitbrain_sim::protocol::Property;
 
@@ -43,10 +43,6 @@ use crate::narration::highlights::{Highlights, Rank};
 use crate::narration::node_action::KeptRule;
 pub use crate::narration::violation::{ReasonStep, ViolationStory};
 use crate::player::{Moment, Player};
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::{OWN_NOTES_MAX, and_so_on, deed, narrate};
 
 /// The most events that are compared between two runs.
 const COMPARED_MAX: u32 = 20_000;

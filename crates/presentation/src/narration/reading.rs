@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::text;
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::player::ClusterInfo;

@@ -1,8 +1,8 @@
 //! Grammar helpers: names, lists, capitals and full stops. Some inspect a text to fit words around
 //! it, which affects only the wording and never the meaning.
 
-use splitbrain_base::internal::capitalised;
 use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::prose::capitalised;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

@@ -54,7 +54,10 @@ impl<P: ProtocolView> Playback<P> {
         let protocol = self.protocol();
         self.run.latest().world().byzantine_nodes().iter().any(|node| {
             !protocol.may_be_byzantine(*node)
-                || matches!(protocol.clients(), Clients::Readers | Clients::Transactors)
+                || matches!(
+                    protocol.client_view().clients(),
+                    Clients::Readers | Clients::Transactors
+                )
         })
     }
 }

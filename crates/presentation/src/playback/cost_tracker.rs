@@ -170,7 +170,8 @@ impl<P: ProtocolView> CostTracker<P> {
             if is_local(protocol, sim, (sent.from, sent.to)) {
                 continue;
             }
-            let work = self.work(protocol.work(Attribution::Message(&sent.message)), index);
+            let work =
+                self.work(protocol.cost_view().work(Attribution::Message(&sent.message)), index);
             self.sent.extend(work.map(|work| (sent.id, work)));
         }
         let Some(node) = event.kind.node() else { return };
@@ -189,13 +190,16 @@ impl<P: ProtocolView> CostTracker<P> {
                 Effect::Persist(record) => self.write(protocol, node, record, true, index),
                 Effect::Write(record) => self.write(protocol, node, record, false, index),
                 Effect::Reply(response) => {
-                    let work = self.work(protocol.work(Attribution::Response(response)), index);
+                    let work = self
+                        .work(protocol.cost_view().work(Attribution::Response(response)), index);
                     if let Some(work) = work {
                         self.works[work as usize].answered.get_or_insert(index);
                     }
                 }
                 Effect::Note(note) => {
-                    if let Some(work) = self.work(protocol.work(Attribution::Note(note)), index) {
+                    if let Some(work) =
+                        self.work(protocol.cost_view().work(Attribution::Note(note)), index)
+                    {
                         self.works[work as usize].ended.push(index);
                     }
                 }
@@ -214,7 +218,7 @@ impl<P: ProtocolView> CostTracker<P> {
         {
             beliefs.watch(protocol.membership_view(), node, at.state.as_ref(), index);
         }
-        let locks = protocol.locks(me, at.state.as_ref(), &at.synced);
+        let locks = protocol.cost_view().locks(me, at.state.as_ref(), &at.synced);
         if !locks.is_empty() || self.locks.is_any_held() {
             let locks = locks.into_iter().map(|lock| (node, lock.key, lock.holder)).collect();
             self.locks.set_held(&|holder| holder == node, locks, index);
@@ -229,7 +233,7 @@ impl<P: ProtocolView> CostTracker<P> {
         }
         let protocol = &run.setup().protocol;
         let world = run.latest().world();
-        let blocked = if is_impossible { protocol.blocked(world) } else { Vec::new() };
+        let blocked = if is_impossible { protocol.cost_view().blocked(world) } else { Vec::new() };
         let blocked = blocked.into_iter().filter(|block| !block.is_down);
         let blocked = blocked.map(|block| (block.node, String::new(), block.work)).collect();
         self.blocks.set_held(&|_| true, blocked, run.event_count() - 1);
@@ -249,7 +253,7 @@ impl<P: ProtocolView> CostTracker<P> {
 
     fn write(&mut self, protocol: &P, node: NodeId, record: &P::Durable, forced: bool, begun: u32) {
         let before = &mut self.latest[node.index()];
-        let written = protocol.written(before, record);
+        let written = protocol.cost_view().written(before, record);
         let before = std::mem::replace(before, record.clone());
         if let Some(Written { name, work }) = written {
             let work = OptionalIndex::new(self.work(work, begun));
@@ -405,5 +409,5 @@ impl<P: ProtocolView> CostTracker<P> {
 /// Whether both ends of a link are on the same machine, so that its messages cost nothing.
 pub(crate) fn is_local<P: ProtocolView>(protocol: &P, sim: &Simulation<P>, link: Link) -> bool {
     let (from, to) = sim.world().original_link(link);
-    protocol.co_located(from, to)
+    protocol.cost_view().co_located(from, to)
 }

@@ -47,7 +47,7 @@ impl<P: ProtocolView> Playback<P> {
         protocol.show_node(me, state, disk).unwrap_or_else(|| {
             let (look, holding) =
                 (protocol.look(me, state, disk), protocol.holding(me, state, disk));
-            adapter::shown_of(look, holding, &protocol.locks(me, state, disk))
+            adapter::shown_of(look, holding, &protocol.cost_view().locks(me, state, disk))
         })
     }
 
@@ -129,8 +129,8 @@ impl<P: ProtocolView> Playback<P> {
 
     fn show(&self, message: &P::Message, to: NodeId) -> ShownMessage {
         let protocol = self.protocol();
-        let term = || protocol.log_message(message).term().map(Tint::Term);
-        let work = || protocol.work(Attribution::Message(message)).map(Tint::Name);
+        let term = || protocol.log_view().log_message(message).term().map(Tint::Term);
+        let work = || protocol.cost_view().work(Attribution::Message(message)).map(Tint::Name);
         let Some(shown) = self.words().show_message(message) else {
             let kind = self.cluster.message_kinds.get(usize::from(protocol.message_kind(message)));
             let tint = term().or_else(work).or(kind.map(|kind| Tint::Fixed(kind.hue)));

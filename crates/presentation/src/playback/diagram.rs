@@ -23,9 +23,8 @@ impl<P: ProtocolView> Playback<P> {
         for mark in &mut window.marks {
             let names = self.cost_tracker.chinese_names_synced(mark.event);
             for (record, name) in mark.records.iter_mut().zip(names) {
-                let name = name.map_or_else(|| self.looked_up(&record.name), String::from);
-                if !name.is_empty() {
-                    record.name = name;
+                if let Some(name) = name {
+                    record.name = name.to_string();
                 }
             }
         }
@@ -78,7 +77,7 @@ impl<P: ProtocolView> Playback<P> {
             id,
             name: MessageName { from: record.from, to: record.to, nth: record.nth },
             kind: self.protocol().message_kind(&record.message),
-            term: self.protocol().log_message(&record.message).term(),
+            term: self.protocol().log_view().log_message(&record.message).term(),
             label,
             sent_at: trace.time(record.sent_by),
             sent_by: record.sent_by,

@@ -23,15 +23,19 @@ impl<P: ProtocolView> Playback<P> {
         let Some(event) = self.run.replay(index) else { return Vec::new() };
         let protocol = self.protocol();
         let asked = match &event.kind {
-            EventKind::Asked { request, .. } => Some(ClientAct::Asked(protocol.operation(request))),
+            EventKind::Asked { request, .. } => {
+                Some(ClientAct::Asked(protocol.client_view().operation(request)))
+            }
             EventKind::Refused { request, .. } => {
-                Some(ClientAct::Refused(protocol.operation(request)))
+                Some(ClientAct::Refused(protocol.client_view().operation(request)))
             }
             EventKind::Crashed { .. } => Some(ClientAct::Crashed),
             _ => None,
         };
         let answers = event.effects.iter().filter_map(|effect| match effect {
-            Effect::Reply(response) => Some(ClientAct::Answered(protocol.completion(response))),
+            Effect::Reply(response) => {
+                Some(ClientAct::Answered(protocol.client_view().completion(response)))
+            }
             _ => None,
         });
         asked.into_iter().chain(answers).collect()

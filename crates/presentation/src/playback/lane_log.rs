@@ -56,14 +56,20 @@ impl LaneLog {
         // A node that is down does nothing but refuse.
         let is_silent = state.is_none()
             && !matches!(event.kind, EventKind::Crashed { .. } | EventKind::Refused { .. });
-        if !is_silent && matches!(protocol.clients(), Clients::Readers | Clients::Transactors) {
-            let steps = protocol.request_steps(&reaction(event, sim.world().original(node), state));
+        if !is_silent
+            && matches!(protocol.client_view().clients(), Clients::Readers | Clients::Transactors)
+        {
+            let steps = protocol.client_view().request_steps(&reaction(
+                event,
+                sim.world().original(node),
+                state,
+            ));
             self.lanes.steps.extend(steps.into_iter().map(|step| TimedStep { node, at, step }));
         }
         let Some(state) = state else {
             return self.sessions.contains_key(&node).then(|| self.watch_session(node, None, at));
         };
-        let sessions = protocol.sessions(state, sim.world().node(node).writing);
+        let sessions = protocol.client_view().sessions(state, sim.world().node(node).writing);
         let mut steps = Vec::new();
         for session in Session::after(self.sessions.get(&node), &sessions) {
             steps.extend(self.watch_session(node, Some(session), at));
@@ -205,7 +211,7 @@ impl LaneLog {
             let started = self.starts.iter().any(|(_, client)| *client == id);
             if started
                 && let Some(state) = &node.state
-                && let Some(session) = protocol.sessions(state, node.writing).last()
+                && let Some(session) = protocol.client_view().sessions(state, node.writing).last()
             {
                 self.sessions.insert(id, (*session).clone());
             }

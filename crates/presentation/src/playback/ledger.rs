@@ -20,7 +20,11 @@ impl Ledger {
     ) {
         let first = event.sent.iter().find(|sent| !sent.is_copy).map(|sent| &sent.message);
         if matches!(event.kind, EventKind::Asked { .. } | EventKind::Refused { .. }) {
-            self.begin(node, at, first.and_then(|it| protocol.work(Attribution::Message(it))));
+            self.begin(
+                node,
+                at,
+                first.and_then(|it| protocol.cost_view().work(Attribution::Message(it))),
+            );
         }
         if matches!(event.kind, EventKind::Crashed { .. } | EventKind::Refused { .. }) {
             while self.end(node, None, (at, false)) {}
@@ -36,7 +40,7 @@ impl Ledger {
         if !is_answered {
             for effect in &event.effects {
                 if let Effect::Reply(response) = effect {
-                    let work = protocol.work(Attribution::Response(response));
+                    let work = protocol.cost_view().work(Attribution::Response(response));
                     self.end(node, work.as_deref(), (at, true));
                 }
             }

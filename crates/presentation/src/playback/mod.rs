@@ -1,7 +1,5 @@
 //! [`Player`] for every protocol: turns a recorded run into plain data for the page.
 
-#![expect(deprecated, reason = "these methods reach a protocol's views and its old overrides")]
-
 mod activity;
 mod belief_log;
 mod byzantine;
@@ -23,7 +21,7 @@ mod recorded_world;
 mod remarks;
 mod role_log;
 mod script;
-pub(crate) mod snapshots;
+pub mod snapshots;
 mod timeline;
 
 use std::any::Any;
@@ -32,8 +30,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
-use splitbrain_scenario::internal::writer_names::WriterNames;
 use splitbrain_scenario::scenario::TimedRequest;
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::{Effects, NodeId};
@@ -147,7 +145,6 @@ impl<P: ProtocolView> Playback<P> {
     }
 
     /// Adds the writer's names, for what is drawn and told.
-    #[doc(hidden)]
     pub fn with_names(mut self, names: &WriterNames) -> Playback<P> {
         self.names = names.clone();
         self
@@ -164,7 +161,7 @@ impl<P: ProtocolView> Playback<P> {
         let found = &self.run.trace().observations;
         let until = found.partition_point(|(event, _)| *event < at.applied);
         let mut newest_first = found[..until].iter().rev().map(|(_, found)| &found.finding);
-        newest_first.find(|finding| self.protocol().tells_commitment(finding))
+        newest_first.find(|finding| self.protocol().log_view().tells_commitment(finding))
     }
 
     fn protocol(&self) -> &P {
@@ -561,12 +558,12 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn ring(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {
         self.with_recorded_world(at, |world| {
             let viewer = viewer.map(|node| self.original(node));
-            let stamp = self.protocol().ring_stamp(world, viewer)?;
+            let stamp = self.protocol().ring_view().ring_stamp(world, viewer)?;
             let mut known = self.ring.borrow_mut();
             if let Some((_, picture)) = known.as_ref().filter(|(of, _)| *of == stamp) {
                 return Some(picture.clone());
             }
-            let picture = Rc::new(self.protocol().ring(world, viewer)?);
+            let picture = Rc::new(self.protocol().ring_view().ring(world, viewer)?);
             *known = Some((stamp, picture.clone()));
             Some(picture)
         })
@@ -598,7 +595,8 @@ impl<P: ProtocolView> Player for Playback<P> {
             for (message, flight) in sim.flights() {
                 let from = flight.envelope.from;
                 let to = flight.envelope.to;
-                let carried = self.protocol().carried(&flight.envelope.message).into_iter();
+                let carried =
+                    self.protocol().ring_view().carried(&flight.envelope.message).into_iter();
                 let transfer =
                     carried.map(|(arc, keys)| RingTransfer { from, to, arc, keys, message });
                 transfers.extend(transfer);
@@ -609,17 +607,21 @@ impl<P: ProtocolView> Player for Playback<P> {
 
     fn ring_key(&self, name: &str, viewer: Option<NodeId>, at: Moment) -> Option<KeyPath> {
         let viewer = viewer.map(|node| self.original(node));
-        self.with_recorded_world(at, |world| self.protocol().ring_key(world, viewer, name))
+        self.with_recorded_world(at, |world| {
+            self.protocol().ring_view().ring_key(world, viewer, name)
+        })
     }
 
     fn comparison(&self, viewer: Option<NodeId>, at: Moment) -> Option<Box<dyn Comparing>> {
         let viewer = viewer.map(|node| self.original(node));
-        self.with_recorded_world(at, |world| self.protocol().comparison(world, viewer))
+        self.with_recorded_world(at, |world| self.protocol().ring_view().comparison(world, viewer))
     }
 
     fn logs(&self, at: Moment) -> Option<Logs> {
         let committed = self.last_commitment(at);
-        self.run.with_state_at(at.applied, |sim, _| self.protocol().logs(sim.world(), committed))
+        self.run.with_state_at(at.applied, |sim, _| {
+            self.protocol().log_view().logs(sim.world(), committed)
+        })
     }
 
     fn signatures(&self, at: Moment) -> Option<Signatures> {
@@ -631,13 +633,17 @@ impl<P: ProtocolView> Player for Playback<P> {
     fn commitment(&self, index: u32) -> Option<(At, Origin)> {
         let trace = self.run.trace();
         trace.observations.iter().find_map(|(event, found)| {
-            let origin = self.protocol().committed_origin(&found.finding, index)?;
+            let origin = self.protocol().log_view().committed_origin(&found.finding, index)?;
             Some((At { event: *event, time: trace.time(*event) }, origin))
         })
     }
 
     fn log_message(&self, id: u32) -> Option<LogMessage> {
-        Some(self.protocol().log_message(&self.run.trace().messages.get(id as usize)?.message))
+        Some(
+            self.protocol()
+                .log_view()
+                .log_message(&self.run.trace().messages.get(id as usize)?.message),
+        )
     }
 
     fn belief_changes(&self) -> Option<&[BeliefChange]> {
@@ -738,11 +744,15 @@ impl<P: ProtocolView> Player for Playback<P> {
     }
 
     fn clients(&self) -> Clients {
-        if self.has_tainted_history() { Clients::Others } else { self.protocol().clients() }
+        if self.has_tainted_history() {
+            Clients::Others
+        } else {
+            self.protocol().client_view().clients()
+        }
     }
 
     fn manner(&self) -> Option<ReplicationScheme> {
-        self.protocol().manner()
+        self.protocol().client_view().replication_scheme()
     }
 
     fn lanes(&self) -> &Lanes {

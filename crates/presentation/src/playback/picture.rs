@@ -163,7 +163,8 @@ impl<P: ProtocolView> Playback<P> {
 
     fn locks(&self, id: NodeId, node: &Node<P>, now: Time) -> Vec<LockView> {
         let me = self.original(id);
-        let locks = self.protocol().locks(me, node.state.as_ref(), &node.synced).into_iter();
+        let locks =
+            self.protocol().cost_view().locks(me, node.state.as_ref(), &node.synced).into_iter();
         let view = |Lock { key, holder, waiters }| {
             let holding = (id, key, holder);
             let since = self.cost_tracker.locks.since(self.run.trace(), &holding, now);
@@ -187,7 +188,7 @@ impl<P: ProtocolView> Playback<P> {
             };
             BlockView { block, since }
         };
-        self.protocol().blocked(world).into_iter().map(view).collect()
+        self.protocol().cost_view().blocked(world).into_iter().map(view).collect()
     }
 
     /// The blocked nodes to which a node that may know the outcome has a message on its way. No
@@ -196,7 +197,7 @@ impl<P: ProtocolView> Playback<P> {
         if self.goal(applied).1 != Goal::Impossible {
             return Vec::new();
         }
-        let blocked = self.protocol().blocked(sim.world());
+        let blocked = self.protocol().cost_view().blocked(sim.world());
         let is_blocked = |node: NodeId| blocked.iter().any(|block| block.node == node);
         let mut informed = Vec::new();
         for (id, flight) in sim.flights() {
@@ -251,7 +252,7 @@ impl<P: ProtocolView> Playback<P> {
             from: envelope.from,
             to: envelope.to,
             kind: self.protocol().message_kind(&envelope.message),
-            term: self.protocol().log_message(&envelope.message).term(),
+            term: self.protocol().log_view().log_message(&envelope.message).term(),
             label: match sim.flight_count() {
                 ..=CROWD => self.words().message_label(&envelope.message),
                 _ => String::new(),
@@ -278,7 +279,7 @@ impl<P: ProtocolView> Playback<P> {
             from: record.from,
             to: record.to,
             kind: self.protocol().message_kind(&record.message),
-            term: self.protocol().log_message(&record.message).term(),
+            term: self.protocol().log_view().log_message(&record.message).term(),
             label: self.words().message_label(&record.message),
             fraction: reach_permille(trace, record) as f32 / 1_000.0,
             lost: true,
@@ -362,9 +363,8 @@ impl<P: ProtocolView> Playback<P> {
                 .is_none_or(|rows| rows.iter().any(|(old, was)| *old == label && *was == value));
             let label_zh = self.cluster.state_label(label).zh;
             let value_zh = match chinese.next() {
-                Some((_, chinese)) if chinese == value => String::new(),
-                Some((_, chinese)) => chinese,
-                None => self.looked_up(&value),
+                Some((_, chinese)) if chinese != value => chinese,
+                _ => String::new(),
             };
             Fact { label: label.into(), label_zh, value, value_zh, changed: !is_old }
         });
@@ -377,7 +377,7 @@ impl<P: ProtocolView> Playback<P> {
             let chinese = self.protocol().state_in_chinese(StatePart::Timer(timer));
             let value_zh = match chinese.as_deref() {
                 Some([(_, name)]) => format!("{name} {left} ms"),
-                _ => self.looked_up(&format!("timer {timer} {left} ms")),
+                _ => String::new(),
             };
             Fact {
                 label: "timer".into(),
@@ -388,11 +388,6 @@ impl<P: ProtocolView> Playback<P> {
             }
         });
         timers.collect()
-    }
-
-    /// The Chinese for a value of a user's protocol, which can only supply a table of phrases.
-    pub(super) fn looked_up(&self, value: &str) -> String {
-        self.cluster.state_value_zh(value)
     }
 }
 

@@ -28,7 +28,7 @@ impl<P: ProtocolView> Playback<P> {
         let found = trace.observations[first..].iter().take_while(|(event, _)| *event == index);
         for (_, found) in found.filter(|(_, found)| found.violates.is_none()).take(REMARKS_MAX) {
             let mut remark = words.remark(Remarked::Finding(&found.finding));
-            if remark.is_none() && protocol.tells_commitment(&found.finding) {
+            if remark.is_none() && protocol.log_view().tells_commitment(&found.finding) {
                 remark = self.inherited_commit(index, &found.finding);
             }
             remarks.extend(remark.map(|remark| Remark { is_sentence: true, ..remark }));
@@ -79,6 +79,7 @@ impl<P: ProtocolView> Playback<P> {
         let last = logs.committed;
         let is_of_client = |index: &u32| {
             self.protocol()
+                .log_view()
                 .committed_origin(commitment, *index)
                 .is_some_and(|origin| origin != Origin::Server)
         };

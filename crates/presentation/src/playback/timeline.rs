@@ -74,7 +74,8 @@ impl<P: ProtocolView> Playback<P> {
                     .node()
                     .is_some_and(|it| world.node(it).state == before.node(it).state);
             if self.goal(index + 1).1 == Goal::Impossible {
-                let running = self.protocol().blocked(world).into_iter().filter(|it| !it.is_down);
+                let running =
+                    self.protocol().cost_view().blocked(world).into_iter().filter(|it| !it.is_down);
                 details.blocked.extend(running.map(|block| block.node));
                 let informed = self.about_to_learn(sim, index + 1);
                 details.blocked.retain(|node| !informed.contains(node));

@@ -55,7 +55,6 @@ impl Job {
         }
     }
 
-    #[doc(hidden)]
     pub fn of_search(request: SearchRequest, start: StartSearch, link: Link) -> Job {
         let SearchRequest { task, payload, budget, wanted } = request;
         let request = FullJobRequest { task, payload, budget: budget.counts, wanted };
@@ -69,7 +68,6 @@ impl Job {
         report
     }
 
-    #[doc(hidden)]
     pub fn work_in_detail(&mut self, now_ms: &dyn Fn() -> f64, for_ms: f64) -> SearchReport {
         let began = now_ms();
         let has_time = || now_ms() - began < for_ms;

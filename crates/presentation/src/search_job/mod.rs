@@ -3,7 +3,7 @@
 //! sent as text between the page and its worker.
 
 mod checking;
-pub(crate) mod detailed;
+pub mod detailed;
 mod job;
 mod report;
 mod request;

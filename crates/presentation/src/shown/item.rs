@@ -8,7 +8,6 @@ use splitbrain_sim::protocol::NodeId;
 use crate::shown::Tint;
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Item {
     Cell(Cell),
     Count(Count),
@@ -20,7 +19,6 @@ pub enum Item {
 /// A value in a box. The box is square if the node has the same text without its memory, and
 /// otherwise round. The default is an empty box.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Cell {
     pub text: LocalizedText,
     /// A lesser text, such as a value's ballot. It is left out when room runs out.
@@ -35,7 +33,6 @@ pub struct Cell {
 
 /// What a node knows about the fate of a value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Tone {
     /// It has the value, and knows no more.
     #[default]
@@ -84,7 +81,6 @@ impl Cell {
 /// A state may drop a count in the event that completes it. Playback then adds the sender, if the
 /// message is [counted](crate::shown::ShownMessage::counted), and goes on showing the count.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Count {
     /// What is counted, in the plural: `promises`.
     pub noun: StaticText,
@@ -100,7 +96,6 @@ pub struct Count {
 
 /// What a counted node has said. The default is nothing but its consent.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Report {
     /// A value as the cells write it.
     pub text: LocalizedText,
@@ -164,14 +159,12 @@ impl Count {
 
 /// Something that runs out, drawn as a draining bar.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Lease {
     pub expiry: Expiry,
     pub tint: Tint,
 }
 
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum Expiry {
     /// When the node's own clock reads `until_us`. A full bar is `length_us`.
     Clock { until_us: u64, length_us: u64 },

@@ -11,7 +11,6 @@ pub const FINDINGS_MAX: usize = 256;
 
 /// An outline around some items, with an eye and a few words.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ShownMark {
     /// A mark that seems to contradict its items says why.
     pub text: LocalizedText,
@@ -31,7 +30,6 @@ impl ShownMark {
 }
 
 /// What an observer has seen of a run up to a moment.
-#[non_exhaustive]
 pub struct Observed<'a, P: Protocol> {
     pub world: &'a dyn WorldView<P>,
     /// The latest findings, oldest first.

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText};
 
 use crate::cluster_info::MessageKind;
@@ -33,7 +33,6 @@ impl ShownMessage {
         ShownMessage::labelled(Label::new(first_field))
     }
 
-    #[doc(hidden)]
     pub fn labelled(label: Label) -> ShownMessage {
         ShownMessage {
             label,
@@ -67,7 +66,6 @@ impl ShownMessage {
         ShownMessage { label: self.label.with(field), ..self }
     }
 
-    #[doc(hidden)]
     pub fn in_chinese(self, label: Label) -> ShownMessage {
         ShownMessage { chinese: Some(label), ..self }
     }
@@ -78,23 +76,19 @@ impl ShownMessage {
     }
 
     /// Marks it as part of a bulk transfer, which the timeline folds unless a note is about it.
-    #[doc(hidden)]
     pub fn in_bulk(self) -> ShownMessage {
         ShownMessage { is_bulk: true, ..self }
     }
 
-    #[doc(hidden)]
     pub fn is_bulk(&self) -> bool {
         self.is_bulk
     }
 
     /// Marks it as bookkeeping, which a story can hide.
-    #[doc(hidden)]
     pub fn for_bookkeeping(self) -> ShownMessage {
         ShownMessage { is_bookkeeping: true, ..self }
     }
 
-    #[doc(hidden)]
     pub fn is_bookkeeping(&self) -> bool {
         self.is_bookkeeping
     }

@@ -36,7 +36,6 @@ pub use crate::shown::slot::{ChipStyle, Place, Slot, SlotKind, Slots};
 
 /// A node at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Shown {
     /// At most three words, in place of the node's role.
     pub status: Option<LocalizedText>,
@@ -50,7 +49,6 @@ pub struct Shown {
 
 /// An item at its place.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct ShownItem {
     pub place: Place,
     /// The heading of its column in a list; may be empty.
@@ -87,7 +85,6 @@ impl Shown {
 /// The thing whose colour a message or an item has. A protocol should use one kind of them, so that
 /// its colours have one meaning.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Tint {
     #[default]
     None,

@@ -4,7 +4,6 @@ use splitbrain_base::lang::StaticText;
 
 /// The slots of a node, and the column in which it stands.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Slots {
     /// With `None`, the nodes that take requests stand on the left.
     pub is_left: Option<bool>,
@@ -40,7 +39,6 @@ impl Slots {
 
 /// The room for an item, or for a list of them.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Slot {
     /// A number that no other slot of the node has. When room runs out, the highest goes first.
     pub rank: u8,
@@ -55,7 +53,6 @@ pub struct Slot {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[non_exhaustive]
 pub enum SlotKind {
     Single,
     /// Items with keys. The newest are shown, and `columns` of them have room of their own.
@@ -76,7 +73,6 @@ pub enum SlotKind {
 
 /// How the timeline words the change of a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ChipStyle {
     /// The slot's heading and the cell, as in `promised 1·P2`.
     Headed,
@@ -89,7 +85,6 @@ pub enum ChipStyle {
 
 /// Where an item stands among those of its node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Place {
     /// The rank of its slot.
     pub rank: u8,
@@ -113,7 +108,6 @@ impl Slot {
     }
 
     /// The same slot as one for bookkeeping, which a story can hide.
-    #[doc(hidden)]
     pub const fn for_bookkeeping(self) -> Slot {
         Slot { is_bookkeeping: true, ..self }
     }

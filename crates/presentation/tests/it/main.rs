@@ -1,6 +1,5 @@
 //! The integration tests of this crate, in one binary so that they are linked once.
 
-mod deprecated_views;
 mod export;
 mod groups;
 mod history;

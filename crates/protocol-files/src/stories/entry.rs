@@ -97,9 +97,7 @@ pub fn set(id: &str, table: &Value) -> Result<String> {
         return Err(set.error("`set` is for scripts; set a built-in protocol's rules in `params`"));
     }
     let values = each(set.table()?, |it| Ok(format!("({:?}, {:?}), ", it.key, it.setting()?)))?;
-    Ok(format!(
-        "let _ = splitbrain_scenario::internal::constants::set(s, P::PARAMS, &[{values}], &[]);\n"
-    ))
+    Ok(format!("let _ = splitbrain_scenario::constants::set(s, P::PARAMS, &[{values}], &[]);\n"))
 }
 
 fn replace(id: &str, experiment: &Value) -> Result<String> {

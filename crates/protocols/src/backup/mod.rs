@@ -33,9 +33,7 @@ mod monitor;
 mod observer;
 mod primary;
 mod server;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::operation::Action;

@@ -29,9 +29,7 @@ mod messages;
 mod observer;
 mod place;
 mod server;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::operation::Action;

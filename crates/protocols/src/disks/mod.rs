@@ -26,9 +26,7 @@ pub mod gf256;
 mod messages;
 mod observer;
 pub mod secded;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};

@@ -22,10 +22,8 @@ mod messages;
 mod observer;
 mod requests;
 mod server;
-#[doc(hidden)]
 pub mod stories;
 mod versions;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};

@@ -104,10 +104,8 @@ mod put;
 mod reversioning;
 mod sides;
 mod slots;
-#[doc(hidden)]
 pub mod stories;
 pub mod table;
-#[doc(hidden)]
 pub mod view;
 mod writes;
 

@@ -35,9 +35,7 @@ mod messages;
 mod observer;
 mod params;
 mod storage;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::protocol::{

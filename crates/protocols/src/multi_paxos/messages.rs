@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use splitbrain_base::internal::Label;
 use splitbrain_base::label;
+use splitbrain_base::label::Label;
 
 use crate::multi_paxos::{ClientMessage, ClientNote, Command, Log, LogEntry, ServerId};
 use crate::paxos_acceptor;

@@ -26,9 +26,7 @@ mod messages;
 mod observer;
 mod params;
 mod server;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::session::Access;

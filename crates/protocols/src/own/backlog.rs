@@ -2,9 +2,9 @@
 //! at a time unless they are concurrent, and the message that it handles again if a crash
 //! interrupts the handler.
 
-use splitbrain_script::internal::requests::{awaits_answer, handlers, is_concurrent};
 use splitbrain_script::interpreter::Trigger;
 use splitbrain_script::program::{Program, Storage};
+use splitbrain_script::requests::{awaits_answer, handlers, is_concurrent};
 use splitbrain_script::value::{Node, Value};
 use splitbrain_sim::protocol::{Effect, Effects, NodeId};
 

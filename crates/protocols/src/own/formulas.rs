@@ -2,9 +2,9 @@
 
 use std::cell::Cell;
 
+use splitbrain_script::declared::skew_ms;
 use splitbrain_script::error::ScriptError;
-use splitbrain_script::internal;
-use splitbrain_script::interpreter::ClusterView;
+use splitbrain_script::interpreter::{ClusterView, formulas};
 use splitbrain_script::program::{Formula, Storage};
 use splitbrain_script::value::{Node, Value};
 use splitbrain_sim::protocol::NodeId;
@@ -104,7 +104,7 @@ impl<'a> View<'a> {
     pub fn is_surely_false(&self, formula: &Formula, steps_left: &mut u32) -> bool {
         let script = &self.program.script;
         !self.has_read_down.get()
-            || internal::is_surely_false(script, formula, (self, &self.has_read_down), steps_left)
+            || formulas::is_surely_false(script, formula, (self, &self.has_read_down), steps_left)
     }
 
     fn written_value(
@@ -113,7 +113,7 @@ impl<'a> View<'a> {
         steps_left: &mut u32,
     ) -> Result<(Value, bool), Unknown> {
         self.has_read_stale.set(false);
-        let value = internal::written_value(&self.program.script, formula, self, steps_left);
+        let value = formulas::written_value(&self.program.script, formula, self, steps_left);
         let value = value.map_err(|error| {
             let en = self.explain_none(&error.en, IS_DOWN[0]);
             Unknown::Error(ScriptError::new(
@@ -174,7 +174,7 @@ impl ClusterView for View<'_> {
         if !self.has_clocks {
             return None;
         }
-        Some((us / 1_000) as i64 + internal::skew_ms(&self.program.script, node.id))
+        Some((us / 1_000) as i64 + skew_ms(&self.program.script, node.id))
     }
 
     fn remembered(&self, index: u16) -> Value {

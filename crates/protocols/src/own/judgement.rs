@@ -1,8 +1,8 @@
 //! Judges the formulas of a script after one step. What is unknown violates nothing and prunes
 //! nothing, and is recorded so that it doesn't pass either.
 
+use splitbrain_script::declared::is_lasting_goal;
 use splitbrain_script::error::ScriptError;
-use splitbrain_script::internal::is_lasting_goal;
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::{Formula, Property, PropertyKind, Remembered};
 use splitbrain_script::value::{Item, SIZE_MAX, Value};

@@ -38,10 +38,8 @@ mod names;
 mod observer;
 pub mod program;
 mod sizes;
-#[doc(hidden)]
 pub mod stories;
 mod values;
-#[doc(hidden)]
 pub mod view;
 mod wording;
 
@@ -49,11 +47,13 @@ use std::any::Any;
 use std::sync::Arc;
 
 use splitbrain_judge::operation::Action;
-use splitbrain_script::internal::{Tagged, is_background, remembered_names, requests, skew_ms};
+use splitbrain_script::declared::{is_background, remembered_names, skew_ms};
 use splitbrain_script::interpreter::{
     self, Circumstances, Effect, Outcome, REACTION_STEPS_MAX, Ran, Trigger,
 };
 use splitbrain_script::program::{Storage, WRITTEN_MAX};
+use splitbrain_script::requests;
+use splitbrain_script::tagged::Tagged;
 use splitbrain_script::value::{Node, Value};
 use splitbrain_sim::assumptions::{
     Assumptions, CUTS, CUTS_LAST, ME, ME_LOCAL, ReliableLinks, SearchBounds,

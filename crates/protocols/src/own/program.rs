@@ -3,10 +3,11 @@
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use splitbrain_base::chunk;
+use splitbrain_script::conditions::{Use, misused_condition};
+use splitbrain_script::declared::has_lasting_goal;
 use splitbrain_script::error::{ScriptError, TextRange};
-use splitbrain_script::internal::requests::{awaits_answer, handlers};
-use splitbrain_script::internal::{Use, has_lasting_goal, misused_condition};
 use splitbrain_script::program::{Program, PropertyKind, Role, Storage};
+use splitbrain_script::requests::{awaits_answer, handlers};
 use splitbrain_script::value::Value;
 use splitbrain_script::{self as script, Compute, interpreter};
 use splitbrain_sim::params::ParamError;

@@ -5,11 +5,10 @@ use std::fmt::{self, Display};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use splitbrain_script::display::listed;
-use splitbrain_script::display::shortened;
+use splitbrain_script::display::{listed, shortened};
 use splitbrain_script::error::ScriptError;
-use splitbrain_script::internal::Tagged;
 use splitbrain_script::interpreter::OpenChoice;
+use splitbrain_script::tagged::Tagged;
 use splitbrain_script::value::Value;
 
 use crate::own::client::Client;

@@ -3,11 +3,13 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
+use splitbrain_script::declared::shown;
 use splitbrain_script::display::{listed, shortened};
 use splitbrain_script::error::ScriptError;
-use splitbrain_script::internal::{self, Template, hole_values};
+use splitbrain_script::interpreter::templates::hole_values;
 use splitbrain_script::interpreter::{self, ClusterView};
 use splitbrain_script::program::Formula;
+use splitbrain_script::shown::Template;
 use splitbrain_script::value::{TEXT_BYTES_MAX, Value};
 
 use crate::own::formulas::{IS_DOWN, View};
@@ -66,7 +68,7 @@ impl View<'_> {
         given: &[Value],
         steps_left: &mut u32,
     ) -> Option<LocalizedText> {
-        let texts = &internal::shown(&self.program.script).violations;
+        let texts = &shown(&self.program.script).violations;
         let (_, template) = texts.iter().find(|(range, _)| *range == formula.value.range)?;
         let text = self.program.worded(template, given, Some(self), steps_left);
         Some(text.unwrap_or_else(|error| {

@@ -52,9 +52,7 @@ mod learner;
 mod messages;
 mod observer;
 mod proposer;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};

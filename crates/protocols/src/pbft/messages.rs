@@ -5,8 +5,8 @@ use std::hash::{Hash, Hasher};
 use std::ops::Deref;
 use std::sync::Arc;
 
-use splitbrain_base::internal::Label;
 use splitbrain_base::label;
+use splitbrain_base::label::Label;
 use splitbrain_judge::session::Access;
 use splitbrain_sim::fingerprint;
 use splitbrain_sim::signed::Signed;

@@ -44,9 +44,7 @@ mod replica;
 mod requests;
 mod retransmission;
 mod shared_map;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 mod view_change;
 

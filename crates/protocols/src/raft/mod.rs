@@ -108,10 +108,8 @@ mod replication;
 mod requests;
 mod server;
 mod snapshot;
-#[doc(hidden)]
 pub mod stories;
 mod transfer;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::session::Access;

@@ -3,7 +3,7 @@
 
 use std::fmt;
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_sim::protocol::Effects;
 
 use crate::raft::replication::TermCheck;

@@ -24,9 +24,7 @@ mod client;
 mod messages;
 mod observer;
 mod replica;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::clients::WatchedClients;

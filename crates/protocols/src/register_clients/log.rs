@@ -12,10 +12,6 @@ use crate::register_clients::workload::{OperationId, Workload};
 use crate::register_clients::{key_name, value_text};
 use crate::view::phrases::Phrases;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::remember_written;
-
 /// A server by its number among the servers, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ServerId(pub u16);

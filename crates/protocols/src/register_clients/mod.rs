@@ -4,7 +4,6 @@
 pub mod log;
 pub mod requests;
 pub(crate) mod roles;
-#[doc(hidden)]
 pub mod view;
 pub mod workload;
 

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use splitbrain_base::internal::Label;
 use splitbrain_base::label;
+use splitbrain_base::label::Label;
 use splitbrain_judge::operation::{Action, Update, Value};
 use splitbrain_judge::session::Access;
 

@@ -10,15 +10,11 @@ mod messages;
 mod node;
 mod observer;
 pub(crate) mod timeouts;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_judge::session::Access;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::rows::log_text;
 use crate::register_clients::Answer;
 pub use crate::replicated_log::client::Client;
 pub(crate) use crate::replicated_log::log::log_text_in;

@@ -31,10 +31,8 @@ mod messages;
 mod observer;
 mod order;
 mod probe;
-#[doc(hidden)]
 pub mod stories;
 mod timeouts;
-#[doc(hidden)]
 pub mod view;
 
 use litemap::LiteMap;

@@ -5,8 +5,8 @@ use std::fmt::Display;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
-use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::value_text;
+use splitbrain_presentation::names;
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 
 use crate::register_clients::key_name;

@@ -1,7 +1,7 @@
 //! A node's state in Chinese.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::internal::notation::StatePart;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
 use crate::view::phrases::{PhrasedState, Phrases};

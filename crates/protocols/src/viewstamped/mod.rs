@@ -39,9 +39,7 @@ mod observer;
 mod params;
 mod recovery;
 mod replica;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 mod view_change;
 

@@ -61,12 +61,12 @@ fn finished(scenario: &Scenario) -> Box<dyn Player> {
 /// Every protocol and topic, and one story of each other script.
 fn names() -> Vec<&'static str> {
     let mut names: Vec<&str> = catalog::PROTOCOLS.iter().map(|info| info.id).collect();
-    names.extend(catalog::internal::sandboxes().iter().map(|sandbox| sandbox.name));
+    names.extend(catalog::sandboxes::sandboxes().iter().map(|sandbox| sandbox.name));
     let mut scripts = Vec::new();
     for entry in info("own").entries().filter(|entry| entry.is_listed()) {
         let params = (entry.make)().params;
         let script = params.changed().map(|(_, value)| value.to_string()).max_by_key(String::len);
-        if catalog::internal::sandbox_of(entry.id).is_none() && !scripts.contains(&script) {
+        if catalog::sandboxes::sandbox_of(entry.id).is_none() && !scripts.contains(&script) {
             scripts.push(script);
             names.push(entry.id);
         }

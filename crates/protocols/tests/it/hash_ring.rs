@@ -4,7 +4,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::{Moment, Player, Verdict};
-use splitbrain_presentation::ring_data::{ComparisonRow, KEYS_DRAWN_MAX, RingKeys};
+use splitbrain_presentation::ring_data::{ComparisonRow, KEYS_DRAWN_MAX};
 use splitbrain_protocols::hash_ring::{HashRing, Written};
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
@@ -409,7 +409,7 @@ mod thorough {
                 change.flows.iter().all(|(_, to, _)| *to == NodeId(40)),
                 "only to the new node"
             );
-            let RingKeys::Each(marks) = &picture.keys else { panic!("no keys") };
+            let marks = &picture.keys;
             assert_eq!(marks.len(), KEYS_DRAWN_MAX.min(keys as usize));
             let moved = marks.iter().filter(|mark| mark.moved).count() as u64;
             assert!(moved == change.moved || marks.len() < keys as usize);

@@ -1,9 +1,9 @@
 //! The numbers of the ring's picture: they give each owner, and all tell of the same change.
 
-use splitbrain_presentation::internal::ring_details::{Bars, DOTS_MAX, PlacedBy, RingDetails};
-use splitbrain_presentation::internal::ring_report::Subject;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::ring_data::{KeyPath, RingChange, RingPicture};
+use splitbrain_presentation::ring_details::{Bars, DOTS_MAX, PlacedBy, RingDetails};
+use splitbrain_presentation::ring_report::Subject;
 use splitbrain_protocols::hash_ring::name;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;

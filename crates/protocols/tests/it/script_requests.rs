@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{setup_of, validate};
+use splitbrain_presentation::caveats::beyond_tolerance;
 use splitbrain_presentation::history::{ClientEventKind, client_history};
-use splitbrain_presentation::internal::caveats::beyond_tolerance;
 use splitbrain_presentation::roles::MessageClass;
 use splitbrain_presentation::settling::EndState;
 use splitbrain_scenario_testkit::runs::{finished, grown, scripted, told, violated};

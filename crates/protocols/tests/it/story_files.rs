@@ -7,9 +7,8 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_protocol_files::stories::value::{Result, Value};
 use splitbrain_protocol_files::stories::{Folder, INDEX, paths_below};
 use splitbrain_scenario::fault_table::FAULTS;
-use splitbrain_scenario::internal::constants;
-use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::{constants, registry};
 use splitbrain_scenario_testkit::runs::valid;
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::request_text::RequestText;
@@ -194,5 +193,5 @@ fn the_keys_of_notes_reach_the_catalog() {
         cues.contains("paxos.first\t1\t\t\t\tPrepare\n")
             && cues.contains("paxos.all\t0\tbroken\t\t\t")
     );
-    assert!(catalog::internal::NOTE_CUES.contains(&cues));
+    assert!(splitbrain_protocols::listing::NOTE_CUES.contains(&cues));
 }

@@ -26,8 +26,8 @@ use splitbrain_render::picture::Subject;
 use splitbrain_render::plot::{self, Results};
 use splitbrain_render::run::{Run, mismatch};
 use splitbrain_render::trace::{self, Trace};
-use splitbrain_scenario::internal::text::link_with_text;
 use splitbrain_scenario::scenario::Story;
+use splitbrain_scenario::text::link_with_text;
 use splitbrain_steps::Source;
 use splitbrain_timeline::axis::Axis;
 
@@ -74,7 +74,7 @@ thread_local! {
 #[unsafe(no_mangle)]
 extern "C" fn request(length: usize) -> *mut u8 {
     // The module has every chunk, so each arrives at once (tools/lib/link-renderer.mjs).
-    for file in catalog::internal::all_files() {
+    for file in catalog::chunks::all_files() {
         file.fetch(|_| ());
     }
     BUFFER.set(vec![0; length]);

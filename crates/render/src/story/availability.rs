@@ -1,8 +1,9 @@
 //! Finds out whether a cluster could serve another request, by running its scenario with one.
 
 use splitbrain_presentation::history::{ClientAct, Outcome};
-use splitbrain_presentation::internal::narration::{FailedProbe, client_requests};
 use splitbrain_presentation::lanes::OperationEnd;
+use splitbrain_presentation::narration::answer::FailedProbe;
+use splitbrain_presentation::narration::requests::client_requests;
 use splitbrain_presentation::player::{Moment, Player, Status};
 use splitbrain_presentation::request_form::offer;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};

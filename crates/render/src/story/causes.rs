@@ -1,11 +1,11 @@
 //! Tests the possible causes of a violation or a takeover, by running the scenario without each.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::internal::narration::{
-    add_causes, date_takeover, noticed_violation, suspects, undated_takeovers, violated_invariants,
-};
+use splitbrain_presentation::narration::blame::{add_causes, suspects};
 use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_presentation::narration::highlights::leaders::{date_takeover, undated_takeovers};
 use splitbrain_presentation::narration::node_action::KeptRule;
+use splitbrain_presentation::narration::noticed::{noticed_violation, violated_invariants};
 use splitbrain_presentation::narration::{Compared, ViolationStory};
 use splitbrain_presentation::player::{FaultOutcome, ParamText};
 use splitbrain_scenario::scenario::Scenario;

@@ -3,15 +3,16 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_catalog::internal::NOTE_CUES;
-use splitbrain_presentation::internal::markers;
-use splitbrain_presentation::internal::narration::{Scene, Topic, before_reactions, written_notes};
-use splitbrain_presentation::internal::writer_names::{named_note, with_ids};
+use splitbrain_presentation::narration::generated::written_notes;
+use splitbrain_presentation::narration::question::before_reactions;
 use splitbrain_presentation::narration::reading::named_nodes;
+use splitbrain_presentation::narration::scene::{Scene, Topic};
 use splitbrain_presentation::narration::told::{Cast, NamedKind};
-use splitbrain_presentation::narration::{Narration, Note};
+use splitbrain_presentation::narration::{Narration, Note, markers};
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain_scenario::internal::note_marks::{Prediction, has_prose, predictions, prose};
+use splitbrain_presentation::writer_names::{named_note, with_ids};
+use splitbrain_protocols::listing::NOTE_CUES;
+use splitbrain_scenario::note_marks::{Prediction, has_prose, predictions, prose};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

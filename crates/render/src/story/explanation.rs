@@ -5,11 +5,12 @@ use std::pin::Pin;
 use std::rc::Rc;
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::lesson_steps;
-use splitbrain_presentation::internal::narration::{
-    Answer, EndingContext, KeyStep, Tested, add_note, scan_counts,
-};
+use splitbrain_catalog::lessons::lesson_steps;
+use splitbrain_presentation::narration::answer::{Answer, KeyStep, Tested};
+use splitbrain_presentation::narration::cued::add_note;
 use splitbrain_presentation::narration::highlights::Highlights;
+use splitbrain_presentation::narration::highlights::counts::scan_counts;
+use splitbrain_presentation::narration::last_note::EndingContext;
 use splitbrain_presentation::narration::{Narration, Note, ViolationStory};
 use splitbrain_presentation::player::{FaultOutcome, ParamText, Player};
 use splitbrain_presentation::settling::Settling;

@@ -1,10 +1,11 @@
 //! Picks the refusal that an ending names, by running the scenario with each refusal's rule off.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::internal::narration::{
-    KeyStep, is_late, noticed_violation, refusal_of,
-};
+use splitbrain_presentation::narration::answer::KeyStep;
+use splitbrain_presentation::narration::highlights::refusals::refusal_of;
 use splitbrain_presentation::narration::highlights::{Highlight, Highlights};
+use splitbrain_presentation::narration::news::is_late;
+use splitbrain_presentation::narration::noticed::noticed_violation;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::refusal::{Rule, Weight};
 use splitbrain_scenario::scenario::Scenario;

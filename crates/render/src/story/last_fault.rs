@@ -2,7 +2,7 @@
 
 use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::{Moment, Player, Status};
-use splitbrain_scenario::internal::annotation::is_annotation;
+use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::time::Time;
 

@@ -2,10 +2,10 @@
 //! scenario files spell it, what it is called, which menus offer it, and what it costs in a
 //! challenge.
 //!
-//! A row is only a part of a new kind of fault. [`Fault`] is released and exhaustive, so it first
-//! needs a successor type. The scheduler, the model checker, the narration, text scenarios, the
-//! page's tools and the tests of real programs also match on faults, some with a catch-all arm:
-//! search for an existing variant, such as `SlowLink`, to find them all.
+//! A row is only a part of a new kind of fault. Its variant goes last in [`Fault`], because the
+//! hash of a run covers the discriminants. The scheduler, the model checker, the narration, text
+//! scenarios, the page's tools and the tests of real programs also match on faults, some with a
+//! catch-all arm: search for an existing variant, such as `SlowLink`, to find them all.
 //!
 //! Outside of the simulator a fault is handled as its kind and a list of numbers, one for each
 //! [`Field`] of the row. The side of a partition or a twin comes last and has a number per node.

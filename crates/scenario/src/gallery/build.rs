@@ -10,10 +10,6 @@ use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::{SWITCH_OFF, SWITCH_ON};
-
 /// A scenario with the usual network and disks, no faults and no story.
 pub fn plain(protocol: &'static str, until_ms: u64, list: &[(u64, u16, &str)]) -> Scenario {
     Scenario {

@@ -11,9 +11,9 @@ use splitbrain_sim::protocol::{Configured, Property};
 pub use self::experiment_story::{ExperimentStory, Variation};
 pub use self::source::Source;
 use super::challenge::Challenge;
-use super::internal::frozen;
-use super::internal::script::OWN;
 use super::scenario::Scenario;
+use crate::frozen;
+use crate::script::OWN;
 
 /// A protocol's id and its scenarios: all that the catalog has to know to list it.
 pub trait Gallery: Configured {

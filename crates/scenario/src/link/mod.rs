@@ -224,7 +224,6 @@ pub fn decode(link: &str, protocols: &[ProtocolInfo]) -> Result<Decoded, LinkErr
 }
 
 /// Reads a link; `None` if it holds a packed file. Few do, so the page fetches their reader later.
-#[doc(hidden)]
 pub fn decode_unless_packed(
     link: &str,
     protocols: &[ProtocolInfo],

@@ -3,10 +3,10 @@
 use std::fmt;
 use std::ops::Range;
 
-use splitbrain_base::internal::sentence;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_script::internal::similar;
+use splitbrain_base::prose::sentence;
+use splitbrain_script::spelling::similar;
 
 /// The most names that a message lists.
 const LISTED_MAX: usize = 20;

@@ -4,9 +4,9 @@
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_scenario::internal::text::{link_with_text, text_of_link};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::text::{link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_scenario_testkit::scenarios::{from_gallery, protocols, valid};
 use splitbrain_testkit::property::check;

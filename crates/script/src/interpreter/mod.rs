@@ -9,12 +9,12 @@ mod costs;
 mod disk;
 mod evidence;
 mod expressions;
-pub(crate) mod formulas;
+pub mod formulas;
 mod limits;
 mod operators;
 mod parts;
 mod statements;
-pub(crate) mod templates;
+pub mod templates;
 
 use splitbrain_base::lang::StaticText;
 

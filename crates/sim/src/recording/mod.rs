@@ -6,4 +6,4 @@ mod load;
 pub mod run;
 mod spaced;
 pub mod trace;
-pub(crate) mod unhashed;
+pub mod unhashed;

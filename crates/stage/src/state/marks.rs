@@ -1,6 +1,6 @@
 //! The outlines of marks around their items, and the place of their words.
 
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::{Rect, Size};
 use splitbrain_presentation::shown::ShownMark;
 

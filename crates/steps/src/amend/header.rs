@@ -1,8 +1,8 @@
 //! Edits the settings in the first line of a text.
 
 use splitbrain_catalog as catalog;
-use splitbrain_scenario::internal::text;
 use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::text;
 use splitbrain_scenario::validate::ValidScenario;
 
 use super::Lines;

@@ -1,8 +1,9 @@
 //! Edits the title and the summary of a text.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_scenario::internal::text::{self, StepKind};
 use splitbrain_scenario::scenario::Story;
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::StepKind;
 
 use super::Lines;
 use super::placement::end_of_heading;

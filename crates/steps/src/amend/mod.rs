@@ -6,7 +6,8 @@ mod heading;
 mod names;
 mod placement;
 
-use splitbrain_scenario::internal::text::{self, Action, StepKind};
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{Action, StepKind};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 

@@ -1,7 +1,8 @@
 //! Edits the steps `name` of a text, and the steps that use those names.
 
-use splitbrain_scenario::internal::text::{self, StepKind, Word, name_step, words};
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{StepKind, Word, name_step, words};
+use splitbrain_scenario::writer_names::WriterNames;
 
 use super::Lines;
 use super::placement::end_of_heading;

@@ -1,6 +1,7 @@
 //! Finds the place for a new step, and the wait that brings it to its time.
 
-use splitbrain_scenario::internal::text::{self, StepKind, Word};
+use splitbrain_scenario::text;
+use splitbrain_scenario::text::{StepKind, Word};
 use splitbrain_sim::time::Time;
 
 use super::Lines;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_scenario::internal::text::{Action, Diagnostic, Filter, Word};
+use splitbrain_scenario::text::{Action, Diagnostic, Filter, Word};
 use splitbrain_scenario::validate::DURATION_US_MAX;
 use splitbrain_sim::event::{EventKind, MessageId};
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};

@@ -17,25 +17,25 @@ use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::cluster_info::ClusterInfo;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::narration::last_request_explained;
+use splitbrain_presentation::narration::answer::last_request_explained;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::player::{EventCategory, Player};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::settling::MEMORY_EVENTS_MAX;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::fault_table::FaultKind;
-use splitbrain_scenario::internal::hidden::{Hidden, SIGNS};
-use splitbrain_scenario::internal::note_marks::{hide_note, is_mark, is_question, until_note};
-use splitbrain_scenario::internal::text::{Diagnostic, ParsedStep, StepKind, Word, as_sentence};
-use splitbrain_scenario::internal::writer_names::WriterNames;
+use splitbrain_scenario::hidden::{Hidden, SIGNS};
+use splitbrain_scenario::note_marks::{hide_note, is_mark, is_question, until_note};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
+use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, as_sentence};
 use splitbrain_scenario::validate::{
     self, NOTES_MAX, Problem, TEXT_LEN_MAX, TIME_MAX, TWINS_MAX, ValidScenario,
 };
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::event::{Event, MessageId};
 use splitbrain_sim::fault::{Fault, TimedFault};
-use splitbrain_sim::internal::unhashed_simulation;
 use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::recording::unhashed::unhashed_simulation;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 use splitbrain_sim::time::Time;
 

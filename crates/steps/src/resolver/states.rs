@@ -4,7 +4,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::shown::{Item, Tone};
-use splitbrain_scenario::internal::text::{Word, words};
+use splitbrain_scenario::text::{Word, words};
 use splitbrain_sim::protocol::NodeId;
 
 use super::Resolver;

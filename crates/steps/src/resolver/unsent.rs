@@ -3,7 +3,7 @@
 
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_scenario::fault_table::FaultKind;
-use splitbrain_scenario::internal::text::{Awaited, Diagnostic, Verb, Word};
+use splitbrain_scenario::text::{Awaited, Diagnostic, Verb, Word};
 use splitbrain_sim::event::MessageId;
 use splitbrain_sim::fault::{Fault, MessageName};
 use splitbrain_sim::protocol::NodeId;

@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_catalog::internal::AnswerPhrase;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_scenario::internal::text::{Awaited, Diagnostic, Verb, Word, words};
+use splitbrain_protocols::view::event_phrases::AnswerPhrase;
+use splitbrain_scenario::text::{Awaited, Diagnostic, Verb, Word, words};
 use splitbrain_sim::event::{LossReason, MessageId};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;

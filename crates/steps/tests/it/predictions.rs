@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::listing::COURSE;
-use splitbrain_scenario::internal::annotation::is_annotated;
-use splitbrain_scenario::internal::note_marks::{hidden, predictions, prose};
+use splitbrain_protocols::listing::COURSE;
+use splitbrain_scenario::annotation::is_annotated;
+use splitbrain_scenario::note_marks::{hidden, predictions, prose};
 use splitbrain_steps::{Resolved, Source, print, resolve};
 
 use crate::support::{attempt, played, resolved};

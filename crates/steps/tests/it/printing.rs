@@ -89,7 +89,7 @@ mod thorough {
     /// Users' texts depend on these words. Add to them, but don't change or remove one.
     #[test]
     fn the_golden_words_of_texts_stay() {
-        let topics = catalog::internal::sandboxes().iter().map(|sandbox| sandbox.name);
+        let topics = catalog::sandboxes::sandboxes().iter().map(|sandbox| sandbox.name);
         let mut all = String::new();
         for name in PROTOCOLS.iter().map(|info| info.id).chain(topics) {
             let words = vocabulary(&catalog::built_in(name).expect("a scenario")).expect("words");

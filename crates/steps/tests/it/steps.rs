@@ -155,7 +155,7 @@ mod thorough {
 
     #[test]
     fn filters_and_waits_work_for_every_protocol_and_topic() {
-        let topics = catalog::internal::sandboxes().iter().map(|sandbox| sandbox.name);
+        let topics = catalog::sandboxes::sandboxes().iter().map(|sandbox| sandbox.name);
         let mut wrong = Vec::new();
         for name in PROTOCOLS.iter().map(|info| info.id).chain(topics) {
             let words = vocabulary(&catalog::built_in(name).expect("a scenario")).expect("words");

@@ -3,10 +3,8 @@
 use std::fs;
 
 use splitbrain_catalog::PROTOCOLS;
-use splitbrain_scenario::internal::text::{
-    TokenKind, is_scenario, link_with_text, text_of_link, tokens,
-};
 use splitbrain_scenario::link;
+use splitbrain_scenario::text::{TokenKind, is_scenario, link_with_text, text_of_link, tokens};
 use splitbrain_testkit::repo_path;
 
 use crate::support::resolved;

@@ -1,6 +1,6 @@
 //! A text may name a protocol or a setting by its title, so titles are a stored format.
 
-use splitbrain_catalog::internal::titles;
+use splitbrain_catalog::hints::titles;
 use splitbrain_steps::vocabulary;
 use splitbrain_testkit::repo_path;
 use splitbrain_testkit::snapshot::assert_snapshot;

@@ -2,12 +2,12 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::writer_names::{with_ids, with_names};
 use splitbrain_presentation::narration::reading::named_nodes;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::request_form::Entry;
-use splitbrain_scenario::internal::writer_names::ACCOUNTS;
+use splitbrain_presentation::writer_names::{with_ids, with_names};
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_scenario::writer_names::ACCOUNTS;
 use splitbrain_scenario::{file, link};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_steps::{Source, amend, print, renamed, resolve};

@@ -1,6 +1,6 @@
 //! What the gallery's index says of a story.
 
-use splitbrain_catalog::internal::listing::STORY_INDEX;
+use splitbrain_protocols::listing::STORY_INDEX;
 
 /// Whether a story is in no list that readers see. Its id still opens.
 pub fn is_unlisted(story: &str) -> bool {

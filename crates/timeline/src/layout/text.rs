@@ -1,11 +1,11 @@
 //! The widths and line breaks of the timeline's texts.
 
-use splitbrain_layout::internal as layout;
+use splitbrain_layout::font;
 
 use crate::shape::Font;
 
-const REGULAR: layout::Font = layout::Font::regular(12.0);
-const BOLD: layout::Font = layout::Font::bold(12.0);
+const REGULAR: font::Font = font::Font::regular(12.0);
+const BOLD: font::Font = font::Font::bold(12.0);
 /// The height of a line, in px.
 pub const LINE: f64 = 15.0;
 /// The distance from a line's top to the height with which its text is level, in px.

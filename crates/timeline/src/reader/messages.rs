@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use splitbrain_presentation::diagram::hideable::Hideable;
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use splitbrain_presentation::player::{EventCategory, Hue, MessageEnd, Moment, Player};
 use splitbrain_presentation::roles::{MessageClass, RoleStyle};
 use splitbrain_sim::sort::sort_by_number;

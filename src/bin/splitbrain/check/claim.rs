@@ -5,9 +5,9 @@ use clap::{CommandFactory, Parser};
 use splitbrain::experiment::goal::Threshold;
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::experiment::statistics::Statistic;
-use splitbrain::presentation::internal::details::Caution;
 use splitbrain::presentation::measures::Measure;
-use splitbrain::scenario::internal::text::Expectation;
+use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::scenario::text::Expectation;
 
 use crate::constants::Constants;
 use crate::error::{CliError, invalid};

@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::internal::details::Caution;
-use splitbrain::presentation::internal::run_verdict::{Gap, Mismatch, RunVerdict};
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::model_check::report::Verdict;
 use splitbrain::presentation::player::{PropertyText, ViolationView};
-use splitbrain::scenario::internal::text::Expectation;
+use splitbrain::presentation::run_verdict::{Gap, Mismatch, RunVerdict};
+use splitbrain::scenario::text::Expectation;
 
 use super::report::Checked;
 use crate::run::caveats;

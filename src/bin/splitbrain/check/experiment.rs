@@ -1,8 +1,8 @@
 //! Claims about experiments, such as `p99 recovery below 600`. A claim must be true of every
 //! setting.
 
+use splitbrain::experiment::findings::{companions, notes};
 use splitbrain::experiment::goal::{self, Threshold};
-use splitbrain::experiment::internal::findings::{companions, notes};
 use splitbrain::experiment::numbers::counted;
 use splitbrain::experiment::table::Table;
 use splitbrain::experiment::valid::ValidExperiment;

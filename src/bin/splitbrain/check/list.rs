@@ -14,28 +14,26 @@ use std::path::Path;
 use splitbrain::catalog::{self, own_scripts};
 use splitbrain::experiment::link::is_experiment;
 use splitbrain::lang::Lang;
-use splitbrain::presentation::internal::details::{Caution, Explanation};
 use splitbrain::presentation::measures::Measure;
+use splitbrain::presentation::model_check::details::{Caution, Explanation};
 use splitbrain::presentation::model_check::report::{PropertyResult, Unchecked, Verdict};
 use splitbrain::presentation::model_check::words;
-use splitbrain::scenario::internal::text::Expectation;
+use splitbrain::scenario::text::Expectation;
 use splitbrain::scenario::validate::ValidScenario;
 use splitbrain_render::open::has_run_extension;
 
 use super::claim::Claim;
 use super::report::{Checked, Scope, Suite};
 use super::search::{self, Search};
-use super::{CheckArgs, Used};
-use super::{expectation, experiment};
+use super::{CheckArgs, Used, expectation, experiment};
 use crate::error::{CliError, invalid};
 use crate::input::read_scenario;
-use crate::model_check;
 use crate::progress::Progress;
 use crate::searched::Searched;
 use crate::simulation::{Snapshots, simulate};
-use crate::sweep;
 use crate::text_scenario::LATE_STEP;
 use crate::warnings::{late_inputs, of_runs, unused_settings};
+use crate::{model_check, sweep};
 
 pub(super) fn check(
     file: &str,

@@ -17,7 +17,7 @@ use std::path::PathBuf;
 use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
 use splitbrain::explorer::SearchBudget;
-use splitbrain::presentation::internal::details::Caution;
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::link;
 use splitbrain_import::SCRIPT_EXTENSION;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use splitbrain::catalog;
 use splitbrain::explorer::settings::Settings;
-use splitbrain::presentation::internal::details::Explanation;
+use splitbrain::presentation::model_check::details::Explanation;
 use splitbrain::presentation::model_check::report::{Method, PropertyResult, Verdict};
 use splitbrain::presentation::model_check::words;
 use splitbrain::presentation::violation_search::SearchScope;

@@ -1,10 +1,10 @@
 //! Checks a scenario's text: its steps have to happen, and its `expect` lines to be true. Without
 //! such a line, the run has to hold.
 
-use splitbrain::presentation::internal::details::Caution;
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::model_check::report::Verdict;
-use splitbrain::scenario::internal::text::{Diagnostic, Expectation};
 use splitbrain::scenario::link::Decoded;
+use splitbrain::scenario::text::{Diagnostic, Expectation};
 use splitbrain_steps::Resolved;
 
 use super::expectation;

@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use splitbrain::presentation::comparison;
-use splitbrain::scenario::internal::text::{Diagnostic, header};
+use splitbrain::scenario::text::{Diagnostic, header};
 use splitbrain_import::is_utf16;
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, named_file, open_file, open_link};

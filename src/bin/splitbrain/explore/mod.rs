@@ -10,11 +10,12 @@ use std::time::Duration;
 use clap::builder::RangedI64ValueParser;
 use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
-use splitbrain::catalog::internal::listing;
-use splitbrain::catalog::internal::{is_sandbox_name, with_hint};
+use splitbrain::catalog::hints::with_hint;
+use splitbrain::catalog::sandboxes::is_sandbox_name;
 use splitbrain::explorer::reference_specs::{self, MODELS};
 use splitbrain::explorer::settings::{BLOCK, Order, Settings, WalkSettings};
-use splitbrain::presentation::internal::details::Caution;
+use splitbrain::presentation::model_check::details::Caution;
+use splitbrain::protocols::listing;
 
 use crate::constants::Constants;
 use crate::error::{CliError, Outcome, invalid};
@@ -97,9 +98,6 @@ pub struct ExploreArgs {
     #[arg(long, hide = true)]
     symmetry: bool,
 
-    /// Search depth-first, which reaches deep states sooner
-    #[arg(long, hide = true)]
-    depth_first: bool,
     /// Take this many random walks instead
     #[arg(long, value_name = "N", value_parser = positive(), hide = true)]
     walks: Option<u32>,
@@ -221,7 +219,6 @@ impl ExploreArgs {
                 steps: self.steps,
                 seed: self.seed.into(),
             }),
-            None if self.depth_first => Order::Depth,
             None => Order::Breadth,
         };
         let defaults = Settings::default();

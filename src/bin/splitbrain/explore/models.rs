@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use splitbrain::explorer::exploration::{Exploration, Finding};
 use splitbrain::explorer::reference_specs::{Entry, MODELS};
-use splitbrain::explorer::settings::{Order, SearchStatus, Settings};
+use splitbrain::explorer::settings::SearchStatus;
 use splitbrain::lang::LocalizedText;
 use splitbrain::presentation::model_check::report::{
     CheckReport, Expectation, FoundRun, Method, PropertyResult, Unchecked, Verdict,
@@ -16,7 +16,7 @@ use super::ExploreArgs;
 use super::report::{print_json, print_steps, print_totals};
 use crate::error::{CliError, Outcome, invalid};
 use crate::model_check::{self, Findings, Pace};
-use crate::output::{note, warn};
+use crate::output::note;
 use crate::progress::Progress;
 use crate::searched::Searched;
 use crate::warnings;
@@ -77,17 +77,7 @@ pub fn explore(
     }
     warnings::print(&args.unused_by_model());
     let took = search(&mut *exploration, &args.pace());
-    let outcome = report(&*exploration, took, &searched, args, out)?;
-    if args.check && args.depth_first && outcome == Outcome::Success {
-        // Only the breadth-first search has findings for liveness properties.
-        let breadth_first =
-            (model.explore)(&params, Settings { order: Order::Breadth, ..settings });
-        if breadth_first.map_err(invalid)?.findings().len() > exploration.findings().len() {
-            warn(Some("--depth-first does not check liveness properties"), out)?;
-            return Ok(Outcome::Undecided);
-        }
-    }
-    Ok(outcome)
+    report(&*exploration, took, &searched, args, out)
 }
 
 /// Advances a search until it ends or its time is up. Returns how long that took.

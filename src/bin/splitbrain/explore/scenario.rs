@@ -3,16 +3,17 @@
 use std::io::Write;
 use std::time::Duration;
 
-use splitbrain::catalog::internal::listing;
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::explorer::settings::{Reductions, Settings};
 use splitbrain::presentation::comparison;
-use splitbrain::presentation::internal::details::{Explanation, Overall};
 use splitbrain::presentation::model_check::ModelCheck;
+use splitbrain::presentation::model_check::details::Explanation;
 use splitbrain::presentation::model_check::report::{
     Budget, CheckReport, Expectation, Method, PropertyResult, Verdict,
 };
+use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain::presentation::violation_search::SearchScope;
+use splitbrain::protocols::listing;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::{Scenario, Story};
 use splitbrain::scenario::validate::ValidScenario;
@@ -221,7 +222,7 @@ fn print_result<'a>(
 fn print_links(found: &Scenario, out: &mut impl Write) -> Result<(), CliError> {
     let found = catalog::validate(found.clone()).map_err(invalid)?;
     let hash = comparison::trace_hash(&simulate(&found, Snapshots::Few, &Progress::hidden())?);
-    let base = catalog::internal::bare_base(&found);
+    let base = catalog::sandboxes::bare_base(&found);
     let bare = Scenario { base, story: Story::default(), ..found.to_scenario() };
     let bare = catalog::validate(bare).map_err(invalid)?;
     for (label, scenario) in [("link", &bare), ("with its story", &found)] {

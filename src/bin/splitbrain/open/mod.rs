@@ -13,7 +13,7 @@ use splitbrain::experiment;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::imported_history::HISTORY_BYTES_MAX;
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
-use splitbrain::scenario::internal::text::{link_with_text, text_of_link};
+use splitbrain::scenario::text::{link_with_text, text_of_link};
 use splitbrain_code::link::is_test;
 use splitbrain_import::{BinaryKind, binary_kind};
 use splitbrain_render::destination::{GALLERY, HISTORY, WRITE};

@@ -8,8 +8,8 @@ use std::io::Write;
 
 use clap::Args;
 use splitbrain::placement::algorithm::{Algorithm, Placed};
-use splitbrain::placement::internal::Routing;
 use splitbrain::placement::node_list::ListedNode;
+use splitbrain::placement::router::Routing;
 use splitbrain_servers::change::round_robin_note;
 use splitbrain_servers::keys::cell;
 use splitbrain_servers::method::ignored_weights;

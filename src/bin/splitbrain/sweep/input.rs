@@ -7,9 +7,9 @@ use splitbrain::experiment::error::ExperimentError;
 use splitbrain::experiment::experiment::Experiment;
 use splitbrain::experiment::link;
 use splitbrain::experiment::valid::ValidExperiment;
-use splitbrain::presentation::internal::details::Caution;
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
-use splitbrain::scenario::internal::typed;
+use splitbrain::scenario::typed;
 use splitbrain_render::input::InputKind;
 use splitbrain_render::open::has_run_extension;
 
@@ -86,7 +86,7 @@ pub fn read(argument: &str, measure: Option<&str>) -> Result<ValidExperiment, Cl
         // A position in what was added here would mean nothing to the user.
         let position = error.position.filter(|at| *at <= written);
         let error = ExperimentError { position, ..error };
-        invalid(catalog::internal::with_hint(&error, error.unknown.as_deref()))
+        invalid(catalog::hints::with_hint(&error, error.unknown.as_deref()))
     })
 }
 
@@ -108,7 +108,7 @@ pub fn with_constants(
     let scenario = catalog::validate(experiment.scenario.clone()).map_err(invalid)?;
     let scenario = constants.in_scenario(scenario)?.to_scenario();
     let changed = Experiment { scenario, ..experiment.to_experiment() };
-    match catalog::internal::validate_with_extras(changed, experiment.extras().clone()) {
+    match catalog::experiments::validate_with_extras(changed, experiment.extras().clone()) {
         Ok(ExperimentDecoding::Done(experiment)) => Ok(experiment),
         Ok(ExperimentDecoding::NeedsChunk(file)) => {
             Err(invalid(format!("{file:?} has not loaded")))

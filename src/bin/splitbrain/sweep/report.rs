@@ -5,12 +5,11 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use clap::{Args, value_parser};
-use splitbrain::experiment::csv;
-use splitbrain::experiment::internal::findings;
 use splitbrain::experiment::summary::Summary;
 use splitbrain::experiment::table::Table;
 use splitbrain::experiment::tuner::{Report, Tuner};
 use splitbrain::experiment::valid::ValidExperiment;
+use splitbrain::experiment::{csv, findings};
 
 use super::{json, text, threads};
 use crate::error::{CliError, file_error, invalid};

@@ -1,8 +1,9 @@
 //! Reads a single run whose faults name nodes by their roles, as in `f=2000cL`.
 
 use splitbrain::catalog::{self, PROTOCOLS};
-use splitbrain::experiment::internal::one_run::{self, names_roles};
 use splitbrain::experiment::link::is_experiment;
+use splitbrain::experiment::one_run;
+use splitbrain::experiment::one_run::names_roles;
 use splitbrain::scenario::imported_trace::is_linked;
 use splitbrain::scenario::link::Decoded;
 use splitbrain_code::link::is_test;
@@ -31,6 +32,6 @@ pub fn resolve(
     let (scenario, aimed) = one_run::read(link, PROTOCOLS).map_err(invalid)?;
     let scenario = catalog::validate(scenario).map_err(invalid)?;
     let scenario = change(Decoded { scenario, provenance: None })?.scenario.to_scenario();
-    let scenario = catalog::internal::resolve_roles(scenario, &aimed).map_err(invalid)?;
+    let scenario = catalog::experiments::resolve_roles(scenario, &aimed).map_err(invalid)?;
     Ok(Decoded { scenario, provenance: None })
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::io::Write;
 
-use splitbrain::experiment::internal::Fixed;
+use splitbrain::experiment::fixed::Fixed;
 use splitbrain::experiment::numbers::{self, capitalized, count, counted};
 use splitbrain::experiment::statistics::{Statistic, cost};
 use splitbrain::experiment::summary::{SettingSummary, Summary};

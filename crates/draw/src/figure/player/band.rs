@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::figure::player::shapes::{MARGIN, NARROW, inset};
 use crate::figure::text::{LINE_HEIGHT, paragraph, words_in};
 use crate::svg::area;
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 
 /// The height of the band in a low figure, and the usual ones.
 pub const LOW: f64 = 64.0;

@@ -1,8 +1,8 @@
 //! Where the parts of a figure are, in a box of a given size.
 
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use splitbrain_layout::{Rect, Size};
-use splitbrain_presentation::internal::shows_grid;
+use splitbrain_presentation::grid_threshold::shows_grid;
 
 use crate::figure::FigureKind;
 use crate::figure::player::fit::PICTURE_MIN;

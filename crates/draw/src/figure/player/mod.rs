@@ -20,10 +20,9 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_layout::Size;
 use splitbrain_presentation::diagram::hideable::HideableSet;
-use splitbrain_presentation::internal::hidden::Hidden;
-use splitbrain_presentation::internal::narration;
+use splitbrain_presentation::hidden::Hidden;
 use splitbrain_presentation::lanes::verdict::JudgedLanes;
-use splitbrain_presentation::narration::Note;
+use splitbrain_presentation::narration::{Note, scene};
 use splitbrain_presentation::player::{Moment, Player, Unit};
 use splitbrain_presentation::side_row::SideRow;
 use splitbrain_sim::time::Time;
@@ -47,7 +46,7 @@ pub struct Side<'a> {
     pub row: Option<Row>,
     /// The author's notes on it. A timeline has them in its rows, and a ring looks up their keys.
     pub notes: Vec<Note>,
-    pub scenes: Vec<narration::Scene>,
+    pub scenes: Vec<scene::Scene>,
     /// The content of its stage at the playhead, if a live figure has read it already.
     pub content: Option<Rc<Content>>,
 }

@@ -4,8 +4,8 @@ use std::ops::Range;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Json, NodeKind, Trace, TraceEffect, TraceStep, state_in};
-use splitbrain_presentation::internal::names;
 use splitbrain_presentation::lanes::At;
+use splitbrain_presentation::names;
 use splitbrain_presentation::player::Status;
 use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle};
 use splitbrain_sim::protocol::NodeId;

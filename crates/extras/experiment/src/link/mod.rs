@@ -84,7 +84,6 @@ pub fn with_pairs(
 }
 
 /// Returns a readable link with further pairs, which replace its own.
-#[doc(hidden)]
 pub fn replace_pairs(link: &str, pairs: &str) -> String {
     let (id, own) = unsealed(link);
     let mut all: Vec<&str> = own.collect();

@@ -1,8 +1,8 @@
 //! The summary in words, in both languages.
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::joined;
 use splitbrain_presentation::measures::{Measure, Unit};
 
 use crate::numbers::{self, capitalized, count, counted};

@@ -1,7 +1,6 @@
 //! The strategies of the explorer, each in a file of its own.
 
 pub mod breadth_first;
-pub mod depth_first;
 pub mod lasso;
 pub mod liveness;
 pub mod random_walk;

@@ -1,6 +1,6 @@
 //! Client histories of real systems: [`read`] parses their files, and [`view`] judges them and
 //! explains the verdicts.
 
-pub(crate) mod controls;
+pub mod controls;
 pub mod read;
 pub mod view;

@@ -5,7 +5,7 @@ use splitbrain_import::history::read::{FileReader, Files, HistoryError, Options}
 use splitbrain_import::history::view::judging::Judging;
 use splitbrain_import::history::view::limits::Limits;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
-use splitbrain_import::internal::Interface;
+use splitbrain_import::interface::Interface;
 
 fn judged(files: &Files, interface: Interface) -> Result<ImportedHistory, HistoryError> {
     let mut reader = FileReader::new(files, &Options::default()).with_interface(interface);

@@ -3,11 +3,11 @@
 use std::fs;
 
 use proptest::prelude::*;
+use splitbrain_import::history::read::in_order::OrderedReader;
 use splitbrain_import::history::read::{Files, Options, Recording, read_files};
 use splitbrain_import::history::view::judging::Judging;
 use splitbrain_import::history::view::limits::Limits;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
-use splitbrain_import::internal::OrderedReader;
 use splitbrain_testkit::property::check;
 use splitbrain_testkit::repo_path;
 

@@ -25,7 +25,7 @@
 //! assert_eq!(decision.violated().map(|violated| violated.operation), Some(2));
 //! ```
 
-pub(crate) mod across_keys;
+pub mod across_keys;
 mod anomaly;
 mod bank;
 pub(crate) mod bisect;
@@ -33,7 +33,7 @@ mod collection;
 mod counter;
 mod decision;
 mod levels;
-pub(crate) mod lock;
+pub mod lock;
 mod queue;
 mod register;
 pub(crate) mod search;

@@ -28,7 +28,6 @@ pub(super) const CYCLE_STEPS: usize = 2_000_000;
 
 /// What a history does not record.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Options {
     /// The initial values of registers. A read of that value may be a read of the initial version.
     /// Since a read of `None` always is, a caller whose keys start at 0 gives nil a number too.

@@ -41,7 +41,7 @@ pub mod level;
 mod limits;
 mod order_search;
 mod prefixes;
-pub(crate) mod read_uncommitted;
+pub mod read_uncommitted;
 mod repeated;
 mod store;
 pub mod transaction;
@@ -64,10 +64,6 @@ use crate::transactions::limits::Limits;
 use crate::transactions::order_search::has_order;
 use crate::transactions::transaction::history_until;
 use crate::transactions::versions::Read;
-
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::first_unexplained;
 
 /// The default budget of the search for a version order, in steps; see [`Budget::within`].
 pub const BUDGET: usize = 100_000_000;

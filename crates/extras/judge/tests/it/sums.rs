@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use proptest::collection::vec;
 use splitbrain_judge::budget::{Budget, Cause};
-use splitbrain_judge::internal::Sums;
+use splitbrain_judge::sums::Sums;
 use splitbrain_testkit::property::check;
 
 #[test]

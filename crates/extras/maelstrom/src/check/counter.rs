@@ -2,7 +2,7 @@
 //! subset of those whose outcome is unknown. Earlier reads may be stale.
 
 use splitbrain_judge::budget::Budget;
-use splitbrain_judge::internal::Sums;
+use splitbrain_judge::sums::Sums;
 
 use crate::call::Call;
 use crate::check::Check;

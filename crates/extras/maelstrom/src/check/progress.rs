@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use splitbrain_judge::internal::{Missing, Tally};
+use splitbrain_judge::evidence::{Missing, Tally};
 
 use crate::call::Call;
 use crate::check::{Check, worst};

@@ -1,6 +1,6 @@
 //! `txn-list-append` and `txn-rw-register`: the transactions satisfy each consistency model.
 
-use splitbrain_judge::internal::judge_read_uncommitted;
+use splitbrain_judge::transactions::read_uncommitted::judge_read_uncommitted;
 use splitbrain_judge::transactions::transaction::history_until;
 use splitbrain_judge::transactions::verdict::{Dependency, Reason};
 use splitbrain_judge::transactions::{

@@ -253,21 +253,6 @@ fn threads_that_increment() {
     }
 }
 
-#[test]
-fn depth_first_sees_the_same_states() {
-    for spec in ["2pc n=4", "paxos", "voting --symmetry", "2pc n=3 mutant=unprepare"] {
-        let (breadth, depth) = (explored(spec), explored_in(Order::Depth, 1, spec));
-        assert_eq!(breadth.counts().distinct, depth.counts().distinct, "{spec}");
-        assert_eq!(breadth.counts().generated, depth.counts().generated, "{spec}");
-        assert!(breadth.counts().depth <= depth.counts().depth, "{spec}");
-        let broken = |exploration: &dyn Exploration| {
-            let findings = exploration.findings().into_iter();
-            findings.map(|finding| finding.is_violation()).collect::<Vec<bool>>()
-        };
-        assert_eq!(broken(&*breadth), broken(&*depth), "{spec}");
-    }
-}
-
 mod thorough {
     use super::*;
 
@@ -428,13 +413,11 @@ mod thorough {
             assert!(search.findings().iter().any(|finding| finding.is_violation()));
             (status, counts.distinct, counts.generated, counts.depth, search.findings())
         };
-        for order in [Order::Depth, Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed: 1 })]
-        {
-            for symmetry in [false, true] {
-                let settings = Settings { order, symmetry, ..Settings::default() };
-                let typed = result(&mut TypedExploration::new(model.clone(), settings));
-                assert_eq!(result(&mut *explore(model.clone(), settings)), typed);
-            }
+        let order = Order::Walks(WalkSettings { walks: 2_000, steps: 60, seed: 1 });
+        for symmetry in [false, true] {
+            let settings = Settings { order, symmetry, ..Settings::default() };
+            let typed = result(&mut TypedExploration::new(model.clone(), settings));
+            assert_eq!(result(&mut *explore(model.clone(), settings)), typed);
         }
     }
 }

@@ -2,10 +2,11 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::{
-    HOST_COLUMNS, PORT_COLUMNS, RACK_COLUMNS, WEIGHT_COLUMNS, read_servers,
-};
 use splitbrain_placement::node_list::Layout;
+use splitbrain_placement::node_list::servers::read_servers;
+use splitbrain_placement::node_list::syntax::{
+    HOST_COLUMNS, PORT_COLUMNS, RACK_COLUMNS, WEIGHT_COLUMNS,
+};
 
 use crate::error::at_line;
 

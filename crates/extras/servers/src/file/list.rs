@@ -1,8 +1,8 @@
 //! Recognizes a list of servers. Its reader takes any word for a host, so that a text counts only
 //! if most of its lines are read as addresses.
 
-use splitbrain_placement::internal::{Server, read_servers};
 use splitbrain_placement::node_list::ListedNode;
+use splitbrain_placement::node_list::servers::{Server, read_servers};
 
 use crate::file::server::is_ip;
 use crate::file::words::words;

@@ -19,8 +19,10 @@ mod words;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::{Routing, Server, read_servers, with_ascii_signs};
+use splitbrain_placement::node_list::servers::{Server, read_servers};
+use splitbrain_placement::node_list::syntax::with_ascii_signs;
 use splitbrain_placement::node_list::{Layout, ListedNode, NodeListError, NodeListProblem};
+use splitbrain_placement::router::Routing;
 use splitbrain_placement::software::Software;
 
 use crate::error::{at_line, of_list};

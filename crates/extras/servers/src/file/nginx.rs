@@ -5,7 +5,7 @@ use std::mem::take;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 
 use crate::error::{at_line, not_modeled};
 use crate::file::pool::{Pool, ServerLine};

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use splitbrain_placement::internal::{Server, read_servers};
+use splitbrain_placement::node_list::servers::{Server, read_servers};
 
 use crate::file::pool::Pool;
 use crate::file::{embedded, nginx, plain_text, settings_text, twemproxy};

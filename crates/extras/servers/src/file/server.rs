@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, Ipv6Addr};
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_placement::error::NODES_MAX;
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 use splitbrain_placement::node_list::{ListedNode, NodeListProblem};
 
 use crate::error::of_line;

@@ -3,8 +3,9 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::{Server, is_inactive};
 use splitbrain_placement::node_list::NodeListProblem;
+use splitbrain_placement::node_list::servers::Server;
+use splitbrain_placement::node_list::state::is_inactive;
 
 use crate::error::{at_line, of_line};
 use crate::file::server::is_ip;

@@ -3,7 +3,8 @@
 use saphyr_parser::{Event, Parser};
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::{Routing, Server};
+use splitbrain_placement::node_list::servers::Server;
+use splitbrain_placement::router::Routing;
 use splitbrain_placement::software::Software;
 
 use crate::error::{at_line, not_modeled};

@@ -1,6 +1,6 @@
 //! Names the software that a configuration is for, if its placement is not modeled.
 
-use splitbrain_placement::internal::read_servers;
+use splitbrain_placement::node_list::servers::read_servers;
 
 /// Pairs of a directive and the software whose configuration has lines that begin with it.
 /// Splitbrain does not know how any of these places keys.

@@ -1,6 +1,6 @@
 //! Splits settings or code into words, and tells which of them are addresses.
 
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 
 use crate::file::server::{self, is_ip, split_host};
 

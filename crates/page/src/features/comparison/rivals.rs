@@ -1,10 +1,10 @@
 //! The protocols that a run can be compared with, and the button that offers them at its ending.
 
 use splitbrain_base::text;
-use splitbrain_catalog::internal::listing::RIVALS;
 use splitbrain_draw::memo::memo;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::player::{ClusterInfo, Player};
+use splitbrain_protocols::listing::RIVALS;
 use splitbrain_sim::fault::Fault;
 use yew::prelude::*;
 

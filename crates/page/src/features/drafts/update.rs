@@ -5,7 +5,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::scripted;
+use splitbrain_presentation::scripted;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::file;
 use splitbrain_sim::time::Time;
@@ -99,7 +99,7 @@ pub fn update(model: &mut Model, msg: &DraftMsg) -> Outcome {
 fn open(model: &mut Model, item: &Rc<Item>) -> Outcome {
     let Some(work) = Work::read(item) else { return Ok(Vec::new()) };
     if work.script.is_some() {
-        catalog::internal::script_reader()?;
+        catalog::scripts::script_reader()?;
     }
     let playhead = work.playhead();
 
@@ -147,7 +147,7 @@ fn restore(model: &mut Model, item: &Rc<Item>) -> Outcome {
     let Some(work) = Work::read(item) else { return Ok(Vec::new()) };
     let mut cmds = Vec::new();
     if let Some(script) = &work.script {
-        catalog::internal::script_reader()?;
+        catalog::scripts::script_reader()?;
         cmds = editor::update::restore(model, script, work.hidden);
     }
     model.text.typed = work.text;

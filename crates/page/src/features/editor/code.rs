@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use splitbrain_draw::memo::memo;
 use splitbrain_presentation::player::RanPart;
+use splitbrain_script::completion::completions;
 use splitbrain_script::error::ScriptError;
-use splitbrain_script::internal::completions;
 use splitbrain_script::lexer::{Colour, colours};
 use yew::prelude::*;
 

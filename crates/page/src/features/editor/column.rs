@@ -1,6 +1,6 @@
 //! The editor's column: its title bar, the script, and the model checker's controls.
 
-use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::model_check::report::WarningKind;
 use splitbrain_presentation::player::ViolationView;
 use yew::prelude::*;

@@ -1,9 +1,9 @@
 //! Controls for the constants of a script, so that a broken design and its fix are one click apart.
 
-use splitbrain_catalog::internal::SCRIPTS;
 use splitbrain_catalog::own_scripts::Constant;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_draw::memo::memo;
-use splitbrain_script::internal::number_value;
+use splitbrain_script::literals::number_value;
 use yew::prelude::*;
 
 use crate::features::editor::strings as words;

@@ -1,7 +1,7 @@
 //! An exercise: what is to be fixed, what has to hold, and whether it does.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::player::{Moment, Verdict};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! A script with a table is a lesson: it looks like a built-in protocol, with its text on request.
 
-use splitbrain_catalog::internal::SCRIPTS;
 use splitbrain_catalog::own_scripts::Rule;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_draw::memo::memo;
 use yew::prelude::*;
 

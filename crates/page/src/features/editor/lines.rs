@@ -1,7 +1,7 @@
 //! The lines of a script, annotated with executed code and violations.
 
 use splitbrain_base::lang::name_and_meaning;
-use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::player::RanPart;
 use splitbrain_sim::sort::sort_by_number;
 

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_catalog::internal::SCRIPTS;
+use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_presentation::allowance::Allowance;
 use splitbrain_script::error::LineStarts;
 

@@ -1,7 +1,7 @@
 //! Words of the editor for protocols of one's own.
 
-use splitbrain_base::internal::sentence;
 use splitbrain_base::lang::Lang;
+use splitbrain_base::prose::sentence;
 use splitbrain_base::{text, words};
 use splitbrain_script::error::ScriptError;
 

@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::{SCRIPTS, Scripts};
-use splitbrain_presentation::internal::search::SearchBudget;
+use splitbrain_catalog::scripts::SCRIPTS;
+use splitbrain_catalog::scripts::Scripts;
+use splitbrain_presentation::search_job::detailed::SearchBudget;
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
@@ -25,7 +26,7 @@ pub const DEBOUNCE_MS: i32 = 300;
 /// Opens a script from a file or the clipboard. If it has an error, it becomes the draft and the
 /// default script runs meanwhile.
 pub fn open(model: &mut Model, text: &str) -> Outcome {
-    let scripts = catalog::internal::script_reader()?;
+    let scripts = catalog::scripts::script_reader()?;
     let text = text.replace('\r', "");
     let read = (scripts.scenario)(&text).ok().and_then(|read| catalog::validate(read).ok());
     let errors = (scripts.errors)(&text);
@@ -290,7 +291,7 @@ pub fn searched_scenario(model: &Model) -> Option<Scenario> {
     if asked.requests.is_empty() {
         return Some(Scenario::clone(&run.scenario));
     }
-    asked.base = catalog::internal::bare_base(&run.scenario);
+    asked.base = catalog::sandboxes::bare_base(&run.scenario);
     asked.network.default.fifo |= run.scenario.network.default.fifo;
     Some(asked)
 }

@@ -5,7 +5,7 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_presentation::cluster_info::ParamText;
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use splitbrain_render::story::cues::is_unmentioned;
 use splitbrain_render::words::{rule_sentence, rule_value};
 use yew::prelude::*;

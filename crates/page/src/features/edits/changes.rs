@@ -1,8 +1,8 @@
 //! What an edit changed, in words: `crash A2`, `remove “partition {A3} | rest”`.
 
 use splitbrain_base::lang::{Lang, StaticText};
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;

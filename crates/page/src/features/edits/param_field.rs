@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::internal::facts::Unused;
+use splitbrain_presentation::facts::Unused;
 use splitbrain_presentation::player::{ClusterInfo, ParamControl, ParamText};
 pub use splitbrain_render::words::value_words;
 use splitbrain_scenario::scenario::Scenario;

@@ -3,7 +3,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::words;
 use splitbrain_draw::memo::memo;
-use splitbrain_scenario::internal::writer_names::NAME_CHARS_MAX;
+use splitbrain_scenario::writer_names::NAME_CHARS_MAX;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The run that shows why a rule is needed.
 
-use splitbrain_catalog::internal::listing::RULE_RUNS;
+use splitbrain_protocols::listing::RULE_RUNS;
 
 /// Returns the link to a run that needs `rule`, and a phrase by which tests detect the rule's
 /// effect when no property does.

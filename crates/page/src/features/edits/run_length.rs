@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::scripted::late_inputs;
+use splitbrain_presentation::scripted::late_inputs;
 use splitbrain_presentation::settling::{MEMORY_EVENTS_MAX, settling};
-use splitbrain_scenario::internal::typed::has_late_inputs;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::typed::has_late_inputs;
 use splitbrain_scenario::validate::TIME_MAX;
 use splitbrain_sim::time::Time;
 

@@ -2,11 +2,11 @@
 //! then extend the run until it settles or is stuck, and resume playback unless it is held.
 
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::LessonStep;
+use splitbrain_catalog::lessons::LessonStep;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_scenario::comparison::Variant;
-use splitbrain_scenario::internal::sandboxes::listed;
+use splitbrain_scenario::sandboxes::listed;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::fault::TimedFault;
@@ -24,8 +24,7 @@ use crate::features::faults::numbering::{keeping_names, keeping_twins};
 use crate::features::gallery::demo;
 use crate::features::notices::problems;
 use crate::features::notices::update::refuse_edit;
-use crate::features::story::answer;
-use crate::features::story::{lesson, narrator};
+use crate::features::story::{answer, lesson, narrator};
 use crate::features::{open, playback};
 use crate::state::drafts::Reason;
 use crate::state::edits::{EditMsg, Version};
@@ -142,7 +141,7 @@ fn empty_stage(model: &mut Model) -> Vec<Cmd> {
     let Some(run) = model.run() else { return Vec::new() };
     let Some(info) = run.whole.as_ref().map(|whole| *whole.info()) else { return Vec::new() };
     let mut cmds = edit(model, |scenario| {
-        let of_topic = scenario.base.and_then(catalog::internal::sandbox_of);
+        let of_topic = scenario.base.and_then(catalog::sandboxes::sandbox_of);
         *scenario = match (of_topic, listed(info.id)) {
             (Some(sandbox), _) => (sandbox.start)(),
             (None, name) if name == info.id => (info.plain)(),

@@ -3,7 +3,8 @@
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
-use splitbrain_experiment::internal::{Fixed, tied};
+use splitbrain_experiment::fixed::Fixed;
+use splitbrain_experiment::tied;
 use splitbrain_experiment::vary::{Variable, VariableKind};
 use yew::prelude::*;
 
@@ -20,7 +21,7 @@ impl Form {
         let why = match values::parse(Some(&fixed.variable.kind), &ungrouped(text)).as_deref() {
             Ok([value]) => {
                 let target = (&mut self.draft.scenario, &mut self.extras);
-                let Err(error) = catalog::internal::set_fixed(fixed, value, target) else {
+                let Err(error) = catalog::experiments::set_fixed(fixed, value, target) else {
                     fixed.variable.present.clone_from(value);
                     self.tie_defaults(Field::Fixed(row));
                     return Ok(());

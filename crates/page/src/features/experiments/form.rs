@@ -9,11 +9,12 @@ use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::chaos::{Chaos, Outage};
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::{Experiment, Vary};
+use splitbrain_experiment::extras::Extras;
+use splitbrain_experiment::fixed::Fixed;
 use splitbrain_experiment::goal::{Bound, Goal, Relation, Threshold};
-use splitbrain_experiment::internal::regions::Regions;
-use splitbrain_experiment::internal::roles::LEADER;
-use splitbrain_experiment::internal::{Extras, Fixed};
 use splitbrain_experiment::load::{Load, WRITES_PERCENT_DEFAULT};
+use splitbrain_experiment::regions::Regions;
+use splitbrain_experiment::roles::LEADER;
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::vary::{Variable, VariableKind};
@@ -152,7 +153,7 @@ impl Form {
     }
 
     fn validate(&self, draft: Experiment) -> Result<ExperimentDecoding, ExperimentError> {
-        catalog::internal::validate_with_extras(draft, self.extras.clone())
+        catalog::experiments::validate_with_extras(draft, self.extras.clone())
     }
 
     /// Validates the draft after an edit of `field`. `Err` names a chunk that must be downloaded

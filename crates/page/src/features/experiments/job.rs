@@ -253,7 +253,7 @@ impl SlicedRun {
         let batch = job.next_batch_of(1)?;
         let setting = batch.setting;
         let seed = batch.seeds.start;
-        match catalog::internal::run_measurement(&job.experiment, setting, seed, &job.wanted()) {
+        match catalog::experiments::run_measurement(&job.experiment, setting, seed, &job.wanted()) {
             Ok(run) => Some(SlicedRun { job: shared.clone(), work: Some((batch, run)) }),
             Err(error) => {
                 job.fail(batch, sentence(&error.message()));

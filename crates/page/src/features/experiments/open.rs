@@ -5,14 +5,15 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::Experiment;
-use splitbrain_experiment::internal::findings::forces_timeout;
-use splitbrain_experiment::internal::{Extras, one_run, tied};
+use splitbrain_experiment::extras::Extras;
+use splitbrain_experiment::findings::forces_timeout;
 use splitbrain_experiment::link::is_experiment;
 use splitbrain_experiment::plot::Mark;
 use splitbrain_experiment::valid::ValidExperiment;
-use splitbrain_scenario::internal::typed::link_fixes_length;
+use splitbrain_experiment::{one_run, tied};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::typed::link_fixes_length;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 
@@ -47,7 +48,7 @@ pub fn link(model: &mut Model, payload: &str) -> Outcome {
 
 fn run_with_roles(model: &mut Model, payload: &str) -> Outcome {
     let read = one_run::read(payload, &catalog::protocols());
-    match read.and_then(|(scenario, aimed)| catalog::internal::resolve_roles(scenario, &aimed)) {
+    match read.and_then(|(scenario, aimed)| catalog::experiments::resolve_roles(scenario, &aimed)) {
         Ok(scenario) => {
             model.show_run(false);
             let cmds = open_fresh(model, scenario, None);
@@ -176,7 +177,7 @@ fn first_experiment(scenario: &Scenario) -> Result<ValidExperiment, ExperimentEr
 }
 
 fn checked(experiment: Experiment, extras: Extras) -> Option<ValidExperiment> {
-    match catalog::internal::validate_with_extras(experiment, extras) {
+    match catalog::experiments::validate_with_extras(experiment, extras) {
         Ok(ExperimentDecoding::Done(experiment)) => Some(experiment),
         _ => None,
     }

@@ -5,7 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_experiment::internal::findings;
+use splitbrain_experiment::findings;
 use splitbrain_experiment::numbers::capitalized;
 use splitbrain_experiment::plot::{Mark, PlotData, PlotKind};
 use splitbrain_experiment::statistics::Statistic;

@@ -6,14 +6,13 @@ use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::ring_labels::grouped;
 use splitbrain_draw::violation_shares::ViolationShare;
-use splitbrain_presentation::internal::search::{SearchBudget, SearchReport};
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport};
 use splitbrain_presentation::search_job::{Limits, Outcome};
 use splitbrain_render::words::rule_off;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
-use splitbrain_sim::world::action::FaultBudget;
-use splitbrain_sim::world::action::UNBOUNDED;
+use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
 use yew::functional::Hook;
 use yew::prelude::*;
 

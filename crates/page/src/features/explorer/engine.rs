@@ -2,8 +2,8 @@
 //! serialise its requests and reports for messages between the two.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::search::{SearchReport, SearchRequest};
 use splitbrain_presentation::search_job::Job;
+use splitbrain_presentation::search_job::detailed::{SearchReport, SearchRequest};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 

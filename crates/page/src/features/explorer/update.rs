@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::violation_shares::ViolationShare;
-use splitbrain_presentation::internal::search::{SearchBudget, SearchReport, SearchRequest};
 use splitbrain_presentation::model_check::report::Verdict;
 use splitbrain_presentation::search_job::SearchTask;
+use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport, SearchRequest};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 

@@ -4,8 +4,8 @@
 use splitbrain_base::lang::{StaticText, name_and_meaning};
 use splitbrain_draw::memo::memo;
 use splitbrain_presentation::checks::Check;
-use splitbrain_presentation::internal::counterexample::Counterexample;
-use splitbrain_presentation::internal::details::Caution;
+use splitbrain_presentation::model_check::counterexample::Counterexample;
+use splitbrain_presentation::model_check::details::Caution;
 use splitbrain_presentation::model_check::report::{Expectation, PropertyResult, Verdict};
 use yew::prelude::*;
 

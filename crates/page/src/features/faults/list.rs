@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::request_text::RequestText;

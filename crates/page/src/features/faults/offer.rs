@@ -1,8 +1,8 @@
 //! The request that is sent unless the user composes another.
 
-use splitbrain_base::internal::capitalised;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::capitalised;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::Status;
 use splitbrain_presentation::request_form::{self, RequestForm, Requester};

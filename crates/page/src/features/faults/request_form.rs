@@ -5,8 +5,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::TimedRequest;
 use yew::functional::Hook;
 use yew::prelude::*;

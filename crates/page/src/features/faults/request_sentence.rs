@@ -1,11 +1,11 @@
 //! A client's request as a sentence: "A client asks P1 to propose green", where node and value can
 //! be changed.
 
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::request_form::{
     Entry, RequestForm, Requester, offer, read, requester,
 };
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use yew::prelude::*;

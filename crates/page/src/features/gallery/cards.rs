@@ -2,7 +2,7 @@
 //! experiments.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::{CARDS, Shape};
+use splitbrain_protocols::listing::{CARDS, Shape};
 use yew::prelude::*;
 
 use crate::features::gallery::icons::{self, card_picture};

@@ -1,7 +1,7 @@
 //! The course on the front page: the button that starts or continues it, and its parts.
 
 use splitbrain_base::{text, words};
-use splitbrain_catalog::internal::listing::{COURSE, CoursePart};
+use splitbrain_protocols::listing::{COURSE, CoursePart};
 use yew::prelude::*;
 
 use crate::features::gallery::icons::{self, line_icon};

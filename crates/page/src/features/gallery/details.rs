@@ -1,7 +1,7 @@
 //! The stories' summaries, which only the gallery needs.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::SUMMARIES;
+use splitbrain_protocols::listing::SUMMARIES;
 
 /// The summary of a story, or of a section of the gallery.
 pub fn summary(id: &str) -> StaticText {

@@ -1,7 +1,8 @@
 //! The pictures on the front page: those of the cards that are no protocol's, and line icons.
 
-use splitbrain_catalog::internal::listing::Shape::{self, Cell, Crown, Disc, Path};
 use splitbrain_draw::symbols::CROWN;
+use splitbrain_protocols::listing::Shape;
+use splitbrain_protocols::listing::Shape::{Cell, Crown, Disc, Path};
 use yew::prelude::*;
 
 pub const CHAIN: &[Shape] = &[

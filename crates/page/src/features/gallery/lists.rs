@@ -2,7 +2,7 @@
 //! bugs and challenges; and the page of exercises.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing;
+use splitbrain_protocols::listing;
 use yew::prelude::*;
 
 use crate::features::explorer;

@@ -2,8 +2,8 @@
 //! of real bugs and challenges. Exercises are a page of their own.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::{GROUPS, ORDER};
 use splitbrain_draw::memo::memo_with_hooks;
+use splitbrain_protocols::listing::{GROUPS, ORDER};
 use yew::functional::Hook;
 use yew::prelude::*;
 

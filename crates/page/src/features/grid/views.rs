@@ -8,8 +8,8 @@ use splitbrain_draw::memo::memo;
 use splitbrain_draw::svg::hue_class;
 use splitbrain_presentation::grid::GridView;
 use splitbrain_presentation::grid::rumor::Direction;
-use splitbrain_presentation::internal::writer_names::with_names;
 use splitbrain_presentation::player::{ClusterInfo, Picture, Status};
+use splitbrain_presentation::writer_names::with_names;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 

@@ -13,7 +13,7 @@ use splitbrain_import::history::view::lines::lines_of_file;
 use splitbrain_import::history::view::proof::Proof;
 use splitbrain_import::history::view::search::find;
 use splitbrain_import::history::view::{Choices, ImportedHistory};
-use splitbrain_import::internal::Interface;
+use splitbrain_import::interface::Interface;
 
 use crate::features::imported_history::check::Check;
 use crate::features::imported_history::examples::EXAMPLES;

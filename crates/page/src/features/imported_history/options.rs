@@ -3,9 +3,10 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
+use splitbrain_import::history::controls;
 use splitbrain_import::history::read::{Field, Form, Format, Keys, Order, parse_function};
 use splitbrain_import::history::view::model::Model as Object;
-use splitbrain_import::internal::{Control, history_controls as controls};
+use splitbrain_import::interface::Control;
 use yew::prelude::*;
 
 use crate::features::imported_history::opened::{Judged, Opened};

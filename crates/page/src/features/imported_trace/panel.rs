@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_draw::memo::memo;
-use splitbrain_import::internal::Interface;
+use splitbrain_import::interface::Interface;
 use splitbrain_import::trace::read::search::{QUERY_CHARS_MAX, fields};
 use splitbrain_import::trace::read::{EACH, FROM_TEXT, Setting, Trace};
 use yew::prelude::*;

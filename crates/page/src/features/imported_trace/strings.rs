@@ -3,7 +3,7 @@
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_draw::ring_labels::grouped_by;
-use splitbrain_import::internal::trace_controls as controls;
+use splitbrain_import::trace::read::options as controls;
 use splitbrain_import::trace::read::{
     Event, FROM_FILE, FROM_MESSAGE, FROM_TEXT, FROM_VARIABLE, NONE, Order, Origin, Trace,
 };

@@ -1,14 +1,11 @@
 //! Error messages and warnings about links, files and edits.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_base::{internal, localized};
+use splitbrain_base::{localized, prose};
 
 /// A reason as a sentence, with a capital letter and a full stop.
 pub fn sentence(reason: &LocalizedText) -> LocalizedText {
-    LocalizedText::new(
-        internal::sentence(&reason.en, Lang::En),
-        internal::sentence(&reason.zh, Lang::Zh),
-    )
+    LocalizedText::new(prose::sentence(&reason.en, Lang::En), prose::sentence(&reason.zh, Lang::Zh))
 }
 
 pub fn not_opened() -> LocalizedText {

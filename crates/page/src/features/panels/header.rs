@@ -1,13 +1,12 @@
 //! The header: the name of the page, the title of the run, and the buttons for all of it.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_layout::internal::Font;
+use splitbrain_layout::font::Font;
 use yew::prelude::*;
 
 use crate::features::panels::strings as words;
-use crate::features::playback;
 use crate::features::search::strings::SEARCH;
-use crate::features::story;
+use crate::features::{playback, story};
 use crate::state::experiments::{Exit, ExperimentMsg};
 use crate::state::model::{Dialog, Model, Place, Run};
 use crate::state::msg::Msg;

@@ -6,7 +6,7 @@ use splitbrain_draw::ring::board::{BoardProps, board};
 use splitbrain_draw::ring::frame::Contents;
 use splitbrain_draw::ring::source::Source;
 use splitbrain_layout::drag_preview::Plan;
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use splitbrain_presentation::ring_data::RingPicture;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::plan::Arrangement;

@@ -6,7 +6,7 @@
 use std::sync::OnceLock;
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_scenario::internal::sandboxes::listed;
+use splitbrain_scenario::sandboxes::listed;
 use splitbrain_search::{Answer, Excerpts, Fit, Hit, Index, Kind, Scope, Target};
 use yew::prelude::*;
 

@@ -1,13 +1,12 @@
 //! The toolbar: tools that inject a fault where the next click lands, and those that repair.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::listing::{FaultTool, TOOLS};
 use splitbrain_presentation::player::{ClusterInfo, NodeLook, Status};
+use splitbrain_protocols::listing::{FaultTool, TOOLS};
 use splitbrain_sim::fault::Fault;
 use yew::prelude::*;
 
-use crate::features::selection::strings as words;
-use crate::features::selection::twin;
+use crate::features::selection::{strings as words, twin};
 use crate::state::faults::FaultMsg;
 use crate::state::model::Model;
 use crate::state::panels::Dropdown;

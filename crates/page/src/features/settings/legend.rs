@@ -8,7 +8,7 @@ use splitbrain_draw::cluster::nodes::{Face, hatching, sample};
 use splitbrain_draw::cluster::shapes::{disc, loss, path, rounded, timer, words};
 use splitbrain_draw::svg::translation;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::internal::description::{DescribedItem, Drain};
+use splitbrain_presentation::description::{DescribedItem, Drain};
 use splitbrain_presentation::player::{Hue, Status};
 use splitbrain_presentation::roles::{NodeRole, RoleStyle};
 use splitbrain_presentation::shown::{Cell, Count, Expiry, Item, Lease, Slot, Tint, Tone};

@@ -7,13 +7,13 @@ use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::internal::text::LINK_KEY;
-use splitbrain_scenario::internal::typed::has_late_inputs;
 use splitbrain_scenario::link::Decoded;
 use splitbrain_scenario::link::checksum::sealed_link;
 use splitbrain_scenario::link::reader::Reader;
 use splitbrain_scenario::link::repair::is_of_links;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::text::LINK_KEY;
+use splitbrain_scenario::typed::has_late_inputs;
 use splitbrain_sim::time::Time;
 
 use crate::features::open::{choose_pace, play_sandbox, show_fresh};
@@ -41,11 +41,11 @@ pub fn open_intact(
     let has_text = rest.starts_with(LINK_KEY) && rest.chars().all(is_of_links);
     let (name, _) = payload.split_once('?')?;
     let protocol = name.split('.').next()?;
-    let is_built_in = protocol != OWN && catalog::internal::protocol_ids().any(|id| id == protocol);
+    let is_built_in = protocol != OWN && catalog::chunks::protocol_ids().any(|id| id == protocol);
     if !is_built_in || !(rest.is_empty() || has_text) {
         return None;
     }
-    if let Some(file) = catalog::internal::chunk_of(name) {
+    if let Some(file) = catalog::chunks::chunk_of(name) {
         return Some(Err(file));
     }
     let Decoded { scenario, provenance } =
@@ -74,10 +74,10 @@ fn open_built_in_sandbox(
     if protocol == OWN {
         return None;
     }
-    if let Some(file) = catalog::internal::chunk_of(protocol) {
+    if let Some(file) = catalog::chunks::chunk_of(protocol) {
         return Some(Err(file));
     }
-    let scenario = catalog::internal::sandbox_named(name).ok()??.lengthened(ahead_of(Time::ZERO));
+    let scenario = catalog::sandboxes::sandbox_named(name).ok()??.lengthened(ahead_of(Time::ZERO));
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
     model.show_run(false);
     let cmds = show_fresh(model, &scenario, vec![side], None);

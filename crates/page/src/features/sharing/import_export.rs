@@ -14,14 +14,11 @@ use splitbrain_render::player::{Playing, Side};
 use splitbrain_render::still::Still;
 use splitbrain_render::story::resting_time;
 use splitbrain_scenario::address::payload_of;
-use splitbrain_scenario::file;
-use splitbrain_scenario::internal::text::{payload_with_text, script_file};
-use splitbrain_scenario::internal::typed;
-use splitbrain_scenario::link;
 use splitbrain_scenario::link::error::LinkErrorKind;
-use splitbrain_scenario::names;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::text::{payload_with_text, script_file};
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_scenario::{file, link, names, typed};
 use splitbrain_sim::time::Time;
 
 use crate::features::edits::run_length;
@@ -52,7 +49,7 @@ pub type WriteLink = fn(&Model) -> Result<String, LocalizedText>;
 /// Opens the link of a run. Only one that `is_followed`, as the page's address, opens at its
 /// answer.
 pub fn open_link(model: &mut Model, payload: &str, is_followed: bool) -> Outcome {
-    if let Some(scenario) = catalog::internal::sandbox_named(&payload_of(payload))? {
+    if let Some(scenario) = catalog::sandboxes::sandbox_named(&payload_of(payload))? {
         return Ok(open_sandbox(model, scenario));
     }
     Ok(match catalog::decode_link(payload) {
@@ -335,7 +332,7 @@ pub fn link_to(scenario: &Scenario) -> Option<String> {
 pub fn run(link: &str) -> Result<Replay, String> {
     let mut scenario = scenario(link)?;
     if !typed::link_fixes_length(link) {
-        scenario = catalog::internal::grown_to_inputs(scenario).map_err(|it| it.to_string())?;
+        scenario = catalog::growth::grown_to_inputs(scenario).map_err(|it| it.to_string())?;
     }
     let mut sides = catalog::open_sides(&scenario).map_err(|error| error.to_string())?;
     for side in &mut sides {

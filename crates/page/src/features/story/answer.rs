@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::internal::markers::is_question;
-use splitbrain_presentation::internal::narration::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row, RowSentence};
+use splitbrain_presentation::narration::markers::is_question;
 use splitbrain_presentation::player::Moment;
 use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::internal::annotation::is_annotation;
+use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::features::playback;

@@ -1,7 +1,8 @@
 //! "Try next": the button for the next step of a sandbox's lesson.
 
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::{LessonStep, lesson_steps, sandbox_of};
+use splitbrain_catalog::lessons::{LessonStep, lesson_steps};
+use splitbrain_catalog::sandboxes::sandbox_of;
 use splitbrain_draw::memo::memo;
 use splitbrain_presentation::narration::first_difference;
 use splitbrain_scenario::scenario::Scenario;

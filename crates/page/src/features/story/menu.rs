@@ -1,11 +1,11 @@
 //! The menu under the title: earlier runs, and the protocol's stories, chapter and sandbox.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_catalog::internal::sandbox_of;
+use splitbrain_catalog::sandboxes::sandbox_of;
 use splitbrain_draw::memo::memo;
+use splitbrain_scenario::frozen;
 use splitbrain_scenario::gallery::Source;
-use splitbrain_scenario::internal::frozen;
-use splitbrain_scenario::internal::sandboxes::listed;
+use splitbrain_scenario::sandboxes::listed;
 use yew::prelude::*;
 
 use crate::features::drafts::list::earlier_runs;

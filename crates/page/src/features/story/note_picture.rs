@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::internal::narration::{Scene, emphasized};
+use splitbrain_presentation::narration::scene::{Scene, emphasized};
 use splitbrain_presentation::narration::told::keep_delivered;
 use splitbrain_presentation::player::Picture;
 

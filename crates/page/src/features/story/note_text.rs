@@ -3,14 +3,13 @@
 use std::ops::Range;
 
 use splitbrain_draw::svg::hue_class;
-use splitbrain_presentation::internal::hidden::shown_style;
-use splitbrain_presentation::internal::writer_names::named_spans;
+use splitbrain_presentation::hidden::shown_style;
 use splitbrain_presentation::narration::Note;
 use splitbrain_presentation::narration::reading::{Named, Span, lead_length};
-use splitbrain_presentation::player::Hue;
-use splitbrain_presentation::player::Status;
+use splitbrain_presentation::player::{Hue, Status};
 use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_presentation::shown::Tint;
+use splitbrain_presentation::writer_names::named_spans;
 use splitbrain_search::glossary::Mention;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;

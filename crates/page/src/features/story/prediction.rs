@@ -1,6 +1,6 @@
 //! A question with choices: which one is open, the reader's pick, and what is said of it.
 
-use splitbrain_scenario::internal::note_marks::Prediction;
+use splitbrain_scenario::note_marks::Prediction;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 

@@ -1,7 +1,7 @@
 //! The choices of a question, and the words around them.
 
 use splitbrain_base::{text, words};
-use splitbrain_scenario::internal::note_marks::Prediction;
+use splitbrain_scenario::note_marks::Prediction;
 use yew::prelude::*;
 
 use crate::features::story::note_text::marked;

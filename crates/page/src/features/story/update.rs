@@ -1,13 +1,13 @@
 //! Story playback, which waits at each note until it is read, and stops at a violation.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::narration::leads_scene;
 use splitbrain_presentation::narration::highlights::NOTE_MS_MIN;
 use splitbrain_presentation::narration::reading;
+use splitbrain_presentation::narration::scene::leads_scene;
 use splitbrain_presentation::player::Moment;
 use splitbrain_render::story::figure_notes::STOP_SECONDS_MIN;
 use splitbrain_scenario::challenge::{ChallengeStatus, judge};
-use splitbrain_scenario::internal::note_marks::has_prose;
+use splitbrain_scenario::note_marks::has_prose;
 use splitbrain_sim::time::Time;
 
 use crate::features::gallery::progress;

@@ -1,7 +1,7 @@
 //! "What happened": the most important events up to the playhead, or in the end the run's answer.
 
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::internal::narration::refusal_of;
+use splitbrain_presentation::narration::highlights::refusals::refusal_of;
 use splitbrain_presentation::narration::highlights::{Highlight, Rank};
 use yew::prelude::*;
 

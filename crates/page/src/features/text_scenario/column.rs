@@ -6,7 +6,7 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_draw::memo::memo;
 use splitbrain_draw::timeline::{StepMark, Steps};
 use splitbrain_render::destination::WRITE;
-use splitbrain_scenario::internal::text::Diagnostic;
+use splitbrain_scenario::text::Diagnostic;
 use splitbrain_script::error::{Complaint, ScriptError, TextRange};
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_steps::EXAMPLES;

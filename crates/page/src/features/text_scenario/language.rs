@@ -3,11 +3,9 @@
 use std::ops::Range;
 use std::rc::Rc;
 
-use splitbrain_catalog::internal::topic_name;
-use splitbrain_scenario::internal::hidden::SIGNS;
-use splitbrain_scenario::internal::text::{
-    TokenKind, common_verbs, keywords, tokens, without_list_mark,
-};
+use splitbrain_catalog::sandboxes::topic_name;
+use splitbrain_scenario::hidden::SIGNS;
+use splitbrain_scenario::text::{TokenKind, common_verbs, keywords, tokens, without_list_mark};
 use splitbrain_steps::{Setting, Source, Term, Vocabulary, base, vocabulary};
 
 use crate::features::editor::field::{Completion, Language, Syntax};

@@ -1,7 +1,7 @@
 //! Opens a scenario's text: for its writer in the editor, or for a reader as its link would open.
 
 use splitbrain_base::localized;
-use splitbrain_scenario::internal::text::{Diagnostic, script_file};
+use splitbrain_scenario::text::{Diagnostic, script_file};
 use splitbrain_steps::{EXAMPLES, Example};
 
 use crate::features::open::{choose_pace, fail, open_fresh};

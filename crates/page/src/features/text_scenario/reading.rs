@@ -2,7 +2,7 @@
 
 use std::cell::OnceCell;
 
-use splitbrain_scenario::internal::text::Diagnostic;
+use splitbrain_scenario::text::Diagnostic;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::{Resolved, Source, TimedStep, Vocabulary, resolve};

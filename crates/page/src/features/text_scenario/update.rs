@@ -7,7 +7,7 @@ use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::internal::text::{LINK_KEY, link_with_text, text_of_link};
+use splitbrain_scenario::text::{LINK_KEY, link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
 use splitbrain_steps::{Source, absent, amend, print};

@@ -2,13 +2,12 @@
 //! height at the right. A script, trace or test gets a column before them. A trace has no stage,
 //! so its pane lies above its events.
 
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::panels::header::title;
 use crate::features::{editor, story};
-use crate::shell::app::strings as words;
-use crate::shell::app::{panels, question, right_pane, stage};
+use crate::shell::app::{panels, question, right_pane, stage, strings as words};
 use crate::state::model::RunSource;
 use crate::ui::context::RenderContext;
 use crate::ui::strings;

@@ -1,11 +1,10 @@
 //! The layout of the page: wide, medium, narrow, or embedded in another page.
 
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::notices::banner::{FailedDownloadProps, failed_download};
-use crate::features::pictures;
-use crate::features::under_stage;
+use crate::features::{pictures, under_stage};
 use crate::shell::app::question;
 use crate::state::model::{Dialog, Model, Place};
 use crate::state::options::Layer;

@@ -2,7 +2,7 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::edits::param_field::Settings;
@@ -10,8 +10,7 @@ use crate::features::edits::{rules, setup};
 use crate::features::panels::{costs, header, inspector, log, properties};
 use crate::features::playback::transport;
 use crate::features::story::{course, what_happened};
-use crate::features::table;
-use crate::features::{editor, faults, pictures, selection};
+use crate::features::{editor, faults, pictures, selection, table};
 use crate::shell::app::question;
 use crate::state::model::Model;
 use crate::state::options::View;
@@ -23,7 +22,7 @@ use crate::ui::context::RenderContext;
 pub fn header(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     // The name of a user's script is already the title of its run.
-    let is_of_topic = catalog::internal::bare_base(&run.scenario).is_some();
+    let is_of_topic = catalog::sandboxes::bare_base(&run.scenario).is_some();
     let is_own = context.shown_editor().is_some() && !is_of_topic;
     let protocol = if is_own { editor::strings::OWN_PROTOCOL } else { run.cluster.protocol };
     // A sandbox has no original to differ from.

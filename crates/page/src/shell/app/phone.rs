@@ -2,13 +2,12 @@
 //! A phone has its tools on a sheet of their own.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::internal::hidden::Sign;
+use splitbrain_presentation::hidden::Sign;
 use yew::prelude::*;
 
 use crate::features::comparison::sides;
 use crate::features::panels::header::title;
-use crate::features::ring;
-use crate::features::{editor, imported_trace, story};
+use crate::features::{editor, imported_trace, ring, story};
 use crate::shell::app::{details, panels, question, stage, strings as words, timeline_tab};
 use crate::state::model::RunSource;
 use crate::state::panels::{PanelMsg, Sheet};

@@ -6,7 +6,7 @@ use std::f64::consts::TAU;
 use js_sys::{Array, Reflect};
 use splitbrain_draw::grid::Painting;
 use splitbrain_draw::grid::marks::{DASH, Shape};
-use splitbrain_layout::internal::FONT_FAMILY;
+use splitbrain_layout::font::FONT_FAMILY;
 use splitbrain_layout::{Point, Size};
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d as Context, HtmlCanvasElement};

@@ -22,9 +22,9 @@ use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::search::{SearchReport, SearchRequest};
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::search_job::detailed::{SearchReport, SearchRequest};
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};
@@ -178,7 +178,7 @@ chunk! {
         writing: story::writing::update::update,
         refresh: derived::details::refresh,
         chunk_needed_by: input::chunk_needed_by,
-        lesson_chunk: catalog::internal::lesson_chunk,
+        lesson_chunk: catalog::lessons::lesson_chunk,
         links: ScenarioLinks { read: import_export::scenario, write: import_export::link_to },
         run: input::run,
         scenario_file: host_events::scenario_file,

@@ -1,6 +1,6 @@
 //! The small reader of intact links opens what the whole reader would, and leaves it the rest.
 
-use splitbrain_catalog::internal::protocol_ids;
+use splitbrain_catalog::chunks::protocol_ids;
 
 use super::headless::Page;
 use super::*;

@@ -1,7 +1,7 @@
 //! The page's controls: what it offers, and what Continue, Play and Request do.
 
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::listing::RIVALS;
+use splitbrain_protocols::listing::RIVALS;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 

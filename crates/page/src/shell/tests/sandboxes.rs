@@ -1,10 +1,12 @@
 //! Sandboxes as a visitor watches them: frame by frame on a fake clock, without seeking.
 
-use splitbrain_catalog::internal::{LESSON_CLAIMS, LESSONS, lesson_steps, sandboxes};
+use splitbrain_catalog::lessons::lesson_steps;
+use splitbrain_catalog::sandboxes::sandboxes;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
-use splitbrain_presentation::internal::narration::property_name;
 use splitbrain_presentation::narration::first_difference;
+use splitbrain_presentation::narration::words::property_name;
 use splitbrain_presentation::ring_data::RingChange;
+use splitbrain_protocols::lessons::{EXPECTED as LESSON_CLAIMS, LESSONS};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::request_text::RequestText;
 

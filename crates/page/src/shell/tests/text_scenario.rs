@@ -5,7 +5,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_scenario::internal::text::link_with_text;
+use splitbrain_scenario::text::link_with_text;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_testkit::repo_path;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::internal::marks::Marks;
-use splitbrain_presentation::internal::notation::ShortHolding;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::verdict::{JudgedLanes, Promise, Status};
+use splitbrain_presentation::notation::ShortHolding;
+use splitbrain_presentation::script::marks::Marks;
 use splitbrain_presentation::side_row::SideRow;
 use splitbrain_presentation::side_row::price::{Prices, in_peace};
 use splitbrain_render::rows;

@@ -8,7 +8,7 @@ use splitbrain_draw::spacetime::held_layer::HeldLayer;
 use splitbrain_draw::timeline::SharedTimeline;
 use splitbrain_presentation::allowance::Allowance;
 use splitbrain_presentation::diagram::hideable::{Hideable, HideableSet};
-use splitbrain_presentation::internal::hidden::Hidden;
+use splitbrain_presentation::hidden::Hidden;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::dead_end::DeadEnd;
 use splitbrain_presentation::player::{Moment, Player};

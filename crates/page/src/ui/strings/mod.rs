@@ -3,7 +3,7 @@
 pub(crate) mod codes;
 pub mod sentences;
 
-pub(crate) use splitbrain_presentation::internal::fault_words as faults;
+pub(crate) use splitbrain_presentation::fault_words as faults;
 
 use splitbrain_base::words;
 

@@ -3,8 +3,8 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_presentation::costs::BlockView;
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::player::{ClusterInfo, EventView, ViolationView};
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::protocol::{NodeId, PropertyKind};
 use splitbrain_sim::time::Time;

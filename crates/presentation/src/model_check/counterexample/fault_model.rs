@@ -1,9 +1,9 @@
 //! Says when a counterexample needs faults that its script does not claim to tolerate, and which
 //! budget has only those that it does.
 
-use splitbrain_base::internal::sentence;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::sentence;
 use splitbrain_explorer::SearchBudget;
 use splitbrain_sim::assumptions::Targets;
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};

@@ -16,7 +16,7 @@
 
 mod deciding;
 mod facts;
-mod fate;
+pub mod fate;
 mod lead;
 mod origin;
 mod probe;

@@ -3,14 +3,14 @@
 
 mod byzantine;
 pub(crate) mod clients;
-pub(crate) mod counts;
+pub mod counts;
 mod fault_effects;
-pub(crate) mod fault_words;
-pub(crate) mod faults;
-pub(crate) mod latest_input;
-pub(crate) mod leaders;
+pub mod fault_words;
+pub mod faults;
+pub mod latest_input;
+pub mod leaders;
 mod messages;
-pub(crate) mod refusals;
+pub mod refusals;
 mod selection;
 mod twins;
 

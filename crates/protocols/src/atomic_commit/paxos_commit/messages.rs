@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 
 use crate::atomic_commit::shared::transaction::{Id, Transaction};
 use crate::atomic_commit::shared::view::labels::tagged;

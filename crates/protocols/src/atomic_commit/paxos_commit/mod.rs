@@ -33,9 +33,7 @@ pub mod acceptor;
 mod messages;
 pub mod participant;
 mod progress;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};

@@ -8,7 +8,6 @@ mod notes;
 mod observer;
 mod summary;
 pub mod transaction;
-#[doc(hidden)]
 pub mod view;
 mod votes;
 

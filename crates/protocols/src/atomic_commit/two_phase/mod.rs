@@ -70,9 +70,7 @@ pub mod coordinator;
 mod messages;
 pub mod participant;
 mod progress;
-#[doc(hidden)]
 pub mod stories;
-#[doc(hidden)]
 pub mod view;
 
 use splitbrain_sim::params::{ParamError, ParamSpec, Params};

@@ -4,12 +4,6 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 
 use crate::backup::{Acknowledge, Finding, Note};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::backup_finding_zh as finding_zh;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::backup_note_zh as note_zh;
 pub use crate::facts::backup::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};

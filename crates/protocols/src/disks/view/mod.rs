@@ -10,10 +10,10 @@ mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::costs::{Attribution, Written};
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::measures::Measure;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
 };

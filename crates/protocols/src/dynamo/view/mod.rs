@@ -11,10 +11,10 @@ mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
 };
@@ -33,8 +33,7 @@ use crate::dynamo::{
     Data, Dynamo, Forgotten, Message, Note, Record, ServerId, Siblings, State, Timer,
 };
 use crate::register_clients::view as clients;
-use crate::view::state;
-use crate::view::unchecked;
+use crate::view::{state, unchecked};
 
 message_kinds! {
     enum Kind {

@@ -1,14 +1,13 @@
 //! Texts of Dynamo.
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
+use splitbrain_base::prose::joined;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 
 use crate::dynamo::{Client, Copies, Data, ITEMS, Note, Request, ServerId, Siblings};
 pub use crate::facts::dynamo::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
-use crate::register_clients::key_name;
-use crate::register_clients::view as clients;
+use crate::register_clients::{key_name, view as clients};
 
 pub const HOME: StaticText = StaticText::new("home server", "归属服务器");
 pub const SPARE: StaticText = StaticText::new("spare server", "备用节点");

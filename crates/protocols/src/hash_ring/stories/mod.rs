@@ -11,7 +11,7 @@ use crate::story_file::include_stories;
 
 include_stories!(HashRing, "ring");
 
-pub(crate) mod course {
+pub mod course {
     use super::{Entry, files};
 
     /// The gallery without the lessons of the course, which the page loads on demand.

@@ -19,25 +19,24 @@ mod unavailable;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
-use splitbrain_presentation::internal::ring_details::{Bars, RingDetails};
-use splitbrain_presentation::internal::ring_report::{Report, ToldRequest};
-use splitbrain_presentation::internal::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
-use splitbrain_presentation::internal::unavailable_keys::UnavailableKeys;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
 };
 use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::ring_data::dress;
-use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture};
+use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, dress};
+use splitbrain_presentation::ring_details::{Bars, RingDetails};
+use splitbrain_presentation::ring_report::{Report, ToldRequest};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
+use splitbrain_presentation::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
+use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_presentation::views::{ClientView, MeasureView, RingView};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, StateRows};
 use splitbrain_sim::request_text::RequestText;
@@ -46,16 +45,16 @@ use splitbrain_sim::world_view::WorldView;
 use crate::hash_ring::arcs::ArcSet;
 use crate::hash_ring::key_set::KeySet;
 use crate::hash_ring::messages::names;
-use crate::hash_ring::observer::{BALANCE, DISTINCT, DURABILITY, FRESHNESS, MONOTONE};
-use crate::hash_ring::observer::{LOST_WRITE, STALE_READ};
+use crate::hash_ring::observer::{
+    BALANCE, DISTINCT, DURABILITY, FRESHNESS, LOST_WRITE, MONOTONE, STALE_READ,
+};
 use crate::hash_ring::view::text as words;
 use crate::hash_ring::{
     Finding, HashRing, Message, Note, OWNS_ROW, Observer, Record, Request, State, Timer, name,
     views_agree,
 };
 use crate::view::circle::{pairs, place};
-use crate::view::state;
-use crate::view::unchecked;
+use crate::view::{state, unchecked};
 
 message_kinds! {
     enum Kind {

@@ -5,18 +5,16 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use std::hash::Hasher;
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
+use splitbrain_base::prose::joined;
 use splitbrain_placement::compare::least_moved;
 use splitbrain_placement::ring::positions_of;
-use splitbrain_presentation::internal::ring_details::{
-    Bars, DOTS_MAX, MovedArc, PlacedBy, RingDetails,
-};
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::ring_data::{
-    KEYS_DRAWN_MAX, KeyMark, MemberLook, RingChange, RingKeys, RingPicture, RingPoint,
+    KEYS_DRAWN_MAX, KeyMark, MemberLook, RingChange, RingPicture, RingPoint,
 };
+use splitbrain_presentation::ring_details::{Bars, DOTS_MAX, MovedArc, PlacedBy, RingDetails};
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
@@ -181,7 +179,7 @@ pub fn ring(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Option
         disagreeing: disagreeing(ring, world, &shown.placing),
         has_points: ring.algorithm == Algorithm::Ring,
         points: points(ring, shown),
-        keys: RingKeys::Each(marks(ring, world, shown, unmoved, KEYS_DRAWN_MAX)),
+        keys: marks(ring, world, shown, unmoved, KEYS_DRAWN_MAX),
         members: members(ring, world, shown),
         bound_keys: shown.placing.bound_of_one,
         change,

@@ -2,8 +2,8 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::ring_report::ToldRequest;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::ring_report::ToldRequest;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::table::slot_of;

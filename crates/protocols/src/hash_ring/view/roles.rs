@@ -1,6 +1,6 @@
 //! The hash ring: the roles of nodes and the classes of messages.
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_sim::protocol::NodeId;
 

@@ -1,7 +1,7 @@
 //! What the nodes and messages of the hash ring show. The ring's own picture draws their shares.
 
 use crate::hash_ring::messages::quantity;
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMessage, Slot, Slots, Tint};

@@ -1,10 +1,10 @@
 //! The keys that no running node stores. They get new owners, but nobody can send them there.
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::unavailable_keys::UnavailableKeys;
+use splitbrain_base::prose::joined;
 use splitbrain_presentation::ring_data::KEYS_DRAWN_MAX;
+use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 

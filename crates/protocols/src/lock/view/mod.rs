@@ -10,11 +10,11 @@ pub mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
 };
@@ -28,14 +28,12 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, Sta
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::lock::observer::NO_STALE_WRITE;
-use crate::lock::observer::is_held;
+use crate::lock::observer::{NO_STALE_WRITE, is_held};
 use crate::lock::view::text as words;
 use crate::lock::{
     Answer, DistributedLock, Finding, LockNode, Message, Note, Record, State, Stored, Timer,
 };
-use crate::view::state;
-use crate::view::unchecked;
+use crate::view::{state, unchecked};
 
 message_kinds! {
     enum Kind {

@@ -4,16 +4,10 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::lock_note_en as note_en;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::lock_note_zh as note_zh;
 pub use crate::facts::lock::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::lock::{Finding, Kind, Note, Owner};
 
-pub const CLIENT: StaticText = splitbrain_presentation::internal::names::CLIENT;
+pub const CLIENT: StaticText = splitbrain_presentation::names::CLIENT;
 pub const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
 pub const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");
 pub const STORAGE: StaticText = StaticText::new("storage", "存储");

@@ -29,7 +29,6 @@ const WRITTEN_TWICE: StaticText =
 const TOO_MANY_ORDERS: StaticText =
     StaticText::new("the history has too many possible orders", "历史的可能顺序太多");
 
-#[non_exhaustive]
 pub enum Decision {
     Holds,
     Violated(LocalizedText),
@@ -126,7 +125,7 @@ impl<'a> Checker<'a> {
         let checked = self.registers.get_or_init(|| {
             let operations = self.operations()?;
             let verdicts =
-                splitbrain_judge::internal::judge_simulated(&operations, &Default::default());
+                splitbrain_judge::simulated::judge_simulated(&operations, &Default::default());
             Ok((operations, verdicts))
         });
         let (operations, verdicts) = checked.as_ref().map_err(|why| *why)?;

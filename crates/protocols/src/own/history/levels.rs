@@ -3,9 +3,10 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::Level as Register;
 use splitbrain_judge::transactions::Level as Isolation;
+use splitbrain_script::declared::shown;
 use splitbrain_script::error::TextRange;
-use splitbrain_script::internal::{LEVELS as NAMES, shown};
 use splitbrain_script::program::Program;
+use splitbrain_script::shown::LEVELS as NAMES;
 use splitbrain_sim::protocol::Property;
 
 #[derive(Debug)]

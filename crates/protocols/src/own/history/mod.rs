@@ -15,7 +15,7 @@ use std::sync::Arc;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::SessionStep;
-use splitbrain_script::internal::{Tagged, Verb};
+use splitbrain_script::tagged::{Tagged, Verb};
 use splitbrain_script::value::{Item, Node, Value};
 
 pub use crate::own::history::check::Checker;

@@ -4,7 +4,7 @@
 //! The observer sees a state any number of times, and two reactions in a row may record the same.
 //! To tell them apart, the answers of every second reaction with records begin with a marker.
 
-use splitbrain_script::internal::{TAG, Tagged, Verb};
+use splitbrain_script::tagged::{TAG, Tagged, Verb};
 use splitbrain_script::value::Value;
 
 fn is_marker(answer: &Value) -> bool {

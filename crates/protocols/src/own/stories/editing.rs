@@ -20,7 +20,7 @@ chunk! {
     /// Both put errors into words, which a script that only runs has no need of.
     static EDITING: Editing = "editor" beside(MISTAKES.file, "9") of Editing {
         errors: script::mistakes,
-        tolerated_errors: script::internal::tolerated_errors,
+        tolerated_errors: script::survey::tolerated_errors,
         with_constants: script::constants::with_constants,
     };
 }

@@ -2,15 +2,16 @@
 
 mod editing;
 mod rules;
-pub(crate) mod sandboxes;
+pub mod sandboxes;
 mod topics;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topic, build};
-use splitbrain_scenario::internal::script::{follow, follow_assumptions, requests};
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::script::{follow, follow_assumptions, requests};
+use splitbrain_script::declared::{last_of_each_key, targeted_faults};
 use splitbrain_script::error::{LineStarts, ScriptError};
-use splitbrain_script::internal::{last_of_each_key, replace_value, targeted_faults};
+use splitbrain_script::literals::replace_value;
 use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
 pub use splitbrain_script::{LANGUAGE_VERSION, is_script};
 use splitbrain_sim::assumptions::{ME, ME_LOCAL};

@@ -2,14 +2,13 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_script::internal::literal;
+use splitbrain_script::literals::literal;
 
 use crate::own::program::read;
 use crate::own::stories::{followed, shown, text};
 
 /// A `rule` of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Rule {
     pub name: String,
     pub title: LocalizedText,
@@ -52,10 +51,9 @@ pub fn switch(scenario: &mut Scenario, off: &[&str]) {
 }
 
 /// Whether a script adds marks or the words of its messages to the space-time diagram.
-#[doc(hidden)]
 pub fn annotates_diagram(scenario: &Scenario) -> bool {
     read(text(scenario)).is_ok_and(|program| {
-        let declared = splitbrain_script::internal::shown(&program.script);
+        let declared = splitbrain_script::declared::shown(&program.script);
         declared.has_marks || !declared.messages.is_empty()
     })
 }

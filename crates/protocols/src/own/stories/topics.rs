@@ -4,7 +4,6 @@
 use splitbrain_base::lang::StaticText;
 
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct ScriptTopic {
     /// The id of its first story, whose script is its sandbox. Its other stories follow in the
     /// gallery.

@@ -2,18 +2,18 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::marks::NoteMark;
-use splitbrain_presentation::internal::requests::FormsByNode;
-use splitbrain_presentation::internal::script_view::{
-    Cause, Doubt, GoalState, MessageWords, OpenGoals, RecordedTransaction, Restrictions,
-    ScriptView, StatedFaultModel,
+use splitbrain_presentation::script::marks::NoteMark;
+use splitbrain_presentation::script::requests::FormsByNode;
+use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use splitbrain_presentation::script::view::{
+    Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
-use splitbrain_presentation::internal::table::{Checks, Table};
 use splitbrain_presentation::shown::ShownMark;
-use splitbrain_script::error::{TextRange, position};
-use splitbrain_script::internal::{
+use splitbrain_presentation::table::{Checks, Table};
+use splitbrain_script::declared::{
     is_lasting_goal, targeted_faults, tolerances, transactions_range,
 };
+use splitbrain_script::error::{TextRange, position};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::Role;
 use splitbrain_sim::fault::TimedFault;
@@ -150,7 +150,7 @@ impl ScriptView for OwnProtocol {
     ) -> Option<Vec<RecordedTransaction>> {
         let script = &self.program.script;
         let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
-        if has_own_history || !splitbrain_script::internal::shown(script).has_history {
+        if has_own_history || !splitbrain_script::declared::shown(script).has_history {
             return None;
         }
         // The run itself reports a mistake in a record.

@@ -2,9 +2,9 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::script_view::StatedFaultModel;
-use splitbrain_script::internal::faults::{FaultKind, Tolerance};
-use splitbrain_script::internal::{skew_ms, tolerances};
+use splitbrain_presentation::script::view::StatedFaultModel;
+use splitbrain_script::declared::{skew_ms, tolerances};
+use splitbrain_script::faults::{FaultKind, Tolerance};
 use splitbrain_script::program::Program;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::NodeId;

@@ -4,11 +4,11 @@ use splitbrain_judge::operation::Outcome as Ending;
 use splitbrain_judge::session::Session;
 use splitbrain_judge::transactions::Access;
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
-use splitbrain_presentation::internal::script_view::RecordedTransaction;
 use splitbrain_presentation::lanes::Clients;
+use splitbrain_presentation::script::run::RecordedTransaction;
 use splitbrain_presentation::views::ClientView;
-use splitbrain_script::internal::requests::{REFUSED, handlers};
 use splitbrain_script::program::Role;
+use splitbrain_script::requests::{REFUSED, handlers};
 use splitbrain_script::value::Value;
 use splitbrain_sim::protocol::NodeId;
 

@@ -1,10 +1,10 @@
 //! The items of a script's nodes: its `badge`, `caption` and `holding`, or else some variables.
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMessage, Slot, Slots, Tint};
+use splitbrain_script::declared::holding;
 use splitbrain_script::display::listed;
-use splitbrain_script::internal::holding;
 use splitbrain_script::interpreter;
 use splitbrain_script::program::Formula;
 use splitbrain_script::value::Value;

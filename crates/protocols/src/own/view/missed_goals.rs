@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::script_view::MissedGoal;
+use splitbrain_presentation::script::run::MissedGoal;
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_sim::world_view::WorldView;
 

@@ -25,9 +25,6 @@ mod warnings;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::{READS_BYZANTINE_STATE, SoFar, unless};
-use splitbrain_presentation::internal::script_view::{
-    HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED, ScriptView,
-};
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::model_check::report::Warning;
 use splitbrain_presentation::player::{
@@ -37,14 +34,17 @@ use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ProtocolView, alon
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::request_form::RequestForm;
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::script::view::{
+    HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED, ScriptView,
+};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_script::coverage::Coverage;
 use splitbrain_script::display::listed;
 use splitbrain_script::error::position;
-use splitbrain_script::internal::requests::handlers;
 use splitbrain_script::interpreter;
 use splitbrain_script::program::{PropertyKind, REQUEST_WORD, Role, Storage};
+use splitbrain_script::requests::handlers;
 use splitbrain_script::value::Value;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol};
@@ -55,8 +55,7 @@ use crate::own::history::levels;
 use crate::own::history::observer::HAS_READ;
 use crate::own::values::{MESSAGE_BYTES_MAX, said};
 use crate::own::{Finding, Memory, Message, Note, OwnProtocol, SCRIPT_RUNS, State, TEXT, goals};
-use crate::register_clients::PROGRESS;
-use crate::register_clients::view as clients;
+use crate::register_clients::{PROGRESS, view as clients};
 use crate::view::unchecked;
 
 const HUES: [Hue; 6] = [Hue::Blue, Hue::Green, Hue::Orange, Hue::Pink, Hue::Sky, Hue::Red];
@@ -300,10 +299,6 @@ impl ProtocolView for OwnProtocol {
             // Any text is a valid value.
             let _ = params.set(Self::PARAMS, TEXT, &text);
         }
-    }
-
-    fn has_timers(&self) -> bool {
-        self.program.script.has_timers()
     }
 
     fn watch_coverage(&self) {

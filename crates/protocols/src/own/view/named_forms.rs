@@ -3,13 +3,11 @@
 use std::sync::Arc;
 
 use splitbrain_base::lang::{Piece, StaticText, pieces};
-use splitbrain_presentation::internal::requests::FormsByNode;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
-use splitbrain_script::internal::requests::{
-    Parameter, ParameterKind, RequestHandler, find, handlers,
-};
+use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_script::interpreter::REACTION_STEPS_MAX;
 use splitbrain_script::program::Role;
+use splitbrain_script::requests::{Parameter, ParameterKind, RequestHandler, find, handlers};
 use splitbrain_script::value::Value;
 
 use crate::own::names::lasting;

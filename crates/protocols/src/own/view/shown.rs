@@ -3,12 +3,15 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::marks::NoteMark;
-use splitbrain_presentation::internal::script_view::MessageWords;
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::roles::Quorum;
-use splitbrain_script::internal::{self, Tagged, Verb, shown};
+use splitbrain_presentation::script::marks::NoteMark;
+use splitbrain_presentation::script::run::MessageWords;
+use splitbrain_script::declared;
+use splitbrain_script::declared::shown;
+use splitbrain_script::interpreter::templates::hole_values;
 use splitbrain_script::interpreter::{self, REACTION_STEPS_MAX};
+use splitbrain_script::tagged::{Tagged, Verb};
 use splitbrain_script::value::{Node, Value};
 use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::time::Time;
@@ -32,7 +35,7 @@ pub fn holding(
 ) -> Option<Holding> {
     let program = &*protocol.program;
     let script = &program.script;
-    let formula = internal::holding(script.role(me.0))?;
+    let formula = declared::holding(script.role(me.0))?;
     let variables =
         state.map_or_else(|| program.with_disk(me.0, None, disk), |state| state.variables.clone());
     let (value, steps) =
@@ -151,7 +154,7 @@ pub fn ending(
         ));
     }
     let steps = &mut { REACTION_STEPS_MAX };
-    let values = internal::hole_values(&program.script, template, &[], Some(&view), steps);
+    let values = hole_values(&program.script, template, &[], Some(&view), steps);
     if let Some(failure) = values.iter().flatten().find_map(|value| failure(world, value)) {
         return Some(failure);
     }

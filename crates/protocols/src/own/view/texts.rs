@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::script_view;
+use splitbrain_presentation::script::view;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 
@@ -18,7 +18,7 @@ impl NamedProgram {
     /// The same for one of the script's few fixed names.
     pub(super) fn fixed(&self, en: &'static str) -> StaticText {
         if en == ANSWERED && self.awaited.is_some() {
-            return script_view::ANSWERED.text;
+            return view::ANSWERED.text;
         }
         let known = self.chinese.iter().find(|text| text.0 == en);
         StaticText::new(en, known.map_or(en, |text| text.1))

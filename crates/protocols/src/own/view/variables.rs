@@ -3,8 +3,8 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMark, Slot};
+use splitbrain_script::declared::holding;
 use splitbrain_script::display::listed;
-use splitbrain_script::internal::holding;
 use splitbrain_script::interpreter::{self, PROPERTY_STEPS_MAX};
 use splitbrain_script::lexer::tokens;
 use splitbrain_script::program::{Program, Property as Declared, PropertyKind, Role, Storage};

@@ -45,7 +45,6 @@ pub fn warnings(script: &Program, uncovered: Vec<Uncovered>) -> Vec<Warning> {
                 );
                 (condition, text)
             }
-            _ => return None,
         };
         Some(Warning { kind: WarningKind::NeverRan, line: line(range), text })
     });

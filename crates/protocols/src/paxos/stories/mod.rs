@@ -17,7 +17,7 @@ pub mod challenges {
     pub const ENTRIES: &[super::Entry] = super::files::CHALLENGES;
 }
 
-pub(crate) mod course {
+pub mod course {
     use super::{Entry, files};
 
     /// The gallery without the lessons of the course, which the page loads on demand.

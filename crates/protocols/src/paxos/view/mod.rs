@@ -14,10 +14,10 @@ pub mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::checks::SoFar;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Edn, Operation};
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
 };
@@ -36,8 +36,7 @@ use crate::paxos::view::text as words;
 use crate::paxos::{
     Finding, Message, Note, Paxos, Proposal, Record, Role, State, Timer, best_reach,
 };
-use crate::view::state;
-use crate::view::unchecked;
+use crate::view::{state, unchecked};
 
 message_kinds! {
     enum Kind {

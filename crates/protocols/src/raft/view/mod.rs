@@ -15,12 +15,12 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::internal::description::appearance;
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
+use splitbrain_presentation::description::appearance;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
@@ -36,10 +36,9 @@ use splitbrain_sim::world_view::WorldView;
 use crate::raft::observer::{COMPLETENESS, HONEST};
 use crate::raft::view::text as words;
 use crate::raft::{
-    AppendResult, Campaign, Entries, Finding, Message, Note, Raft, Record, ReplicatedLog, Role,
-    State, Timer,
+    AppendResult, Campaign, Entries, Finding, LOG_MATCHING, Message, Note, ONE_LEADER, Raft,
+    Record, ReplicatedLog, Role, State, Timer,
 };
-use crate::raft::{LOG_MATCHING, ONE_LEADER};
 use crate::replicated_log::view as shared;
 use crate::view::measures::LeaderMeasures;
 use crate::view::roles::TERM;

@@ -2,15 +2,6 @@
 
 use splitbrain_base::lang::LocalizedText;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::raft_finding_en as finding_en;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::raft_finding_zh as finding_zh;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::raft_note_zh as note_zh;
 pub use crate::facts::raft::{CAVEATS, PROPERTIES, STATE_LABELS};
 use crate::facts::raft::{PROTOCOL, param};
 use crate::raft::{Entries, Finding, Members, Note, Position, Refusal, Servers};

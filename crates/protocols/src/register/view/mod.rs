@@ -10,10 +10,10 @@ pub mod text;
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
 };

@@ -1,7 +1,7 @@
 //! What the nodes and messages of the quorum register show.
 
-use splitbrain_base::internal::Label;
 use splitbrain_base::label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::shown::{

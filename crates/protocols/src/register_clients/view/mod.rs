@@ -17,19 +17,13 @@ use splitbrain_presentation::protocol_view::along;
 use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 use splitbrain_sim::protocol::{Goal, NodeId};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::deprecated::log_looks::log_chip;
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::value_zh;
 pub use crate::facts::register_clients::PROPERTIES;
 pub use crate::facts::register_clients::caveats::{DISKS_AND_LEASES, LIMITS_OF_JUDGING};
 pub use crate::facts::register_clients::properties::PROGRESS as PROGRESS_TEXT;
 use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{broken_answer_of, key_name, value_text};
 
-pub const CLIENT: StaticText = splitbrain_presentation::internal::names::CLIENT;
+pub const CLIENT: StaticText = splitbrain_presentation::names::CLIENT;
 
 /// The safety properties of clients, then the protocol's `own`, then the liveness goal.
 pub(crate) fn properties_with(own: &[PropertyText]) -> Vec<PropertyText> {

@@ -21,12 +21,6 @@ use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
 use splitbrain_presentation::roles::{MessageClass, Quorum};
 use splitbrain_sim::protocol::{Configured, Goal, NodeId};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::deprecated::log_looks::{badge, held, look};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::client_note_zh as note_zh;
 pub use crate::facts::replicated_log::properties::{
     EXACTLY_ONCE as EXACTLY_ONCE_TEXT, STATE_MACHINES as STATE_MACHINES_TEXT,
 };

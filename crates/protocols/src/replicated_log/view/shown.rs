@@ -1,6 +1,6 @@
 //! What the protocols with a replicated log show alike. Shared code adds the logs themselves.
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_presentation::shown::{Count, Shown, ShownMessage, Slot, Slots, Tint};
 use splitbrain_sim::protocol::NodeId;

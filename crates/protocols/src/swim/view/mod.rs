@@ -9,10 +9,10 @@ mod text;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_presentation::checks::{SoFar, unless};
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::membership::{Belief, Health};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
 };
@@ -184,11 +184,6 @@ impl ProtocolView for Swim {
 
     fn detection_us(&self) -> u64 {
         self.suspicion_us[0].max(2 * self.period_us)
-    }
-
-    /// Nothing happens without timers, so a search in which none may fire deserves a warning.
-    fn has_timers(&self) -> bool {
-        true
     }
 
     fn measure_view(&self) -> &dyn MeasureView<Swim> {

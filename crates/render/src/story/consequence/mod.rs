@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::internal::bare_base;
+use splitbrain_catalog::sandboxes::bare_base;
 use splitbrain_experiment::vary::mean_us;
-use splitbrain_presentation::internal::narration::{Consequence, Observations};
+use splitbrain_presentation::narration::consequence::{Consequence, Observations};
 use splitbrain_presentation::player::{EventCategory, Player};
 use splitbrain_presentation::settling::{EndState, settling};
 use splitbrain_scenario::scenario::Scenario;

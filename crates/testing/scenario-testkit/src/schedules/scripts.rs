@@ -3,9 +3,9 @@
 
 use splitbrain_catalog::{own_scripts, setup_of};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
-use splitbrain_presentation::internal::script_view::StatedFaultModel;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};
+use splitbrain_presentation::script::view::StatedFaultModel;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
 use splitbrain_sim::event::Event;

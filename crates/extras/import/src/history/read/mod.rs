@@ -14,7 +14,7 @@ mod fields;
 mod files;
 mod form;
 pub(crate) mod functions;
-pub(crate) mod in_order;
+pub mod in_order;
 pub(crate) mod keys;
 mod log_line;
 mod maps;

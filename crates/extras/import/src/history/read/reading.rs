@@ -39,7 +39,6 @@ impl FileReader {
     }
 
     /// Says which program shows the errors and notes, and those of the check that follows.
-    #[doc(hidden)]
     pub fn with_interface(mut self, interface: Interface) -> FileReader {
         self.entries.source.places.interface = interface;
         self.entries.calls.interface = interface;

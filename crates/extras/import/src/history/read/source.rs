@@ -20,7 +20,6 @@ pub struct Recording {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Source {
     pub options: Options,
     /// The format of the files. Like `order`, it is `None` for a history that was not read from a
@@ -58,7 +57,6 @@ pub struct LeftOut {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Omitted {
     /// Lines of a log that are no events, or text around a fenced block.
     Lines,

@@ -17,7 +17,6 @@ use crate::interface::{Control, Interface};
 
 /// Something that the file does not state, and that an option overrides.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Assumption {
     /// The name of the option, such as `model`.
     pub option: &'static str,

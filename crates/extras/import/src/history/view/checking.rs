@@ -3,7 +3,7 @@
 use std::cell::{Cell, RefCell};
 
 use splitbrain_judge::budget::{self, Budget, Progress};
-use splitbrain_judge::internal::Missing;
+use splitbrain_judge::evidence::Missing;
 
 use crate::history::read::{Form, History, Operation, Source};
 use crate::history::view::judgement::{KeyCheck, judge_across_keys, judge_key};

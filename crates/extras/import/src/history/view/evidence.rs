@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_judge::internal::{Missing, Tally};
+use splitbrain_judge::evidence::{Missing, Tally};
 use splitbrain_presentation::localized;
 
 use crate::history::read::functions::{access_named, has_result};
@@ -16,7 +16,6 @@ use crate::history::view::model::Model;
 
 /// How the operations of a history ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[non_exhaustive]
 pub struct Evidence {
     pub ok: usize,
     pub failed: usize,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use splitbrain_judge::bounded::{Counter, Decision, Undecided, Violated};
-use splitbrain_judge::internal::Sums;
+use splitbrain_judge::sums::Sums;
 use splitbrain_presentation::localized;
 
 use crate::history::read::functions::is_read;

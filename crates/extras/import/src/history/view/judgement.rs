@@ -2,11 +2,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use splitbrain_judge::bounded::across_keys::{across_keys, across_registers};
+use splitbrain_judge::bounded::lock::{lock_as_register, lock_with_owners};
 use splitbrain_judge::bounded::{self, Anomaly, BankRules, Decision, SetLevel};
 use splitbrain_judge::budget::{Budget, Cause};
-use splitbrain_judge::internal::{
-    across_keys, across_registers, lock_as_register, lock_with_owners,
-};
 use splitbrain_judge::object::{Object, Stack};
 use splitbrain_judge::operation::Operation;
 use splitbrain_judge::search::{Responses, responses_within};

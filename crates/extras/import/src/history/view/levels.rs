@@ -11,10 +11,6 @@ use crate::history::view::model::Model;
 use crate::history::view::verdicts::Verdicts;
 use crate::history::view::{Choices, ImportedHistory, Status};
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::LevelStanding;
-
 #[derive(Clone, Debug, PartialEq)]
 pub struct LevelStatus {
     pub name: StaticText,
@@ -23,7 +19,6 @@ pub struct LevelStatus {
 
 /// What a history can be required to satisfy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Level {
     Consistency(Consistency),
     Isolation(Isolation),

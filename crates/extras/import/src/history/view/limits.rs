@@ -12,7 +12,6 @@ use crate::history::view::skipped;
 use crate::interface::Interface;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Limits {
     /// The time limit for all keys and levels together; `None` for no limit. The required level may
     /// use all of it; the others get steps in proportion to the history.
@@ -47,7 +46,6 @@ pub struct Open {
 
 /// The judge's [`Cause`](budget::Cause), in a form that a worker can send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Cause {
     Time,
     Memory,

@@ -25,7 +25,7 @@ mod shapes;
 mod skipped;
 pub use splitbrain_presentation::lanes::transaction_text;
 mod transactions;
-pub(crate) mod unused;
+pub mod unused;
 pub mod verdicts;
 pub mod worker;
 
@@ -44,9 +44,6 @@ use crate::history::view::limits::Open;
 use crate::history::view::model::Model;
 use crate::history::view::proof::{Proof, answer, describe, when_in};
 use crate::history::view::skipped::Skipped;
-
-#[doc(hidden)]
-pub use crate::deprecated::Standing;
 
 /// The user's choices for a check, about what the file does not state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -13,10 +13,6 @@ use crate::history::read::keys::argument;
 use crate::history::read::{End, Form, Operation, Place, Places};
 use crate::history::view::ImportedHistory;
 
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::Teller;
-
 /// The most characters of a value in a sentence.
 const VALUE_CHARS_MAX: usize = 40;
 const BAR_CHARS_MAX: usize = 14;

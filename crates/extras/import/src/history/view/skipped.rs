@@ -1,7 +1,7 @@
 //! The operations that a given model lacks. They are left out, but may have changed the data.
 
-use splitbrain_base::internal::capitalised;
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::prose::capitalised;
 use splitbrain_presentation::localized;
 
 use crate::history::controls::FUNCTION;

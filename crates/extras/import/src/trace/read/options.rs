@@ -27,7 +27,6 @@ pub const PATTERN: Control = Control::new("pattern", "Expression", "表达式");
 pub const LANES: Control = Control::new("host", "Lanes from", "泳道所用变量");
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Setting {
     Format,
     Host,

@@ -16,14 +16,12 @@ const CHOICES_MAX: usize = 100;
 
 /// A trace, and how it was read.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Reading {
     pub trace: Trace,
     pub report: Report,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Report {
     /// The value of each setting that applied, in the order of [`Setting::ALL`].
     pub assumptions: Vec<Assumption>,
@@ -39,7 +37,6 @@ pub struct Report {
 
 /// The value that a setting had.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Assumption {
     pub setting: Setting,
     /// The value, spelled as an override would be.
@@ -49,7 +46,6 @@ pub struct Assumption {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Note {
     /// A stable name for programs, such as `unmatched_sends`.
     pub kind: &'static str,
@@ -62,7 +58,6 @@ pub struct Note {
 }
 
 impl Note {
-    #[doc(hidden)]
     pub fn text_for(&self, interface: Interface) -> &LocalizedText {
         match (interface, &self.in_page) {
             (Interface::Page, Some(text)) => text,

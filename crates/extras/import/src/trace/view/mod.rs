@@ -72,7 +72,6 @@ impl ImportedTracePlayer {
     }
 
     /// Gives the player the hash of `whole`, of which its trace lacks only constant variables.
-    #[doc(hidden)]
     pub fn with_hash_of(self, whole: &Trace) -> ImportedTracePlayer {
         ImportedTracePlayer { hash: hash(whole), ..self }
     }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv6Addr;
 
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 
 use crate::file::embedded::names::Path;
 use crate::file::embedded::runs::{has_cache_port, is_alike, is_certain, is_tagged_image};

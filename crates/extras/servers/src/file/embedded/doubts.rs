@@ -2,8 +2,9 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::{Server, inactive_state};
 use splitbrain_placement::node_list::NodeListProblem;
+use splitbrain_placement::node_list::servers::Server;
+use splitbrain_placement::node_list::state::inactive_state;
 
 use crate::error::of_line;
 use crate::file::embedded::brackets;

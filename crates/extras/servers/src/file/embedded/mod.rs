@@ -9,7 +9,7 @@ mod runs;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 
 pub use crate::file::embedded::doubts::Doubt;
 use crate::file::words::{Word, words};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use splitbrain_placement::internal::Server;
+use splitbrain_placement::node_list::servers::Server;
 
 use crate::file::list::PORT_MIN;
 use crate::file::words::{QUOTES, Word};

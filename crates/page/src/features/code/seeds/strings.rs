@@ -1,7 +1,7 @@
 //! Texts about seeds and shrinking.
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_base::prose::joined;
 use splitbrain_base::{localized, text, words};
 use splitbrain_maelstrom::Plan;
 use splitbrain_presentation::remark::counted;

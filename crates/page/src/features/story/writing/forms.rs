@@ -1,9 +1,9 @@
 //! The form for a note, in the place where it will be read.
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::internal::markers;
-use splitbrain_presentation::internal::writer_names::with_ids;
+use splitbrain_presentation::narration::markers;
 use splitbrain_presentation::narration::reading::named_nodes;
+use splitbrain_presentation::writer_names::with_ids;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;

@@ -3,10 +3,10 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::internal::markers;
+use splitbrain_presentation::narration::markers;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::internal::annotation::{is_annotated, is_written};
-use splitbrain_scenario::internal::note_marks::{hidden, hide_note, prose};
+use splitbrain_scenario::annotation::{is_annotated, is_written};
+use splitbrain_scenario::note_marks::{hidden, hide_note, prose};
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
 use splitbrain_sim::time::Time;
 

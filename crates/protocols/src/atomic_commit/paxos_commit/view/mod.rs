@@ -9,16 +9,16 @@ pub mod text;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
-use splitbrain_presentation::internal::facts::Facts;
-use splitbrain_presentation::internal::notation::StatePart;
-use splitbrain_presentation::internal::reader_view::{Naming, ReaderView};
+use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
     ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
 };
 use splitbrain_presentation::protocol_view::{ProtocolView, along, param_texts};
+use splitbrain_presentation::reader_view::{Naming, ReaderView};
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
@@ -29,16 +29,14 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::paxos_commit::view::text as words;
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, State, Timer, blocked};
-use crate::atomic_commit::shared::Blocked;
 use crate::atomic_commit::shared::log::Log;
 use crate::atomic_commit::shared::transaction::Transaction;
-use crate::atomic_commit::shared::view as bank;
-use crate::atomic_commit::shared::view::client_history as clients;
 use crate::atomic_commit::shared::view::reactions::Content;
 use crate::atomic_commit::shared::view::reader::{CommitView, Words};
-use crate::atomic_commit::shared::view::requests;
-use crate::atomic_commit::shared::view::text as shared;
-use crate::atomic_commit::shared::{CommitProtocol, Finding, Note, Outcome, Vote};
+use crate::atomic_commit::shared::view::{client_history as clients, requests, text as shared};
+use crate::atomic_commit::shared::{
+    Blocked, CommitProtocol, Finding, Note, Outcome, Vote, view as bank,
+};
 use crate::view::state;
 
 message_kinds! {

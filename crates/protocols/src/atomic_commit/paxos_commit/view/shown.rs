@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::shown::{
     Cell, ChipStyle, Count, Observed, Report, Shown, ShownMark, ShownMessage, Slot, Slots, Tint,
 };
@@ -11,12 +11,11 @@ use splitbrain_sim::request_text::RequestText;
 
 use crate::atomic_commit::paxos_commit::acceptor::{Case, Leadership};
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, State, blocked};
-use crate::atomic_commit::shared::CommitProtocol;
 use crate::atomic_commit::shared::log::{Kind, Log};
 use crate::atomic_commit::shared::transaction::{Id, Transaction};
 use crate::atomic_commit::shared::view::labels;
 use crate::atomic_commit::shared::view::shown::{self as shared, DECISION, tint};
-use crate::atomic_commit::shared::{AcceptorIndex, Values};
+use crate::atomic_commit::shared::{AcceptorIndex, CommitProtocol, Values};
 use crate::view::shown::{ACCEPTS, OWN_NOUN, PROMISES, ballot};
 
 type Proposal = crate::paxos_acceptor::Proposal<Values, AcceptorIndex>;

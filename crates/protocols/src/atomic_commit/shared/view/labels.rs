@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 
 use crate::atomic_commit::shared::transaction::{Account, Id, Members};
 use crate::atomic_commit::shared::view::listed;

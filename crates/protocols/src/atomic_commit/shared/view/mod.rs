@@ -18,14 +18,14 @@ pub(crate) mod state;
 pub mod text;
 mod without_id;
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
+use splitbrain_base::prose::joined;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
-use splitbrain_presentation::internal::reader_view::Naming;
 use splitbrain_presentation::player::{ClusterNode, Hue, LocalizedText};
 use splitbrain_presentation::protocol_view::along;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_sim::protocol::{Goal, NodeId, Property};
 use splitbrain_sim::world_view::{WorldView, is_running};
 
@@ -34,11 +34,9 @@ use crate::atomic_commit::shared::log::Log;
 use crate::atomic_commit::shared::observer::{CONSERVATION, ISOLATION};
 use crate::atomic_commit::shared::transaction::{Id, Operation};
 use crate::atomic_commit::shared::view::text as words;
-use crate::atomic_commit::shared::{ATOMICITY, DURABILITY};
-use crate::atomic_commit::shared::{Answer, Blocked, CommitProtocol, Note, Roles};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released paths")]
-pub use crate::deprecated::bank_looks::{badge, look, look_down, prepare_label};
+use crate::atomic_commit::shared::{
+    ATOMICITY, Answer, Blocked, CommitProtocol, DURABILITY, Note, Roles,
+};
 use crate::view::unchecked;
 
 /// The commit protocols, whose notes and cards tell of different phases.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::shown::Observed;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::{WorldView, is_running};

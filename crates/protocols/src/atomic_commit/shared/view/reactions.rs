@@ -3,7 +3,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::refusal::NodeStep;
 use splitbrain_presentation::remark::{Remark, RemarkKind};
 use splitbrain_sim::protocol::NodeId;

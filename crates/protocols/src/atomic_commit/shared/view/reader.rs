@@ -1,7 +1,7 @@
 //! The words of pictures and sentences, which leave out the id of a run's only transaction.
 
 use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_presentation::internal::reader_view::{Naming, ReaderView};
+use splitbrain_presentation::reader_view::{Naming, ReaderView};
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::shown::{Observed, ShownMessage};

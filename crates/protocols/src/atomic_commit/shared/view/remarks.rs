@@ -1,8 +1,8 @@
 //! What the narration tells of a transaction, in every commit protocol.
 
-use splitbrain_presentation::internal::reader_view::Naming;
 use splitbrain_presentation::localized;
 use splitbrain_presentation::player::LocalizedText;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::remark::RemarkKind::{self, Loss, Step, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
 

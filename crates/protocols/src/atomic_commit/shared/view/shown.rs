@@ -4,10 +4,10 @@
 //! A run with one request shows that transaction's records side by side. A run with several has a
 //! column for each transaction, with its last record.
 
-use splitbrain_base::internal::Label;
+use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, words};
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::shown::{
     Cell, ChipStyle, Count, Item, Observed, Place, Report, Shown, ShownMark, Slot, Slots, Tint,
     Tone,

@@ -2,14 +2,11 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, text};
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 
 use crate::atomic_commit::shared::transaction::{Id, Operation, Transaction};
 use crate::atomic_commit::shared::view::{labels, without_id};
 use crate::atomic_commit::shared::{Finding, Note, Outcome, Values};
-#[doc(hidden)]
-#[expect(deprecated, reason = "the released path")]
-pub use crate::deprecated::texts::commit_finding_zh as finding_zh;
 pub use crate::facts::atomic_commit::caveats::TOLD_WITH_THE_ANSWER;
 pub use crate::facts::atomic_commit::{PROPERTIES, STATE_LABELS, param};
 

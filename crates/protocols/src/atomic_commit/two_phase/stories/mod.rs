@@ -22,7 +22,7 @@ pub mod comparisons {
     pub const ENTRIES: &[super::Entry] = super::files::COMPARISONS;
 }
 
-pub(crate) mod course {
+pub mod course {
     use super::{Entry, files};
 
     /// The gallery without the lessons of the course, which the page loads on demand.

@@ -1,14 +1,13 @@
 //! What the nodes and messages of two-phase commit show.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::internal::reader_view::Naming;
+use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::shown::{Observed, Report, Shown, ShownMark, ShownMessage, Slots};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::atomic_commit::shared::log::Log;
-use crate::atomic_commit::shared::view::labels;
-use crate::atomic_commit::shared::view::shown as shared;
+use crate::atomic_commit::shared::view::{labels, shown as shared};
 use crate::atomic_commit::two_phase::coordinator::{Coordinator, Open, Stage};
 use crate::atomic_commit::two_phase::{Message, State, TwoPhase, blocked};
 

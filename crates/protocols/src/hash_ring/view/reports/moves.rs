@@ -4,11 +4,11 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use splitbrain_base::internal::joined;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::internal::ring_report::{Report, Subject};
+use splitbrain_base::prose::joined;
 use splitbrain_presentation::remark::RemarkKind::Outcome;
+use splitbrain_presentation::ring_report::{Report, Subject};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::arcs::ArcSet;

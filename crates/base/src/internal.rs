@@ -1,4 +1,0 @@
-//! What only Splitbrain's own programs need. It may change in any release.
-
-pub use crate::label::Label;
-pub use crate::text::*;
