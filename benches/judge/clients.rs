@@ -76,7 +76,7 @@ pub fn measure(now_ms: impl Fn() -> f64) -> Vec<Judged> {
         let (mut took_ms, mut judged) = (Vec::new(), None);
         for _ in 0..ROUNDS {
             let began = now_ms();
-            judged = Some(JudgedLanes::new(player.lanes(), player.clients()));
+            judged = Some(JudgedLanes::new(player.clients().lanes(), player.clients().kind()));
             took_ms.push(now_ms() - began);
         }
         let judged = judged.expect("a round");

@@ -139,7 +139,7 @@ fn traced(source: &Source, trace: Trace, run: bool) {
     for trace in [trace, left] {
         let player = ImportedTracePlayer::new(Rc::new(trace));
         let until = player.progress().simulated;
-        drop(player.window(Time::ZERO, until, 100));
+        drop((&player as &dyn Player).window(Time::ZERO, until, 100));
         drop(player.picture(Moment { applied: player.event_count() / 2, time: until }));
         for event in 0..player.event_count().min(EVENTS_MAX) {
             drop((player.event(event, Lang::Zh), player.cone(event)));

@@ -46,11 +46,12 @@ pub fn read_recording(bytes: &[u8], run: bool) {
 }
 
 fn draw(player: &TestPlayer) {
-    drop(player.window(Time::ZERO, player.progress().simulated, 100));
+    let run: &dyn Player = player;
+    drop(run.window(Time::ZERO, player.progress().simulated, 100));
     drop(player.properties(player.first_moment(), Lang::Zh));
     for event in 0..player.event_count().min(EVENTS_MAX) {
         let at = player.moment_after(event);
         drop((player.event(event, Lang::En), player.cone(event), player.message(event)));
-        drop((player.groups(&player.picture(at), at), player.node(NodeId(0), at)));
+        drop((run.groups(&player.picture(at), at), player.node(NodeId(0), at)));
     }
 }

@@ -127,7 +127,7 @@ mod thorough {
         }
 
         for event in 0..player.event_count() {
-            for remark in player.remarks(event) {
+            for remark in player.words().remarks(event) {
                 let is_decision = remark.kind == RemarkKind::Outcome && remark.is_sentence;
                 let row = || row_of(answer, event).what_follows().zh;
                 if is_decision && !row().contains(&remark.text.zh) {
@@ -143,7 +143,7 @@ mod thorough {
         if let Some(violation) = noticed_violation(player, Lang::En) {
             return format!("violates {}", violation.property);
         }
-        if player.clients() == Clients::Transactors {
+        if player.clients().kind() == Clients::Transactors {
             let form = Regex::new(r"= \S+ ((?:commits|aborts) \S+)").unwrap();
             let timeline = player.timeline();
             let mut decisions =

@@ -107,12 +107,14 @@ fn the_faults_of_a_story_are_not_the_readers() {
 fn has(player: &dyn Player, seen: &Observation) -> bool {
     let Some(outline) = player.outline(seen.at.event) else { return false };
     let has_value = match &seen.kind {
-        Observed::Operation { action, .. } => (player.lanes().operations.iter())
+        Observed::Operation { action, .. } => (player.clients().lanes().operations.iter())
             .any(|it| it.answered() == Some(seen.at) && it.access.action == *action),
         Observed::Response { completion, .. } => {
-            player.client_acts(seen.at.event).contains(&ClientAct::Answered(completion.clone()))
+            player.clients().acts(seen.at.event).contains(&ClientAct::Answered(completion.clone()))
         }
-        Observed::Finding(_) => player.findings().contains(&(seen.at.event, seen.text.clone())),
+        Observed::Finding(_) => {
+            player.words().findings().contains(&(seen.at.event, seen.text.clone()))
+        }
     };
     has_value && (outline.time, outline.node) == (seen.at.time, Some(seen.node))
 }

@@ -202,7 +202,7 @@ mod thorough {
                     runs::set(&mut off, switch.key, switch.off);
                     let other = runs::finished(&off);
                     let event = highlight.at.event;
-                    if other.refusal(event).as_ref() == Some(refusal)
+                    if other.words().refusal(event).as_ref() == Some(refusal)
                         || other.trace_hash() == player.trace_hash()
                     {
                         wrong.push(format!("{}: {}", runs::link_of(&scenario), highlight.title.en));

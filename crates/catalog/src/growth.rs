@@ -23,7 +23,7 @@ pub fn grown(mut scenario: ValidScenario, sides: &mut [Played], latest: Time) ->
         let mut until = scenario.until;
         for player in sides.iter_mut().map(|side| &mut side.player) {
             while !player.advance(MEMORY_EVENTS_MAX).finished {}
-            if player.is_full() || player.event_count() >= MEMORY_EVENTS_MAX {
+            if player.progress().is_full || player.event_count() >= MEMORY_EVENTS_MAX {
                 return scenario;
             }
             until = settling(&**player).map_or(until, |it| it.next_length.min(latest).max(until));

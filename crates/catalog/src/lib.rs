@@ -535,5 +535,5 @@ fn search_start(scenario: &Scenario) -> Scenario {
 /// Builds the protocol `P` and erases its type, so that the code which uses it is compiled once for
 /// all protocols.
 fn make<P: ProtocolView + Configured>(params: &Params) -> Result<DynProtocol, ParamError> {
-    Ok(DynProtocol::new(P::from_params(params)?).made_from(P::PARAMS, params))
+    Ok(DynProtocol::new(P::from_params(params)?))
 }

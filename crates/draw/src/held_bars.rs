@@ -15,7 +15,7 @@ use crate::spacetime::laid_out::Source;
 pub fn layer(player: &dyn Player, lang: Lang) -> HeldLayer {
     let mut holdings = holdings(player, lang);
     // These bars lack some colours of a ring's nodes, and would give one node two.
-    if !holdings.is_empty() && player.ring(None, Moment::default()).is_some() {
+    if !holdings.is_empty() && player.ring().picture(None, Moment::default()).is_some() {
         holdings.iter_mut().for_each(|held| held.hue = Hue::Ink);
     }
     HeldLayer { bars, holdings: Rc::new(holdings) }

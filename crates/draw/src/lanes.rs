@@ -27,10 +27,10 @@ pub const DRAWING: LaneDrawing = LaneDrawing { overlay, draw, over_rows };
 pub fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
     let mut marks = player.script().and_then(|script| script.marks()).unwrap_or_default();
     marks.notes.retain(|note| note.at.event < at.applied);
-    if player.lanes().is_empty() && marks.is_empty() {
+    if player.clients().lanes().is_empty() && marks.is_empty() {
         return None;
     }
-    let judged = JudgedLanes::new(player.lanes(), player.clients());
+    let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
     let is_broken =
         |promise: &Promise| matches!(judged.at(*promise, at.applied), Status::Broken(_));
     Some(LaneLayer {
@@ -38,7 +38,7 @@ pub fn layer_at(player: &dyn Player, at: Moment) -> Option<LaneLayer> {
         explained: judged.promises().into_iter().find(is_broken),
         judged: Rc::new(judged),
         marks: Rc::new(marks),
-        short_holding: player.short_holding(),
+        short_holding: player.clients().short_holding(),
         shows_order: false,
         bars_max: None,
     })

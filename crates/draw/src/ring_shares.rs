@@ -106,7 +106,7 @@ impl Beliefs {
             // A paused node's view is stale, so it speaks for its side only if all are paused.
             let is_up = |node: &&NodeId| picture.nodes[node.index()].status != Status::Paused;
             let viewer = *nodes.iter().find(is_up).unwrap_or(&nodes[0]);
-            sides.push(Side { nodes, viewer, picture: player.ring(Some(viewer), at)? });
+            sides.push(Side { nodes, viewer, picture: player.ring().picture(Some(viewer), at)? });
         }
         Some(Beliefs { sides })
     }

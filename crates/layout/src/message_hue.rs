@@ -7,7 +7,7 @@ use splitbrain_presentation::player::{ClusterInfo, Hue};
 pub fn hue_of(cluster: &ClusterInfo, kind: u8, term: Option<u32>) -> Hue {
     let Some(kind) = cluster.message_kinds.get(usize::from(kind)) else { return Hue::Ink };
     match term {
-        Some(term) if kind.term_word.is_some() || kind.hue == Hue::Ink => term_hue(term),
+        Some(term) if kind.term.is_some() || kind.hue == Hue::Ink => term_hue(term),
         _ => kind.hue,
     }
 }

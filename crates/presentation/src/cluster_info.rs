@@ -1,11 +1,12 @@
 //! The fixed part of a run: nodes, kinds of messages, rules and properties with their texts.
 
-use splitbrain_base::lang::{Lang, StaticText};
+use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
+use splitbrain_base::localized;
 use splitbrain_sim::params::{ParamSpec, Params};
 use splitbrain_sim::protocol::{NodeId, Property};
 
-use crate::narration::markers;
 use crate::request_form::RequestForm;
+use crate::roles::TermKind;
 
 /// The part of a run that never changes, with its texts.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -27,6 +28,22 @@ pub struct ClusterInfo {
     /// The translations of the labels of state rows.
     pub state_labels: &'static [StaticText],
     pub unit: Unit,
+    /// The time in µs that the protocol needs to detect a crash, if that takes several timeouts. An
+    /// edited run waits at least this long before it counts as settled.
+    pub detection_us: u64,
+    /// Whether the protocol is written in Rust and has a `protocol.toml`.
+    pub is_built_in: bool,
+    /// Whether the text of the first property says which value was chosen.
+    pub chooses_one_value: bool,
+    /// Whether the papers call an entry of the replicated log chosen, and not committed.
+    pub chooses_entries: bool,
+    /// Whether nodes write the data that they begin with to disk when they first start.
+    pub preloads_data: bool,
+    /// Whether a node's clock only tells a restart from the first start. The model checker, in
+    /// which clocks stand still, can then prove a run without restarts.
+    pub reads_clock_only_at_start: bool,
+    /// Whether a quorum is 2f + 1, which only happens to equal a majority of four.
+    pub has_byzantine_quorums: bool,
 }
 
 // With this, `Rc` compares pointers first. Views compare a cluster with itself in every frame.
@@ -44,9 +61,17 @@ impl ClusterInfo {
         rules.filter(|rule| rule.is_off(params.get(&rule.spec)))
     }
 
+    /// The setting whose value in `params` leaves the setting `key` without effect, if any.
+    pub fn mode_without(&self, key: &str, params: &Params) -> Option<&ParamText> {
+        let find = |key: &str| self.params.iter().find(|param| param.spec.key == key);
+        find(key)?.unused_with.iter().find_map(|mode| {
+            find(mode.key).filter(|param| mode.values.contains(&params.get(&param.spec)))
+        })
+    }
+
     /// Whether messages are coloured by their term, as in a replicated log.
     pub fn has_terms(&self) -> bool {
-        self.message_kinds.iter().any(|kind| kind.term_word.is_some())
+        self.message_kinds.iter().any(|kind| kind.term.is_some())
     }
 
     /// The translation of a state row's label, or the label itself if there is none.
@@ -108,8 +133,20 @@ pub struct ClusterNode {
     pub name: String,
     pub role: StaticText,
     pub hue: Hue,
-    /// The position in the picture; both coordinates are from 0 to 1.
-    pub place: (f32, f32),
+    /// Whether the node is a client of the others.
+    pub is_client: bool,
+}
+
+impl ClusterNode {
+    /// A node that is no client.
+    pub fn new(id: NodeId, name: String, role: StaticText, hue: Hue) -> ClusterNode {
+        ClusterNode { id, name, role, hue, is_client: false }
+    }
+
+    pub fn client(id: NodeId, name: String) -> ClusterNode {
+        let role = StaticText::new("client", "客户端");
+        ClusterNode { id, name, role, hue: Hue::Green, is_client: true }
+    }
 }
 
 /// A kind of message: its name in the protocol's own English, its colour and its glyph.
@@ -121,9 +158,9 @@ pub struct MessageKind {
     /// A description of what such a message says; may be empty.
     pub meaning: StaticText,
     pub hue: Hue,
-    /// The protocol's word for a term. If set, messages are coloured by their term instead of
+    /// What the protocol has as its term. If set, messages are coloured by their term instead of
     /// `hue`.
-    pub term_word: Option<&'static StaticText>,
+    pub term: Option<TermKind>,
     pub glyph: Glyph,
     /// Whether such messages are background traffic, such as heartbeats. A story skips periods that
     /// have no other messages.
@@ -133,24 +170,12 @@ pub struct MessageKind {
 impl MessageKind {
     pub const fn new(name: &'static str, hue: Hue, glyph: Glyph) -> MessageKind {
         let meaning = StaticText::new("", "");
-        MessageKind {
-            name,
-            name_zh: "",
-            meaning,
-            hue,
-            term_word: None,
-            glyph,
-            is_background: false,
-        }
+        MessageKind { name, name_zh: "", meaning, hue, term: None, glyph, is_background: false }
     }
 
     /// A kind whose messages have the colour of their term, ballot or view.
-    pub const fn of_term(
-        name: &'static str,
-        word: &'static StaticText,
-        glyph: Glyph,
-    ) -> MessageKind {
-        MessageKind { term_word: Some(word), ..MessageKind::new(name, Hue::Ink, glyph) }
+    pub const fn of_term(name: &'static str, term: TermKind, glyph: Glyph) -> MessageKind {
+        MessageKind { term: Some(term), ..MessageKind::new(name, Hue::Ink, glyph) }
     }
 
     /// The same kind with a Chinese name.
@@ -195,9 +220,19 @@ pub enum Glyph {
 pub struct PropertyText {
     pub property: Property,
     pub text: StaticText,
+    /// What JSON, ITF and the JavaScript API call it. Programs match on this, so it stays the same
+    /// when `text` is reworded.
+    pub id: &'static str,
+    /// Whether a client would notice a violation. An ending prefers such a property.
+    pub is_noticed: bool,
 }
 
 impl PropertyText {
+    /// A property whose id is its English text.
+    pub const fn new(property: Property, text: StaticText) -> PropertyText {
+        PropertyText { property, text, id: text.en, is_noticed: false }
+    }
+
     /// The name that readers see. Programs know the property by [`Property::name`].
     pub fn title(&self, lang: Lang) -> &'static str {
         self.text.name(lang)
@@ -211,38 +246,55 @@ impl PropertyText {
     }
 }
 
-/// A parameter with its texts. `values` are the choices to offer.
+/// A parameter with its texts.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ParamText {
     pub spec: ParamSpec,
     pub title: StaticText,
     pub meaning: StaticText,
-    pub values: Vec<(&'static str, StaticText)>,
+    /// The choices to offer.
+    pub values: &'static [(&'static str, StaticText)],
+    /// The values with which the rule counts as on. The default keeps it even if it is not listed.
+    pub keeps: &'static [&'static str],
+    /// The modes in which it changes no run.
+    pub unused_with: &'static [Mode],
+    /// Whether it is a rule that no invariant needs.
+    pub is_liveness_only: bool,
+    /// Whether it is a rule whose values are alternatives, and so gets a list and not a switch.
+    pub is_list: bool,
+}
+
+/// Some values of a setting.
+#[derive(Debug, PartialEq, Eq)]
+pub struct Mode {
+    pub key: &'static str,
+    pub values: &'static [&'static str],
 }
 
 impl ParamText {
-    /// Whether `value` breaks the rule. Only the default keeps it, and values whose English text
-    /// begins with `on: `.
+    /// Whether `value` breaks the rule.
     pub fn is_off(&self, value: &str) -> bool {
-        let is_marked =
-            self.values.iter().any(|(known, text)| *known == value && markers::keeps_rule(*text));
-        value != self.spec.default && !is_marked
+        value != self.spec.default && !self.keeps.contains(&value)
     }
 
     /// Whether the rule has two values, and so is on or off. Any other rule is told by its value.
     pub fn is_switch(&self) -> bool {
         self.values.len() == 2
     }
-}
 
-/// The UI control for a parameter, which may depend on the values of the other parameters.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum ParamControl {
-    /// A switch if it is a rule, else a field or a list.
-    #[default]
-    Usual,
-    /// A list, although it is a rule: its values are alternatives, not on and off.
-    List,
-    /// No control, because the parameter has no effect.
-    Unused,
+    /// The words for a value in a sentence; `None` if it is not among the choices.
+    pub fn words(&self, value: &str) -> Option<StaticText> {
+        self.values.iter().find(|(known, _)| *known == value).map(|(_, words)| *words)
+    }
+
+    /// The same as the label of a choice, which also says whether the value keeps the rule.
+    pub fn label(&self, value: &str) -> Option<LocalizedText> {
+        const ON: StaticText = StaticText::new("on", "开启");
+        let words = self.words(value)?;
+        Some(if self.keeps.contains(&value) && words != ON {
+            localized!("{}: {}", "{}：{}", ON, words)
+        } else {
+            words.into()
+        })
+    }
 }

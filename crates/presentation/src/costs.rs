@@ -18,8 +18,8 @@ pub enum Attribution<'a, P: Protocol> {
 /// The change that a write makes to a disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Written {
-    /// The record's name in the protocol's own English, for instance `prepare T1`.
-    pub name: String,
+    /// The record's name, for instance `prepare T1`; may be empty.
+    pub name: LocalizedText,
     pub work: Option<String>,
 }
 
@@ -36,6 +36,8 @@ pub struct Lock {
 pub struct Block {
     pub node: NodeId,
     pub work: String,
+    /// The name of that work for readers.
+    pub work_name: String,
     /// The state in which it is blocked, in the protocol's own English.
     pub state: &'static str,
     /// The keys that it has locked.

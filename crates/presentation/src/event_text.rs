@@ -29,7 +29,8 @@ pub(crate) fn summary_with<P: Protocol>(
     lang: Lang,
     words: Words<P>,
 ) -> String {
-    let is_by_link_layer = event.fault.is_none() && run.setup().protocol.reliable_links().is_some();
+    let is_by_link_layer = event.fault.is_none()
+        && run.setup().protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_some();
     match &event.kind {
         EventKind::Lost { id, reason: LossReason::Dropped } if is_by_link_layer => {
             text!(lang, "discard duplicate {}", "丢弃重复的 {}", message(run, *id, words))

@@ -101,7 +101,7 @@ pub fn describe_both(cluster: &ClusterInfo, fault: &Fault) -> LocalizedText {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::player::{ClusterNode, Hue, Unit};
+    use crate::player::{ClusterNode, Hue};
 
     fn cluster() -> ClusterInfo {
         let node = |id: u16, name: &str| ClusterNode {
@@ -109,20 +109,14 @@ mod tests {
             name: name.to_string(),
             role: StaticText::new("acceptor", "接受者"),
             hue: Hue::Blue,
-            place: (0.0, 0.0),
+            is_client: false,
         };
         ClusterInfo {
             nodes: vec![node(0, "P1"), node(1, "A3")],
             links: Vec::new(),
             message_kinds: Vec::new(),
-            params: Vec::new(),
-            properties: Vec::new(),
             protocol: StaticText::new("Paxos", "Paxos"),
-            caveats: Vec::new(),
-            askable: Vec::new(),
-            requests: Vec::new(),
-            state_labels: &[],
-            unit: Unit::Ms,
+            ..ClusterInfo::default()
         }
     }
 

@@ -50,7 +50,7 @@ impl FinalState {
         let picture = player.picture(at);
         let roles = player.roles(at);
         let goal = open_goal(player, at, Lang::En);
-        let lanes = player.lanes().whole(player.clients());
+        let lanes = player.clients().lanes().whole(player.clients().kind());
         let operations = lanes.operations.iter().filter(|it| it.end == OperationEnd::Open);
         let transactions = lanes.transactions.iter().filter(|it| it.end == OperationEnd::Open);
         // A transaction that others have finished stays open if its coordinator has crashed.
@@ -63,7 +63,7 @@ impl FinalState {
         let blocked: Vec<Block> = blocked.filter(is_awake).collect();
         // A commit protocol's goal also waits for nodes that are down, which holds nobody up.
         let is_moot = |verdict: &Verdict| {
-            player.clients() == Clients::Transactors
+            player.clients().kind() == Clients::Transactors
                 && *verdict == Verdict::Impossible
                 && blocked.is_empty()
         };
@@ -74,7 +74,7 @@ impl FinalState {
             operations: operations.copied().collect(),
             coordinators,
             paused_with_requests: activity.paused_with_requests.clone(),
-            has_log: player.logs(at).is_some() && player.signatures(at).is_none(),
+            has_log: player.log().logs(at).is_some() && player.log().signatures(at).is_none(),
             at,
             picture,
             roles,

@@ -138,9 +138,9 @@ pub(crate) struct Recorder {
 pub fn client_history(player: &dyn Player, events_max: u32) -> Vec<ClientEvent> {
     let count = player.event_count().min(events_max);
     let end = end_of(player, count);
-    match player.clients() {
+    match player.clients().kind() {
         Clients::Others => verbatim_history(player, count, end),
-        clients => session_history(&player.lanes().whole(clients), count, end),
+        clients => session_history(&player.clients().lanes().whole(clients), count, end),
     }
 }
 
@@ -155,7 +155,7 @@ pub(crate) fn end_of(player: &dyn Player, count: u32) -> Time {
 fn verbatim_history(player: &dyn Player, events_max: u32, end: Time) -> Vec<ClientEvent> {
     let mut recorder = Recorder::default();
     for index in 0..events_max {
-        let acts = player.client_acts(index);
+        let acts = player.clients().acts(index);
         if acts.is_empty() {
             continue;
         }

@@ -5,7 +5,7 @@
 
 use splitbrain_base::label::Label;
 use splitbrain_base::lang::Lang;
-use splitbrain_sim::protocol::{NodeId, Protocol};
+use splitbrain_sim::protocol::{NodeId, Protocol, StateRows};
 
 use crate::lanes::Holding;
 
@@ -15,17 +15,31 @@ pub enum StatePart<'a, P: Protocol> {
     Disk(NodeId, &'a P::Durable),
     /// One row, with the timer's name.
     Timer(&'a P::Timer),
-    /// One row, with the name of the record that the write adds.
+    /// A write that is not on disk yet.
     Write {
+        me: NodeId,
         before: &'a P::Durable,
         after: &'a P::Durable,
     },
 }
 
+impl<P: Protocol> StatePart<'_, P> {
+    /// The rows as the protocol itself has them, in English.
+    pub fn own_rows(&self, protocol: &P) -> StateRows {
+        match *self {
+            StatePart::Memory(me, state) => protocol.memory(me, state),
+            StatePart::Disk(me, disk) | StatePart::Write { me, after: disk, .. } => {
+                protocol.disk(me, disk)
+            }
+            StatePart::Timer(timer) => vec![("timer", timer.to_string())],
+        }
+    }
+}
+
 /// What the bar of a holding shows if its text does not fit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum ShortHolding {
-    /// What follows the last ` · ` of the text, as [`Holding::text`] promises to users' protocols.
+    /// What follows the last ` · ` of the text, for a script.
     #[default]
     LastField,
     /// Its [`Holding::value`], for a protocol that describes its nodes as data.

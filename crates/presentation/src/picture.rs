@@ -1,12 +1,14 @@
 //! The cluster at one moment: nodes, messages in flight and cuts, and the state of one node.
 
 use std::borrow::Cow;
+use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::costs::LockView;
+use crate::shown::Shown;
 
 /// More messages in flight than this are a crowd: they have no labels, and are drawn together.
 pub const CROWD: usize = 120;
@@ -27,12 +29,8 @@ pub struct Picture {
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeLook {
     pub status: Status,
-    pub ring: Outline,
-    pub badge: Option<NodeBadge>,
-    /// The last event changed the badge.
-    pub badge_fresh: bool,
-    /// The text beside the node, for instance `wants “green”`.
-    pub caption: Option<Caption>,
+    /// What its protocol shows of it, without what a `Description` adds.
+    pub shown: Rc<Shown>,
     /// The remaining fraction of the node's next timer, from 1 to 0.
     pub timer: Option<f32>,
     pub slow: bool,
@@ -43,33 +41,20 @@ pub struct NodeLook {
     pub blocked: Option<Time>,
 }
 
-/// A short label for the most important part of a node's state, for instance its ballot.
-#[derive(Clone, Debug, PartialEq)]
-pub struct NodeBadge {
-    pub text: LocalizedText,
-    /// The tooltip that spells out the text; empty if the text needs none.
-    pub meaning: LocalizedText,
-    /// The CSS class of its colour, if it has one of its own.
-    pub colour: Option<&'static str>,
-    /// The other node that this one has voted for in the term that the badge shows.
-    pub voted_for: Option<NodeId>,
-}
-
-impl NodeBadge {
-    pub fn new(text: LocalizedText) -> NodeBadge {
-        NodeBadge::explained(text, LocalizedText::default())
+impl NodeLook {
+    /// A node of a run that is not simulated here, which has at most a line of text.
+    pub fn plain(status: Status, detail: Option<LocalizedText>) -> NodeLook {
+        let shown = Rc::new(Shown { detail, ..Shown::default() });
+        NodeLook {
+            status,
+            shown,
+            timer: None,
+            slow: false,
+            clock_off: false,
+            locks: Vec::new(),
+            blocked: None,
+        }
     }
-
-    pub fn explained(text: LocalizedText, meaning: LocalizedText) -> NodeBadge {
-        NodeBadge { text, meaning, colour: None, voted_for: None }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Caption {
-    pub text: LocalizedText,
-    /// Shown on a background, for a value that the node holds.
-    pub chip: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,15 +71,6 @@ impl Status {
     pub(crate) fn is_running(self) -> bool {
         matches!(self, Status::Up | Status::Writing)
     }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Outline {
-    Plain,
-    /// A double line, for a leader.
-    Double,
-    /// A dashed line, for a candidate.
-    Dashed,
 }
 
 /// A message in flight, or one that was lost a moment ago.
@@ -192,12 +168,4 @@ impl Fact {
             _ => &self.value,
         }
     }
-}
-
-/// The appearance of a node in the picture.
-#[derive(Clone, Debug, PartialEq)]
-pub struct NodeAppearance {
-    pub ring: Outline,
-    pub badge: Option<NodeBadge>,
-    pub caption: Option<Caption>,
 }

@@ -7,7 +7,6 @@
 
 use std::any::Any;
 use std::ops::Range;
-use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 pub use splitbrain_base::lang::LocalizedText;
@@ -15,47 +14,27 @@ use splitbrain_scenario::writer_names::WriterNames;
 pub use splitbrain_sim::event::{EventCategory, LossReason};
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
-use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 
 use crate::byzantine::Byzantine;
 use crate::checks::Check;
 pub use crate::cluster_info::{
-    ClusterInfo, ClusterNode, Glyph, Hue, MessageKind, ParamControl, ParamText, PropertyText, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, MessageKind, ParamText, PropertyText, Unit,
 };
-use crate::costs::Costs;
-use crate::description::{Description, adapter};
+use crate::description::Description;
 use crate::ending::Ending;
 pub use crate::event_view::{EventOutline, EventView, MessageEnd, MessageView};
-use crate::facts::Facts;
 use crate::groups::{Group, groups_with_twins};
-use crate::history::ClientAct;
-use crate::identity::{EventIdentity, fingerprint};
-use crate::lanes::{At, Clients, Lanes};
-use crate::ledger::Ledger;
-use crate::logs::signatures::Signatures;
-use crate::logs::{LogMessage, Logs, Origin};
+use crate::identity::EventIdentity;
 use crate::membership::BeliefChange;
-use crate::notation::ShortHolding;
 use crate::picture::SentMessage;
-pub use crate::picture::{
-    Caption, Fact, InFlightMessage, NodeBadge, NodeLook, NodeView, Outline, Picture, Status,
-};
+pub use crate::picture::{Fact, InFlightMessage, NodeLook, NodeView, Picture, Status};
 pub use crate::property_view::{FaultOutcome, PropertyView, Verdict, ViolationView};
-use crate::refusal::Refusal;
-use crate::remark::Remark;
-use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Comparing, KeyPath, RingPicture, RingTransfer};
-use crate::ring_details::RingDetails;
-use crate::ring_report::{Report, ToldRequest};
 use crate::roles::{MessageClass, NodeRole, Quorum, RoleSpan, unnamed_role};
+use crate::run_views::{ClientRun, LogRun, RingRun, RunWords, SimulatedRun, StripeRun};
 use crate::script::run::ScriptRun;
-use crate::settling::Activity;
 use crate::shown::{ShownMessage, Tint};
-use crate::stripe::Stripe;
-use crate::table::Table;
-use crate::timeline::{EventDetails, LaneState};
-use crate::unavailable_keys::UnavailableKeys;
+use crate::timeline::EventDetails;
 pub use crate::window::{Band, BandKind, Cone, Mark, Window};
 
 /// A run that can be simulated further and queried at any moment, whatever its protocol. Queries
@@ -68,15 +47,6 @@ pub trait Player: Any {
     fn progress(&self) -> Progress;
     /// Extends the run to a later end time. The events simulated so far are kept.
     fn lengthen(&mut self, _until: Time) {}
-    /// Returns whether the simulator ended the run early because the run reached a memory limit.
-    fn is_full(&self) -> bool {
-        false
-    }
-    /// Returns when the run last had input, progress and traffic, which is used to decide whether
-    /// it has settled. Returns `None` if the run is not simulated here, such as an imported trace.
-    fn activity(&self) -> Option<Activity> {
-        None
-    }
     /// Returns the static description of the run: its nodes, links, message kinds, parameters and
     /// properties.
     fn cluster(&self) -> &ClusterInfo;
@@ -113,12 +83,6 @@ pub trait Player: Any {
     fn note(&self, _index: u32, _is_last: bool) -> Option<LocalizedText> {
         None
     }
-    /// Returns an event's notes as sentences word them.
-    fn notes_in_words(&self, index: u32) -> Vec<LocalizedText> {
-        let notes = |lang| self.event(index, lang).map(|event| event.notes).unwrap_or_default();
-        let both = notes(Lang::En).into_iter().zip(notes(Lang::Zh));
-        both.map(|(en, zh)| LocalizedText { en, zh }).collect()
-    }
     /// Like [`Player::violations`], but with the names that the pictures have.
     fn violations_in_words(&self, lang: Lang) -> Vec<ViolationView> {
         self.violations(lang)
@@ -127,37 +91,8 @@ pub trait Player: Any {
     fn properties_in_words(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
         self.properties(at, lang)
     }
-    /// Returns the protocol's phrases about an event, such as `steps down`, from which the
-    /// narration builds its sentences.
-    fn remarks(&self, _event: u32) -> Vec<Remark> {
-        Vec::new()
-    }
-    /// Returns what a node rejects, ignores or waits for in an event because of a rule of the
-    /// protocol, with the reason; `None` if the node refuses nothing.
-    fn refusal(&self, _event: u32) -> Option<Refusal> {
-        None
-    }
-    /// Returns what a node does in an event that has no note for it, such as acknowledging a
-    /// decision that it has already applied.
-    fn reaction(&self, _event: u32) -> Option<Remark> {
-        None
-    }
-    /// Returns what the protocol has decided by a moment, such as the outcome of each transaction,
-    /// without a full stop; `None` if the answers to the requests say all.
-    fn outcome_text(&self, _at: Moment) -> Option<LocalizedText> {
-        None
-    }
-    /// Returns the English plural of a remark on an event, for a sentence about several nodes:
-    /// `commit` for `commits`. Returns `None` if the protocol provides no plural.
-    fn plural_of(&self, _event: u32, _remark: &LocalizedText) -> Option<String> {
-        None
-    }
     /// Returns the message with this id; `None` if there is no such message yet.
     fn message(&self, id: u32) -> Option<MessageView>;
-    /// Like [`Player::message`], but its label always names its unit of work.
-    fn exported_message(&self, id: u32) -> Option<MessageView> {
-        self.message(id)
-    }
     /// Returns the sender and the receiver of a message, without formatting the message.
     fn message_ends(&self, id: u32) -> Option<(NodeId, NodeId)> {
         self.message(id).map(|message| (message.name.from, message.name.to))
@@ -173,14 +108,9 @@ pub trait Player: Any {
 
     /// Returns a snapshot of the cluster for drawing: its nodes, messages in flight and cut links.
     fn picture(&self, at: Moment) -> Picture;
-    /// Returns a copy of `picture` with the labels of its messages in Chinese; `None` if the
-    /// messages keep their English names. `picture` must be the picture at the given moment.
-    fn with_chinese_labels(&self, _picture: &Picture, _at: Moment) -> Option<Picture> {
-        None
-    }
     /// Returns the state that is drawn for each node at a moment. All drawings of nodes share it.
     fn describe(&self, at: Moment) -> Description {
-        adapter::describe(self.cluster(), self.picture(at), self.roles(at))
+        Description::of_picture(self.cluster(), &self.picture(at), &self.roles(at))
     }
     /// Returns the label and colour of a message. A Byzantine fault can replace a message in
     /// flight, so this uses the content at the given moment if the message is in flight then, and
@@ -194,11 +124,6 @@ pub trait Player: Any {
             .get(usize::from(message.kind))
             .map(|it| Tint::Fixed(it.hue));
         Some(shown.tinted(message.term.map(Tint::Term).or(of_kind).unwrap_or_default()))
-    }
-    /// Returns the list of the run's client requests, with the outcome of each; `None` if the run
-    /// is not simulated here.
-    fn ledger(&self) -> Option<&Ledger> {
-        None
     }
     /// Returns a node's status, memory, locks and disk at a moment, for the inspector panel.
     fn node(&self, node: NodeId, at: Moment) -> NodeView;
@@ -216,20 +141,10 @@ pub trait Player: Any {
     fn quorums(&self, _at: Moment) -> Vec<Quorum> {
         Vec::new()
     }
-    /// Returns the groups of nodes that can reach each other, such as the sides of a partition.
-    /// `picture` must be the picture at the moment `at`.
-    fn groups(&self, picture: &Picture, at: Moment) -> Vec<Group> {
-        groups_with_twins(picture, &self.roles(at), &self.quorums(at), &self.byzantine(at))
-    }
     /// Returns the nodes that are Byzantine by this moment: those that have a twin (a second copy
     /// with the same identity) or have sent a forged message.
     fn byzantine(&self, _at: Moment) -> Byzantine {
         Byzantine::default()
-    }
-    /// Returns the texts of the forged messages that a Byzantine sender could substitute for a
-    /// message in flight, in the order of their variant numbers.
-    fn lies(&self, _message: u32, _at: Moment) -> Vec<String> {
-        Vec::new()
     }
     /// Returns the purpose of a message, such as data, a vote or a heartbeat.
     fn message_class(&self, _id: u32) -> MessageClass {
@@ -243,109 +158,15 @@ pub trait Player: Any {
     fn hue(&self, tint: &Tint) -> Hue {
         tint.hue()
     }
-    /// Returns the part of a node's state that the sequence diagram shows on the node's lane, after
-    /// the first `applied` events.
-    fn lane_state(&self, _node: NodeId, _applied: u32, _lang: Lang) -> LaneState {
-        LaneState::ROLE_ALONE
-    }
     /// Returns what the sequence diagram needs to know about an event beyond [`Player::outline`],
     /// such as its notes and the name of the timer that fires.
     fn event_details(&self, event: u32) -> EventDetails {
         EventDetails { notes: Vec::from_iter(self.note(event, false)), ..EventDetails::default() }
     }
-    /// Returns the hash ring as the node `viewer` sees it; `None` if the protocol has no ring.
-    /// Without a viewer, the protocol chooses one. An unchanged ring is returned as the same
-    /// pointer.
-    fn ring(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Rc<RingPicture>> {
-        None
-    }
-    /// Returns the data for drawing the hash ring that [`Player::ring`] lacks, such as the dots of
-    /// keys and the members before the latest membership change.
-    fn ring_details(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<RingDetails> {
-        None
-    }
-    /// Whether the run is one of a hash ring.
-    fn has_ring(&self) -> bool {
-        // A script has none, and asking would replay it.
-        self.script().is_none() && self.ring(None, Moment::default()).is_some()
-    }
-    /// Returns the keys of the hash ring that no running node stores; `None` if there are none.
-    fn unavailable_keys(&self, _at: Moment) -> Option<UnavailableKeys> {
-        None
-    }
-    /// Returns the facts about the hash ring that have become true in an event. Their remarks are
-    /// among [`Player::remarks`].
-    fn reports(&self, _event: u32) -> Vec<Report> {
-        Vec::new()
-    }
-    /// Returns the words for the request of an event, if its form would misdescribe it.
-    fn told_request(&self, _event: u32) -> Option<ToldRequest> {
-        None
-    }
-    /// Returns the key ranges of the hash ring that messages in flight are moving between nodes.
-    fn transfers(&self, _at: Moment) -> Vec<RingTransfer> {
-        Vec::new()
-    }
-    /// Returns the steps of a key's lookup on the hash ring, from the key's name to its replicas;
-    /// `None` if the protocol has no ring.
-    fn ring_key(&self, _name: &str, _viewer: Option<NodeId>, _at: Moment) -> Option<KeyPath> {
-        None
-    }
-    /// Starts an incremental comparison of how all key placement algorithms would handle the latest
-    /// membership change of the hash ring.
-    fn comparison(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Box<dyn Comparing>> {
-        None
-    }
-    /// Returns each server's replicated log at a moment; `None` if the protocol has no such log.
-    fn logs(&self, _at: Moment) -> Option<Logs> {
-        None
-    }
-    /// Returns the signatures that replicas have collected for unsettled log entries; `None` if the
-    /// protocol's servers don't count signatures.
-    fn signatures(&self, _at: Moment) -> Option<Signatures> {
-        None
-    }
-    /// Returns the event that committed the log entry at this index, and who submitted the entry.
-    fn commitment(&self, _index: u32) -> Option<(At, Origin)> {
-        None
-    }
-    /// Classifies a message of a log replication protocol: a client's request, a response, a
-    /// redirect, or a message between servers with its term. Returns `None` if there is no such
-    /// message yet.
-    fn log_message(&self, _id: u32) -> Option<LogMessage> {
-        None
-    }
     /// Returns every change so far in what one node believes about another (alive, suspect or
     /// dead), in order; `None` if the protocol's nodes keep no such beliefs.
     fn belief_changes(&self) -> Option<&[BeliefChange]> {
         None
-    }
-    /// Returns whether the nodes are disks that store a stripe (the shards of one encoded value),
-    /// whose bits can be drawn.
-    fn has_stripe(&self) -> bool {
-        false
-    }
-    /// Returns the contents at a moment of the table that a script declares; `None` without one.
-    fn table(&self, _at: Moment) -> Option<Table> {
-        None
-    }
-    /// Returns the bits that each disk stores at a moment; `None` if the protocol stores no stripe.
-    fn stripe(&self, _at: Moment) -> Option<Stripe> {
-        None
-    }
-    /// For secret sharing, returns the secrets that are consistent with the shares on `disks`, in
-    /// ascending order.
-    fn possible_secrets(&self, _disks: &[NodeId], _at: Moment) -> Vec<u8> {
-        Vec::new()
-    }
-    /// Returns what the run has cost up to a moment, such as messages, disk writes and lock time.
-    fn costs(&self, _at: Moment) -> Costs {
-        Costs::default()
-    }
-    /// Returns the wait-for edges at a moment: pairs of a blocked node and the one node that it is
-    /// waiting for.
-    fn awaited(&self, _at: Moment) -> Vec<(NodeId, NodeId)> {
-        Vec::new()
     }
     /// Returns the verdict on each safety and liveness property at a moment.
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView>;
@@ -354,24 +175,16 @@ pub trait Player: Any {
     fn checks(&self, properties: &[PropertyView], _at: Moment) -> Vec<Check> {
         properties.iter().map(|property| Check::of_verdict(property.verdict)).collect()
     }
-    /// Returns the kind of UI control with which the parameter `key` is edited.
-    fn param_control(&self, _key: &str) -> ParamControl {
-        ParamControl::Usual
-    }
     /// Returns the data of the space-time diagram for a range of time, with at most `marks_max`
-    /// messages and at most `marks_max` events.
-    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window;
-    /// Like [`Player::window`], with only the messages and events that the filters keep. The others
-    /// do not count towards `marks_max`. An implementation may ignore the filters.
+    /// messages and at most `marks_max` events. Those that the filters drop do not count. An
+    /// implementation may ignore the filters.
     fn filtered_window(
         &self,
-        (from, to): (Time, Time),
+        times: (Time, Time),
         marks_max: usize,
-        _keeps_message: &dyn Fn(u32) -> bool,
-        _keeps_event: &dyn Fn(u32) -> bool,
-    ) -> Window {
-        self.window(from, to, marks_max)
-    }
+        keeps_message: &dyn Fn(u32) -> bool,
+        keeps_event: &dyn Fn(u32) -> bool,
+    ) -> Window;
     /// Returns the id of the message that an event delivers, loses or alters, and the ids of the
     /// messages that the event sends. This needs no replay.
     fn event_messages(&self, _event: u32) -> (Option<u32>, Range<u32>) {
@@ -385,100 +198,14 @@ pub trait Player: Any {
     /// Returns the first violation of each property in the simulated part of the run.
     fn violations(&self, lang: Lang) -> Vec<ViolationView>;
 
-    /// Returns the variables that a script's property reads when it is violated, each with its
-    /// node.
-    fn variables_read(&self, _violation: &ViolationView) -> Vec<(NodeId, &'static str)> {
-        Vec::new()
-    }
-
     /// For a counterexample imported from another model checker, returns the violated property and
     /// the loop in which the counterexample ends, if it has one. Returns `None` for other runs.
     fn ending(&self) -> Option<Ending> {
         None
     }
 
-    /// Returns what the protocol's global observer has concluded so far, such as that a value was
-    /// chosen, each with the index of its event.
-    fn findings(&self) -> Vec<(u32, LocalizedText)> {
-        Vec::new()
-    }
-
-    /// Like [`Player::findings`], with a hash in place of each text, for comparing two runs.
-    fn finding_identities(&self) -> Vec<(u32, u64)> {
-        self.findings().iter().map(|(event, text)| (*event, fingerprint(&text.en))).collect()
-    }
-
-    /// Returns the client request that a node receives in an event, as the scenario writes it.
-    fn request_word(&self, _event: u32) -> Option<RequestText> {
-        None
-    }
-
-    /// Returns the kind of clients that the protocol has, which determines the consistency models
-    /// that are checked.
-    fn clients(&self) -> Clients {
-        Clients::Others
-    }
-
-    /// Returns the protocol's replication scheme, if clients read and write its data.
-    fn manner(&self) -> Option<ReplicationScheme> {
-        None
-    }
-
-    /// Returns what the space-time diagram draws on the nodes' lanes besides events: the operations
-    /// of clients, and the values, locks and terms that nodes hold or believe they hold.
-    fn lanes(&self) -> &Lanes {
-        static NOTHING: Lanes = Lanes::NOTHING;
-        &NOTHING
-    }
-
-    /// Returns the queries that are specific to scripts; `None` unless the protocol is a script.
-    fn script(&self) -> Option<&dyn ScriptRun> {
-        None
-    }
-    /// Returns the metadata from the protocol's `protocol.toml`; `None` if it has no such file.
-    fn facts(&self) -> Option<&'static Facts> {
-        None
-    }
-    /// Returns how to shorten the label of a bar that shows a node's value, lock or term in the
-    /// space-time diagram, when the full label does not fit.
-    fn short_holding(&self) -> ShortHolding {
-        ShortHolding::default()
-    }
     /// Translates the names of disk records into Chinese, in a window that this player returned.
     fn translate_records(&self, _window: &mut Window) {}
-    /// Returns the responses that a node sends to clients in an event, and whether the event forces
-    /// a write to disk.
-    fn responses_and_write(&self, _event: u32) -> (Vec<String>, bool) {
-        (Vec::new(), false)
-    }
-
-    /// Returns what an event adds to the client history: requests, responses, refused requests and
-    /// crashes that leave requests unanswered.
-    fn client_acts(&self, _event: u32) -> Vec<ClientAct> {
-        Vec::new()
-    }
-
-    /// Returns the `Debug` text of a node's memory and of its disk, for typed exports such as ITF
-    /// (the Informal Trace Format).
-    fn debug_state(&self, _node: NodeId, _at: Moment) -> [String; 2] {
-        Default::default()
-    }
-    /// Returns the `Debug` text of a message.
-    fn debug_message(&self, _id: u32) -> String {
-        String::new()
-    }
-
-    /// Returns the pieces of a script's source code that were executed in an event, in order; empty
-    /// if the protocol is not a script.
-    fn ran(&self, _event: u32) -> Vec<RanPart> {
-        Vec::new()
-    }
-
-    /// Returns the number of interpreter steps that a script has taken so far, both to simulate and
-    /// to answer queries; 0 if the protocol is not a script.
-    fn steps_taken(&self) -> u64 {
-        0
-    }
 
     /// Returns the hash of all events simulated so far.
     fn trace_hash(&self) -> u64;
@@ -490,15 +217,65 @@ pub trait Player: Any {
     }
     /// Returns the run's events as text, for golden files and the command `run`.
     fn timeline(&self) -> String;
+
+    /// The hash ring of a run.
+    fn ring(&self) -> &dyn RingRun {
+        &()
+    }
+    /// The replicated log of a run.
+    fn log(&self) -> &dyn LogRun {
+        &()
+    }
+    /// The bits that the disks of a run store.
+    fn disks(&self) -> &dyn StripeRun {
+        &()
+    }
+    /// The clients of a run: their requests, and what has become of them.
+    fn clients(&self) -> &dyn ClientRun {
+        &()
+    }
+    /// What a protocol says about its run, from which the narration builds its sentences.
+    fn words(&self) -> &dyn RunWords {
+        &()
+    }
+    /// What only a run that is simulated here can tell.
+    fn simulation(&self) -> &dyn SimulatedRun {
+        &()
+    }
+    /// Returns the queries that are specific to scripts; `None` unless the protocol is a script.
+    fn script(&self) -> Option<&dyn ScriptRun> {
+        None
+    }
 }
 
-/// A piece of a script's source code that was executed in an event.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RanPart {
-    /// The part's byte range in the source, with an exclusive end.
-    pub range: (u32, u32),
-    /// The value of a condition, or the new value of a variable.
-    pub value: Option<String>,
+impl dyn Player {
+    /// Returns [`Player::filtered_window`] with all messages and events.
+    pub fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
+        self.filtered_window((from, to), marks_max, &|_| true, &|_| true)
+    }
+
+    /// Returns the groups of nodes that can reach each other, such as the sides of a partition.
+    /// `picture` must be the picture at the moment `at`.
+    pub fn groups(&self, picture: &Picture, at: Moment) -> Vec<Group> {
+        let mut groups =
+            groups_with_twins(picture, &self.roles(at), &self.quorums(at), &self.byzantine(at));
+        if self.cluster().has_byzantine_quorums {
+            groups.iter_mut().for_each(|group| group.is_majority = false);
+        }
+        groups
+    }
+
+    /// Whether the run is one of a hash ring.
+    pub fn has_ring(&self) -> bool {
+        // A script has none, and asking would replay it.
+        self.script().is_none() && self.ring().picture(None, Moment::default()).is_some()
+    }
+
+    /// Returns the number of interpreter steps that a script has taken so far, both to simulate and
+    /// to answer queries; 0 if the protocol is not a script.
+    pub fn steps_taken(&self) -> u64 {
+        self.script().map_or(0, |script| script.steps_taken())
+    }
 }
 
 /// How far a run has been simulated.
@@ -510,6 +287,8 @@ pub struct Progress {
     pub finished: bool,
     /// Whether no further event can happen before the end of the scenario.
     pub quiet: bool,
+    /// Whether the simulator ended the run early, because the run reached a memory limit.
+    pub is_full: bool,
 }
 
 /// A position of the playhead: the number of events that have happened, and the time. Several

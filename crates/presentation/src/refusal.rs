@@ -5,11 +5,13 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 
 use crate::cluster_info::ClusterInfo;
+use crate::naming::Naming;
 use crate::remark::Remark;
 
 /// What a protocol's view is shown of an event, to recognize a refusal or a reaction in it.
 pub struct NodeStep<'a, P: Protocol> {
     pub node: NodeId,
+    pub naming: Naming,
     /// One of the event's notes; `None` if it has none.
     pub note: Option<&'a P::Note>,
     pub received: Option<&'a P::Message>,

@@ -19,6 +19,9 @@ pub struct Remark {
     pub kind: RemarkKind,
     /// Without a full stop. For a note or a response it follows the node's name: `steps down`.
     pub text: LocalizedText,
+    /// The English text for several nodes, such as `commit`. Without it, an answer says “R1
+    /// commits, and so does R2”.
+    pub plural: Option<String>,
     /// A sentence that explains it, without a full stop. It may be empty.
     pub why: LocalizedText,
     /// The text is a whole sentence, as that of a finding is.
@@ -50,7 +53,7 @@ pub enum RemarkKind {
 impl RemarkKind {
     /// A remark of this kind.
     pub fn says(self, text: LocalizedText) -> Remark {
-        Remark { kind: self, text, why: LocalizedText::default(), is_sentence: false }
+        Remark { kind: self, text, plural: None, why: LocalizedText::default(), is_sentence: false }
     }
 }
 

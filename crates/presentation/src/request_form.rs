@@ -2,18 +2,19 @@
 //! protocol lists its forms in its `view`.
 
 use splitbrain_base::lang::{Lang, LocalizedText, Piece, StaticText, pieces};
+use splitbrain_base::text;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
 use crate::cluster_info::ClusterInfo;
-use crate::names;
 
 /// A kind of request, with templates for its sentence and for its text in a scenario.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestForm {
-    /// What the client asks of a node. Fields are in braces, by their numbers; `{verb}` is
-    /// [`RequestForm::verb`]. An input that no client sends is a whole sentence about `{node}`. It
-    /// begins with `{node}` if it stands for a timer, and otherwise names the operator.
+    pub requester: Requester,
+    /// What a client asks a node to do, such as `propose {0}`. Fields are in braces, by their
+    /// numbers; `{verb}` is [`RequestForm::verb`]. An input that no client sends is a whole
+    /// sentence about `{node}`. The [plain](RequestForm::plain) form has none.
     pub sentence: StaticText,
     /// The word by which people choose among the forms of a protocol.
     pub verb: StaticText,
@@ -39,6 +40,8 @@ pub enum Entry {
     Word,
     /// A whole number from 1 on.
     Number,
+    /// The same as an amount of money, whose sign is in the form's sentence.
+    Dollars,
     /// One of these texts, each with its display name. No two fields of a request may take the same
     /// choice.
     Choice(Vec<(String, LocalizedText)>),
@@ -48,7 +51,8 @@ impl RequestForm {
     /// The form of a request that no other form fits: its text is the only field.
     pub fn plain() -> RequestForm {
         RequestForm {
-            sentence: StaticText::new("for {0}", "{0}"),
+            requester: Requester::Client,
+            sentence: StaticText::default(),
             verb: StaticText::default(),
             text: "{0}",
             fields: vec![RequestField {
@@ -57,6 +61,21 @@ impl RequestForm {
             }],
             hint: StaticText::default(),
             offers: Vec::new(),
+        }
+    }
+
+    /// Whether the request is just a word, which the protocol does not describe.
+    pub fn is_plain(&self) -> bool {
+        self.sentence.en.is_empty()
+    }
+
+    /// The sentence as it follows “a client asks P1”, or the whole one if no client asks.
+    pub fn template(&self, lang: Lang) -> String {
+        let sentence = self.sentence.get(lang);
+        match self.requester {
+            _ if self.is_plain() => text!(lang, "for {{0}}", "{{0}}"),
+            Requester::Client | Requester::Node => text!(lang, "to {sentence}", "{sentence}"),
+            Requester::Operator | Requester::Timer => sentence.to_string(),
         }
     }
 
@@ -96,7 +115,7 @@ impl Entry {
     fn length_in(&self, text: &str) -> Option<usize> {
         let length = match self {
             Entry::Word => text.len(),
-            Entry::Number => {
+            Entry::Number | Entry::Dollars => {
                 text.len() - text.trim_start_matches(|c: char| c.is_ascii_digit()).len()
             }
             Entry::Choice(choices) => {
@@ -117,7 +136,13 @@ pub fn read(forms: &[RequestForm], request: RequestText) -> (RequestForm, Vec<St
 /// What a client asks of a node, in words: `for “blue”`.
 pub fn sentence(forms: &[RequestForm], request: RequestText, lang: Lang) -> String {
     let (form, entries) = read(forms, request);
-    filled(&form, &entries, StaticText::new("the node", "该节点").get(lang), lang)
+    filled(
+        &form.template(lang),
+        &form,
+        &entries,
+        StaticText::new("the node", "该节点").get(lang),
+        lang,
+    )
 }
 
 /// Where an input of the simulator comes from, in the protocol's terms.
@@ -132,16 +157,10 @@ pub enum Requester {
     Timer,
 }
 
-/// The origin of a form's requests. [`RequestForm`] is released and can't gain a field for it, so
-/// the place of `{node}` in its [template](RequestForm::sentence) says it.
+/// The origin of a form's requests to this node.
 pub fn requester(cluster: &ClusterInfo, node: NodeId, form: &RequestForm) -> Requester {
-    let is_client = cluster.nodes.get(node.index()).is_some_and(|node| names::is_client(node.role));
-    match form.sentence.en.find("{node}") {
-        Some(0) => Requester::Timer,
-        Some(_) => Requester::Operator,
-        None if is_client => Requester::Node,
-        None => Requester::Client,
-    }
+    let is_client = cluster.nodes.get(node.index()).is_some_and(|node| node.is_client);
+    if is_client && form.requester == Requester::Client { Requester::Node } else { form.requester }
 }
 
 impl Requester {
@@ -172,7 +191,9 @@ pub(crate) fn told_by(
     let (form, entries) = read(forms, request);
     let name = cluster.nodes.get(node.index()).map_or("", |node| &node.name);
     let frame = requester(cluster, node, &form).frame().get(lang);
-    frame.replace("{node}", name).replace("{what}", &filled(&form, &entries, name, lang))
+    frame
+        .replace("{node}", name)
+        .replace("{what}", &filled(&form.template(lang), &form, &entries, name, lang))
 }
 
 /// The most letters of a request that [`briefly`] tells whole.
@@ -182,16 +203,14 @@ const BRIEF_LETTERS_MAX: usize = 20;
 /// one about its node, has only its verb, and its only field or its only number.
 pub(crate) fn briefly(forms: &[RequestForm], request: RequestText, lang: Lang) -> (String, bool) {
     let (form, entries) = read(forms, request);
-    let words = filled(&form, &entries, "", lang);
-    let words = words.strip_prefix("to ").unwrap_or(&words).trim();
-    if words.chars().count() <= BRIEF_LETTERS_MAX && !form.sentence.en.contains("{node}") {
-        return (words.to_string(), true);
+    let words = filled(form.sentence.get(lang), &form, &entries, "", lang);
+    if form.requester == Requester::Client && words.trim().chars().count() <= BRIEF_LETTERS_MAX {
+        return (words.trim().to_string(), true);
     }
     match form.verb.get(lang) {
         "" => (StaticText::new("request", "请求").get(lang).to_string(), false),
         verb if entries.len() == 1 => {
-            let object = RequestForm { sentence: StaticText::same("{0}"), ..form.clone() };
-            (format!("{verb} {}", filled(&object, &entries, "", lang)), false)
+            (format!("{verb} {}", filled("{0}", &form, &entries, "", lang)), false)
         }
         verb => match only_number(&form, &entries) {
             Some(number) => (format!("{verb} {number}"), false),
@@ -200,28 +219,38 @@ pub(crate) fn briefly(forms: &[RequestForm], request: RequestText, lang: Lang) -
     }
 }
 
-/// The entry of a form's only number, with the dollar sign that its sentence puts before it.
+/// The entry of a form's only number.
 fn only_number(form: &RequestForm, entries: &[String]) -> Option<String> {
-    let mut numbers = (0..form.fields.len()).filter(|at| form.fields[*at].entry == Entry::Number);
-    let (Some(index), None) = (numbers.next(), numbers.next()) else { return None };
-    let sign = if form.sentence.en.contains(&format!("${{{index}}}")) { "$" } else { "" };
-    Some(format!("{sign}{}", entries.get(index)?))
+    let mut numbers =
+        form.fields.iter().zip(entries).filter_map(|(field, entry)| match field.entry {
+            Entry::Number => Some(entry.clone()),
+            Entry::Dollars => Some(format!("${entry}")),
+            Entry::Word | Entry::Choice(_) => None,
+        });
+    let (Some(number), None) = (numbers.next(), numbers.next()) else { return None };
+    Some(number)
 }
 
-fn filled(form: &RequestForm, entries: &[String], node: &str, lang: Lang) -> String {
+fn filled(
+    template: &str,
+    form: &RequestForm,
+    entries: &[String],
+    node: &str,
+    lang: Lang,
+) -> String {
     let entry = |index: usize| -> Option<String> {
         let entry = entries.get(index)?;
         let field = form.fields.get(index)?;
         Some(match &field.entry {
             Entry::Word => format!("“{entry}”"),
-            Entry::Number => entry.clone(),
+            Entry::Number | Entry::Dollars => entry.clone(),
             Entry::Choice(choices) => {
                 let choice = choices.iter().find(|(text, _)| text == entry);
                 choice.map_or(entry.as_str(), |(_, name)| name.get(lang)).to_string()
             }
         })
     };
-    let parts = pieces(form.sentence.get(lang)).map(|piece| match piece {
+    let parts = pieces(template).map(|piece| match piece {
         Piece::Text(text) => text.to_string(),
         Piece::Field("node") => node.to_string(),
         Piece::Field(field) => {

@@ -101,16 +101,6 @@ pub struct RingChange {
     pub flows: Vec<(NodeId, NodeId, u64)>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RingTransfer {
-    pub from: NodeId,
-    pub to: NodeId,
-    /// The arc of the keys, clockwise: from (excluded), to (included).
-    pub arc: (u32, u32),
-    pub keys: u32,
-    pub message: u32,
-}
-
 /// The path of a key from its name to its replicas.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyPath {

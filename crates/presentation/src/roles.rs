@@ -15,16 +15,36 @@ pub struct NodeRole {
     pub name: StaticText,
     /// The term that the node is in, or that a candidate seeks.
     pub term: Option<RoleTerm>,
+    pub kind: RoleKind,
+}
+
+/// The roles that pictures treat specially, whatever they are called.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoleKind {
+    /// One among equals, so the role says nothing.
+    Peer,
+    /// The node stands for election.
+    Candidate,
+    Other,
 }
 
 impl NodeRole {
+    pub const CANDIDATE: NodeRole = NodeRole {
+        kind: RoleKind::Candidate,
+        ..NodeRole::new(RoleStyle::Candidate, "Candidate", "候选人")
+    };
+
     pub const fn new(style: RoleStyle, en: &'static str, zh: &'static str) -> NodeRole {
-        NodeRole { style, name: StaticText::new(en, zh), term: None }
+        NodeRole::named(style, StaticText::new(en, zh))
+    }
+
+    pub const fn named(style: RoleStyle, name: StaticText) -> NodeRole {
+        NodeRole { style, name, term: None, kind: RoleKind::Other }
     }
 
     /// The same role in a term, view or ballot.
-    pub const fn in_term(self, word: &'static StaticText, number: u32) -> NodeRole {
-        NodeRole { term: Some(RoleTerm { word, number }), ..self }
+    pub const fn in_term(self, kind: TermKind, number: u32) -> NodeRole {
+        NodeRole { term: Some(RoleTerm { kind, number }), ..self }
     }
 
     /// The role with its term, for instance `Leader · term 2`.
@@ -43,7 +63,7 @@ impl NodeRole {
 
 /// The role of a node whose protocol names none.
 pub fn unnamed_role(node: &ClusterNode) -> NodeRole {
-    NodeRole { style: RoleStyle::Member, name: node.role, term: None }
+    NodeRole::named(RoleStyle::Member, node.role)
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,15 +95,36 @@ impl RoleStyle {
 /// A term, view, epoch or ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RoleTerm {
-    /// The protocol's word for it, in lower case.
-    pub word: &'static StaticText,
+    pub kind: TermKind,
     pub number: u32,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TermKind {
+    Term,
+    /// The term that a pre-candidate would enter.
+    Sought,
+    View,
+    /// A round that several nodes can seek, each with a ballot of its own.
+    Ballot,
+}
+
+impl TermKind {
+    /// The papers' word for it, in lower case.
+    pub const fn word(self) -> StaticText {
+        match self {
+            TermKind::Term => StaticText::new("term", "任期"),
+            TermKind::Sought => StaticText::new("seeks term", "争取任期"),
+            TermKind::View => StaticText::new("view", "视图"),
+            TermKind::Ballot => StaticText::new("ballot", "编号"),
+        }
+    }
 }
 
 impl RoleTerm {
     /// For instance `term 2`.
     pub fn label(self, lang: Lang) -> String {
-        format!("{} {}", self.word.get(lang), self.number)
+        format!("{} {}", self.kind.word().get(lang), self.number)
     }
 }
 

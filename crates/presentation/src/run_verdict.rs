@@ -7,7 +7,7 @@ use splitbrain_scenario::text::Expectation;
 use crate::checks::{BYZANTINE_NODE, Check, READS_BYZANTINE_STATE, TOO_MANY_ORDERS};
 use crate::comparison::Played;
 use crate::player::{Moment, Player, PropertyText, Verdict, ViolationView};
-use crate::property_id::SCRIPT_RUNS;
+use crate::script::view::SCRIPT_RUNS_ID;
 use crate::script::view::{HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED};
 
 /// Why freshness is not checked after a stale read that the protocol allows.
@@ -87,7 +87,7 @@ impl RunVerdict {
             }
             let (gap, why) = match check {
                 Check::Holds => {
-                    self.has_evidence |= player.property_id(view.index) != SCRIPT_RUNS;
+                    self.has_evidence |= player.property_id(view.index) != SCRIPT_RUNS_ID;
                     self.holding.push(property);
                     continue;
                 }

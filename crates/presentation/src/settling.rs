@@ -119,7 +119,7 @@ pub fn settling(player: &dyn Player) -> Option<Settling> {
 
 /// [`settling`], and the final state that it rests on.
 pub(crate) fn settling_with_state(player: &dyn Player) -> Option<(Settling, FinalState)> {
-    let mut activity = player.activity()?;
+    let mut activity = player.simulation().activity()?;
     let now = player.progress().simulated;
     let events = player.event_count();
     let last = FinalState::at_end(player, &activity);

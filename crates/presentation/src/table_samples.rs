@@ -29,7 +29,9 @@ impl TableSamples {
         let allowance = Allowance::of(player);
         let times = (self.taken.len() as u64..).map(|nth| Time(nth * step_us));
         for time in times.take_while(|time| *time <= now && allowance.is_left()) {
-            let table = player.table(Moment { applied: player.events_until(time), time });
+            let table = player.script().and_then(|script| {
+                script.table(Moment { applied: player.events_until(time), time })
+            });
             let cells = table.iter().flat_map(Table::plotted).flat_map(|row| row.numbers);
             self.taken.push(cells.map(|(_, number)| number).collect());
         }

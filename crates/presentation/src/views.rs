@@ -17,7 +17,7 @@
 //!
 //! Every method has a default, and `()` implements each trait with these defaults.
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_judge::session::Session;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::protocol::{NodeId, Property, Protocol};
@@ -33,6 +33,7 @@ use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::measures::Measure;
 use crate::membership::Belief;
+use crate::naming::Naming;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::ring_details::{Bars, RingDetails};
@@ -47,8 +48,22 @@ pub trait CostView<P: Protocol = Self> {
         None
     }
     /// The change that a write makes to a disk; `None` if it doesn't count as a cost.
-    fn written(&self, _before: &P::Durable, _after: &P::Durable) -> Option<Written> {
+    fn written(
+        &self,
+        _before: &P::Durable,
+        _after: &P::Durable,
+        _naming: Naming,
+    ) -> Option<Written> {
         Some(Written::default())
+    }
+    /// The text of a message, if its `Display` text names its work in another way, or has the code
+    /// of a request.
+    fn message_text(&self, _message: &P::Message, _naming: Naming, _lang: Lang) -> Option<String> {
+        None
+    }
+    /// A response as a sentence quotes it.
+    fn response_text(&self, response: &P::Response, _naming: Naming) -> String {
+        response.to_string()
     }
     /// Whether messages between two processes stay on one machine and don't count as costs.
     fn co_located(&self, a: NodeId, b: NodeId) -> bool {
@@ -131,6 +146,11 @@ pub trait LogView<P: Protocol = Self> {
     fn log_message(&self, _message: &P::Message) -> LogMessage {
         LogMessage::Other
     }
+    /// A cheap number that changes whenever the node's `holding` in `ProtocolView` does. Without
+    /// one, that is called after every event.
+    fn holding_stamp(&self, _state: &P::State) -> Option<u64> {
+        None
+    }
 }
 
 /// Describes a hash ring as the node `viewer` sees it. If `viewer` is `None`, the protocol chooses
@@ -203,11 +223,6 @@ pub trait RingView<P: Protocol = Self> {
     /// Whether a message asks for or hands over only arcs without keys, which is nothing to draw.
     fn is_for_no_key(&self, _message: &P::Message) -> bool {
         false
-    }
-    /// The keys that a message moves: arcs of the ring, from (excluded) to (included), each with
-    /// its number of keys.
-    fn carried(&self, _message: &P::Message) -> Vec<((u32, u32), u32)> {
-        Vec::new()
     }
 }
 

@@ -41,8 +41,10 @@ impl Side<'_> {
     }
 
     fn can_be_row(&self) -> bool {
-        let has_clients = self.player.clients() == Clients::Nodes;
-        self.scenario.is_some() && has_clients && !self.player.lanes().operations.is_empty()
+        let has_clients = self.player.clients().kind() == Clients::Nodes;
+        self.scenario.is_some()
+            && has_clients
+            && !self.player.clients().lanes().operations.is_empty()
     }
 }
 
@@ -190,7 +192,8 @@ impl<'a> Playing<'a> {
         let first = &self.sides[0];
         // A script has no ring, and asking would replay it.
         let has_ring = |side: &Side| {
-            side.player.script().is_none() && side.player.ring(None, Moment::default()).is_some()
+            side.player.script().is_none()
+                && side.player.ring().picture(None, Moment::default()).is_some()
         };
         let of = match self.view() {
             "spacetime" | "table" => FigureKind::Spacetime,
@@ -242,7 +245,8 @@ impl<'a> Playing<'a> {
 
     fn drawn_sides(&self) -> Vec<drawn::Side<'a>> {
         let settings: Vec<Setting> = self.sides.iter().filter_map(Side::setting).collect();
-        let manners: Vec<_> = self.sides.iter().map(|side| side.player.manner()).collect();
+        let manners: Vec<_> =
+            self.sides.iter().map(|side| side.player.clients().replication_scheme()).collect();
         let sides = self.sides.iter().zip(&manners).map(|(side, manner)| {
             let title = side.setting().map(|own| side_title(own, &settings, self.lang));
             let title = title.unwrap_or_default();

@@ -40,9 +40,9 @@ pub fn row_name(manner: Option<ReplicationScheme>, title: &SideTitle, lang: Lang
 
 /// The row of a finished run; `None` if it has no operations.
 pub(crate) fn row(player: &dyn Player, side: &Scenario) -> Option<Row> {
-    let first = player.lanes().operations.first()?;
+    let first = player.clients().lanes().operations.first()?;
     let lanes = SideRow::new(player, prices(&in_peace(side, first.client)));
-    let judged = JudgedLanes::new(player.lanes(), player.clients());
+    let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
     Some(Row { lanes: Rc::new(lanes), judged: Rc::new(judged) })
 }
 

@@ -110,8 +110,8 @@ impl Still<'_> {
             Some(View::Run(kind)) => kind,
             _ if options.display.view == "spacetime" => FigureKind::Spacetime,
             _ if options.display.view == "topology" => FigureKind::Cluster,
-            _ if player.ring(None, self.at).is_some() => FigureKind::Ring,
-            _ if player.has_stripe() => FigureKind::Cluster,
+            _ if player.ring().picture(None, self.at).is_some() => FigureKind::Ring,
+            _ if player.disks().has_stripe() => FigureKind::Cluster,
             _ => FigureKind::Spacetime,
         }
     }

@@ -3,7 +3,6 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::{text, words};
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::narration::markers::unmarked;
 use splitbrain_presentation::player::{ClusterInfo, ParamText, Player};
 use splitbrain_scenario::scenario::Scenario;
 
@@ -22,9 +21,8 @@ words! {
 pub type Setting<'a> = (&'a Scenario, &'a ClusterInfo);
 
 pub fn value_words(lang: Lang, param: &ParamText, value: &str) -> String {
-    let known = param.values.iter().find(|(other, _)| *other == value);
-    match (known, value) {
-        (Some((_, words)), _) => words.get(lang).to_string(),
+    match (param.label(value), value) {
+        (Some(words), _) => words.get(lang).to_string(),
         (None, "majority") => VALUE_MAJORITY.get(lang).to_string(),
         (None, "all") => VALUE_ALL.get(lang).to_string(),
         (None, other) => other.to_string(),
@@ -42,11 +40,7 @@ pub fn rule_sentence(title: &str, value: Option<&str>, is_on: bool, lang: Lang) 
 
 /// The words of a rule's value in a sentence, without the prefix of a value that keeps the rule.
 pub fn rule_value(lang: Lang, rule: &ParamText, value: &str) -> String {
-    let known = rule.values.iter().find(|(other, _)| *other == value);
-    known.map_or_else(
-        || value_words(lang, rule, value),
-        |(_, words)| unmarked(*words, lang).to_string(),
-    )
+    rule.words(value).map_or_else(|| value_words(lang, rule, value), |words| words.get(lang).into())
 }
 
 /// A parameter with its value: `Servers: 5`. A value with a colon of its own is in parentheses.

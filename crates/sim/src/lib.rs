@@ -18,6 +18,8 @@ pub mod protocol;
 pub mod recording;
 pub mod request_text;
 pub mod scheduler;
+#[doc(hidden)]
+pub mod script_hooks;
 pub mod signed;
 #[doc(hidden)]
 pub mod sort;

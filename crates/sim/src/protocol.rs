@@ -2,15 +2,14 @@
 //! messages, timers and requests. A reaction does no I/O: it returns effects, such as sending a
 //! message, setting a timer or writing to disk, and the simulator carries them out.
 
-use std::any::Any;
 use std::fmt::{self, Debug, Display};
 use std::hash::Hash;
 
-use crate::assumptions::{Assumptions, ReliableLinks, SearchBounds};
-use crate::fixed_choices::FixedChoices;
+use crate::assumptions::Assumptions;
 pub use crate::node_id::NodeId;
 use crate::params::{ParamError, ParamSpec, Params};
 use crate::request_text::RequestText;
+use crate::script_hooks::ScriptHooks;
 use crate::time::Span;
 use crate::world_view::WorldView;
 
@@ -72,43 +71,6 @@ pub trait Protocol: StateValue {
     fn assumptions(&self) -> Assumptions {
         Assumptions::default()
     }
-    /// Returns the kind of reliable links that the protocol runs on, if any. Such links retransmit
-    /// lost messages and remove duplicates.
-    #[doc(hidden)]
-    fn reliable_links(&self) -> Option<ReliableLinks> {
-        None
-    }
-    /// Returns whether a node's messages to itself stay in its memory: the network neither loses
-    /// nor duplicates them, and a crash discards them.
-    #[doc(hidden)]
-    fn has_local_messages(&self) -> bool {
-        false
-    }
-    /// Returns whether a timer drives periodic work, such as heartbeats. Of the lost messages that
-    /// such a timer has sent, a reliable link retransmits only the latest.
-    #[doc(hidden)]
-    fn is_background_timer(&self, _me: NodeId, _timer: &Self::Timer) -> bool {
-        false
-    }
-    /// Whether the scheduler gets the implementation of reliable links from `link_layer` instead of
-    /// creating it. The web page sets this, to keep that code out of its first download.
-    #[doc(hidden)]
-    const SUPPLIES_LINK_LAYER: bool = false;
-    /// Returns a boxed `LinkLayer<Self>` for the scheduler, if the protocol sets
-    /// `SUPPLIES_LINK_LAYER` and has reliable links.
-    #[doc(hidden)]
-    fn link_layer(&self) -> Option<Box<dyn Any>> {
-        None
-    }
-    /// Returns the protocol's own bounds for model checking, if it states any.
-    fn search_bounds(&self) -> Option<SearchBounds> {
-        None
-    }
-    /// Returns whether the current state fails a state constraint. The model checker checks the
-    /// properties in such a state, but does not explore its successors.
-    fn is_pruned(&self, _seen: &Self::Observer) -> bool {
-        false
-    }
     /// Returns the liveness timeout in µs. A run counts as stalled if its goal stays possible but
     /// unreached for longer than this.
     fn stall_timeout_us(&self) -> u64;
@@ -128,13 +90,6 @@ pub trait Protocol: StateValue {
         Vec::new()
     }
 
-    /// Returns a node's state with its observer-only data cleared, or `None` if it has none. That
-    /// is data which a reaction leaves for [`Protocol::observe`] to read once. The model checker
-    /// treats a message that does nothing but clear it as ignored by its receiver.
-    fn without_observed(&self, _state: &Self::State) -> Option<Self::State> {
-        None
-    }
-
     /// Returns a node's initial volatile state, given what is on its disk. It is called at the
     /// first start and at every restart after a crash.
     fn on_start(&self, me: NodeId, disk: &Self::Durable, fx: &mut Effects<Self>) -> Self::State;
@@ -143,35 +98,6 @@ pub trait Protocol: StateValue {
     /// counter, to model a fresh id from another source, such as a clock or a UUID.
     fn replacement_disk(&self, _me: NodeId, _lost: &Self::Durable) -> Self::Durable {
         Self::Durable::default()
-    }
-    /// Returns the disk's contents after a forced write of `record` over `on_disk`, for a protocol
-    /// that forces only a part of its record. The rest then follows as a lazy write, which a crash
-    /// may lose. `None` means that the whole record is forced.
-    fn forced_part(
-        &self,
-        _me: NodeId,
-        _on_disk: &Self::Durable,
-        _record: &Self::Durable,
-    ) -> Option<Self::Durable> {
-        None
-    }
-    /// Returns a node's volatile state once its forced write has completed, or `None` if completing
-    /// the write does not change it.
-    #[doc(hidden)]
-    fn state_after_write(&self, _me: NodeId, _state: &Self::State) -> Option<Self::State> {
-        None
-    }
-    /// Returns the disk's contents after the node crashes in `state`, or `None` if `disk` stays as
-    /// it is. A reliable link uses this to log the message being handled, so that the restarted
-    /// node finds it.
-    #[doc(hidden)]
-    fn disk_after_crash(
-        &self,
-        _me: NodeId,
-        _state: &Self::State,
-        _disk: &Self::Durable,
-    ) -> Option<Self::Durable> {
-        None
     }
     /// Reacts to a message from the node `from`.
     fn on_message(
@@ -208,16 +134,6 @@ pub trait Protocol: StateValue {
         _fx: &mut Effects<Self>,
     ) {
     }
-    /// Returns the value of [`FixedChoices::PARAM`], if the protocol has that parameter.
-    fn fixed_choices(&self) -> Option<&FixedChoices> {
-        None
-    }
-    /// Returns a copy of the protocol with [`FixedChoices::PARAM`] set to `choices`, or `None` if
-    /// it lacks that parameter. In that case a counterexample is replayed by searching for a seed
-    /// that draws the same choices.
-    fn with_fixed_choices(&self, _choices: &FixedChoices) -> Option<Self> {
-        None
-    }
 
     /// Returns the messages that a Byzantine `from` might send in place of this one, for
     /// [`Fault::Lie`](crate::Fault::Lie). Links refer to them by position, so keep their order.
@@ -236,12 +152,6 @@ pub trait Protocol: StateValue {
     /// liveness.
     fn checked_with_byzantine_nodes(&self) -> Vec<Property> {
         Vec::new()
-    }
-    /// Returns whether the observer has been unable to check a property at some point so far, for
-    /// instance because it needed a Byzantine node's state. The model checker then doesn't claim
-    /// that the property holds. To ask about the goal, pass any liveness property.
-    fn has_skipped(&self, _seen: &Self::Observer, _property: Property) -> bool {
-        false
     }
 
     /// Returns the number of places, such as bits or log entries, that
@@ -276,30 +186,11 @@ pub trait Protocol: StateValue {
     );
     /// Returns the status of the liveness goal.
     fn goal(&self, seen: &Self::Observer, world: &dyn WorldView<Self>) -> Goal;
-    /// Returns whether a goal that must eventually stay true is false now, or `None` if the
-    /// protocol has no such goal. In a timed run, the observer also reports each time that the goal
-    /// turns false, with [`GOAL_LOST`].
-    #[doc(hidden)]
-    fn misses_lasting_goal(&self, _seen: &Self::Observer) -> Option<bool> {
-        None
-    }
-    /// Describes, for display, the history variables that the observer keeps for a protocol written
-    /// as a script.
-    #[doc(hidden)]
-    fn remembered(&self, _seen: &Self::Observer) -> StateRows {
-        Vec::new()
-    }
 
-    /// Returns the number of interpreter steps taken so far by a protocol written as a script, so
-    /// that its work can be limited. Protocols written in Rust keep the default, `None`.
-    fn steps_taken(&self) -> Option<u64> {
+    /// Returns `None` unless the protocol is written in Splitbrain's script language.
+    #[doc(hidden)]
+    fn hooks(&self) -> Option<&dyn ScriptHooks<Self>> {
         None
-    }
-    /// Returns the size of a script's state, disk record, message, note or other data, counted in
-    /// script values, so that its memory can be limited. Protocols written in Rust keep the
-    /// default, 0.
-    fn values_in(&self, _part: &dyn Any) -> u32 {
-        0
     }
 }
 

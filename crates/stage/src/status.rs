@@ -6,9 +6,8 @@ use splitbrain_layout::byzantine_line::byzantine_line;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::description::DescribedNode;
 use splitbrain_presentation::ledger::Fate;
-use splitbrain_presentation::names;
 use splitbrain_presentation::player::{ClusterInfo, NodeLook, Status};
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::roles::{NodeRole, RoleKind, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::label::{Phrase, Style};
@@ -64,8 +63,7 @@ pub fn phrases(
 fn title(role: NodeRole, node: &DescribedNode, lang: Lang) -> String {
     match &node.status {
         Some(status) => status.get(lang).to_string(),
-        // Among equals, the role says nothing.
-        None if role.name == names::MEMBER => String::new(),
+        None if role.kind == RoleKind::Peer => String::new(),
         None => role_name(role, char::to_ascii_uppercase, lang),
     }
 }

@@ -1,11 +1,12 @@
 //! Looks up the names in a step: nodes, roles and messages.
 
+use splitbrain_base::lang::Lang;
 use splitbrain_base::localized;
 use splitbrain_presentation::cluster_info::ClusterInfo;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::leader::{leader, term_led};
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
-use splitbrain_presentation::reader_view::Naming;
 use splitbrain_scenario::text::{Diagnostic, FINAL_MARKS, Word, as_sentence, words};
 use splitbrain_scenario::validate::ScenarioError;
 use splitbrain_scenario::writer_names::WriterNames;
@@ -200,16 +201,15 @@ impl<'a> MessagePattern<'a> {
             MessagePattern::Kind(kind) => is_kind(kind),
             MessagePattern::Label(name, kind) => {
                 let begins = |label: &str| begins_with(label, name.text);
-                let is_drawn_so = |naming| {
-                    protocol
-                        .reader_view(naming)
-                        .is_some_and(|it| begins(&it.message_label(message)))
-                };
+                let is_drawn_so =
+                    |naming| begins(&protocol.show_message(message, naming).label(Lang::En));
+                let exported =
+                    || protocol.cost_view().message_text(message, Naming::ForPrograms, Lang::En);
                 kind.is_none_or(is_kind)
                     && (begins(&message.to_string())
-                        || begins(&protocol.message_label(message))
                         || is_drawn_so(Naming::WithId)
-                        || is_drawn_so(Naming::WithoutId))
+                        || is_drawn_so(Naming::WithoutId)
+                        || exported().is_some_and(|label| begins(&label)))
             }
         }
     }

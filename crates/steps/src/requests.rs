@@ -67,7 +67,7 @@ impl<'a> Requests<'a> {
         let entries = form.fields.iter().map(|field| match &field.entry {
             Entry::Choice(choices) => choices.last().map(|it| it.0.clone()).unwrap_or_default(),
             Entry::Word => "a".to_string(),
-            Entry::Number => "12".to_string(),
+            Entry::Number | Entry::Dollars => "12".to_string(),
         });
         let offers = form.offers.iter().filter_map(|offer| RequestText::new(offer));
         offers.chain(form.write(&Vec::from_iter(entries))).find(|word| self.takes(node, *word))
@@ -84,7 +84,7 @@ impl<'a> Requests<'a> {
         for (index, field) in form.fields.iter().enumerate() {
             let values = match &field.entry {
                 Entry::Word => continue,
-                Entry::Number => {
+                Entry::Number | Entry::Dollars => {
                     let Some(max) = self.greatest(node, form, index) else { continue };
                     localized!("a whole number from 1 to {max}", "1 到 {max} 的整数")
                 }
@@ -169,7 +169,7 @@ impl<'a> Requests<'a> {
             Entry::Choice(choices) => {
                 choices.iter().find(|it| it.0 == entries[index]).map(|(_, name)| &name.en)
             }
-            Entry::Word | Entry::Number => entries.get(index),
+            Entry::Word | Entry::Number | Entry::Dollars => entries.get(index),
         };
         let phrase = self.phrase(form);
         let parts = pieces(&phrase).map(|piece| match piece {
@@ -287,7 +287,9 @@ fn read_entry(entry: &Entry, given: &[&str]) -> Option<(String, usize)> {
     let first = *given.first()?;
     match entry {
         Entry::Word => Some((first.to_string(), 1)),
-        Entry::Number => Some((first.trim_start_matches('$').parse::<u64>().ok()?.to_string(), 1)),
+        Entry::Number | Entry::Dollars => {
+            Some((first.trim_start_matches('$').parse::<u64>().ok()?.to_string(), 1))
+        }
         Entry::Choice(choices) => {
             let named = choices.iter().find_map(|(text, name)| {
                 let name = name.en.to_ascii_lowercase();

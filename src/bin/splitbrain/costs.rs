@@ -10,7 +10,7 @@ use splitbrain::sim::time::Time;
 /// The costs of the whole run.
 pub fn of(player: &dyn Player) -> Costs {
     let time = player.progress().simulated;
-    player.costs(Moment { applied: player.event_count(), time })
+    player.simulation().costs(Moment { applied: player.event_count(), time })
 }
 
 /// Prints one line for the totals and one for each unit of work.

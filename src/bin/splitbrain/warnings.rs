@@ -1,17 +1,17 @@
 //! The warnings about something that the user typed, and that does not count.
 
-use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::catalog;
+use splitbrain::catalog::own_scripts;
 use splitbrain::lang::LocalizedText;
+use splitbrain::presentation::cluster_info::ClusterInfo;
 use splitbrain::presentation::comparison::Played;
-use splitbrain::presentation::facts::Facts;
 use splitbrain::presentation::model_check::details::Caution;
-use splitbrain::presentation::player::ParamControl;
 use splitbrain::presentation::protocol_view::ProtocolView;
 use splitbrain::presentation::scripted;
 use splitbrain::scenario::constants::key;
-use splitbrain::scenario::registry;
 use splitbrain::scenario::scenario::Scenario;
 use splitbrain::script::constants::constants;
+use splitbrain::sim::Params;
 
 use crate::constants::Constants;
 use crate::output::note;
@@ -58,17 +58,18 @@ pub fn of_pairs(pairs: &str, scenario: &Scenario, set: &Constants) -> Vec<Cautio
 
 /// The warnings about settings that are changed, although they have no effect in this mode.
 pub fn unused_settings(scenario: &Scenario) -> Vec<Caution> {
-    let facts = catalog::setup_of(scenario).ok().and_then(|setup| setup.protocol.facts());
-    unused_among(facts, scenario).into_iter().map(|(_, warning)| warning).collect()
+    let Ok(setup) = catalog::setup_of(scenario) else { return Vec::new() };
+    let unused = unused_among(&setup.protocol.cluster(), &scenario.params);
+    unused.into_iter().map(|(_, warning)| warning).collect()
 }
 
-fn unused_among(facts: Option<&Facts>, scenario: &Scenario) -> Vec<(&'static str, Caution)> {
-    let (Some(facts), Some(info)) = (facts, registry::find(PROTOCOLS, scenario.protocol)) else {
-        return Vec::new();
-    };
-    let values = scenario.params.values(info.specs);
-    let unused = scenario.params.changed().filter_map(|(key, _)| facts.why_unused(key, values));
-    unused.map(|it| (it.key, warning("unused-setting", it.warning(values).en))).collect()
+fn unused_among(cluster: &ClusterInfo, params: &Params) -> Vec<(&'static str, Caution)> {
+    let unused = params.changed().filter_map(|(key, _)| {
+        let mode = &cluster.mode_without(key, params)?.spec;
+        let text = format!("\"{key}\" has no effect with {}={}", mode.key, params.get(mode));
+        Some((key, warning("unused-setting", text)))
+    });
+    unused.collect()
 }
 
 /// The warnings about faults and requests after the end of these runs.
@@ -83,12 +84,12 @@ pub fn late_inputs(sides: &[Played]) -> Vec<Caution> {
 /// The warnings about settings that none of these runs uses.
 pub fn unused_by_all(sides: &[Played]) -> Vec<Caution> {
     let uses = |side: &Played, key: &str| {
-        side.player.param_control(key) != ParamControl::Unused
+        side.player.cluster().mode_without(key, &side.part.scenario.params).is_none()
             && side.part.scenario.params.changed().any(|(changed, _)| changed == key)
     };
     let mut warnings = Vec::new();
     for side in sides {
-        for (key, warning) in unused_among(side.player.facts(), &side.part.scenario) {
+        for (key, warning) in unused_among(side.player.cluster(), &side.part.scenario.params) {
             if !sides.iter().any(|side| uses(side, key)) && !warnings.contains(&warning) {
                 warnings.push(warning);
             }

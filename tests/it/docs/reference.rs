@@ -6,7 +6,6 @@ use std::fmt::Write;
 
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
 use splitbrain::lang::{Lang, StaticText};
-use splitbrain::presentation::facts::Unused;
 use splitbrain::presentation::player::{ClusterInfo, ParamText};
 use splitbrain::presentation::request_form::{Entry, RequestForm, sentence};
 use splitbrain::scenario::constants;
@@ -140,12 +139,11 @@ fn protocol(
 
     let [key, setting, values] = HEAD.map(|text| text.get(lang));
     let head = format!("| {key} | {setting} | {values} |\n| --- | --- | --- |\n");
-    let unused = player.facts().map_or(&[][..], |facts| facts.unused);
     let (rules, setup): (Vec<_>, Vec<_>) = cluster.params.iter().partition(|it| it.spec.is_rule);
     for (title, name, head, rows) in [
         (PROPERTIES, "properties", "", properties(cluster, lang)),
-        (RULES, "rules", head.as_str(), settings(&rules, unused, lang)),
-        (SETUP, "setup", head.as_str(), settings(&setup, unused, lang)),
+        (RULES, "rules", head.as_str(), settings(&rules, lang)),
+        (SETUP, "setup", head.as_str(), settings(&setup, lang)),
     ] {
         if !rows.is_empty() {
             section(out, title, name);
@@ -216,7 +214,7 @@ fn requests(out: &mut String, forms: &[RequestForm], lang: Lang) {
     for form in forms {
         let entries = form.fields.iter().enumerate().map(|(index, field)| match &field.entry {
             Entry::Word => String::from("blue"),
-            Entry::Number => (index + 1).to_string(),
+            Entry::Number | Entry::Dollars => (index + 1).to_string(),
             Entry::Choice(choices) => choices[index.min(choices.len() - 1)].0.clone(),
         });
         let offered = form.offers.first().and_then(|offer| RequestText::new(offer));
@@ -227,7 +225,7 @@ fn requests(out: &mut String, forms: &[RequestForm], lang: Lang) {
 }
 
 /// A rule is described by its title and by what each value does. Other settings need their meaning.
-fn settings(params: &[&ParamText], unused: &[Unused], lang: Lang) -> Vec<Row> {
+fn settings(params: &[&ParamText], lang: Lang) -> Vec<Row> {
     let mut rows = Vec::new();
     for param in params {
         let mut setting = param.title.get(lang).to_string();
@@ -236,9 +234,9 @@ fn settings(params: &[&ParamText], unused: &[Unused], lang: Lang) -> Vec<Row> {
         }
         let values = values_of(param, lang);
         let key = param.spec.key;
-        let modes = unused.iter().filter(|it| it.key == key);
+        let modes = param.unused_with.iter();
         let mut modes =
-            Vec::from_iter(modes.map(|it| format!("`{}={}`", it.mode, it.values.join("/"))))
+            Vec::from_iter(modes.map(|it| format!("`{}={}`", it.key, it.values.join("/"))))
                 .join(", ");
         if !modes.is_empty() {
             modes.insert_str(0, NO_EFFECT.get(lang));
@@ -257,8 +255,10 @@ fn values_of(param: &ParamText, lang: Lang) -> String {
         Lang::Zh => format!("**{default}**；{from} 到 {to}"),
     };
     let named = |name: &str| {
-        let words = param.values.iter().find(|(value, _)| *value == name);
-        let words = words.map(|(_, words)| words.get(lang)).filter(|words| *words != name);
+        let words = param
+            .label(name)
+            .map(|words| words.get(lang).to_string())
+            .filter(|words| *words != name);
         let code = if name == default { format!("**`{name}`**") } else { format!("`{name}`") };
         words.map_or(code.clone(), |words| format!("{code} {words}"))
     };

@@ -118,7 +118,7 @@ fn nothing_is_checked_with_a_byzantine_client() {
     let player = finished(&open(&format!("raft?{WORKLOAD}&f=100y0-3")));
     let checks = player.checks(&player.properties(end(&*player), Lang::En), end(&*player));
     assert!(checks.iter().all(|check| *check == NOT_CHECKED), "{checks:?}");
-    assert!(player.lanes().is_empty());
+    assert!(player.clients().lanes().is_empty());
 }
 
 #[test]
@@ -161,7 +161,7 @@ mod thorough {
                 assert_eq!(player.cluster().original_of(twin.id), Some(node), "{}", info.id);
                 assert_eq!(player.picture(Moment::default()).nodes.len(), count);
                 assert_eq!(player.picture(at).nodes.len(), count + 1);
-                assert_eq!(player.costs(at).nodes.len(), count + 1);
+                assert_eq!(player.simulation().costs(at).nodes.len(), count + 1);
                 assert_eq!(
                     player.node(twin.id, Moment::default()).status_text.en,
                     "not created yet"

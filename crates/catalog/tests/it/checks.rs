@@ -73,7 +73,7 @@ fn progress_needs_a_client_that_was_served() {
 #[test]
 fn a_stall_stays_a_violation_after_the_repair_that_ends_it() {
     let player = finished(&open("paxos?q1=all&until=3000&q=5-0-blue&f=0c4.1000r4"));
-    assert!(player.findings().iter().any(|(_, found)| found.en.contains("is chosen")));
+    assert!(player.words().findings().iter().any(|(_, found)| found.en.contains("is chosen")));
     let [stall] = &player.violations(Lang::En)[..] else { panic!("one stall") };
     let is_violated = |time: Time| {
         checks(&*player, player.events_until(time), time).contains(&("Progress", Check::Violated))
@@ -117,7 +117,7 @@ fn evidence_counts_from_its_event_on() {
         (0..player.event_count())
             .find(|applied| checks(&*player, *applied, Time::ZERO).contains(&(name, Check::Holds)))
     };
-    let findings = player.findings();
+    let findings = player.words().findings();
     assert_eq!(first("Agreement"), Some(findings[0].0 + 1));
     assert_eq!(first("Integrity"), Some(findings[1].0 + 1));
 }

@@ -164,7 +164,7 @@ fn a_rejection_fills_no_socket() {
 fn the_ledger_gives_each_request_its_fate() {
     let fates = |link: &str| {
         let player = finished(&open(link));
-        let requests = player.ledger().unwrap().requests.iter();
+        let requests = player.clients().ledger().unwrap().requests.iter();
         requests.map(|request| request.fate(player.event_count())).collect::<Vec<Fate>>()
     };
     assert_eq!(fates("commit?f=26c0"), [Fate::Dropped]);
@@ -252,7 +252,7 @@ mod thorough {
                     texts.push_str(verb.en);
                 }
             }
-            for chip in player.lane_state(id, event + 1, Lang::En).values {
+            for chip in player.simulation().lane_state(id, event + 1, Lang::En).values {
                 let words = chip.text.to_lowercase().replace(['(', ')'], " ");
                 let is_shown = words.split(' ').all(|word| texts.contains(word));
                 assert!(is_shown, "{case}: the chip {chip:?} is not in {texts}");

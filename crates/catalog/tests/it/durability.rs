@@ -91,7 +91,7 @@ fn has_double_error(scenario: &Scenario, flips_per_run: u64, scrubs: u64, seed: 
     }
     let player = runs::finished(&scenario);
     (1..=scrubs).map(|nth| Time(run_us * nth / scrubs)).any(|time| {
-        let stripe = player.stripe(Moment { applied: player.events_until(time), time });
+        let stripe = player.disks().stripe(Moment { applied: player.events_until(time), time });
         stripe.expect("a stripe").shards[0].bits.iter().filter(|bit| bit.is_flipped).count() > 1
     })
 }

@@ -113,7 +113,11 @@ pub fn shown(player: &dyn Player, seed: u64) -> String {
         let time = event.as_ref().map_or(Time::ZERO, |event| event.time);
         let at = Moment { applied, time };
         text += &format!("{event:?}{:?}{:?}", player.picture(at), player.properties(at, Lang::En));
-        text += &format!("{:?}{:?}", player.costs(at), player.window(time, time + 50_000, 1_000));
+        text += &format!(
+            "{:?}{:?}",
+            player.simulation().costs(at),
+            player.window(time, time + 50_000, 1_000)
+        );
         text += &format!("{:?}", player.roles(at));
         for node in &player.cluster().nodes {
             text += &format!("{:?}", player.node(node.id, at));

@@ -8,7 +8,7 @@ use splitbrain_presentation::lanes::{Clients, OperationEnd};
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::narration::ending::Ending;
 use splitbrain_presentation::player::{
-    EventCategory, Moment, NodeLook, Outline, Picture, Player, Status, Verdict,
+    EventCategory, Moment, NodeLook, Picture, Player, Status, Verdict,
 };
 use splitbrain_presentation::request_form::offer;
 use splitbrain_presentation::settling::{EndState, settling};
@@ -76,7 +76,7 @@ fn goals_hold(player: &dyn Player, at: Moment) -> bool {
 
 /// Whether the goals hold, and the number of answers that clients have got.
 fn results(player: &dyn Player) -> (bool, usize) {
-    let operations = player.lanes().operations.iter();
+    let operations = player.clients().lanes().operations.iter();
     (goals_hold(player, end_of(player)), operations.filter_map(|one| one.answered()).count())
 }
 
@@ -103,7 +103,7 @@ fn awake_groups(player: &dyn Player, picture: &Picture) -> Vec<Group> {
 fn goes_on(player: &dyn Player, picture: &Picture) -> bool {
     let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max();
     let groups = awake_groups(player, picture);
-    let served = player.lanes().operations.iter().filter(|one| {
+    let served = player.clients().lanes().operations.iter().filter(|one| {
         Some(one.asked.event) > last_fault && matches!(one.end, OperationEnd::Answered(_))
     });
     let clients: Vec<NodeId> = served.map(|one| one.client).collect();
@@ -117,7 +117,7 @@ fn has_request(player: &dyn Player) -> bool {
     let events = || (0..player.event_count()).filter_map(|event| player.outline(event));
     let asked = events().filter(|event| event.kind == EventCategory::Request).count();
     let is_paused = |node: &NodeLook| node.status == Status::Paused;
-    player.clients() == Clients::Transactors && !results(player).0
+    player.clients().kind() == Clients::Transactors && !results(player).0
         || asked > events().filter(|event| event.answers).count()
         || player.picture(end_of(player)).nodes.iter().any(is_paused)
 }
@@ -139,7 +139,7 @@ fn unanswered(player: &dyn Player, client: NodeId) -> usize {
 
 /// Whether `text` begins with the open requests of these clients and those queued behind them.
 fn names_waiting(player: &dyn Player, text: &str, clients: &[&NodeId]) -> bool {
-    let count = match player.clients() {
+    let count = match player.clients().kind() {
         Clients::Nodes => clients.iter().map(|client| unanswered(player, **client)).sum(),
         _ => clients.len(),
     };
@@ -172,22 +172,27 @@ fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'stati
     let running =
         || cluster.nodes.iter().map(|node| node.id).filter(|it| is_running(&picture, *it));
     let says = |parts: &[&str]| parts.iter().any(|part| text.contains(part));
-    let open = player.lanes().operations.iter().filter(|one| one.end == OperationEnd::Open);
+    let open =
+        player.clients().lanes().operations.iter().filter(|one| one.end == OperationEnd::Open);
     let open: Vec<NodeId> = open.map(|one| one.client).collect();
     let waiting: Vec<_> = open.iter().filter(|client| is_running(&picture, **client)).collect();
     let is_waiting_named = names_waiting(player, text, &waiting);
     let blocked: Vec<NodeId> = running().filter(|node| look(*node).blocked.is_some()).collect();
     let is_done = open.is_empty()
-        && (results(player).0 || player.clients() == Clients::Transactors && blocked.is_empty());
+        && (results(player).0
+            || player.clients().kind() == Clients::Transactors && blocked.is_empty());
     let groups = awake_groups(player, &picture);
     let group = |node: &NodeId| groups.iter().find(|it| it.nodes.contains(node)).unwrap();
-    let leads = |node: &NodeId| is_running(&picture, *node) && look(*node).ring == Outline::Double;
+    let roles = player.roles(end);
+    let has_crown = |node: NodeId| {
+        look(node).status != Status::Crashed && roles[node.index()].style.has_crown()
+    };
+    let leads = |node: &NodeId| is_running(&picture, *node) && has_crown(*node);
     let has_leader = running().any(|it| leads(&it) && group(&it).has_quorum == Some(true));
-    let has_crown = |it: &NodeLook| it.status != Status::Crashed && it.ring == Outline::Double;
     let leader = [" is the leader", " is the primary"].map(|role| subjects(player, text, role));
     let leader: Vec<NodeId> = leader.into_iter().flatten().flatten().collect();
     // PBFT replaces its primary only when a request waits.
-    let has_log = player.logs(end).is_some() && player.signatures(end).is_none();
+    let has_log = player.log().logs(end).is_some() && player.log().signatures(end).is_none();
     let is_served = says(&["very request is answered", "o request is waiting"]);
     let is_waiting = !is_done || says(&["still waiting"]);
     let is_chosen = says(&["” is chosen"]) && is_done;
@@ -214,10 +219,14 @@ fn false_claims(player: &dyn Player, text: &str, state: EndState) -> Vec<&'stati
             denies_quorum != has_quorum(player, &picture)
                 || (is_waiting || is_chosen) && !denies_quorum,
         ),
-        ("leader", player.clients() != Clients::Nodes || leader.iter().all(leads)),
+        ("leader", player.clients().kind() != Clients::Nodes || leader.iter().all(leads)),
         ("one leader", !(has_log && is_served) || leader.len() == 1),
         ("no leader", !says(&["Without a leader", "no server leads"]) || !has_leader),
-        ("none leads", !says(&["there is no leader"]) || !picture.nodes.iter().any(has_crown)),
+        (
+            "none leads",
+            !says(&["there is no leader"])
+                || !(0..picture.nodes.len() as u16).map(NodeId).any(has_crown),
+        ),
     ];
     claims.into_iter().filter(|(_, holds)| !holds).map(|(claim, _)| claim).collect()
 }

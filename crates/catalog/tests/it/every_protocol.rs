@@ -51,7 +51,7 @@ pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) ->
     let (mut world, _) = World::new(&config.protocol, requests, FaultBudget::UNLIMITED);
     while simulation.step(config).is_some() {}
     let mut path = simulation.take_actions();
-    if config.protocol.reliable_links().is_some() {
+    if config.protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_some() {
         path = with_drops_before_lost_disks(path);
     }
     for (done, action) in path.iter().enumerate() {
@@ -65,7 +65,7 @@ pub fn assert_included<P: Protocol>(config: &SimulationConfig<P>, case: &str) ->
         world.apply(&config.protocol, action);
     }
     // A reliable link's lost messages and duplicates are no steps of the relation.
-    if config.protocol.reliable_links().is_none() {
+    if config.protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_none() {
         let mut flying: Vec<_> = simulation.flights().map(|(_, flight)| &flight.envelope).collect();
         flying.sort();
         let in_flight =

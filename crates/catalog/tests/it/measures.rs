@@ -35,8 +35,9 @@ fn generated() -> impl Iterator<Item = Scenario> {
 
 fn answers(player: &dyn Player) -> u64 {
     // A history calls a compare-and-swap that finds another value a failure, but it is answered.
-    if player.clients() == Clients::Nodes {
-        return player.lanes().operations.iter().filter_map(|it| it.answered()).count() as u64;
+    if player.clients().kind() == Clients::Nodes {
+        return player.clients().lanes().operations.iter().filter_map(|it| it.answered()).count()
+            as u64;
     }
     let history = client_history(player, u32::MAX).into_iter();
     history.filter(|it| it.kind == ClientEventKind::Ok && !it.is_stored).count() as u64
@@ -166,8 +167,9 @@ mod thorough {
             if row.cutoff.is_some() {
                 continue;
             }
-            let costs =
-                player.costs(Moment { applied: player.event_count(), time: scenario.until });
+            let costs = player
+                .simulation()
+                .costs(Moment { applied: player.event_count(), time: scenario.until });
             assert_eq!(row.get(Messages), Some(costs.sent().into()), "{link}");
             assert_eq!(row.get(Writes), Some(costs.writes_of(|_| true).forced.into()), "{link}");
             if row.has(Leader) {
@@ -235,7 +237,7 @@ mod thorough {
             let scenario = open(&format!("ring?{settings}&until=1500&q=100-4-join"));
             let (row, player) = (whole_row(&scenario), runs::finished(&scenario));
             let end = Moment { applied: player.event_count(), time: scenario.until };
-            let mut table = player.comparison(None, end).expect("a ring");
+            let mut table = player.ring().comparison(None, end).expect("a ring");
             while !table.rows().iter().any(|it| it.current && it.measured.is_some()) && table.work()
             {
             }

@@ -6,6 +6,7 @@ use std::ops::Range;
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog::{self as catalog, own_scripts};
 use splitbrain_layout::Size;
+use splitbrain_presentation::byzantine::Byzantine;
 use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::groups::Group;
 use splitbrain_presentation::history::ClientAct;
@@ -19,7 +20,8 @@ use splitbrain_presentation::narration::repetition::time_of_repetition;
 use splitbrain_presentation::notation::{ShortHolding, split_label};
 use splitbrain_presentation::player::*;
 use splitbrain_presentation::remark::Remark;
-use splitbrain_presentation::roles::NodeRole;
+use splitbrain_presentation::roles::{NodeRole, Quorum};
+use splitbrain_presentation::run_views::{ClientRun, RunWords, SimulatedRun};
 use splitbrain_presentation::settling::Activity;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::fault::MessageName;
@@ -44,33 +46,31 @@ macro_rules! unchanged {
 impl Player for Reworded {
     unchanged! {
         progress() -> Progress;
-        activity() -> Option<Activity>;
         cluster() -> &ClusterInfo;
         event_count() -> u32;
         events_until(time: Time) -> u32;
         outline(index: u32) -> Option<EventOutline>;
         identity(index: u32) -> Option<EventIdentity>;
-        finding_identities() -> Vec<(u32, u64)>;
         message(id: u32) -> Option<MessageView>;
         message_payload(id: u32) -> Option<String>;
         find_message(name: MessageName, at: Moment) -> Option<u32>;
         event_messages(event: u32) -> (Option<u32>, Range<u32>);
-        responses_and_write(event: u32) -> (Vec<String>, bool);
         picture(at: Moment) -> Picture;
         node(node: NodeId, at: Moment) -> NodeView;
         roles(at: Moment) -> Vec<NodeRole>;
-        groups(picture: &Picture, at: Moment) -> Vec<Group>;
-        awaited(at: Moment) -> Vec<(NodeId, NodeId)>;
         cone(event: u32) -> Cone;
         fault_outcomes() -> Vec<FaultOutcome>;
         violations(lang: Lang) -> Vec<ViolationView>;
-        clients() -> Clients;
-        lanes() -> &Lanes;
-        ledger() -> Option<&splitbrain_presentation::ledger::Ledger>;
-        client_acts(event: u32) -> Vec<ClientAct>;
-        request_word(event: u32) -> Option<RequestText>;
+        quorums(at: Moment) -> Vec<Quorum>;
+        byzantine(at: Moment) -> Byzantine;
+        clients() -> &dyn ClientRun;
+        simulation() -> &dyn SimulatedRun;
         trace_hash() -> u64;
         timeline() -> String;
+    }
+
+    fn words(&self) -> &dyn RunWords {
+        self
     }
 
     fn advance(&mut self, events: u32) -> Progress {
@@ -85,16 +85,6 @@ impl Player for Reworded {
         Some(event)
     }
 
-    fn remarks(&self, event: u32) -> Vec<Remark> {
-        let text = || LocalizedText::same(self.1);
-        self.0.remarks(event).into_iter().map(|it| Remark { text: text(), ..it }).collect()
-    }
-
-    fn findings(&self) -> Vec<(u32, LocalizedText)> {
-        let findings = self.0.findings().into_iter();
-        findings.map(|(event, _)| (event, LocalizedText::same(self.1))).collect()
-    }
-
     fn properties(&self, at: Moment, lang: Lang) -> Vec<PropertyView> {
         let mut properties = self.0.properties(at, lang);
         for view in properties.iter_mut().flat_map(|property| &mut property.blocked) {
@@ -104,13 +94,35 @@ impl Player for Reworded {
     }
 
     /// Each note gets words of its own, so that no two are equal.
-    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
-        let mut window = self.0.window(from, to, marks_max);
+    fn filtered_window(
+        &self,
+        times: (Time, Time),
+        marks_max: usize,
+        keeps_message: &dyn Fn(u32) -> bool,
+        keeps_event: &dyn Fn(u32) -> bool,
+    ) -> Window {
+        let mut window = self.0.filtered_window(times, marks_max, keeps_message, keeps_event);
         let labels = window.marks.iter_mut().filter_map(|mark| mark.label.as_mut());
         for (index, label) in labels.enumerate() {
             *label = LocalizedText::same(self.1.repeat(index));
         }
         window
+    }
+}
+
+impl RunWords for Reworded {
+    fn remarks(&self, event: u32) -> Vec<Remark> {
+        let text = || LocalizedText::same(self.1);
+        self.0.words().remarks(event).into_iter().map(|it| Remark { text: text(), ..it }).collect()
+    }
+
+    fn findings(&self) -> Vec<(u32, LocalizedText)> {
+        let findings = self.0.words().findings().into_iter();
+        findings.map(|(event, _)| (event, LocalizedText::same(self.1))).collect()
+    }
+
+    fn finding_identities(&self) -> Vec<(u32, u64)> {
+        self.0.words().finding_identities()
     }
 }
 
@@ -172,23 +184,6 @@ fn a_fault_has_the_same_consequence_however_answers_and_findings_are_worded() {
     }
 }
 
-#[test]
-fn chinese_labels_are_not_made_from_the_english_ones() {
-    let mut compared = 0;
-    for entry in catalog::entries().filter(|entry| ["lock", "register"].contains(&entry.protocol)) {
-        let run = finished(&(entry.make)());
-        for event in 0..run.event_count().min(80) {
-            let at = Moment { applied: event + 1, time: run.outline(event).unwrap().time };
-            let mut picture = run.picture(at);
-            let expected = run.with_chinese_labels(&picture, at);
-            picture.flying.iter_mut().for_each(|message| message.label = "reworded".into());
-            assert_eq!(run.with_chinese_labels(&picture, at), expected, "{}", entry.id);
-            compared += picture.flying.len();
-        }
-    }
-    assert!(compared > 100);
-}
-
 /// The moments after each of the run's first events.
 fn first_moments(run: &dyn Player, count: u32) -> impl Iterator<Item = Moment> {
     let events = 0..run.event_count().min(count);
@@ -220,7 +215,7 @@ fn records_have_their_chinese_names_however_the_english_is_worded() {
 /// The words in the stage's capsules.
 fn drawn(run: &dyn Player, picture: &Picture, at: Moment) -> Vec<String> {
     let cluster = run.cluster();
-    let view = &ClusterView::for_stage(run, picture, at);
+    let view = &ClusterView::new(run, picture, at);
     let plan = Plan::new(picture, view, &run.describe(at), Default::default());
     let stage = &Stage::new(cluster, &plan, Size::new(860.0, 470.0));
     let messages: Vec<_> =
@@ -258,12 +253,12 @@ fn a_label_is_shortened_alike_whatever_separates_its_fields() {
 #[test]
 fn a_holding_is_shortened_alike_however_it_is_worded() {
     let run = finished(&open("lock.fencing"));
-    assert!(!run.lanes().held.is_empty());
-    for span in &run.lanes().held {
+    assert!(!run.clients().lanes().held.is_empty());
+    for span in &run.clients().lanes().held {
         let mut holding = span.holding.clone();
         let expected = ShortHolding::LastField.of(&holding, Lang::En);
         holding.text = LocalizedText::same("token · reworded");
-        assert_eq!(run.short_holding().of(&holding, Lang::En), expected);
+        assert_eq!(run.clients().short_holding().of(&holding, Lang::En), expected);
     }
 }
 
@@ -334,8 +329,8 @@ mod thorough {
                     checked += usize::from(count > 1);
                 }
             }
-            let is_split = run.short_holding() == ShortHolding::LastField;
-            assert!(!is_split || run.lanes().held.is_empty(), "{}", entry.id);
+            let is_split = run.clients().short_holding() == ShortHolding::LastField;
+            assert!(!is_split || run.clients().lanes().held.is_empty(), "{}", entry.id);
         }
         assert!(checked > 1_000);
     }

@@ -80,7 +80,7 @@ fn takeovers(player: &dyn Player) -> Vec<&RoleSpan> {
         let is_new = before.is_some_and(|before| !before.role.style.has_crown());
         // A coordinator has its crown back after a ballot, unless another node has had it since.
         let last = spans[..*index].iter().rfind(|before| before.role.style.has_crown());
-        let is_kept = player.clients() == Clients::Transactors
+        let is_kept = player.clients().kind() == Clients::Transactors
             && last.is_some_and(|last| last.node == span.node);
         span.role.style.has_crown() && is_new && !is_kept && span.role.name.en != "Proposer"
     };

@@ -157,7 +157,7 @@ fn faults_of(story: &Story, sides: &[Played]) -> Vec<String> {
 
 /// What an answer says about chosen values, against what the observers have found.
 fn wrongly_chosen(answer: &str, sides: &[Played]) -> bool {
-    let findings = sides.iter().flat_map(|side| side.player.findings());
+    let findings = sides.iter().flat_map(|side| side.player.words().findings());
     let found: Vec<String> = findings.map(|(_, finding)| finding.en).collect();
     let is_chosen =
         |value: &str| found.iter().any(|one| one.contains(&format!("{value} is chosen")));

@@ -40,15 +40,14 @@ fn counts(text: &str) -> Vec<(String, bool)> {
 fn texts(player: &dyn Player) -> Vec<String> {
     let notes = Highlights::of(player).notes(0, None);
     let mut texts: Vec<String> = notes.into_iter().map(|note| note.text.en).collect();
-    texts.extend(player.findings().into_iter().map(|(_, finding)| finding.en));
+    texts.extend(player.words().findings().into_iter().map(|(_, finding)| finding.en));
     for event in (0..player.event_count()).filter_map(|index| player.event(index, Lang::En)) {
         let at = Moment { applied: event.index + 1, time: event.time };
         if let Some(node) = event.node {
             let state = player.node(node, at);
             texts.extend(state.memory.into_iter().chain(state.disk).map(|row| row.value));
             let look = player.picture(at).nodes.swap_remove(node.index());
-            texts.extend(look.caption.map(|caption| caption.text.en));
-            texts.extend(look.badge.map(|badge| badge.meaning.en));
+            texts.extend(look.shown.summary(Lang::En));
         }
         texts.extend(event.sent.iter().filter_map(|id| player.message_payload(*id)));
         texts.extend(event.details.into_iter().chain(event.notes).chain([event.text]));

@@ -9,7 +9,8 @@ use splitbrain_scenario_testkit::runs::{finished, open};
 fn the_coloured_bars_of_a_topic_have_one_colour_as_pending_cells_do() {
     for sandbox in sandboxes() {
         let run = finished(&open(sandbox.name));
-        let mut colours = Vec::from_iter(run.lanes().held.iter().filter_map(|it| it.holding.value));
+        let mut colours =
+            Vec::from_iter(run.clients().lanes().held.iter().filter_map(|it| it.holding.value));
         colours.dedup();
         assert!(colours.len() <= 1, "{}: {colours:?}", sandbox.name);
     }
@@ -23,7 +24,12 @@ fn an_outcome_is_coloured_in_the_table_only_if_its_bar_is() {
     ] {
         let scenario = open(topic);
         let run = finished(&scenario);
-        let table = run.table(Moment { applied: run.event_count(), time: scenario.until }).unwrap();
+        let table = run
+            .script()
+            .and_then(|script| {
+                script.table(Moment { applied: run.event_count(), time: scenario.until })
+            })
+            .unwrap();
         let outcomes = table.rows.iter().filter_map(|(_, cells)| cells.last());
         assert_eq!(Vec::from_iter(outcomes.map(|Cell(_, tone)| *tone)), expected, "{topic}");
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::facts::Unused;
+use splitbrain_presentation::player::ParamText;
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::{link_of, open, set};
@@ -43,7 +43,7 @@ fn values(spec: &ParamSpec) -> Vec<String> {
 }
 
 /// Every choice is a mode, and so are 0 and the numbers that some declaration names.
-fn modes(info: &ProtocolInfo, declared: &[Unused]) -> Vec<(&'static str, String)> {
+fn modes(info: &ProtocolInfo, params: &[ParamText]) -> Vec<(&'static str, String)> {
     let mut modes = Vec::new();
     for spec in info.specs {
         match spec.kind {
@@ -52,8 +52,8 @@ fn modes(info: &ProtocolInfo, declared: &[Unused]) -> Vec<(&'static str, String)
             _ => modes.extend(values(spec).into_iter().map(|value| (spec.key, value))),
         }
     }
-    for unused in declared {
-        modes.extend(unused.values.iter().map(|value| (unused.mode, value.to_string())));
+    for unused in params.iter().flat_map(|param| param.unused_with) {
+        modes.extend(unused.values.iter().map(|value| (unused.key, value.to_string())));
     }
     modes.sort();
     modes.dedup();
@@ -94,23 +94,26 @@ impl Corpus {
 }
 
 fn wrong_declarations(info: &ProtocolInfo, all: &[Scenario], exempt: &[&str]) -> Vec<String> {
-    let Some(facts) = catalog::open(&(info.plain)()).unwrap().facts() else { return Vec::new() };
+    let params = catalog::open(&(info.plain)()).unwrap().cluster().params.clone();
+    if params.is_empty() {
+        return Vec::new();
+    }
     let (mut corpus, mut wrong) = (Corpus::of(info, all), Vec::new());
     for spec in info.specs {
         let (id, key) = (info.id, spec.key);
         // Runs that change the setting come first, and then the latest witness.
         let mut order = Vec::from_iter(0..corpus.runs.len());
         order.sort_by_key(|index| corpus.runs[*index].params.get(spec) == spec.default);
-        for (mode, value) in modes(info, facts.unused) {
+        for (mode, value) in modes(info, &params) {
             let case = format!("{id} {key} {mode}={value}");
             let names = [&case, &format!("{id} {key} *"), &format!("{id} * {mode}={value}")];
             if mode == key || names.iter().any(|name| exempt.contains(&name.as_str())) {
                 continue;
             }
-            let is_declared = facts
-                .unused
-                .iter()
-                .any(|it| (it.key, it.mode) == (key, mode) && it.values.contains(&&*value));
+            let declared =
+                params.iter().filter(|it| it.spec.key == key).flat_map(|it| it.unused_with);
+            let is_declared =
+                declared.into_iter().any(|it| it.key == mode && it.values.contains(&&*value));
             let mut tried =
                 order.iter().take(if is_declared { RUNS_PER_DECLARATION } else { usize::MAX });
             match tried.position(|index| corpus.changes(*index, spec, (mode, &value))) {

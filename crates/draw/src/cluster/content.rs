@@ -35,7 +35,8 @@ pub struct Content {
 
 impl Content {
     pub fn at(player: &dyn Player, at: Moment, cells: Option<Rc<dyn Cells>>) -> Content {
-        let (mut description, table) = (player.describe(at), player.table(at).map(Rc::new));
+        let (mut description, table) =
+            (player.describe(at), player.script().and_then(|script| script.table(at)).map(Rc::new));
         if let Some(cells) = &cells {
             cells.complete(&mut description);
         }

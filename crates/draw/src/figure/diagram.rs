@@ -11,8 +11,8 @@ use splitbrain_layout::{Point, Size};
 use splitbrain_presentation::diagram::content::{Content, Revealed};
 use splitbrain_presentation::diagram::overview::Overview;
 use splitbrain_presentation::logs::term_hue;
-use splitbrain_presentation::names::TERM;
 use splitbrain_presentation::player::{Hue, Player, Window};
+use splitbrain_presentation::roles::TermKind;
 use splitbrain_presentation::shown::Tint;
 use splitbrain_presentation::writer_names::named_cluster;
 use yew::prelude::*;
@@ -91,7 +91,7 @@ pub fn lay_out(figure: &Figure, lanes: Option<LaneLayer>) -> LaidOut {
 /// because its arrows name it.
 fn colours(player: &dyn Player, window: &Window, lang: Lang) -> Vec<(Hue, String)> {
     let kinds = &player.cluster().message_kinds;
-    let word = kinds.iter().find_map(|kind| kind.term_word).unwrap_or(&TERM).get(lang);
+    let word = kinds.iter().find_map(|kind| kind.term).unwrap_or(TermKind::Term).word().get(lang);
     let mut colours: Vec<(u32, Hue, String)> = Vec::new();
     for message in &window.messages {
         let colour = match (tint(player, message.id), kinds.get(usize::from(message.kind))) {

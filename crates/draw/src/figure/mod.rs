@@ -106,7 +106,7 @@ impl Drawings {
     fn content(&self, player: &dyn Player, at: Moment, lang: Lang) -> Option<Content> {
         let own = if player.cluster().has_terms() {
             (self.logs?)(player, at, lang)
-        } else if player.has_stripe() {
+        } else if player.disks().has_stripe() {
             (self.stripe?)(player, at, lang)
         } else {
             self.shares.and_then(|shares| shares(player, at, lang))
@@ -249,7 +249,7 @@ impl Figure<'_> {
         for scene in &ended {
             scene.keep_in(&mut picture, self.player);
         }
-        let mut view = ClusterView::for_stage(self.player, &picture, self.at);
+        let mut view = ClusterView::new(self.player, &picture, self.at);
         hide_in_view(&mut view, self.hidden);
         let messages = Rc::new(cluster::shown_messages(self.player, &picture, self.at));
         let mut props = yew::props!(ClusterProps {

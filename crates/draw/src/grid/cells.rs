@@ -26,7 +26,7 @@ pub(super) struct Cell {
     is_impaired: bool,
     /// For each of [`SIDES`], whether a partition runs along it.
     cracks: [bool; 4],
-    /// Name, badge and caption, as far as they fit.
+    /// Name, term and values, as far as they fit.
     lines: Vec<String>,
 }
 
@@ -43,17 +43,22 @@ pub(super) fn cells(grid: &Grid, cluster: &ClusterInfo, view: &GridView, lang: L
             let neighbor = grid.neighbor(node.id, side);
             neighbor.is_some_and(|other| group_of[other.index()] != group_of[node.id.index()])
         };
-        let badge = look.badge.iter().map(|badge| badge.text.get(lang));
-        let caption = look.caption.iter().map(|caption| caption.text.get(lang));
+        let mut lines = vec![node.name.clone()];
         // A belief is about another node, or held by another: the cell's own values would mislead.
-        let line_count = if matches!(face, Face::Role(_)) { count } else { count.min(1) };
-        let lines = [node.name.as_str()].into_iter().chain(badge).chain(caption).take(line_count);
+        if let Face::Role(role) = face
+            && count > 1
+        {
+            if look.status != Status::Crashed {
+                lines.extend(role.term.map(|term| term.number.to_string()));
+            }
+            lines.extend(look.shown.summary(lang));
+        }
         Cell {
             face: *face,
             status: if look.status == Status::Writing { Status::Up } else { look.status },
             is_impaired: look.slow || look.clock_off || look.blocked.is_some(),
             cracks: if view.network.groups.len() > 1 { SIDES.map(is_apart) } else { [false; 4] },
-            lines: lines.map(|line| font.shorten(line, room)).collect(),
+            lines: lines.iter().take(count).map(|line| font.shorten(line, room)).collect(),
         }
     };
     cluster.nodes.iter().zip(&view.faces).map(cell).collect()

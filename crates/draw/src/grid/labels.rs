@@ -105,10 +105,10 @@ pub fn cell(cluster: &ClusterInfo, view: &GridView, node: NodeId, lang: Lang) ->
     let face = view.faces[node.index()];
     if let Face::Role(role) = face {
         parts.push(role.label(lang));
-        let badges = look.badge.iter().map(|it| [&it.meaning, &it.text].map(|t| t.get(lang)));
-        let badge = badges.flatten().find(|text| !text.is_empty());
-        let caption = look.caption.as_ref().map(|caption| caption.text.get(lang));
-        parts.extend(badge.into_iter().chain(caption).map(String::from));
+        if look.status != Status::Crashed {
+            parts.extend(role.term.map(|term| term.label(lang)));
+        }
+        parts.extend(look.shown.summary(lang));
     }
     let faults = [
         (look.status == Status::Crashed, CRASHED),

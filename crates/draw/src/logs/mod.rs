@@ -12,6 +12,7 @@ use splitbrain_presentation::logs::explanation::{CellId, Explanation, explain};
 use splitbrain_presentation::logs::shown::add_logs;
 use splitbrain_presentation::logs::table::{CommitsAtCrashes, LogTable};
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
+use splitbrain_presentation::roles::TermKind;
 use splitbrain_presentation::shown::Item;
 use splitbrain_stage::Stage;
 use splitbrain_stage::state::State;
@@ -58,12 +59,12 @@ impl LogCells {
         picked: Option<CellId>,
         lang: Lang,
     ) -> LogCells {
-        let word = cluster.message_kinds.iter().find_map(|kind| kind.term_word);
+        let word = cluster.message_kinds.iter().find_map(|kind| kind.term);
         LogCells {
             explanation: picked
                 .and_then(|(_, index)| explain(&table, cluster, index..=index, picked)),
             names: cluster.nodes.iter().map(|node| node.name.clone()).collect(),
-            term_word: word.unwrap_or(&strings::TERM).get(lang),
+            term_word: word.unwrap_or(TermKind::Term).word().get(lang),
             table,
             lang,
         }

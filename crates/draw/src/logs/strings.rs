@@ -6,7 +6,6 @@ use splitbrain_presentation::logs::LogEntry;
 use splitbrain_presentation::logs::table::{Cell, LogTable};
 
 words! {
-    TERM: "term", "任期";
     EARLIER: "Earlier entries", "更早的条目";
     NOT_ON_DISK: ", not yet on disk", "，尚未落盘";
     IN_SNAPSHOT: ", now in the snapshot", "，已并入快照";

@@ -33,7 +33,7 @@ pub fn side_rings(
     for side in beliefs.iter().filter(|it| it.disagree()).flat_map(|it| &it.sides) {
         let viewer = Some(side.viewer);
         let view = RingView::new(player, side.picture.clone(), viewer, at).without_change();
-        let key = key.and_then(|key| player.ring_key(key, viewer, at));
+        let key = key.and_then(|key| player.ring().key_path(key, viewer, at));
         let place = rings.partition_point(|other: &SideRing| other.nodes < side.nodes);
         rings.insert(place, SideRing { nodes: side.nodes.clone(), view, key });
     }

@@ -47,7 +47,7 @@ impl PartialEq for Source {
 impl Source {
     /// The ring of a run at a moment, with the key that a note names; `None` if it has no ring.
     pub fn at(player: &dyn Player, at: Moment, note: &str, lang: Lang) -> Option<Source> {
-        let view = RingView::new(player, player.ring(None, at)?, None, at);
+        let view = RingView::new(player, player.ring().picture(None, at)?, None, at);
         let name = named_key(player, note, &view, at);
         let beliefs = Beliefs::at(player, &view.picture, at);
         Some(Source {
@@ -57,8 +57,8 @@ impl Source {
             sides: Rc::new(side_rings(player, beliefs.as_ref(), name.as_deref(), at)),
             tells_views: has_faults(player, at),
             states: Rc::new(node_states(player, at)),
-            unavailable: player.unavailable_keys(at).map(Rc::new),
-            key: name.and_then(|name| player.ring_key(&name, None, at)).map(Rc::new),
+            unavailable: player.ring().unavailable_keys(at).map(Rc::new),
+            key: name.and_then(|name| player.ring().key_path(&name, None, at)).map(Rc::new),
             selected: None,
         })
     }

@@ -24,7 +24,7 @@ impl RingView {
         viewer: Option<NodeId>,
         at: Moment,
     ) -> RingView {
-        RingView { picture, details: player.ring_details(viewer, at).unwrap_or_default() }
+        RingView { picture, details: player.ring().details(viewer, at).unwrap_or_default() }
     }
 
     /// The number of keys: those stored from the start, and those that clients have added.
@@ -106,10 +106,10 @@ pub fn named_key(player: &dyn Player, note: &str, view: &RingView, at: Moment) -
 }
 
 fn requested_key(player: &dyn Player, at: Moment) -> Option<String> {
-    let requests = &player.ledger()?.requests;
+    let requests = &player.clients().ledger()?.requests;
     let taken = requests.partition_point(|request| request.asked.event < at.applied);
     for request in requests[..taken].iter().rev() {
-        let word = player.request_word(request.asked.event)?;
+        let word = player.clients().request_word(request.asked.event)?;
         let (form, mut entries) = request_form::read(&player.cluster().requests, word);
         // The other requests have no field, or a number.
         if matches!(&form.fields[..], [field] if field.entry == Entry::Word) {

@@ -88,9 +88,10 @@ impl BitCells {
         lang: Lang,
         live: Option<Live>,
     ) -> Option<BitCells> {
-        let stripe = Rc::new(player.stripe(at)?);
+        let stripe = Rc::new(player.disks().stripe(at)?);
         let first = [stripe.shards.first()?.node];
-        let selected = Selected::new(&stripe, &first, &|disks| player.possible_secrets(disks, at));
+        let selected =
+            Selected::new(&stripe, &first, &|disks| player.disks().possible_secrets(disks, at));
         let names = player.cluster().nodes.iter().map(|node| node.name.clone()).collect();
         Some(BitCells { stripe, names, lang, selected, live: live.map(Rc::new) })
     }

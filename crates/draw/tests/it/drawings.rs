@@ -85,25 +85,9 @@ const SAME: fn(&'static str) -> StaticText = |text| StaticText::new(text, text);
 
 /// Two proposers and so many acceptors, as in the design.
 pub fn cluster_info(acceptors: u16) -> ClusterInfo {
-    let node = |index: u16, name: String, role: &'static str, place: (f32, f32)| ClusterNode {
-        id: NodeId(index),
-        name,
-        role: SAME(role),
-        hue: Hue::Blue,
-        place,
-    };
-    let mut nodes = vec![
-        node(0, "P1".into(), "proposer", (0.06, 0.1)),
-        node(1, "P2".into(), "proposer", (0.06, 0.9)),
-    ];
-    let rows = if acceptors <= 9 { acceptors } else { acceptors.div_ceil(3) };
-    for index in 0..acceptors {
-        let (column, row) = (index / rows, index % rows);
-        let y = 0.08 + 0.84 * f32::from(row) / f32::from((rows - 1).max(1));
-        let bulge = 1.0 - (2.0 * y - 1.0) * (2.0 * y - 1.0);
-        let x = if acceptors <= 9 { 0.78 + 0.16 * bulge } else { 0.4 + 0.25 * f32::from(column) };
-        nodes.push(node(index + 2, format!("A{}", index + 1), "acceptor", (x, y)));
-    }
+    let node = |id, name, role| ClusterNode::new(NodeId(id), name, SAME(role), Hue::Blue);
+    let mut nodes = vec![node(0, "P1".into(), "proposer"), node(1, "P2".into(), "proposer")];
+    nodes.extend((1..=acceptors).map(|number| node(number + 1, format!("A{number}"), "acceptor")));
     let acceptor_ids = || (2..acceptors + 2).map(NodeId);
     let links = (0..2).flat_map(|p| acceptor_ids().map(move |a| (NodeId(p), a))).collect();
     let kind = MessageKind::new;
@@ -117,14 +101,8 @@ pub fn cluster_info(acceptors: u16) -> ClusterInfo {
             kind("Accepted", Hue::Green, Glyph::Triangle),
             kind("Refusal", Hue::Orange, Glyph::Ring),
         ],
-        params: Vec::new(),
-        properties: Vec::new(),
         protocol: SAME("Paxos"),
-        caveats: Vec::new(),
-        askable: Vec::new(),
-        requests: Vec::new(),
-        state_labels: &[],
-        unit: Unit::Ms,
+        ..ClusterInfo::default()
     }
 }
 
@@ -132,19 +110,8 @@ fn prose(text: &str) -> LocalizedText {
     LocalizedText { en: text.into(), zh: text.into() }
 }
 
-pub fn up(badge: Option<&str>, caption: Option<(&str, bool)>) -> NodeLook {
-    NodeLook {
-        status: Status::Up,
-        ring: Outline::Plain,
-        badge: badge.map(|text| NodeBadge::new(prose(text))),
-        badge_fresh: false,
-        caption: caption.map(|(text, chip)| Caption { text: prose(text), chip }),
-        timer: None,
-        slow: false,
-        clock_off: false,
-        locks: Vec::new(),
-        blocked: None,
-    }
+pub fn up(value: Option<&str>) -> NodeLook {
+    NodeLook::plain(Status::Up, value.map(prose))
 }
 
 pub fn flying(
@@ -174,18 +141,11 @@ pub fn flying(
 
 /// The moment the design shows, and one of everything that can befall a node or a message.
 pub fn picture() -> Picture {
-    let crashed = NodeLook { status: Status::Crashed, ..up(None, None) };
-    let standing = NodeLook {
-        ring: Outline::Dashed,
-        timer: Some(0.62),
-        ..up(Some("2"), Some(("wants “green”", false)))
-    };
-    let fresh = NodeLook { badge_fresh: true, ..up(Some("2"), Some(("“blue”", true))) };
-    let paused =
-        NodeLook {
-            status: Status::Paused, slow: true, ..up(Some("1"), Some(("“blue”", true)))
-        };
-    let writing = NodeLook { status: Status::Writing, clock_off: true, ..up(Some("1"), None) };
+    let crashed = NodeLook { status: Status::Crashed, ..up(None) };
+    let standing = NodeLook { timer: Some(0.62), ..up(Some("wants “green”")) };
+    let fresh = up(Some("“blue”"));
+    let paused = NodeLook { status: Status::Paused, slow: true, ..up(Some("“blue”")) };
+    let writing = NodeLook { status: Status::Writing, clock_off: true, ..up(None) };
     Picture {
         nodes: vec![crashed, standing, fresh, paused, writing],
         flying: vec![
@@ -207,7 +167,7 @@ pub fn picture() -> Picture {
     }
 }
 
-/// Each node with its caption as its one cell.
+/// Each node with its detail as its one cell.
 fn description() -> Description {
     let slot = Slot::ranked(0, StaticText::same("Value"));
     let node = |(id, look): (usize, NodeLook)| {
@@ -222,7 +182,7 @@ fn description() -> Description {
             fate: None,
             hue: Hue::Ink,
             is_down: look.status == Status::Crashed,
-            items: Vec::from_iter(look.caption.map(|caption| cell(caption.text))),
+            items: Vec::from_iter(look.shown.detail.clone().map(cell)),
         }
     };
     Description {

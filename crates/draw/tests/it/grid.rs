@@ -75,8 +75,8 @@ fn the_cells_of_a_node_agree_with_its_caption() {
     for at in (0..=20).map(|second| moment(&*player, second * 1_000)) {
         for node in 0..NODES {
             let own = view(&*player, at, node, Direction::By);
-            let caption = own.picture.nodes[usize::from(node)].caption.as_ref();
-            let text = caption.map_or("", |it| &it.text.en);
+            let caption = own.picture.nodes[usize::from(node)].shown.summary(Lang::En);
+            let text = caption.unwrap_or_default();
             for (face, number) in own.faces.iter().zip(1..) {
                 let Face::Belief(belief) = face else { continue };
                 for (health, word) in [(Health::Dead, "dead"), (Health::Suspect, "suspect")] {

@@ -36,7 +36,7 @@ fn source(link: &str, ms: u64, key: &str, lang: Lang) -> Source {
     let player = finished(&open(link));
     let at = moment(&*player, ms);
     let source = Source::at(&*player, at, "", lang).expect("a ring");
-    Source { key: player.ring_key(key, None, at).map(Rc::new), ..source }
+    Source { key: player.ring().key_path(key, None, at).map(Rc::new), ..source }
 }
 
 pub fn frame(source: &Source, size: Size) -> Frame {

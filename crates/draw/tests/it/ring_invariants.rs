@@ -68,7 +68,7 @@ fn key() -> impl Strategy<Value = &'static str> {
 fn source(player: &dyn Player, ms: u64, key: &str, lang: Lang) -> Source {
     let at = moment(player, ms);
     let source = Source::at(player, at, "", lang).expect("a ring");
-    Source { key: player.ring_key(key, None, at).map(Rc::new), ..source }
+    Source { key: player.ring().key_path(key, None, at).map(Rc::new), ..source }
 }
 
 /// A box without the margin that its estimated width and its line have.
@@ -221,7 +221,7 @@ fn assert_each_side_names_its_owner(
     let named = Vec::from_iter(texts.iter().filter_map(|text| text.words.strip_prefix("key0 → ")));
     let mut owners = Vec::new();
     for side in sides {
-        let path = player.ring_key("key0", Some(side.nodes[0]), at).expect("a lookup");
+        let path = player.ring().key_path("key0", Some(side.nodes[0]), at).expect("a lookup");
         owners.push(player.cluster().nodes[path.replicas[0].index()].name.as_str());
     }
     assert_eq!(named, owners);
@@ -284,13 +284,13 @@ mod thorough {
             {
                 let (texts, size) = printed(&saved(&*player, at, width, lang));
                 assert_texts_apart(&texts, size);
-                let points = player.ring(None, at).expect("a ring").points.len();
+                let points = player.ring().picture(None, at).expect("a ring").points.len();
                 if width == 860.0 && points > 0 && !sides.is_empty() {
                     assert_each_side_names_its_owner(&*player, at, &sides, &texts);
                 } else if width == 860.0
                     && let Some(owner) = recomputed_owner(&texts, points)
                 {
-                    let path = player.ring_key("key0", None, at).expect("a lookup");
+                    let path = player.ring().key_path("key0", None, at).expect("a lookup");
                     assert_eq!(owner, player.cluster().nodes[path.replicas[0].index()].name);
                     recomputed += 1;
                 }
@@ -309,7 +309,8 @@ mod thorough {
                 for circle in Scene::new(source.clone(), &frame(&source, LAPTOP), None).circles {
                     for dot in circle.dots {
                         let hash = player
-                            .ring_key(&dot.key.name, None, moment(&*player, 10))
+                            .ring()
+                            .key_path(&dot.key.name, None, moment(&*player, 10))
                             .expect("a key");
                         let apart = circle.dial.map.position(dot.at).wrapping_sub(hash.position);
                         assert!(apart.min(apart.wrapping_neg()) < 1 << 8, "{}", dot.key.name);

@@ -34,17 +34,14 @@ pub fn plain_view(cluster: &ClusterInfo, picture: &Picture) -> ClusterView {
     let roles: Vec<NodeRole> = cluster.nodes.iter().map(unnamed_role).collect();
     let look = |message: &InFlightMessage| MessageLook {
         class: MessageClass::of_kind(&cluster.message_kinds[usize::from(message.kind)]),
-        payload: None,
         sent_by: Some(message.from.0.into()),
         is_dropped: false,
     };
     ClusterView {
         byzantine: Default::default(),
         time: Time::ZERO,
-        clients: vec![None; roles.len()],
         groups: groups(picture, &roles, &[]),
         messages: picture.flying.iter().map(look).collect(),
-        recent_kinds: Vec::new(),
         roles,
     }
 }
@@ -65,7 +62,7 @@ impl Drawn {
     pub fn new(player: &dyn Player, time: Time, size: Size, lang: Lang) -> Drawn {
         let (cluster, at) = (player.cluster(), Moment { applied: player.events_until(time), time });
         let picture = player.picture(at);
-        let view = ClusterView::for_stage(player, &picture, at);
+        let view = ClusterView::new(player, &picture, at);
         let content = Content::at(player, at, logs::at(player, at, lang));
         let description = content.description(size.width >= TWO_COLUMNS_MIN);
         let plan = Plan::new(&picture, &view, description, Default::default());

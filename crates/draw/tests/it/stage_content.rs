@@ -185,7 +185,8 @@ mod thorough {
             let scenario = (entry.make)();
             let player = finished(&scenario);
             // Rings and stripes have cells of their own, which `Drawn` leaves out.
-            let has_cells = player.has_stripe() || player.ring(None, Moment::default()).is_some();
+            let has_cells = player.disks().has_stripe()
+                || player.ring().picture(None, Moment::default()).is_some();
             if has_grid(player.cluster()) || has_cells {
                 continue;
             }

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::names::is_client;
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::request_form::{Entry, RequestForm};
@@ -141,7 +140,7 @@ impl Clients {
             }
         };
         prefer(&|(_, requests)| requests.has_reads_and_writes());
-        prefer(&|(node, _)| is_client(cluster.nodes[node.index()].role));
+        prefer(&|(node, _)| cluster.nodes[node.index()].is_client);
         Ok(Clients(clients))
     }
 

@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use splitbrain_presentation::durability::Redundancy;
-use splitbrain_presentation::names::is_client;
 use splitbrain_presentation::player::{ClusterInfo, ClusterNode};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::roles::RoleStyle;
@@ -30,7 +29,7 @@ pub(crate) fn servers<P: ProtocolView>(
         let state = start.world().node(node.id).state.as_ref();
         let role = state.and_then(|state| protocol.node_role(node.id, state));
         let style = role.map_or(RoleStyle::Member, |role| role.style);
-        if is_client(node.role) { RoleStyle::Client } else { style }
+        if node.is_client { RoleStyle::Client } else { style }
     };
     let others = cluster.nodes.iter().map(|node| (node.id, style(node)));
     let mut others: Vec<_> = others.filter(|(_, style)| !style.is_client()).collect();

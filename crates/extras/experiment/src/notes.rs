@@ -9,13 +9,13 @@ use splitbrain_base::prose::joined;
 use splitbrain_presentation::caveats::beyond_tolerance;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::measures::Measure;
-use splitbrain_presentation::player::ParamControl;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::scripted;
 use splitbrain_scenario::comparison::Part;
 use splitbrain_scenario::registry;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::{Fault, twinned_nodes};
+use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::Protocol;
 use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 
@@ -233,9 +233,10 @@ fn of_requests(experiment: &Experiment) -> Vec<LocalizedText> {
 }
 
 /// The parameters that have no effect with the values of the others.
-pub(crate) fn unused(protocol: &DynProtocol) -> Vec<&'static str> {
-    let keys = protocol.cluster().params.into_iter().map(|text| text.spec.key);
-    keys.filter(|key| protocol.param_control(key) == ParamControl::Unused).collect()
+pub(crate) fn unused(protocol: &DynProtocol, params: &Params) -> Vec<&'static str> {
+    let cluster = protocol.cluster();
+    let keys = cluster.params.iter().map(|text| text.spec.key);
+    keys.filter(|key| cluster.mode_without(key, params).is_some()).collect()
 }
 
 fn no_effect(key: &str) -> LocalizedText {

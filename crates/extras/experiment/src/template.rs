@@ -88,7 +88,7 @@ impl Template {
         if !extras.at_leader.is_empty() {
             aim::check_leader("chaos", &setup)?;
         }
-        let unused = notes::unused(&setup.protocol);
+        let unused = notes::unused(&setup.protocol, &scenario.params);
         let make = if extras.has_aims() { protocols.maker() } else { None };
         let mut template = Template {
             scenario,

@@ -84,7 +84,7 @@ impl<P: Protocol> ProtocolModel<P> {
             bounds: SearchBounds::default(),
             spared: Spared::default(),
             omits_crash_losses: protocol.assumptions().delay.is_none()
-                && protocol.reliable_links().is_none(),
+                && protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_none(),
             has_drift: true,
             depends_on_clocks: protocol.reads_clock(),
             protocol,
@@ -248,14 +248,21 @@ impl<P: Protocol> ProtocolModel<P> {
 
     /// Records the properties that are not checked in this state.
     pub(crate) fn note_skipped(&self, State { world, observer, .. }: &State<P>) {
-        if self.protocol.has_skipped(observer, protocol::Property::liveness("")) {
+        if self
+            .protocol
+            .hooks()
+            .is_some_and(|hooks| hooks.has_skipped(observer, protocol::Property::liveness("")))
+        {
             self.coverage.has_skipped_goal.store(true, Ordering::Relaxed);
         }
         for (index, name) in self.properties.iter().enumerate() {
             let property = protocol::Property::safety(name);
             let is_checked = || {
                 world.checks(&self.protocol, property)
-                    && !self.protocol.has_skipped(observer, property)
+                    && !self
+                        .protocol
+                        .hooks()
+                        .is_some_and(|hooks| hooks.has_skipped(observer, property))
             };
             if !self.coverage.has_skipped(index) && !is_checked() {
                 self.coverage.skip(index);
@@ -354,7 +361,7 @@ impl<P: Protocol> Model for ProtocolModel<P> {
     }
 
     fn actions(&self, state: &State<P>, out: &mut Vec<Action<P>>) {
-        if self.protocol.is_pruned(&state.observer) {
+        if self.protocol.hooks().is_some_and(|hooks| hooks.is_pruned(&state.observer)) {
             self.coverage.pruned.fetch_add(1, Ordering::Relaxed);
             return;
         }

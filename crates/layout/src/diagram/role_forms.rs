@@ -1,13 +1,12 @@
 //! The words on the bar of a role.
 
 use splitbrain_base::lang::Lang;
-use splitbrain_presentation::names::BALLOT;
-use splitbrain_presentation::roles::NodeRole;
+use splitbrain_presentation::roles::{NodeRole, TermKind};
 
 /// The label of a role's bar, and then its shorter forms. A ballot is named with its `node`,
 /// because another one may be in the same round.
 pub fn role_forms(role: NodeRole, node: &str, lang: Lang) -> Vec<String> {
-    match role.term.filter(|term| *term.word == BALLOT) {
+    match role.term.filter(|term| term.kind == TermKind::Ballot) {
         Some(term) => [role.label(lang), term.label(lang), term.number.to_string()]
             .map(|round| format!("{round}·{node}"))
             .into(),

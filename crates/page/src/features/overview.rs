@@ -38,7 +38,7 @@ pub fn card(context: &RenderContext) -> Html {
     let RenderContext { ui, model, run, .. } = *context;
     let at = run.playhead;
     let player = run.player.borrow();
-    let lanes = player.lanes();
+    let lanes = player.clients().lanes();
     if lanes.operations.is_empty() {
         return Html::default();
     }
@@ -66,7 +66,7 @@ fn name(player: &dyn Player, node: NodeId) -> LocalizedText {
 }
 
 fn operations(player: &dyn Player, at: Moment) -> Table {
-    let all = &player.lanes().operations;
+    let all = &player.clients().lanes().operations;
     let asked = &all[..all.partition_point(|operation| operation.asked.event < at.applied)];
     let latest = &asked[asked.len().saturating_sub(OPERATIONS_MAX)..];
     let row = |operation: &ClientOperation| {
@@ -86,7 +86,7 @@ fn operations(player: &dyn Player, at: Moment) -> Table {
 }
 
 fn request(player: &dyn Player, operation: &ClientOperation) -> Cell {
-    let key = player.lanes().key_name(operation.access.key);
+    let key = player.clients().lanes().key_name(operation.access.key);
     let text = match operation.access.action {
         Action::Read(_) => localized!("read {key}", "读取 {key}"),
         Action::Update(..) => localized!("update {key}", "更新 {key}"),

@@ -92,7 +92,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         Selection::Nothing | Selection::Event(_) | Selection::Message(_) => (None, None),
     };
     let player = run.player.borrow();
-    let mut view = ClusterView::for_stage(&**player, picture, run.playhead);
+    let mut view = ClusterView::new(&**player, picture, run.playhead);
     hide_in_view(&mut view, model.hidden());
     let asked = if context.has_focus() { model.story.asked_event(run.playhead) } else { None };
     let asked = asked.and_then(|event| player.outline(event)?.node);
@@ -115,7 +115,7 @@ fn graph(context: &RenderContext, picture: &Rc<Picture>, told: Option<Vec<u32>>)
         asked,
         place_marks: context.loaded.viewing.map(|views| views.place_marks),
         arrangement,
-        on_cell: (model.layer() == Layer::Full || player.has_stripe())
+        on_cell: (model.layer() == Layer::Full || player.disks().has_stripe())
             .then(|| callbacks.on_cell.clone()),
         hidden: model.hidden(),
         is_compared: model.runs.len() > 1,

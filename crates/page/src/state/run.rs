@@ -221,7 +221,7 @@ impl Model {
     pub fn has_ring(&self) -> bool {
         // A script has no ring, and asking would replay it.
         let run = self.run().filter(|run| run.script().is_none());
-        run.is_some_and(|run| run.player.borrow().ring(None, run.playhead).is_some())
+        run.is_some_and(|run| run.player.borrow().ring().picture(None, run.playhead).is_some())
     }
 
     /// The grid's view options and selected node, without the nodes that this run lacks.

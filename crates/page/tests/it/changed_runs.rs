@@ -78,7 +78,8 @@ fn the_closing_note_of_a_comparison_waits_for_every_side() {
     let closed = model.story.notes().last().expect("a note").moment.time;
     for side in &model.runs {
         let player = side.player.borrow();
-        let mut answers = player.lanes().operations.iter().filter_map(|one| one.answered());
+        let mut answers =
+            player.clients().lanes().operations.iter().filter_map(|one| one.answered());
         assert!(answers.all(|at| at.time <= closed), "{}", side.scenario.protocol);
     }
 }
@@ -88,7 +89,7 @@ fn an_authors_note_in_a_comparison_waits_for_what_it_tells_of_another_side() {
     let model = opened("register.cap");
     let last = model.story.notes().last().expect("a note").moment.time;
     let second = model.runs[1].player.borrow();
-    let read = second.lanes().operations.last().and_then(|one| one.answered());
+    let read = second.clients().lanes().operations.last().and_then(|one| one.answered());
     assert!(read.is_some_and(|at| at.time <= last), "{read:?} after {last}");
 }
 

@@ -64,7 +64,7 @@ fn small_picture(scenario: &Scenario) -> String {
     players.iter_mut().for_each(|player| while !player.advance(10_000).finished {});
     let first = &*players[0];
     let (mut shapes, at) = (Shapes::default(), key_moment(first, scenario));
-    match first.ring(None, at) {
+    match first.ring().picture(None, at) {
         Some(ring) => ring_picture(&mut shapes, &ring),
         None => small_stage::draw(&mut shapes, first, at, Size::new(STAGE_WIDTH, HEIGHT)),
     }

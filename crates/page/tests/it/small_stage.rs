@@ -52,7 +52,7 @@ impl Shapes {
 
 pub fn draw(shapes: &mut Shapes, player: &dyn Player, at: Moment, size: Size) {
     let picture = player.picture(at);
-    let view = ClusterView::for_stage(player, &picture, at);
+    let view = ClusterView::new(player, &picture, at);
     let content = Content::at(player, at, logs::at(player, at, Lang::En));
     let description = content.description(true);
     let plan = Plan::new(&picture, &view, description, CellsRoom::default());

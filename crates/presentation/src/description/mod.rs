@@ -1,19 +1,19 @@
 //! The nodes of a run at one moment, as every picture reads them: what their protocol
 //! [shows](crate::shown), with what playback adds to it.
 
-pub(crate) mod adapter;
 pub mod memory;
 mod words;
 
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
-use crate::cluster_info::Hue;
-pub use crate::description::adapter::appearance;
+use crate::cluster_info::{ClusterInfo, ClusterNode, Hue};
 pub(crate) use crate::description::words::chip;
 use crate::ledger::Fate;
+use crate::picture::{NodeLook, Picture};
 use crate::roles::NodeRole;
 use crate::shown::{Item, Place, Shown, ShownItem, ShownMark, Slot, Slots, Tint};
 
@@ -69,6 +69,35 @@ impl Drain {
     /// What remains by the node's clock.
     pub fn left_us(&self, now: Time) -> u64 {
         self.ends.max(now).since(now).saturating_mul(self.rate_permille.into()) / 1_000
+    }
+}
+
+impl Description {
+    /// The description of a run that is not simulated here, and so has no items.
+    pub(crate) fn of_picture(
+        cluster: &ClusterInfo,
+        picture: &Picture,
+        roles: &[NodeRole],
+    ) -> Description {
+        let describe = |(node, (look, role)): (&ClusterNode, (&NodeLook, &NodeRole))| {
+            let slots = Slots { is_left: Some(stands_left(cluster, node.id)), ..Slots::default() };
+            let hue = node_tint(&look.shown, Some(*role)).hue();
+            DescribedNode::new(Rc::new(slots), Shown::clone(&look.shown), hue)
+        };
+        let nodes = cluster.nodes.iter().zip(picture.nodes.iter().zip(roles));
+        Description { nodes: nodes.map(describe).collect(), marks: Vec::new() }
+    }
+}
+
+/// Whether a node is in the left column unless its slots say: if it takes requests, or, where all
+/// do, if it has the first of several roles.
+pub(crate) fn stands_left(cluster: &ClusterInfo, node: NodeId) -> bool {
+    let takes_requests = |node: &ClusterNode| cluster.askable.contains(&node.id) || node.is_client;
+    let (nodes, node) = (cluster.originals(), &cluster.nodes[node.index()]);
+    if nodes.iter().all(takes_requests) {
+        node.role == nodes[0].role && nodes.iter().any(|other| other.role != node.role)
+    } else {
+        takes_requests(node)
     }
 }
 

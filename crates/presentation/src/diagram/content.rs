@@ -9,10 +9,9 @@ use splitbrain_sim::time::Time;
 
 use crate::diagram::hideable::{Hideable, HideableSet};
 use crate::diagram::overview::Overview;
-use crate::names::CANDIDATE;
 use crate::narration::schedule::Skip;
 use crate::player::{BandKind, Cone, EventCategory, Mark, Player, Window};
-use crate::roles::{MessageClass, RoleSpan};
+use crate::roles::{MessageClass, RoleKind, RoleSpan};
 
 /// The items to show even though the diagram would hide them by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -248,8 +247,8 @@ fn timeout(player: &dyn Player, mark: &Mark) -> Option<Timeout> {
         return None;
     }
     let begun = role_begun(player, mark.event);
-    let is_election =
-        sends_prevote(player, mark.event) || begun.is_some_and(|span| span.role.name == CANDIDATE);
+    let is_election = sends_prevote(player, mark.event)
+        || begun.is_some_and(|span| span.role.kind == RoleKind::Candidate);
     let matters = mark.kind == EventCategory::Timer && (begun.is_some() || mark.label.is_some());
     (is_election || matters).then_some(Timeout { event: mark.event, is_election })
 }
@@ -259,7 +258,7 @@ fn is_busy(player: &dyn Player, window: &Window, client: NodeId, (from, to): (Ti
     let overlaps =
         |begin: Time, end: Option<Time>| begin <= to && end.is_none_or(|end| end >= from);
     let is_start = |mark: &Mark| matches!(mark.kind, EventCategory::Start | EventCategory::Synced);
-    let lanes = player.lanes();
+    let lanes = player.clients().lanes();
     let mut operations = lanes.operations.iter().filter(|operation| operation.client == client);
     let mut held = lanes.held.iter().filter(|span| span.node == client);
     window.marks.iter().any(|mark| mark.node == client && !is_start(mark))

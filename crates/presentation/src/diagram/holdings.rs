@@ -31,8 +31,8 @@ pub struct Held {
 pub fn holdings(player: &dyn Player, lang: Lang) -> Vec<Held> {
     let mut all: Vec<Held> = Vec::new();
     let cluster = player.cluster();
-    let is_built_in = player.facts().is_some() && player.script().is_none();
-    let has_own_values = cluster.has_terms() || !player.lanes().held.is_empty();
+    let is_built_in = player.cluster().is_built_in;
+    let has_own_values = cluster.has_terms() || !player.clients().lanes().held.is_empty();
     if !is_built_in || has_own_values || cluster.nodes.len() > NODES_MAX {
         return all;
     }
@@ -69,7 +69,7 @@ fn shown(
     if is_down || role.style.is_client() {
         return (None, Vec::new(), Hue::Ink);
     }
-    let state = player.lane_state(node, at.applied, lang);
+    let state = player.simulation().lane_state(node, at.applied, lang);
     let has_bar = matches!(role.style, RoleStyle::Leader | RoleStyle::Candidate);
     (
         has_bar.then_some(role),

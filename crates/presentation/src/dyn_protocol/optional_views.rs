@@ -3,15 +3,14 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_judge::session::Session;
-use splitbrain_sim::fault::TimedFault;
-use splitbrain_sim::protocol::{Goal, NodeId, Property};
+use splitbrain_sim::protocol::{NodeId, Property};
 use splitbrain_sim::request_text::RequestText;
 
 use crate::costs::{Attribution, Block, Lock, Written};
 use crate::dyn_protocol::DynProtocol;
+use crate::dyn_protocol::erased::{Any, Displayable, Erased, with};
 use crate::dyn_protocol::typed_world::{TypedWorld, World};
 use crate::dyn_protocol::value::{OrDefault, Value};
-use crate::dyn_protocol::view::{Any, Displayable, Erased, with};
 use crate::history::{Completion, Operation};
 use crate::lanes::Clients;
 use crate::lanes::requests::{Reaction, RequestStep};
@@ -19,18 +18,13 @@ use crate::logs::signatures::Signatures;
 use crate::logs::{LogMessage, Logs, Origin};
 use crate::measures::Measure;
 use crate::membership::Belief;
+use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
 use crate::ring_details::{Bars, RingDetails};
 use crate::ring_report::{Report, ToldRequest};
-use crate::script::marks::NoteMark;
-use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
-use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
-use crate::shown::ShownMark;
 use crate::stripe::Stripe;
-use crate::table::{Checks, Table};
 use crate::unavailable_keys::UnavailableKeys;
 use crate::views::{
     ClientView, CostView, LogView, MeasureView, MembershipView, RingView, RunEnd, StripeView,
@@ -77,8 +71,17 @@ impl<P: ProtocolView> CostView<DynProtocol> for Erased<P> {
         self.0.cost_view().work(of)
     }
 
-    fn written(&self, before: &OrDefault, after: &OrDefault) -> Option<Written> {
-        with(before, |before| with(after, |after| self.0.cost_view().written(before, after)))
+    fn written(&self, before: &OrDefault, after: &OrDefault, naming: Naming) -> Option<Written> {
+        let view = self.0.cost_view();
+        with(before, |before| with(after, |after| view.written(before, after, naming)))
+    }
+
+    fn message_text(&self, message: &Displayable, naming: Naming, lang: Lang) -> Option<String> {
+        self.0.cost_view().message_text(message.get(), naming, lang)
+    }
+
+    fn response_text(&self, response: &Displayable, naming: Naming) -> String {
+        self.0.cost_view().response_text(response.get(), naming)
     }
 
     fn co_located(&self, a: NodeId, b: NodeId) -> bool {
@@ -155,6 +158,10 @@ impl<P: ProtocolView> LogView<DynProtocol> for Erased<P> {
     fn log_message(&self, message: &Displayable) -> LogMessage {
         self.0.log_view().log_message(message.get())
     }
+
+    fn holding_stamp(&self, state: &Any) -> Option<u64> {
+        self.0.log_view().holding_stamp(state.get())
+    }
 }
 
 impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
@@ -206,10 +213,6 @@ impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
     fn is_for_no_key(&self, message: &Displayable) -> bool {
         self.0.ring_view().is_for_no_key(message.get())
     }
-
-    fn carried(&self, message: &Displayable) -> Vec<((u32, u32), u32)> {
-        self.0.ring_view().carried(message.get())
-    }
 }
 
 impl<P: ProtocolView> MembershipView<DynProtocol> for Erased<P> {
@@ -238,94 +241,5 @@ impl<P: ProtocolView> StripeView<DynProtocol> for Erased<P> {
 
     fn possible_secrets(&self, world: World, disks: &[NodeId]) -> Vec<u8> {
         self.0.stripe_view().possible_secrets(&TypedWorld::new(world), disks)
-    }
-}
-
-impl<P: ProtocolView> Erased<P> {
-    fn typed_script(&self) -> &dyn ScriptView<P> {
-        self.0.script().expect("only a script hands out its view")
-    }
-}
-
-impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
-    fn doubts(&self) -> Vec<Doubt> {
-        self.typed_script().doubts()
-    }
-
-    fn goal_states(&self, seen: &OrDefault, world: World) -> Vec<GoalState> {
-        with(seen, |seen| self.typed_script().goal_states(seen, &TypedWorld::new(world)))
-    }
-
-    fn marks(&self, world: World, seen: &OrDefault, violated: &[Property]) -> Vec<ShownMark> {
-        with(seen, |seen| self.typed_script().marks(&TypedWorld::new(world), seen, violated))
-    }
-
-    fn shows_variables(&self, node: NodeId) -> bool {
-        self.typed_script().shows_variables(node)
-    }
-
-    fn table(&self, world: World, checks: Checks) -> Option<Table> {
-        self.typed_script().table(&TypedWorld::new(world), checks)
-    }
-
-    fn values(&self, world: World, node: NodeId) -> Vec<(String, String)> {
-        self.typed_script().values(&TypedWorld::new(world), node)
-    }
-
-    fn has_two_goals(&self) -> bool {
-        self.typed_script().has_two_goals()
-    }
-
-    fn open_goals(&self, world: World) -> OpenGoals {
-        self.typed_script().open_goals(&TypedWorld::new(world))
-    }
-
-    fn record_transactions(
-        &self,
-        seen: &mut OrDefault,
-        world: World,
-    ) -> Option<Vec<RecordedTransaction>> {
-        self.typed_script().record_transactions(seen.edit(), &TypedWorld::new(world))
-    }
-
-    fn is_background(&self, node: NodeId, timer: &Displayable) -> bool {
-        self.typed_script().is_background(node, timer.get())
-    }
-
-    fn keeps_messages_local(&self) -> bool {
-        self.typed_script().keeps_messages_local()
-    }
-
-    fn restrictions(&self) -> Restrictions<'_> {
-        self.typed_script().restrictions()
-    }
-
-    fn forms_by_node(&self) -> FormsByNode {
-        self.typed_script().forms_by_node()
-    }
-
-    fn fault_model(&self) -> Option<&dyn StatedFaultModel> {
-        self.typed_script().fault_model()
-    }
-
-    fn fault_remark(
-        &self,
-        faults: &[TimedFault],
-        index: usize,
-        before: World,
-    ) -> Option<LocalizedText> {
-        self.typed_script().fault_remark(faults, index, &TypedWorld::new(before))
-    }
-
-    fn message_words(&self, message: &Displayable, lang: Lang) -> Option<MessageWords> {
-        self.typed_script().message_words(message.get(), lang)
-    }
-
-    fn mark(&self, note: &Displayable) -> Option<NoteMark> {
-        self.typed_script().mark(note.get())
-    }
-
-    fn ending(&self, world: World, goal: Goal) -> Option<LocalizedText> {
-        self.typed_script().ending(&TypedWorld::new(world), goal)
     }
 }

@@ -33,7 +33,7 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
             if event.is_stored { ", :initial true" } else { "" }
         );
     }
-    if player.lanes().whole(player.clients()).omits_keys() {
+    if player.clients().lanes().whole(player.clients().kind()).omits_keys() {
         text.push_str("; incomplete: only the operations on the first 256 keys are listed\n");
     }
     for violation in violations(player, 0..events_max) {

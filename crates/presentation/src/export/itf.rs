@@ -66,7 +66,7 @@ fn state(player: &dyn Player, index: usize, event: &EventView, so_far: &SoFar) -
     let typed = |text: String| of_debug(&text, cluster);
     let looks = player.picture(at).nodes;
     let nodes = cluster.nodes.iter().zip(&looks).map(|(member, look)| {
-        let [memory, disk] = player.debug_state(member.id, at).map(typed);
+        let [memory, disk] = player.simulation().debug_state(member.id, at).map(typed);
         let node = Json::object(vec![
             ("role", Json::text(member.role.get(Lang::En))),
             ("status", Json::text(status(look.status))),
@@ -81,7 +81,7 @@ fn state(player: &dyn Player, index: usize, event: &EventView, so_far: &SoFar) -
         Some(Json::object(vec![
             ("sender", node(name.from.index())?),
             ("receiver", node(name.to.index())?),
-            ("content", typed(player.debug_message(*id))),
+            ("content", typed(player.simulation().debug_message(*id))),
         ]))
     });
     Json::object(vec![

@@ -157,7 +157,10 @@ impl Arrow {
         if !is_lost && event.kind != EventCategory::Deliver {
             return None;
         }
-        let message = player.exported_message(event.message?)?;
+        let message = player
+            .simulation()
+            .exported_message(event.message?)
+            .or_else(|| player.message(event.message?))?;
         let label = if player.cluster().unit.is_imported() {
             imported_label(player, &message, event)
         } else {

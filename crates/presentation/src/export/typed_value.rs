@@ -216,14 +216,9 @@ mod tests {
             nodes: Vec::new(),
             links: Vec::new(),
             message_kinds: Vec::new(),
-            params: Vec::new(),
-            properties: Vec::new(),
             protocol: StaticText::new("", ""),
-            caveats: Vec::new(),
-            askable: Vec::new(),
-            requests: Vec::new(),
-            state_labels: &[],
             unit: Default::default(),
+            ..ClusterInfo::default()
         };
         let text = "a\"\\\n\r\t\0\u{7f}b";
         assert_eq!(of_debug(&format!("{text:?}"), &cluster), Json::text(text));

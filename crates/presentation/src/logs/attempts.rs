@@ -72,13 +72,13 @@ pub struct ClientMessages {
 impl ClientMessages {
     /// The latest operation of each client at a moment.
     pub fn attempts(&mut self, player: &dyn Player, at: Moment) -> Vec<Attempts> {
-        while let Some(message) = player.log_message(self.scanned) {
+        while let Some(message) = player.log().message(self.scanned) {
             if message.operation().is_some() {
                 self.list.push((self.scanned, message));
             }
             self.scanned += 1;
         }
-        let operations = &player.lanes().operations;
+        let operations = &player.clients().lanes().operations;
         let invoked = operations.partition_point(|operation| operation.asked.event < at.applied);
         let begun = &operations[..invoked];
         let nodes = player.cluster().nodes.iter();
@@ -178,7 +178,8 @@ impl ClientMessages {
         if let Some(index) =
             *appended.or_insert_with(|| appended_at(player, arrived, server, origin))
         {
-            fate = match player.commitment(index).filter(|(when, _)| when.event < at.applied) {
+            fate = match player.log().commitment(index).filter(|(when, _)| when.event < at.applied)
+            {
                 Some((when, committed)) if committed == origin => Fate::Committed(index, when.time),
                 Some(_) => Fate::Replaced(index),
                 None => Fate::Appended(index),
@@ -220,7 +221,7 @@ pub(crate) fn appended_at(
     origin: Origin,
 ) -> Option<u32> {
     let last_after = |applied| {
-        let logs = player.logs(Moment { applied, time: Time::ZERO })?;
+        let logs = player.log().logs(Moment { applied, time: Time::ZERO })?;
         let log = logs.servers.iter().find(|log| log.node == server)?;
         let position = log.entries.iter().rposition(|entry| entry.origin == origin)?;
         Some(log.folded + position as u32 + 1)

@@ -9,5 +9,5 @@ const CHOSEN: StaticText = StaticText::new("chosen", "选定");
 
 /// The protocol's word for such an entry: “committed” or “chosen”.
 pub fn commit_word(player: &dyn Player) -> StaticText {
-    if player.facts().is_some_and(|facts| facts.chooses_entries) { CHOSEN } else { COMMITTED }
+    if player.cluster().chooses_entries { CHOSEN } else { COMMITTED }
 }

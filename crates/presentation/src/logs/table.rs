@@ -61,7 +61,7 @@ impl CommitsAtCrashes {
         if let Some((_, index)) = self.0.iter().find(|(event, _)| *event == crash.event) {
             return Some(*index);
         }
-        let logs = player.logs(Moment { applied: crash.event, time: crash.time })?;
+        let logs = player.log().logs(Moment { applied: crash.event, time: crash.time })?;
         let index = logs.servers.iter().find(|server| server.node == node)?.commit_index?;
         self.0.push((crash.event, index));
         Some(index)
@@ -72,7 +72,7 @@ impl LogTable {
     /// The table at a moment; `None` if the protocol has no logs. `crashes` must belong to the same
     /// run.
     pub fn at(player: &dyn Player, at: Moment, crashes: &mut CommitsAtCrashes) -> Option<LogTable> {
-        let mut logs = player.logs(at)?;
+        let mut logs = player.log().logs(at)?;
         let byzantine = player.byzantine(at);
         if !byzantine.twins.is_empty() {
             let is_original = |node: &NodeId| byzantine.original(*node) == *node;
@@ -81,7 +81,7 @@ impl LogTable {
         }
         let down = logs.servers.iter().filter(|server| !server.is_up).map(|server| server.node);
         let crashed = down.filter_map(|node| Some((node, crashes.of(player, node, at)?))).collect();
-        let signatures = player.signatures(at);
+        let signatures = player.log().signatures(at);
         Some(LogTable { logs, byzantine, crashed, signatures, commit_word: commit_word(player) })
     }
 

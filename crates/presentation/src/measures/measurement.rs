@@ -161,7 +161,8 @@ impl<P: ProtocolView> Measurement<P> {
         if self.is_done {
             return self.baseline.as_mut().is_some_and(|baseline| baseline.advance(events));
         }
-        let steps = |run: &Run<P>| run.setup().protocol.steps_taken().unwrap_or_default();
+        let steps =
+            |run: &Run<P>| run.setup().protocol.hooks().map_or(0, |hooks| hooks.steps_taken());
         let before = steps(&self.run);
         for _ in 0..events {
             self.step();

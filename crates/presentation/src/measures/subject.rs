@@ -11,7 +11,6 @@ use crate::checks::unless;
 use crate::lanes::Clients;
 use crate::measures::Measure;
 use crate::measures::requests::{accesses, last_fault, measured_requests};
-use crate::names;
 use crate::protocol_view::ProtocolView;
 use crate::roles::RoleStyle;
 
@@ -165,11 +164,12 @@ pub(super) fn servers_in<P: ProtocolView>(protocol: &P, world: &World<P>) -> Vec
     if let Some(quorum) = protocol.quorums(world).into_iter().next() {
         return quorum.voters;
     }
+    let nodes = protocol.cluster().nodes;
     let serves = |id: NodeId| {
         let role = world.node(id).state.as_ref().and_then(|state| protocol.node_role(id, state));
         role.is_none_or(|role| {
             // A script's clients have a style of their own only if they read or write.
-            let is_client = role.style.is_client() || names::is_client(role.name);
+            let is_client = role.style.is_client() || nodes[id.index()].is_client;
             !is_client && role.style != RoleStyle::Service
         })
     };

@@ -4,6 +4,7 @@ use splitbrain_sim::event::{Event, EventKind};
 use splitbrain_sim::protocol::{Effect, NodeId, Protocol};
 use splitbrain_sim::scheduler::Simulation;
 
+use crate::naming::Naming;
 use crate::playback::cost_tracker::is_local;
 use crate::protocol_view::ProtocolView;
 
@@ -39,8 +40,10 @@ impl<P: ProtocolView> Traffic<P> {
         for effect in &event.effects {
             let (Effect::Persist(record) | Effect::Write(record)) = effect else { continue };
             let is_forced = matches!(effect, Effect::Persist(_));
-            self.forced_writes +=
-                u64::from(is_forced && protocol.cost_view().written(latest, record).is_some());
+            self.forced_writes += u64::from(
+                is_forced
+                    && protocol.cost_view().written(latest, record, Naming::ForPrograms).is_some(),
+            );
             *latest = record.clone();
         }
     }

@@ -50,7 +50,7 @@ impl Implied {
             first.is_some_and(|(.., first)| first != request)
         };
         let implied = Implied {
-            has_reliable_links: protocol.reliable_links().is_some(),
+            has_reliable_links: protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_some(),
             orders_requests: requests.iter().any(differs),
             ..Implied::default()
         };
@@ -68,7 +68,8 @@ impl Implied {
             is_script: true,
             has_timers: script.has_timers,
             orders_writes: script.orders_writes,
-            has_local_messages: script.has_sent_to_itself && protocol.has_local_messages(),
+            has_local_messages: script.has_sent_to_itself
+                && protocol.hooks().is_some_and(|hooks| hooks.has_local_messages()),
             has_guessed_request: script.has_guessed_request,
             queuing_types: types(script.queuing_nodes),
             queuing_clients: types(script.queuing_clients),

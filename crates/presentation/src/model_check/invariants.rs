@@ -354,7 +354,13 @@ pub fn depends_on_clocks<P: ProtocolView>(setup: &SimulationConfig<P>, scope: Se
     let may_restart = faults.crashes > 0
         || faults.torn_writes > 0
         || scope.events > 0 && !setup.faults.is_empty();
-    setup.protocol.uses_clocks() || setup.protocol.reads_clock() && may_restart
+    let protocol = &setup.protocol;
+    match protocol.script() {
+        Some(script) => script.uses_clocks() || protocol.reads_clock() && may_restart,
+        None => {
+            protocol.reads_clock() && (may_restart || !protocol.cluster().reads_clock_only_at_start)
+        }
+    }
 }
 
 impl<P: ProtocolView> Search<P> {

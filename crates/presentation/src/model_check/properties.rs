@@ -27,7 +27,11 @@ pub fn open_results(
     // The search for one of a script's invariants also finds its errors. “The script runs” is the
     // last invariant.
     let script_runs = known.len().checked_sub(2).filter(|last| is_script && wanted < Some(*last));
-    let examples = protocol.examples().map(|(_, examples)| examples).unwrap_or_default();
+    let examples = protocol
+        .script()
+        .and_then(|script| script.examples())
+        .map(|(_, examples)| examples)
+        .unwrap_or_default();
     let declared = known.iter().enumerate().map(|(index, text)| {
         let title = LocalizedText::new(text.title(Lang::En), text.title(Lang::Zh));
         (text.property, Some(index), expectation_of(text.property), title)
@@ -37,7 +41,7 @@ pub fn open_results(
         .map(|example| (example, None, Expectation::Sometimes, LocalizedText::same(example.name)));
     let results = declared.chain(examples).enumerate();
     let results = results.filter_map(|(position, (property, index, expectation, title))| {
-        let line = protocol.line_of(property.name);
+        let line = protocol.script().and_then(|script| script.line_of(property.name));
         // All goals of a script are one property, which is there even if there are none.
         if is_script && expectation == Expectation::Eventually && line.is_none() {
             return None;

@@ -96,14 +96,16 @@ fn searched<P: ProtocolView>(
     let protocol = subject.setup()?.protocol;
     let params = &mut subject.scenario.params;
     if scope.budget.faults.crashes > 0 || scope.budget.faults.torn_writes > 0 {
-        protocol.weaken_disk(params);
+        if let Some(script) = protocol.script() {
+            script.weaken_disk(params);
+        }
     }
     Ok(subject)
 }
 
 /// The bounds of a script's `search` line.
 fn own_bounds(protocol: &impl ProtocolView) -> SearchBounds {
-    let mut bounds = protocol.search_bounds().unwrap_or_default();
+    let mut bounds = protocol.hooks().and_then(|hooks| hooks.search_bounds()).unwrap_or_default();
     let items = protocol.script().map_or("", |script| script.restrictions().targeted_faults);
     // One by one, because the script of a released link may repeat a key.
     for item in items.split(',') {
@@ -127,7 +129,9 @@ impl<P: ProtocolView> Stages<P> {
         let subject = searched(Subject { scenario: scenario.clone(), make }, scope)?;
         let setup = subject.setup()?;
         let protocol = &setup.protocol;
-        protocol.watch_coverage();
+        if let Some(script) = protocol.script() {
+            script.watch_coverage();
+        }
         let (properties, results) = open_results(protocol, scope.wanted).into_iter().unzip();
         let network = &setup.network;
         let ordered = network.default.fifo || network.links.values().any(|link| link.fifo);
@@ -142,7 +146,7 @@ impl<P: ProtocolView> Stages<P> {
             is_liveness_brief: protocol.script().is_none() && scope.wanted.is_none(),
             extent: Extent { bounds: own_bounds(protocol), ..Extent::default() },
             probes: Probe::ALL.iter(),
-            is_bounded: protocol.search_bounds().is_some(),
+            is_bounded: protocol.hooks().and_then(|hooks| hooks.search_bounds()).is_some(),
             reach: Reach::default(),
             stage: Stage::Ended,
             sampling: None,
@@ -165,7 +169,9 @@ impl<P: ProtocolView> Stages<P> {
             stages.extent.bounds.partitions = 0;
         }
         // An exercise's goal grades its own run: a solution need not reach it under every fault.
-        if stages.setup.protocol.is_exercise() && scope.wanted.is_none() {
+        if stages.setup.protocol.script().is_some_and(|script| script.is_exercise())
+            && scope.wanted.is_none()
+        {
             stages.mark_unchecked(Some(Expectation::Eventually), Unchecked::NotSelected);
         }
         stages.begin_invariants(settings);
@@ -262,7 +268,8 @@ impl<P: ProtocolView> Stages<P> {
             return Stage::Liveness(Box::new((model, search)));
         }
         let names = self.open(Expectation::Sometimes);
-        if let Some((protocol, _)) = self.setup.protocol.examples()
+        if let Some((protocol, _)) =
+            self.setup.protocol.script().and_then(|script| script.examples())
             && !names.is_empty()
         {
             let setup = SimulationConfig { protocol, ..self.setup.clone() };
@@ -697,7 +704,9 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
             let params = &mut self.subject.scenario.params;
             params.set(&[CUTS], CUTS.key, CUTS_LAST).map_err(|error| error.to_string())?;
             self.setup = self.subject.setup().map_err(|error| error.to_string())?;
-            self.setup.protocol.watch_coverage();
+            if let Some(script) = self.setup.protocol.script() {
+                script.watch_coverage();
+            }
         }
         self.extent.bounds = bounds;
         self.is_bounded = true;

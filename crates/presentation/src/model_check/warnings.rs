@@ -15,7 +15,7 @@ pub fn of_search(
     has_budget: bool,
     reach: &Reach,
 ) -> Vec<Warning> {
-    let mut warnings = protocol.script_warnings();
+    let mut warnings = protocol.script().map_or_else(Vec::new, |script| script.warnings());
     // What has not run in a part of the states may run in the rest.
     if reach.unused_budget.is_none() {
         warnings.retain(|warning| warning.kind != WarningKind::NeverRan);
@@ -33,7 +33,9 @@ pub fn of_search(
     let is_implied = |key: &str| key == "restart" && unused.contains(&"torn");
     for key in unused.iter().copied().filter(|key| !is_implied(key)) {
         let why = match key {
-            "lose" | "duplicate" if protocol.reliable_links().is_some() => {
+            "lose" | "duplicate"
+                if protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_some() =>
+            {
                 StaticText::new(": reliable links hide it", "：可靠链路屏蔽了它")
             }
             _ => requirement(key),

@@ -56,6 +56,6 @@ impl Ending {
 
 /// The time of the last request, answer, fault or change of the liveness goal.
 pub fn time_of_last_news(player: &dyn Player) -> Time {
-    let last = player.activity().map_or(Time::ZERO, |activity| activity.last_progress);
+    let last = player.simulation().activity().map_or(Time::ZERO, |activity| activity.last_progress);
     last.min(player.progress().simulated)
 }

@@ -106,7 +106,7 @@ fn waiting(player: &dyn Player, requests: &[Request], obstacle: Option<Obstacle>
 }
 
 fn unavailable(player: &dyn Player, obstacle: Obstacle) -> LocalizedText {
-    let what = match player.clients() {
+    let what = match player.clients().kind() {
         Clients::Nodes => localized!("write", "写入"),
         _ => localized!("new request", "新请求"),
     };

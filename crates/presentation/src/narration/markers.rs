@@ -1,7 +1,7 @@
 //! What the texts of users' stories, scripts and protocols signal. These literals are part of
 //! released formats and can't change.
 
-use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::words;
 pub use splitbrain_scenario::note_marks::is_question;
 use splitbrain_scenario::scenario::Story;
@@ -34,24 +34,4 @@ pub fn refuted_property(story: &Story) -> Option<&str> {
 /// Whether the model checker wrote the story.
 pub fn is_found(story: &Story) -> bool {
     refuted_property(story).is_some() || story.summary.en == FOUND.en
-}
-
-/// Whether a script's role is named `Client`. Nothing else identifies clients that neither read nor
-/// write.
-pub fn names_client(role: StaticText) -> bool {
-    role.en.eq_ignore_ascii_case("client")
-}
-
-/// Whether a value's text begins with `on: `, which marks a further value that keeps a rule.
-/// For the built-in protocols, the build script writes it from `keeps` in `protocol.toml`.
-pub fn keeps_rule(value: StaticText) -> bool {
-    value.en.starts_with(KEEPS.en)
-}
-
-const KEEPS: StaticText = StaticText::new("on: ", "开启：");
-
-/// The text of a rule's value without the prefix that [`keeps_rule`] reads.
-pub fn unmarked(value: StaticText, lang: splitbrain_base::lang::Lang) -> &'static str {
-    let text = value.get(lang);
-    text.strip_prefix(KEEPS.get(lang)).unwrap_or(text)
 }

@@ -258,8 +258,8 @@ pub fn first_difference(player: &dyn Player, other: &dyn Player) -> Option<u32> 
 
 /// The first event at which the findings of two runs' observers differ.
 fn first_differing_finding(player: &dyn Player, other: &dyn Player) -> Option<u32> {
-    let found = player.finding_identities();
-    let others = other.finding_identities();
+    let found = player.words().finding_identities();
+    let others = other.words().finding_identities();
     let same = found.iter().zip(&others).take_while(|(finding, other)| finding == other).count();
     let events = [found.get(same), others.get(same)].into_iter().flatten();
     events.map(|(event, _)| *event).min()

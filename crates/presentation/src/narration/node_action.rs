@@ -12,7 +12,6 @@ use crate::allowance::Allowance;
 use crate::identity::EventIdentity;
 use crate::localized;
 use crate::narration::highlights::{fault_sentence, request_sentence};
-use crate::narration::markers::keeps_rule;
 use crate::narration::words::{self, joined, name, names};
 use crate::narration::{first_difference, first_differing_finding, time_of};
 use crate::player::{EventCategory, EventView, MessageView, Moment, ParamText, Player};
@@ -91,7 +90,7 @@ impl Event {
 
     fn actions(&self, player: &dyn Player) -> Vec<NodeAction> {
         let mut actions = Vec::new();
-        let notes = player.notes_in_words(self.en.index);
+        let notes = player.words().notes(self.en.index);
         for (text, note) in notes.into_iter().zip(&self.identity.notes) {
             actions.push(NodeAction { what: Action::Remark(*note), text });
         }
@@ -101,7 +100,7 @@ impl Event {
                 actions.push(sending(player, message, &sent));
             }
         }
-        let (responses, forces_write) = player.responses_and_write(self.en.index);
+        let (responses, forces_write) = player.clients().responses_and_write(self.en.index);
         if forces_write {
             let text = LocalizedText::new("writes to disk", "写入磁盘");
             actions.push(NodeAction { what: Action::Write, text });
@@ -350,8 +349,8 @@ pub(super) fn skipped_write(
     fixed_run: &dyn Player,
     at: Difference,
 ) -> Option<NodeId> {
-    let is_skipped =
-        fixed_run.responses_and_write(at.other).1 && !player.responses_and_write(at.event).1;
+    let is_skipped = fixed_run.clients().responses_and_write(at.other).1
+        && !player.clients().responses_and_write(at.event).1;
     if is_skipped { player.outline(at.event)?.node } else { None }
 }
 
@@ -374,10 +373,11 @@ pub(super) fn if_kept(rule: &ParamText) -> LocalizedText {
 
 /// The words for a rule's default; `None` if that just turns it on.
 fn kept_value(rule: &ParamText) -> Option<StaticText> {
-    let value = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
-    let value = value.map_or(StaticText::same(rule.spec.default), |(_, words)| *words);
-    let is_on = rule.is_switch() || value.en == "on" || keeps_rule(value);
-    if is_on { None } else { Some(value) }
+    let default = rule.spec.default;
+    if rule.is_switch() || rule.keeps.contains(&default) {
+        return None;
+    }
+    Some(rule.words(default).unwrap_or(StaticText::same(default)))
 }
 
 /// A finding that the observer makes at this event only with the rule kept, for instance that
@@ -387,19 +387,19 @@ fn finding_with_rule(
     fixed_run: &dyn Player,
     at: Difference,
 ) -> Option<LocalizedText> {
-    let here = player.finding_identities();
+    let here = player.words().finding_identities();
     let is_new =
         |(event, finding): &(u32, u64)| *event == at.other && !here.contains(&(at.event, *finding));
-    let index = fixed_run.finding_identities().iter().position(is_new)?;
-    fixed_run.findings().into_iter().nth(index).map(|(_, text)| text)
+    let index = fixed_run.words().finding_identities().iter().position(is_new)?;
+    fixed_run.words().findings().into_iter().nth(index).map(|(_, text)| text)
 }
 
 /// The title of a rule, followed by its default size if the rule is a quorum.
 pub fn rule_name(rule: &ParamText) -> LocalizedText {
-    let size = rule.values.iter().find(|(value, _)| *value == rule.spec.default);
+    let size = rule.words(rule.spec.default);
     let is_quorum = matches!(rule.spec.kind, ParamKind::Quorum { .. });
     match size {
-        Some((_, size)) if is_quorum => localized!("{}: {}", "{}：{}", rule.title, size),
+        Some(size) if is_quorum => localized!("{}: {}", "{}：{}", rule.title, size),
         _ => LocalizedText::new(rule.title.en, rule.title.zh),
     }
 }

@@ -21,10 +21,9 @@ pub fn violated_invariants(player: &dyn Player, lang: Lang) -> Vec<ViolationView
 /// The violation that a client would notice: a wrong answer, or else that of the main invariant,
 /// which a built-in protocol lists first. Of a script's violations it is the earliest.
 pub fn noticed_violation(player: &dyn Player, lang: Lang) -> Option<ViolationView> {
-    let noticed = player.facts().map_or(&[][..], |facts| facts.noticed);
     violated_invariants(player, lang).into_iter().min_by_key(|it| {
         let is_noticed = answered_in(player, it.event).is_some()
-            || noticed.contains(&player.cluster().properties[it.property].property.name);
+            || player.cluster().properties[it.property].is_noticed;
         (!is_noticed, if player.script().is_some() { 0 } else { it.property })
     })
 }
@@ -40,7 +39,12 @@ pub(super) fn evidence(player: &dyn Player, violation: &ViolationView) -> Locali
 }
 
 fn answered_in(player: &dyn Player, event: u32) -> Option<&ClientOperation> {
-    player.lanes().operations.iter().find(|it| it.answered().is_some_and(|at| at.event == event))
+    player
+        .clients()
+        .lanes()
+        .operations
+        .iter()
+        .find(|it| it.answered().is_some_and(|at| at.event == event))
 }
 
 /// Names the read that completes in an event and the acknowledged write that it misses, if it does.
@@ -49,7 +53,7 @@ pub(super) fn missed_write(player: &dyn Player, event: u32) -> Option<LocalizedT
     let Action::Read(value) = read.access.action else { return None };
     let precedes =
         |a: &ClientOperation, b: &ClientOperation| a.answered().is_some_and(|at| at <= b.asked);
-    let all = player.lanes().operations.iter();
+    let all = player.clients().lanes().operations.iter();
     let writes = all.filter(|it| it.access.key == read.access.key && it.access.action.changes());
     let missed = writes.clone().rfind(|write| precedes(write, read))?;
     let mut sources = writes.filter(|write| write.access.action.result() == value);
@@ -57,7 +61,7 @@ pub(super) fn missed_write(player: &dyn Player, event: u32) -> Option<LocalizedT
         return None;
     }
     let who = name(player.cluster(), read.client);
-    let key = player.lanes().key_name(read.access.key);
+    let key = player.clients().lanes().key_name(read.access.key);
     let (old, new) = (value_word(value), value_word(missed.access.action.result()));
     Some(localized!(
         "{who} reads {key} = {old}, although the write {key} = {new} was acknowledged",

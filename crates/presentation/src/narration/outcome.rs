@@ -167,7 +167,7 @@ impl Run<'_> {
         let is_overdue = self.now() > end.activity.last_progress + end.activity.timeout_us;
         let is_in_vain = end.state == EndState::Stuck
             || end.state == EndState::Settled
-                && player.clients() == Clients::Nodes
+                && player.clients().kind() == Clients::Nodes
                 && !waiting.is_empty()
             || matches!(state.open_goal, Some(Verdict::Stalled { .. }))
             || is_overdue && state.open_goal == Some(Verdict::Impossible);
@@ -204,7 +204,7 @@ impl Run<'_> {
         let state = self.state;
         let first = state.blocked.first()?;
         let is_blocked = |node: &NodeId| state.blocked.iter().any(|block| block.node == *node);
-        let mut waits = self.player.awaited(state.at);
+        let mut waits = self.player.simulation().awaited(state.at);
         waits.retain(|(node, _)| is_blocked(node));
         let is_shared = waits.windows(2).all(|pair| pair[0].1 == pair[1].1);
         let nodes = state.nodes().filter(is_blocked).collect();
@@ -233,7 +233,7 @@ impl Run<'_> {
         let Run { player, state, end } = *self;
         let serves = |node: &NodeId| !state.roles[node.index()].style.is_client();
         let leader = state.leader().filter(|it| serves(it) && end.state != EndState::Unfinished)?;
-        let mut held = player.lanes().held.iter();
+        let mut held = player.clients().lanes().held.iter();
         let lease = held.rfind(|it| it.node == leader && it.from.event < state.at.applied)?;
         (lease.expires? <= state.at.time).then_some(leader)
     }
@@ -291,7 +291,7 @@ impl Run<'_> {
         if let Some(conclusion) = player.script().and_then(|script| script.conclusion(state.at)) {
             return Outcome::Described(conclusion);
         }
-        if player.clients() == Clients::Nodes {
+        if player.clients().kind() == Clients::Nodes {
             return self.served();
         }
         if player.script().is_some() {
@@ -309,7 +309,7 @@ impl Run<'_> {
     }
 
     fn chooses_one_value(&self) -> bool {
-        self.player.facts().is_some_and(|facts| facts.chooses_one_value)
+        self.player.cluster().chooses_one_value
     }
 
     /// The first liveness goal that is reached, rather than idle or open.

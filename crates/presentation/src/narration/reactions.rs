@@ -58,7 +58,7 @@ impl ReactionScan {
 
         let Some(node) = outline.node else { return Vec::new() };
         let resent = self.take_resent(player, event);
-        let reaction = (player.reaction(event))
+        let reaction = (player.words().reaction(event))
             .or_else(|| retry(player, event, &outline))
             .or_else(|| resend(player, &resent?));
 
@@ -125,15 +125,15 @@ fn brings_node_back(player: &dyn Player, event: u32) -> bool {
 /// doing so at a message only follows a redirection to the leader.
 fn retry(player: &dyn Player, event: u32, outline: &EventOutline) -> Option<Remark> {
     let ids = player.event_messages(event).1;
-    if ids.is_empty() || player.clients() != Clients::Nodes {
+    if ids.is_empty() || player.clients().kind() != Clients::Nodes {
         return None;
     }
     let is_timeout = outline.kind == EventCategory::Timer;
-    if !is_timeout && player.log_message(ids.start).is_some() {
+    if !is_timeout && player.log().message(ids.start).is_some() {
         return None;
     }
 
-    let requests = &player.ledger()?.requests;
+    let requests = &player.clients().ledger()?.requests;
     let taken = &requests[..requests.partition_point(|request| request.asked.event < event)];
     let first_kind = taken.iter().rev().take(REQUESTS_MAX).find_map(|request| {
         let is_open = request.end.is_none_or(|(end, _)| end.event > event);
@@ -165,7 +165,7 @@ fn foreground_kind(player: &dyn Player, message: &MessageView) -> Option<&'stati
 
 /// The running servers that lack a committed entry after an event.
 fn lagging(player: &dyn Player, at: At) -> Vec<NodeId> {
-    let Some(logs) = player.logs(Moment { applied: at.event + 1, time: at.time }) else {
+    let Some(logs) = player.log().logs(Moment { applied: at.event + 1, time: at.time }) else {
         return Vec::new();
     };
     let servers = logs.servers.iter().filter(|log| log.is_up && !has_all_committed(&logs, log));

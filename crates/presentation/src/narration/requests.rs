@@ -14,7 +14,7 @@ use crate::script;
 /// The requests that clients have made, in order. An operator's commands and forced timeouts are
 /// left out.
 pub fn client_requests(player: &dyn Player) -> Vec<&Request> {
-    let requests = player.ledger().into_iter().flat_map(|ledger| &ledger.requests);
+    let requests = player.clients().ledger().into_iter().flat_map(|ledger| &ledger.requests);
     requests.filter(|request| is_of_client(player, request)).collect()
 }
 
@@ -22,7 +22,7 @@ pub(super) fn is_of_client(player: &dyn Player, request: &Request) -> bool {
     if request.access.is_some() {
         return true;
     }
-    let Some(word) = player.request_word(request.asked.event) else { return false };
+    let Some(word) = player.clients().request_word(request.asked.event) else { return false };
     let (form, _) = request_form::read(&player.cluster().requests, word);
     let requester = request_form::requester(player.cluster(), request.node, &form);
     matches!(requester, Requester::Client | Requester::Node)
@@ -32,7 +32,7 @@ pub(super) fn is_of_client(player: &dyn Player, request: &Request) -> bool {
 /// may have requests that get none by design.
 pub(super) fn waiting_requests(player: &dyn Player, applied: u32) -> Vec<Request> {
     let is_waiting = |request: &&Request| {
-        let expects_answer = match player.clients() {
+        let expects_answer = match player.clients().kind() {
             Clients::Nodes => request.access.is_some() || player.script().is_none(),
             Clients::Readers => true,
             Clients::Others => request.access.is_some(),
@@ -50,13 +50,13 @@ pub(super) fn request_name(player: &dyn Player, request: &Request) -> LocalizedT
     let who = name(player.cluster(), request.node);
     let Some(access) = request.access else {
         let words = |lang| {
-            let word = player.request_word(request.asked.event);
+            let word = player.clients().request_word(request.asked.event);
             word.map(|word| script::words::briefly(player, request.node, word, lang).0)
         };
         let [en, zh] = [Lang::En, Lang::Zh].map(|lang| words(lang).unwrap_or_default());
         return localized!("{who}’s request ({en})", "{who} 的请求（{zh}）");
     };
-    let key = player.lanes().key_name(access.key);
+    let key = player.clients().lanes().key_name(access.key);
     match access.action {
         Action::Read(_) => localized!("{who}’s read of {key}", "{who} 读取 {key} 的请求"),
         Action::Update(..) => localized!("{who}’s update of {key}", "{who} 更新 {key} 的请求"),

@@ -5,6 +5,7 @@ use splitbrain_sim::protocol::{Effect, Goal, NodeId, Protocol};
 use splitbrain_sim::recording::trace::{EventRecord, IntervalKind};
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::scheduler::clock::RATE_EXACT;
+use splitbrain_sim::script_hooks::ScriptHooks;
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 
@@ -12,7 +13,6 @@ use crate::playback::Playback;
 use crate::player::Player;
 use crate::protocol_view::ProtocolView;
 use crate::roles::MessageClass;
-use crate::script::view::ScriptView;
 use crate::settling::Activity;
 
 /// A run that loses its liveness goal more often than this without an answer is in a livelock.
@@ -51,7 +51,7 @@ impl<P: ProtocolView> Playback<P> {
         let last_input = self.last_input();
         let changed = trace.goals.last().map_or(Time::ZERO, |(_, time, _)| *time).max(last_input);
         let is_busy_script =
-            self.protocol().script().is_some_and(|script| !self.runs_in_background(script));
+            self.protocol().hooks().is_some_and(|hooks| !self.runs_in_background(hooks));
         let timeout_us = self.timeout_us();
         // A script without a goal does not say what progress is, so any new state may be some.
         let is_unjudged =
@@ -76,17 +76,17 @@ impl<P: ProtocolView> Playback<P> {
             stall_us: if is_waiting { run.stall_timeout_us() } else { 0 },
             paused_with_requests: self.paused_with_requests(),
             is_idle: run.latest().next_time(&endless).is_none(),
-            is_full: self.is_full(),
+            is_full: self.progress().is_full,
         }
     }
 
     /// Whether timers are running, and all of them are a script's background timers.
-    fn runs_in_background(&self, script: &dyn ScriptView<P>) -> bool {
+    fn runs_in_background(&self, hooks: &dyn ScriptHooks<P>) -> bool {
         let world = self.run.latest().world();
         let mut has_timer = false;
         for (id, node) in world.nodes() {
             for armed in node.timers() {
-                if !script.is_background(self.run.setup().original(id), &armed.timer) {
+                if !hooks.is_background_timer(self.run.setup().original(id), &armed.timer) {
                     return false;
                 }
                 has_timer = true;
@@ -162,7 +162,7 @@ impl<P: ProtocolView> Playback<P> {
             Latency::Fixed { us } | Latency::Uniform { max_us: us, .. } => us,
             Latency::Exponential { min_us, mean_us } => min_us + mean_us,
         };
-        let wait_us = self.cost_tracker.waits.longest_us().max(self.protocol().detection_us());
+        let wait_us = self.cost_tracker.waits.longest_us().max(self.cluster.detection_us);
         let of_node = |node: u16| {
             let runtime = self.run.latest().runtime(NodeId(node));
             let rate = runtime.clock.rate_permille().min(RATE_EXACT);

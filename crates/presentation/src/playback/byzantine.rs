@@ -39,15 +39,6 @@ impl<P: ProtocolView> Playback<P> {
         byzantine
     }
 
-    pub(super) fn lies_at(&self, message: u32, at: Moment) -> Vec<String> {
-        self.run.with_state_at(at.applied, |sim, _| {
-            let flight = sim.flights().find(|(id, _)| *id == message);
-            let lies =
-                flight.map(|(_, flight)| sim.world().lies(self.protocol(), &flight.envelope));
-            lies.iter().flatten().map(P::Message::to_string).collect()
-        })
-    }
-
     /// Whether Byzantine nodes make the client history untrustworthy: a client is Byzantine, or the
     /// history is reconstructed from what the servers report.
     pub(super) fn has_tainted_history(&self) -> bool {

@@ -15,14 +15,13 @@ use splitbrain_sim::world::network::Link;
 use crate::costs::*;
 use crate::lanes::At;
 use crate::ledger::Ledger;
-use crate::notation::StatePart;
+use crate::naming::Naming;
 use crate::playback::activity::LongestWaits;
 use crate::playback::belief_log::BeliefLog;
 use crate::playback::lane_log::LaneLog;
 use crate::playback::lock_history::LockHistory;
 use crate::playback::role_log::RoleLog;
 use crate::protocol_view::ProtocolView;
-use crate::reader_view::Naming;
 
 pub(super) struct CostTracker<P: Protocol> {
     works: Vec<Work>,
@@ -32,7 +31,7 @@ pub(super) struct CostTracker<P: Protocol> {
     /// The disk writes of all nodes, oldest first.
     records: Vec<Record>,
     /// How the names of the records refer to their work.
-    naming: Naming,
+    pub(super) naming: Naming,
     /// By node: the indices of its records that are neither on disk nor lost yet.
     unsettled: Vec<Vec<u32>>,
     /// Pairs of an event and the index of a record that it brought to disk.
@@ -112,6 +111,11 @@ impl<P: ProtocolView> CostTracker<P> {
             paths: RefCell::default(),
             counted: RefCell::default(),
         }
+    }
+
+    /// Whether the run has had a unit of work.
+    pub(super) fn has_work(&self) -> bool {
+        !self.works.is_empty()
     }
 
     /// Rolls the tracker back to the last event of `run`, after an edit has truncated the run.
@@ -253,27 +257,18 @@ impl<P: ProtocolView> CostTracker<P> {
 
     fn write(&mut self, protocol: &P, node: NodeId, record: &P::Durable, forced: bool, begun: u32) {
         let before = &mut self.latest[node.index()];
-        let written = protocol.cost_view().written(before, record);
-        let before = std::mem::replace(before, record.clone());
+        let written = protocol.cost_view().written(before, record, self.naming);
+        *before = record.clone();
         if let Some(Written { name, work }) = written {
             let work = OptionalIndex::new(self.work(work, begun));
-            let view = protocol.reader_view(self.naming);
-            let (name, chinese_name) = match view.and_then(|view| view.record(&before, record)) {
-                Some(name) => (name.en, Some(name.zh)),
-                None => {
-                    let write = StatePart::Write { before: &before, after: record };
-                    let row = protocol.state_in_chinese(write).and_then(|mut rows| rows.pop());
-                    (name, row.map(|(_, name)| name))
-                }
-            };
             let settled = OptionalIndex::NONE;
             self.unsettled[node.index()].push(self.records.len() as u32);
             self.records.push(Record {
                 begun,
                 node,
                 is_forced: forced,
-                name: name.into_boxed_str(),
-                chinese_name: chinese_name.map(String::into_boxed_str),
+                name: name.en.into_boxed_str(),
+                chinese_name: (!name.zh.is_empty()).then(|| name.zh.into_boxed_str()),
                 work,
                 settled,
             });

@@ -1,31 +1,26 @@
 //! The methods of a player that are not needed for its first picture. They are tables of functions
 //! so that the page can load them later: a trait object keeps all of its methods in one chunk.
 
-use splitbrain_base::lang::{Lang, LocalizedText};
+use splitbrain_base::lang::Lang;
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::time::Time;
 
 use crate::checks::Check;
-use crate::costs::Costs;
 use crate::description::DescribedItem;
 use crate::history::ClientAct;
 use crate::identity::EventIdentity;
+use crate::naming::Naming;
 use crate::playback::Playback;
 use crate::playback::script::ScriptMethods;
-use crate::player::{
-    Cone, EventView, Moment, NodeView, Picture, PropertyView, ViolationView, Window,
-};
+use crate::player::{Cone, EventView, Moment, NodeView, PropertyView, ViolationView, Window};
 use crate::protocol_view::ProtocolView;
-use crate::reader_view::ReaderView;
-use crate::refusal::Refusal;
-use crate::remark::Remark;
 use crate::ring_report::ToldRequest;
 use crate::run_text;
-use crate::settling::Activity;
+use crate::run_views::{RunWords, SimulatedRun};
 use crate::shown::ShownMark;
-use crate::timeline::{EventDetails, LaneState};
+use crate::timeline::EventDetails;
 
 /// Where a player finds its tables. While one is missing, its methods return nothing, so the code
 /// that calls them has to load together with the table.
@@ -37,10 +32,8 @@ pub struct Deferred<P: ProtocolView> {
 /// Whether to keep the message or event with this number.
 type Filter<'a> = &'a dyn Fn(u32) -> bool;
 type ResponsesAndWrite<P> = fn(&Playback<P>, u32) -> (Vec<String>, bool);
-type Findings<P, T> = fn(&Playback<P>) -> Vec<(u32, T)>;
 type VariablesRead<P> = fn(&Playback<P>, &ViolationView) -> Vec<(NodeId, &'static str)>;
-type Properties<P> = fn(&Playback<P>, Moment, &dyn ReaderView<P>, Lang) -> Vec<PropertyView>;
-type Awaited<P> = fn(&Playback<P>, Moment) -> Vec<(NodeId, NodeId)>;
+type Properties<P> = fn(&Playback<P>, Moment, Naming, Lang) -> Vec<PropertyView>;
 type WindowBetween<P> = fn(&Playback<P>, (Time, Time), usize, Filter, Filter) -> Window;
 
 /// The methods that the diagram and the panels need.
@@ -58,32 +51,19 @@ pub struct Inspection<P: ProtocolView> {
     pub(super) responses_and_write: ResponsesAndWrite<P>,
 }
 
-/// The methods that narration, marks, rows, selection, edits, exports and translated labels need.
+/// The methods that narration, marks, rows, selection, edits and exports need.
 pub struct Analysis<P: ProtocolView> {
+    pub(super) words: fn(&Playback<P>) -> &dyn RunWords,
+    pub(super) simulation: fn(&Playback<P>) -> &dyn SimulatedRun,
     pub(super) lengthen: fn(&mut Playback<P>, Time),
-    pub(super) activity: fn(&Playback<P>) -> Activity,
-    pub(super) remarks: fn(&Playback<P>, u32) -> Vec<Remark>,
     pub(super) told_request: fn(&Playback<P>, u32) -> Option<ToldRequest>,
-    pub(super) plural_of: fn(&Playback<P>, u32, &LocalizedText) -> Option<String>,
-    pub(super) refusal: fn(&Playback<P>, u32) -> Option<Refusal>,
-    pub(super) reaction: fn(&Playback<P>, u32) -> Option<Remark>,
-    pub(super) outcome_text: fn(&Playback<P>, Moment) -> Option<LocalizedText>,
     pub(super) script: ScriptMethods<P>,
-    pub(super) costs: fn(&Playback<P>, Moment) -> Costs,
     pub(super) cone: fn(&Playback<P>, u32) -> Cone,
-    pub(super) lies: fn(&Playback<P>, u32, Moment) -> Vec<String>,
     pub(super) timeline: fn(&Playback<P>) -> String,
     pub(super) identity: fn(&Playback<P>, u32) -> Option<EventIdentity>,
-    pub(super) findings: Findings<P, LocalizedText>,
-    pub(super) finding_identities: Findings<P, u64>,
     pub(super) variables_read: VariablesRead<P>,
-    pub(super) awaited: Awaited<P>,
-    pub(super) with_chinese_labels: fn(&Playback<P>, &Picture, Moment) -> Option<Picture>,
-    pub(super) debug_state: fn(&Playback<P>, NodeId, Moment) -> [String; 2],
-    pub(super) debug_message: fn(&Playback<P>, u32) -> String,
     pub(super) remembered: fn(&Playback<P>, Moment) -> Vec<Vec<DescribedItem>>,
     pub(super) marks: fn(&Playback<P>, Moment) -> Vec<ShownMark>,
-    pub(super) lane_state: fn(&Playback<P>, NodeId, u32, Lang) -> LaneState,
     pub(super) details: fn(&Playback<P>, u32) -> EventDetails,
 }
 
@@ -111,30 +91,17 @@ impl<P: ProtocolView> Inspection<P> {
 
 impl<P: ProtocolView> Analysis<P> {
     pub const ALL: Analysis<P> = Analysis {
+        words: |playback| playback,
+        simulation: |playback| playback,
         lengthen: Playback::lengthen_to,
-        activity: Playback::recent_activity,
-        remarks: Playback::remarks_on,
         told_request: Playback::told_request_at,
-        plural_of: Playback::plural_remark,
-        refusal: Playback::refusal_at,
-        reaction: Playback::reaction_at,
-        outcome_text: Playback::outcome_text_at,
         script: ScriptMethods::ALL,
-        costs: Playback::costs_at,
         cone: Playback::cone_of,
-        lies: Playback::lies_at,
         timeline: |playback| run_text::write(&playback.run),
         identity: Playback::identity_of,
-        findings: Playback::finding_texts,
-        finding_identities: Playback::identities_of_findings,
         variables_read: Playback::variables_read_by,
-        awaited: Playback::awaited_at,
-        with_chinese_labels: Playback::picture_in_chinese,
-        debug_state: Playback::debug_state_at,
-        debug_message: Playback::debug_message_of,
         remembered: Playback::remembered_at,
         marks: Playback::marks_at,
-        lane_state: Playback::lane_state_of,
         details: Playback::details_of,
     };
 }

@@ -9,7 +9,9 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::{Node, World};
 
 use crate::costs::Attribution;
-use crate::description::{DescribedItem, DescribedNode, Description, Drain, adapter, node_tint};
+use crate::description::{
+    DescribedItem, DescribedNode, Description, Drain, node_tint, stands_left,
+};
 use crate::playback::Playback;
 use crate::player::{Moment, Player};
 use crate::protocol_view::ProtocolView;
@@ -27,8 +29,8 @@ impl<P: ProtocolView> Playback<P> {
         known.resize(self.cluster.nodes.len(), None);
         let slots = known[me.index()].get_or_insert_with(|| {
             let requests: Vec<_> = self.run.setup().requests.iter().map(|it| &it.2).collect();
-            let mut slots =
-                adapter::slots_of(&self.cluster, me, self.protocol().slots(me, &requests));
+            let mut slots = self.protocol().slots(me, &requests);
+            slots.is_left.get_or_insert_with(|| stands_left(&self.cluster, me));
             for slot in &mut slots.slots {
                 if let SlotKind::Log { columns, .. } = &mut slot.kind
                     && requests.len() > usize::from(*columns)
@@ -43,12 +45,7 @@ impl<P: ProtocolView> Playback<P> {
 
     /// What a node shows with this memory and this disk.
     pub(super) fn shown(&self, id: NodeId, state: Option<&P::State>, disk: &P::Durable) -> Shown {
-        let (protocol, me) = (self.protocol(), self.original(id));
-        protocol.show_node(me, state, disk).unwrap_or_else(|| {
-            let (look, holding) =
-                (protocol.look(me, state, disk), protocol.holding(me, state, disk));
-            adapter::shown_of(look, holding, &protocol.cost_view().locks(me, state, disk))
-        })
+        self.protocol().show_node(self.original(id), state, disk)
     }
 
     pub(super) fn shown_now(&self, id: NodeId, node: &Node<P>) -> Shown {
@@ -131,13 +128,7 @@ impl<P: ProtocolView> Playback<P> {
         let protocol = self.protocol();
         let term = || protocol.log_view().log_message(message).term().map(Tint::Term);
         let work = || protocol.cost_view().work(Attribution::Message(message)).map(Tint::Name);
-        let Some(shown) = self.words().show_message(message) else {
-            let kind = self.cluster.message_kinds.get(usize::from(protocol.message_kind(message)));
-            let tint = term().or_else(work).or(kind.map(|kind| Tint::Fixed(kind.hue)));
-            let (label, payload) =
-                (protocol.message_label(message), protocol.message_payload(message));
-            return ShownMessage::of_text(&label, payload).tinted(tint.unwrap_or_default());
-        };
+        let shown = protocol.show_message(message, self.naming());
         let tint = match shown.tint() {
             _ if shown.is_receivers => Tint::Owner(self.original(to)),
             Some(tint) => tint.clone(),

@@ -133,8 +133,8 @@ impl<P: ProtocolView> Playback<P> {
             node: event.node?,
             kind: event.category,
             message_kind,
-            term: message.and_then(|id| self.log_message(id)?.term()),
-            label: note.map(|(_, note)| self.words().note(note)),
+            term: message.and_then(|id| self.log().message(id)?.term()),
+            label: note.map(|(_, note)| self.protocol().note(note, self.naming())),
             records: match event.category {
                 EventCategory::Synced => self.cost_tracker.records_synced(index),
                 _ => Vec::new(),

@@ -6,10 +6,11 @@ use splitbrain_sim::event::Event;
 
 use crate::event_text;
 use crate::history::ClientAct;
+use crate::naming::Naming;
 use crate::playback::{Playback, pick};
 use crate::player::{Cone, EventView, Player};
 use crate::protocol_view::ProtocolView;
-use crate::reader_view::Naming;
+use crate::run_views::{ClientRun, RingRun};
 use crate::script::words::told;
 
 /// The cost of formatting one effect, counted in interpreter steps.
@@ -28,7 +29,7 @@ impl<P: ProtocolView> Playback<P> {
                 Some(request) => request.sentence.get(lang).to_string(),
                 None => told(self, node, request, lang),
             };
-            let acts = self.client_acts(index);
+            let acts = self.acts(index);
             event.text = if acts.iter().any(|act| matches!(act, ClientAct::Refused(_))) {
                 text!(lang, "is down when {asked}", "{asked}，但它已崩溃")
             } else {
@@ -44,7 +45,7 @@ impl<P: ProtocolView> Playback<P> {
         naming: Naming,
         lang: Lang,
     ) -> String {
-        let words = self.words_with(naming).message_in_words(message, lang);
+        let words = self.protocol().cost_view().message_text(message, naming, lang);
         words.unwrap_or_else(|| self.message_text(message, lang))
     }
 
@@ -60,7 +61,7 @@ impl<P: ProtocolView> Playback<P> {
         // In English, details show a note in the protocol's own words, as in the run's text.
         let note_text = |note: &P::Note| match lang {
             Lang::En => note.to_string(),
-            Lang::Zh => self.protocol().note(note).zh,
+            Lang::Zh => self.protocol().note(note, Naming::ForPrograms).zh,
         };
         Some(EventView {
             index,
@@ -72,7 +73,9 @@ impl<P: ProtocolView> Playback<P> {
             sent: self.run.trace().sent(index).collect(),
             text: event_text::summary_with(&self.run, &event, lang, message_text),
             details: event_text::details_with(&self.run, &event, lang, &note_text, message_text),
-            notes: notes.map(|(_, note)| pick(self.protocol().note(note), lang)).collect(),
+            notes: notes
+                .map(|(_, note)| pick(self.protocol().note(note, Naming::ForPrograms), lang))
+                .collect(),
         })
     }
 

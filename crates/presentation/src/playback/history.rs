@@ -12,7 +12,9 @@ impl<P: ProtocolView> Playback<P> {
     pub(super) fn responses_and_write_at(&self, index: u32) -> (Vec<String>, bool) {
         let Some(event) = self.run.replay(index) else { return Default::default() };
         let responses = event.effects.iter().filter_map(|effect| match effect {
-            Effect::Reply(response) => Some(self.words().response(response)),
+            Effect::Reply(response) => {
+                Some(self.protocol().cost_view().response_text(response, self.naming()))
+            }
             _ => None,
         });
         let forces_write = event.effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));

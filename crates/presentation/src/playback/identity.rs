@@ -12,7 +12,8 @@ use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::{Effect, NodeId};
 
 use crate::identity::{EventIdentity, fingerprint};
-use crate::playback::{FINDINGS_MAX, Playback};
+use crate::playback::Playback;
+use crate::playback::remarks::FINDINGS_MAX;
 use crate::protocol_view::ProtocolView;
 
 impl<P: ProtocolView> Playback<P> {

@@ -137,7 +137,7 @@ impl LaneLog {
         event: u32,
     ) {
         let at = sim.world().node(node);
-        let stamp = at.state.as_ref().and_then(|state| protocol.holding_stamp(state));
+        let stamp = at.state.as_ref().and_then(|state| protocol.log_view().holding_stamp(state));
         while self.stamps.len() <= node.index() {
             self.stamps.push(None);
         }

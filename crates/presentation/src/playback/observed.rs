@@ -1,6 +1,5 @@
 //! What the description adds to the nodes' present state: remembered items, and marks.
 
-use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::event::EventCategory;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::Simulation;
@@ -96,11 +95,15 @@ impl<P: ProtocolView> Playback<P> {
         latest.iter().map(|(_, found)| &found.finding).collect()
     }
 
-    pub(super) fn outcome_text_at(&self, at: Moment) -> Option<LocalizedText> {
+    pub(super) fn with_observed<R>(
+        &self,
+        at: Moment,
+        look: impl FnOnce(&Observed<P>, &Simulation<P>) -> R,
+    ) -> R {
         let (findings, goal) = (self.latest_findings(at), self.goal(at.applied).1);
         self.run.with_state_at(at.applied, |sim, _| {
-            let observed = Observed { world: sim.world(), findings, goal, clocks_us: clocks(sim) };
-            self.words().outcome_text(&observed)
+            let (world, naming, clocks_us) = (sim.world(), self.naming(), clocks(sim));
+            look(&Observed { world, findings, goal, naming, clocks_us }, sim)
         })
     }
 
@@ -108,10 +111,8 @@ impl<P: ProtocolView> Playback<P> {
         if self.protocol().script().is_some() {
             return self.script_marks_at(at);
         }
-        let (findings, goal) = (self.latest_findings(at), self.goal(at.applied).1);
-        self.run.with_state_at(at.applied, |sim, _| {
-            let observed = Observed { world: sim.world(), findings, goal, clocks_us: clocks(sim) };
-            let mut marks = self.protocol().show_marks(&observed);
+        self.with_observed(at, |observed, sim| {
+            let mut marks = self.protocol().show_marks(observed);
             let informed = self.about_to_learn(sim, at.applied);
             marks.retain_mut(|mark| {
                 if mark.is_violation || informed.is_empty() {

@@ -1,5 +1,6 @@
 //! The picture of the cluster at one moment, and the details of one node.
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use splitbrain_base::lang::{Lang, StaticText};
@@ -21,7 +22,8 @@ use crate::picture::{CROWD, SentMessage};
 use crate::playback::Playback;
 use crate::playback::diagram::reach_permille;
 use crate::player::*;
-use crate::protocol_view::{NodeAppearance, ProtocolView};
+use crate::protocol_view::ProtocolView;
+use crate::shown::Shown;
 
 /// How long a lost message stays visible, in µs of simulated time.
 const LOSS_SHOWN_US: u64 = 6_000;
@@ -38,45 +40,29 @@ enum Store {
     Unsynced,
 }
 
-/// The last two appearances of a node. They are reused while the node is unchanged, because
-/// computing those of a thousand nodes in every frame would take too long.
-pub(super) struct AppearanceCache<P: ProtocolView>([Option<(Arc<Node<P>>, NodeAppearance)>; 2]);
-
-impl<P: ProtocolView> Default for AppearanceCache<P> {
-    fn default() -> AppearanceCache<P> {
-        AppearanceCache([None, None])
-    }
-}
-
-impl<P: ProtocolView> AppearanceCache<P> {
-    fn of(&mut self, protocol: &P, id: NodeId, node: &Arc<Node<P>>) -> NodeAppearance {
-        let known = self.0.iter().flatten().find(|(known, _)| Arc::ptr_eq(known, node));
-        if let Some((_, look)) = known {
-            return look.clone();
-        }
-        let look = protocol.look(id, node.state.as_ref(), &node.synced);
-        self.0.rotate_right(1);
-        self.0[0] = Some((node.clone(), look.clone()));
-        look
-    }
-}
+/// What a node showed last. It is reused while the node is unchanged, because computing that for a
+/// thousand nodes in every frame would take too long.
+pub(super) type ShownCache<P> = Option<(Arc<Node<P>>, Rc<Shown>)>;
 
 impl<P: ProtocolView> Playback<P> {
     pub(super) fn picture_at(&self, at: Moment) -> Picture {
-        self.run.with_state_at(at.applied, |sim, before| {
+        self.run.with_state_at(at.applied, |sim, _| {
             let world = sim.world();
-            let mut appearances = self.appearances.borrow_mut();
-            appearances.resize_with(world.nodes().count(), AppearanceCache::default);
-            let all = world.nodes().take(world.existing_count().into()).zip(appearances.iter_mut());
-            let mut nodes = all
-                .map(|((id, node), appearances)| {
-                    let me = world.original(id);
-                    let is = appearances.of(self.protocol(), me, world.node_arc(id));
-                    let was = appearances.of(self.protocol(), me, before.node_arc(id));
-                    let locks = self.locks(id, node, at.time);
-                    node_look(node, sim.runtime(id), at, (is, was), locks)
-                })
-                .collect::<Vec<NodeLook>>();
+            let look = |(id, node): (NodeId, &Node<P>)| {
+                let runtime = sim.runtime(id);
+                NodeLook {
+                    status: status(node),
+                    shown: self.cached_shown(id, world),
+                    timer: timer_left(runtime, at.time),
+                    slow: runtime.step_us > 0,
+                    clock_off: !runtime.clock.is_exact(),
+                    locks: self.locks(id, node, at.time),
+                    blocked: None,
+                }
+            };
+            let mut nodes =
+                Vec::from_iter(world.nodes().take(world.existing_count().into()).map(look));
+
             let informed = self.about_to_learn(sim, at.applied);
             for view in self.blocks(world, at) {
                 if !view.block.is_down && !informed.contains(&view.block.node) {
@@ -91,15 +77,12 @@ impl<P: ProtocolView> Playback<P> {
         })
     }
 
-    pub(super) fn picture_in_chinese(&self, picture: &Picture, at: Moment) -> Option<Picture> {
-        self.cluster.message_kinds.iter().find(|kind| !kind.name_zh.is_empty())?;
-        let mut picture = picture.clone();
-        for flying in picture.flying.iter_mut().filter(|flying| !flying.label.is_empty()) {
-            if let Some(shown) = self.shown_message_at(flying.message, Some(at)) {
-                flying.label = shown.label(Lang::Zh);
-            }
-        }
-        Some(picture)
+    fn cached_shown(&self, id: NodeId, world: &World<P>) -> Rc<Shown> {
+        let mut cache = self.shown.borrow_mut();
+        cache.resize(self.cluster.nodes.len(), None);
+        let (known, node) = (&mut cache[id.index()], world.node_arc(id));
+        known.take_if(|(known, _)| !Arc::ptr_eq(known, node));
+        known.get_or_insert_with(|| (node.clone(), Rc::new(self.shown_now(id, node)))).1.clone()
     }
 
     pub(super) fn node_view(&self, id: NodeId, at: Moment) -> NodeView {
@@ -110,7 +93,7 @@ impl<P: ProtocolView> Playback<P> {
             let me = self.original(id);
             let is_changed = !std::ptr::eq(node, old);
             let facts = |store: Store| {
-                let rows = |node| self.rows(me, node, store, Lang::En).unwrap_or_default();
+                let rows = |node| self.rows(me, node, store, Lang::En);
                 let chinese = self.rows(me, node, store, Lang::Zh);
                 self.compare(rows(node), is_changed.then(|| rows(old)), chinese)
             };
@@ -134,31 +117,16 @@ impl<P: ProtocolView> Playback<P> {
         })
     }
 
-    /// The rows of one of a node's stores; `None` if it is empty, or has no rows in this language.
-    fn rows(&self, me: NodeId, node: &Node<P>, store: Store, lang: Lang) -> Option<StateRows> {
-        let protocol = self.protocol();
-        let of_disk = |disk| match lang {
-            Lang::En => Some(protocol.disk(me, disk)),
-            Lang::Zh => protocol.state_in_chinese(StatePart::Disk(me, disk)),
-        };
-        let in_words = |part| protocol.state_in_words(part, lang);
-        match store {
-            Store::Memory => {
-                let state = node.state.as_ref()?;
-                in_words(StatePart::Memory(me, state)).or_else(|| match lang {
-                    Lang::En => Some(protocol.memory(me, state)),
-                    Lang::Zh => protocol.state_in_chinese(StatePart::Memory(me, state)),
-                })
-            }
-            Store::Disk => {
-                in_words(StatePart::Disk(me, &node.synced)).or_else(|| of_disk(&node.synced))
-            }
+    fn rows(&self, me: NodeId, node: &Node<P>, store: Store, lang: Lang) -> StateRows {
+        let before = &node.synced;
+        let part = match store {
+            Store::Memory => node.state.as_ref().map(|state| StatePart::Memory(me, state)),
+            Store::Disk => Some(StatePart::Disk(me, before)),
             Store::Unsynced => {
-                let after = node.unsynced.as_ref()?;
-                in_words(StatePart::Write { before: &node.synced, after })
-                    .or_else(|| of_disk(after))
+                node.unsynced.as_ref().map(|after| StatePart::Write { me, before, after })
             }
-        }
+        };
+        part.map_or_else(Vec::new, |part| self.protocol().rows(part, lang))
     }
 
     fn locks(&self, id: NodeId, node: &Node<P>, now: Time) -> Vec<LockView> {
@@ -254,7 +222,7 @@ impl<P: ProtocolView> Playback<P> {
             kind: self.protocol().message_kind(&envelope.message),
             term: self.protocol().log_view().log_message(&envelope.message).term(),
             label: match sim.flight_count() {
-                ..=CROWD => self.words().message_label(&envelope.message),
+                ..=CROWD => self.label(&envelope.message),
                 _ => String::new(),
             },
             fraction: fraction(flight, at.time),
@@ -280,7 +248,7 @@ impl<P: ProtocolView> Playback<P> {
             to: record.to,
             kind: self.protocol().message_kind(&record.message),
             term: self.protocol().log_view().log_message(&record.message).term(),
-            label: self.words().message_label(&record.message),
+            label: self.label(&record.message),
             fraction: reach_permille(trace, record) as f32 / 1_000.0,
             lost: true,
             duplicate: self.is_duplicate(id),
@@ -326,37 +294,11 @@ fn is_lost_to_cut(outcome: MessageOutcome) -> bool {
     matches!(outcome, MessageOutcome::Lost { reason: LossReason::Cut, .. })
 }
 
-fn node_look<P: ProtocolView>(
-    node: &Node<P>,
-    runtime: &NodeRuntime<P>,
-    at: Moment,
-    (look, before): (NodeAppearance, NodeAppearance),
-    locks: Vec<LockView>,
-) -> NodeLook {
-    NodeLook {
-        status: status(node),
-        ring: look.ring,
-        badge_fresh: look.badge.is_some() && look.badge != before.badge,
-        badge: look.badge,
-        caption: look.caption,
-        timer: timer_left(runtime, at.time),
-        slow: runtime.step_us > 0,
-        clock_off: !runtime.clock.is_exact(),
-        locks,
-        blocked: None,
-    }
-}
-
 impl<P: ProtocolView> Playback<P> {
     /// Turns state rows into facts, marking those that differ from `before`. `before` is `None` if
     /// the node has not changed. `chinese` has the same rows with Chinese values.
-    fn compare(
-        &self,
-        rows: StateRows,
-        before: Option<StateRows>,
-        chinese: Option<StateRows>,
-    ) -> Vec<Fact> {
-        let mut chinese = chinese.unwrap_or_default().into_iter();
+    fn compare(&self, rows: StateRows, before: Option<StateRows>, chinese: StateRows) -> Vec<Fact> {
+        let mut chinese = chinese.into_iter();
         let rows = rows.into_iter().map(|(label, value)| {
             let is_old = before
                 .as_ref()
@@ -374,16 +316,16 @@ impl<P: ProtocolView> Playback<P> {
     fn timers(&self, runtime: &NodeRuntime<P>, now: Time) -> Vec<Fact> {
         let timers = runtime.timers.iter().map(|(timer, running)| {
             let left = Time(running.due.since(now) / 100 * 100);
-            let chinese = self.protocol().state_in_chinese(StatePart::Timer(timer));
-            let value_zh = match chinese.as_deref() {
-                Some([(_, name)]) => format!("{name} {left} ms"),
-                _ => String::new(),
+            let text = |lang| {
+                let name =
+                    self.protocol().rows(StatePart::Timer(timer), lang).pop().unwrap_or_default().1;
+                format!("{name} {left} ms")
             };
             Fact {
                 label: "timer".into(),
                 label_zh: "定时器",
-                value: format!("{timer} {left} ms"),
-                value_zh,
+                value: text(Lang::En),
+                value_zh: text(Lang::Zh),
                 changed: running.set_at == now,
             }
         });

@@ -8,13 +8,14 @@ use splitbrain_sim::sort::sort_by_number;
 use splitbrain_sim::time::Time;
 
 use crate::checks::{BYZANTINE_NODE, Check, SoFar};
+use crate::costs::BlockView;
 use crate::lanes::Clients;
 use crate::ledger::Request;
-use crate::names;
-use crate::playback::{FINDINGS_MAX, Playback, pick};
+use crate::naming::Naming;
+use crate::playback::{Playback, pick};
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
-use crate::reader_view::ReaderView;
+use crate::run_views::ClientRun;
 use crate::script::run::{MissedGoal, OpenGoals};
 use crate::script::view::ANSWERED;
 
@@ -25,10 +26,10 @@ impl<P: ProtocolView> Playback<P> {
     pub(super) fn properties_at(
         &self,
         at: Moment,
-        words: &dyn ReaderView<P>,
+        naming: Naming,
         lang: Lang,
     ) -> Vec<PropertyView> {
-        let violations = self.first_violations(words, lang);
+        let violations = self.first_violations(naming, lang);
         let safety = self.goal_index();
         let mut views: Vec<PropertyView> = (0..safety)
             .map(|index| {
@@ -36,13 +37,13 @@ impl<P: ProtocolView> Playback<P> {
                 let broken = violation.as_ref().filter(|found| found.event < at.applied);
                 let (verdict, text) = match broken {
                     Some(found) => (Verdict::Violated, found.text.clone()),
-                    None => (Verdict::Holds, self.latest_evidence(index, at.applied, words, lang)),
+                    None => (Verdict::Holds, self.latest_evidence(index, at.applied, naming, lang)),
                 };
                 let name = self.cluster.properties[index].text;
                 PropertyView { index, name, verdict, text, blocked: Vec::new(), violation }
             })
             .collect();
-        let progress = self.progress_property(safety, at, words, lang);
+        let progress = self.progress_property(safety, at, naming, lang);
         if self.has_two_goals() {
             views.extend(self.told_apart(progress, at, lang));
         } else {
@@ -115,7 +116,9 @@ impl<P: ProtocolView> Playback<P> {
                 }
                 (kind, Verdict::Holds)
                     if kind == PropertyKind::Safety
-                        || self.protocol().has_skipped(self.run.observer(), property) =>
+                        || self.protocol().hooks().is_some_and(|hooks| {
+                            hooks.has_skipped(self.run.observer(), property)
+                        }) =>
                 {
                     // A checker also stops at a violation, which may lie ahead of the playhead.
                     let seen = view.violation.is_none().then(|| self.run.observer());
@@ -143,17 +146,17 @@ impl<P: ProtocolView> Playback<P> {
     /// Whether a built-in protocol has served no client. Its goal that none waits is then reached
     /// without evidence, as after a forced election or a request to a node that is down.
     fn has_served_no_client(&self, so_far: &SoFar) -> bool {
-        if self.protocol().script().is_some() || Player::facts(self).is_none() {
+        if !self.cluster.is_built_in {
             return false;
         }
-        if Player::clients(self) == Clients::Nodes {
+        if self.kind() == Clients::Nodes {
             let is_served = |request: &Request| {
-                names::is_client(self.cluster.nodes[request.node.index()].role)
+                self.cluster.nodes[request.node.index()].is_client
                     && request.answered().is_some_and(|at| at.event < so_far.applied)
             };
             return !self.cost_tracker.ledger.requests.iter().any(is_served);
         }
-        if self.cluster.nodes.iter().any(|node| names::is_client(node.role)) {
+        if self.cluster.nodes.iter().any(|node| node.is_client) {
             // A lock has served a client once that has held it.
             return !so_far.has_leader && !so_far.has_response;
         }
@@ -166,7 +169,7 @@ impl<P: ProtocolView> Playback<P> {
         &self,
         position: usize,
         property: Property,
-        words: &dyn ReaderView<P>,
+        naming: Naming,
         lang: Lang,
     ) -> ViolationView {
         let trace = self.run.trace();
@@ -180,24 +183,20 @@ impl<P: ProtocolView> Playback<P> {
             .collect();
         culprits.dedup();
         let at = trace.events[*event as usize].time;
-        let text = pick(words.finding(&observation.finding), lang);
+        let text = pick(self.protocol().finding(&observation.finding, naming), lang);
         let index =
             self.cluster.index_of(property).expect("a property that the protocol's view names");
         ViolationView { property: index, at, event: *event, text, culprits }
     }
 
-    pub(super) fn violations_with(
-        &self,
-        words: &dyn ReaderView<P>,
-        lang: Lang,
-    ) -> Vec<ViolationView> {
-        let mut violations = self.first_violations(words, lang);
-        violations.extend(self.stall(words, lang));
+    pub(super) fn violations_with(&self, naming: Naming, lang: Lang) -> Vec<ViolationView> {
+        let mut violations = self.first_violations(naming, lang);
+        violations.extend(self.stall(naming, lang));
         violations
     }
 
     /// The first violation of each property, sorted by property.
-    fn first_violations(&self, words: &dyn ReaderView<P>, lang: Lang) -> Vec<ViolationView> {
+    fn first_violations(&self, naming: Naming, lang: Lang) -> Vec<ViolationView> {
         let observations = &self.run.trace().observations;
         let mut broken: Vec<Property> = Vec::new();
         let mut violations: Vec<ViolationView> = Vec::new();
@@ -206,7 +205,7 @@ impl<P: ProtocolView> Playback<P> {
                 && !broken.contains(&property)
             {
                 broken.push(property);
-                violations.push(self.violation(position, property, words, lang));
+                violations.push(self.violation(position, property, naming, lang));
             }
         }
         sort_by_number(&mut violations, |violation| violation.property as u128);
@@ -220,25 +219,14 @@ impl<P: ProtocolView> Playback<P> {
         let property = self.cluster.properties[violation.property].property;
         // The observer is not kept for every event. Its last state stands in: at worst, a
         // condition takes another branch and reads other variables.
+        let Some(script) = self.protocol().script() else { return Vec::new() };
         self.run.with_state_at(violation.event + 1, |sim, _| {
-            self.protocol().variables_read(property, self.run.observer(), sim.world())
+            script.variables_read(property, self.run.observer(), sim.world())
         })
     }
 
-    pub(super) fn finding_texts(&self) -> Vec<(u32, LocalizedText)> {
-        let found = self.run.trace().observations.iter().take(FINDINGS_MAX);
-        let words = self.words();
-        found.map(|(event, found)| (*event, words.finding(&found.finding))).collect()
-    }
-
     /// The latest finding that bears on the property.
-    fn latest_evidence(
-        &self,
-        property: usize,
-        applied: u32,
-        words: &dyn ReaderView<P>,
-        lang: Lang,
-    ) -> String {
+    fn latest_evidence(&self, property: usize, applied: u32, naming: Naming, lang: Lang) -> String {
         let property = self.cluster.properties[property].property;
         let view = self.protocol().ring_view();
         if let Some(text) = view.reported_evidence(self.run.observer(), property, applied) {
@@ -251,14 +239,16 @@ impl<P: ProtocolView> Playback<P> {
             .iter()
             .rev()
             .find(|(_, found)| found.bears_on.contains(&property));
-        latest.map(|(_, found)| pick(words.finding(&found.finding), lang)).unwrap_or_default()
+        latest
+            .map(|(_, found)| pick(self.protocol().finding(&found.finding, naming), lang))
+            .unwrap_or_default()
     }
 
     fn progress_property(
         &self,
         index: usize,
         at: Moment,
-        words: &dyn ReaderView<P>,
+        naming: Naming,
         lang: Lang,
     ) -> PropertyView {
         let (since, goal) = self.goal(at.applied);
@@ -276,11 +266,16 @@ impl<P: ProtocolView> Playback<P> {
         };
         let world = self.run.with_state_at(at.applied, |sim, _| sim.world().clone());
         let ending = if goal == Goal::Reached { self.script_ending(&world, at) } else { None };
-        let text = pick(ending.unwrap_or_else(|| words.goal_text(&world, goal)), lang);
-        let violation = self.stall(words, lang);
+        let text =
+            pick(ending.unwrap_or_else(|| self.protocol().goal_text(&world, goal, naming)), lang);
+        let violation = self.stall(naming, lang);
         let mut blocked = self.blocks(&world, at);
-        for (view, work) in blocked.iter_mut().zip(words.blocked_work(&world)) {
-            view.block.work = work;
+        for BlockView { block, .. } in &mut blocked {
+            match naming {
+                Naming::ForPrograms => {}
+                Naming::WithId => block.work.clone_from(&block.work_name),
+                Naming::WithoutId => block.work.clear(),
+            }
         }
         PropertyView {
             index,
@@ -301,12 +296,12 @@ impl<P: ProtocolView> Playback<P> {
     }
 
     /// The first stall as a violation of the liveness property.
-    fn stall(&self, words: &dyn ReaderView<P>, lang: Lang) -> Option<ViolationView> {
+    fn stall(&self, naming: Naming, lang: Lang) -> Option<ViolationView> {
         let (began, at, goal) = first_stall(&self.run)?;
         let latest = || self.run.trace().events_until(at).saturating_sub(1).max(began);
         let event = self.run.flapping().filter(|event| *event == began).unwrap_or_else(latest);
         let world = self.run.with_state_at(event + 1, |sim, _| sim.world().clone());
-        let text = pick(words.goal_text(&world, goal), lang);
+        let text = pick(self.protocol().goal_text(&world, goal, naming), lang);
         let waits = self.protocol().script().is_some_and(|script| {
             self.has_two_goals() && script.open_goals(&world).unanswered.is_some()
         });

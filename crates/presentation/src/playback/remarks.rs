@@ -13,21 +13,30 @@ use crate::refusal::{NodeStep, Refusal};
 use crate::remark::{Remark, RemarkKind, Remarked};
 use crate::request_form::{self, Requester};
 use crate::ring_report::ToldRequest;
+use crate::run_views::{ClientRun, LogRun, RingRun, RunWords};
 
 /// A script may write any number of notes in one event.
 const REMARKS_MAX: usize = 8;
 
-impl<P: ProtocolView> Playback<P> {
-    pub(super) fn remarks_on(&self, index: u32) -> Vec<Remark> {
-        let (protocol, words) = (self.protocol(), self.words());
+/// The most findings that `findings` returns.
+pub(super) const FINDINGS_MAX: usize = 4_000;
+
+impl<P: ProtocolView> RunWords for Playback<P> {
+    fn notes(&self, index: u32) -> Vec<LocalizedText> {
+        let notes = self.notes_on(index).iter();
+        notes.map(|(_, note)| self.protocol().note(note, self.naming())).collect()
+    }
+
+    fn remarks(&self, index: u32) -> Vec<Remark> {
+        let (protocol, naming) = (self.protocol(), self.naming());
         let trace = self.run.trace();
         let notes = self.notes_on(index).iter().take(REMARKS_MAX);
         let mut remarks: Vec<Remark> =
-            notes.filter_map(|(_, note)| words.remark(Remarked::Note(note))).collect();
+            notes.filter_map(|(_, note)| protocol.remark(Remarked::Note(note), naming)).collect();
         let first = trace.observations.partition_point(|(event, _)| *event < index);
         let found = trace.observations[first..].iter().take_while(|(event, _)| *event == index);
         for (_, found) in found.filter(|(_, found)| found.violates.is_none()).take(REMARKS_MAX) {
-            let mut remark = words.remark(Remarked::Finding(&found.finding));
+            let mut remark = protocol.remark(Remarked::Finding(&found.finding), naming);
             if remark.is_none() && protocol.log_view().tells_commitment(&found.finding) {
                 remark = self.inherited_commit(index, &found.finding);
             }
@@ -41,7 +50,7 @@ impl<P: ProtocolView> Playback<P> {
             && let Some(event) = self.run.replay(index)
         {
             let responses = event.effects.iter().filter_map(|effect| match effect {
-                Effect::Reply(response) => words.remark(Remarked::Response(response)),
+                Effect::Reply(response) => protocol.remark(Remarked::Response(response), naming),
                 _ => None,
             });
             remarks.extend(responses.take(REMARKS_MAX));
@@ -51,6 +60,38 @@ impl<P: ProtocolView> Playback<P> {
         remarks
     }
 
+    fn refusal(&self, index: u32) -> Option<Refusal> {
+        self.find_in_step(index, &|step| {
+            let refusal = self.protocol().refusal_in(step)?;
+            let replaces = step
+                .note
+                .and_then(|note| self.protocol().remark(Remarked::Note(note), step.naming));
+            Some(Refusal { replaces, ..refusal })
+        })
+    }
+
+    fn reaction(&self, index: u32) -> Option<Remark> {
+        self.find_in_step(index, &|step| self.protocol().reaction_in(step))
+    }
+
+    fn outcome_text(&self, at: Moment) -> Option<LocalizedText> {
+        self.with_observed(at, |observed, _| self.protocol().outcome_text(observed))
+    }
+
+    fn findings(&self) -> Vec<(u32, LocalizedText)> {
+        let found = self.run.trace().observations.iter().take(FINDINGS_MAX);
+        let naming = self.naming();
+        found
+            .map(|(event, found)| (*event, self.protocol().finding(&found.finding, naming)))
+            .collect()
+    }
+
+    fn finding_identities(&self) -> Vec<(u32, u64)> {
+        self.identities_of_findings()
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
     pub(super) fn told_request_at(&self, event: u32) -> Option<ToldRequest> {
         let (node, word) = (self.outline(event)?.node?, self.request_word(event)?);
 
@@ -61,14 +102,6 @@ impl<P: ProtocolView> Playback<P> {
         }
         let view = self.protocol().ring_view();
         self.run.with_state_at(event, |sim, _| view.told_request(sim.world(), node, word))
-    }
-
-    pub(super) fn plural_remark(&self, event: u32, text: &LocalizedText) -> Option<String> {
-        let words = self.words();
-        let (_, note) = self.notes_on(event).iter().take(REMARKS_MAX).find(|(_, note)| {
-            words.remark(Remarked::Note(note)).is_some_and(|remark| remark.text == *text)
-        })?;
-        words.plural(note)
     }
 
     /// The remark on a client's entry that `event` commits together with a later entry, such as a
@@ -96,20 +129,6 @@ impl<P: ProtocolView> Playback<P> {
         )))
     }
 
-    pub(super) fn refusal_at(&self, index: u32) -> Option<Refusal> {
-        let words = self.words();
-        self.find_in_step(index, &|step| {
-            let refusal = words.refusal_in(step)?;
-            let replaces = step.note.and_then(|note| words.remark(Remarked::Note(note)));
-            Some(Refusal { replaces, ..refusal })
-        })
-    }
-
-    pub(super) fn reaction_at(&self, index: u32) -> Option<Remark> {
-        let words = self.words();
-        self.find_in_step(index, &|step| words.reaction_in(step))
-    }
-
     /// Shows `find` the step of an event, with each of its notes until it finds something.
     fn find_in_step<T>(&self, index: u32, find: &dyn Fn(&NodeStep<P>) -> Option<T>) -> Option<T> {
         let trace = self.run.trace();
@@ -127,6 +146,7 @@ impl<P: ProtocolView> Playback<P> {
         };
         let step = NodeStep {
             node,
+            naming: self.naming(),
             note: None,
             received: received.map(|it| &it.message),
             from: sender.map_or("", |sender| &sender.name),

@@ -2,7 +2,8 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
-use splitbrain_sim::protocol::NodeId;
+use splitbrain_sim::event::{Event, EventKind};
+use splitbrain_sim::protocol::{Effects, NodeId};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::World;
 
@@ -10,11 +11,11 @@ use crate::allowance::Allowance;
 use crate::lanes::At;
 use crate::playback::Playback;
 use crate::playback::properties::first_stall;
-use crate::player::{Moment, Player};
+use crate::player::{Moment, Player, ViolationView};
 use crate::protocol_view::ProtocolView;
 use crate::script::marks::{MarkedNote, Marks, NoteMark};
 use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, ScriptRun, Transactions};
+use crate::script::run::{MessageWords, OpenGoals, RanPart, ScriptRun, Transactions};
 use crate::shown::ShownMark;
 use crate::table::Table;
 
@@ -94,15 +95,36 @@ impl<P: ProtocolView> ScriptRun for Playback<P> {
     fn transactions(&self, count: u32) -> Option<Transactions<'_>> {
         (self.analysis()?.script.transactions)(self, count)
     }
-}
 
-impl<P: ProtocolView> Playback<P> {
-    pub(super) fn table_at(&self, at: Moment) -> Option<Table> {
+    fn table(&self, at: Moment) -> Option<Table> {
         let script = self.protocol().script()?;
         let world = self.run.with_state_at(at.applied, |sim, _| sim.world().clone());
         script.table(&world, &|| self.checks(&self.properties(at, Lang::En), at))
     }
 
+    fn variables_read(&self, violation: &ViolationView) -> Vec<(NodeId, &'static str)> {
+        self.analysis().map_or_else(Vec::new, |table| (table.variables_read)(self, violation))
+    }
+
+    fn ran(&self, event: u32) -> Vec<RanPart> {
+        let Some(script) = self.protocol().script() else { return Vec::new() };
+        // Events before this one run outside of the trace.
+        self.run.with_state_at(event, |_, _| ());
+        script.ran(&mut || {
+            // Nodes take their first step before the first event.
+            if let Some(Event { kind: EventKind::Started { node }, .. }) = self.run.replay(event) {
+                let mut fx = Effects::new(0);
+                self.protocol().on_start(node, &P::Durable::default(), &mut fx);
+            }
+        })
+    }
+
+    fn steps_taken(&self) -> u64 {
+        self.protocol().hooks().map_or(0, |hooks| hooks.steps_taken() + self.text_steps.get())
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
     pub(super) fn script_marks_at(&self, at: Moment) -> Vec<ShownMark> {
         let Some(script) = self.protocol().script() else { return Vec::new() };
         let mut violated = Vec::new();
@@ -135,7 +157,7 @@ impl<P: ProtocolView> Playback<P> {
         if !trace.is_retransmitted(record) {
             return words;
         }
-        let label = || LocalizedText::same(self.protocol().message_label(&record.message));
+        let label = || LocalizedText::same(self.label(&record.message));
         let words = words.unwrap_or_else(label);
         Some(localized!("{} (sent again)", "{}（重传）", words))
     }

@@ -7,8 +7,10 @@ use splitbrain_sim::time::Time;
 
 use crate::history::{Edn, Outcome};
 use crate::player::Moment;
+use crate::property_view::ViolationView;
 use crate::script::marks::Marks;
 use crate::script::requests::FormsByNode;
+use crate::table::Table;
 
 /// A transaction that a script has recorded with `history`.
 pub struct RecordedTransaction {
@@ -17,6 +19,15 @@ pub struct RecordedTransaction {
     pub steps: Vec<[Edn; 3]>,
     /// `Unknown` until it ends.
     pub outcome: Outcome,
+}
+
+/// A piece of a script's source code that was executed in an event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RanPart {
+    /// The part's byte range in the source, with an exclusive end.
+    pub range: (u32, u32),
+    /// The value of a condition, or the new value of a variable.
+    pub value: Option<String>,
 }
 
 /// A message in the words of its script.
@@ -77,4 +88,12 @@ pub trait ScriptRun {
     fn values(&self, node: NodeId, applied: u32) -> Option<Vec<(String, String)>>;
     /// What the script records with `history` in its first `count` events.
     fn transactions(&self, count: u32) -> Option<Transactions<'_>>;
+    /// The contents of the table that the script declares; `None` without one.
+    fn table(&self, at: Moment) -> Option<Table>;
+    /// The variables that a property reads when it is violated, each with its node.
+    fn variables_read(&self, violation: &ViolationView) -> Vec<(NodeId, &'static str)>;
+    /// The pieces of the source code that were executed in an event, in order.
+    fn ran(&self, event: u32) -> Vec<RanPart>;
+    /// The number of interpreter steps so far, both to simulate and to answer queries.
+    fn steps_taken(&self) -> u64;
 }

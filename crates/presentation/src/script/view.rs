@@ -4,15 +4,17 @@
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_sim::fault::TimedFault;
+use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Network;
 use splitbrain_sim::world_view::WorldView;
 
 use crate::cluster_info::PropertyText;
+use crate::model_check::report::Warning;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use crate::script::run::{MessageWords, OpenGoals, RanPart, RecordedTransaction};
 use crate::shown::ShownMark;
 use crate::table::{Checks, Table};
 
@@ -25,10 +27,13 @@ pub const HISTORY_UNDECIDED: StaticText =
     StaticText::new("the history checker could not decide it", "历史检查器无法判定");
 
 /// The liveness property of a script with named requests.
-pub const ANSWERED: PropertyText = PropertyText {
-    property: Property::liveness("Every request is answered"),
-    text: StaticText::new("Every request is answered", "每个请求都得到响应"),
-};
+pub const ANSWERED: PropertyText = PropertyText::new(
+    Property::liveness("Every request is answered"),
+    StaticText::new("Every request is answered", "每个请求都得到响应"),
+);
+
+/// The id of the property that every script has: it has no runtime error.
+pub const SCRIPT_RUNS_ID: &str = "The script runs — no reaction and no property goes wrong";
 
 /// A reason not to trust a pass.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -113,12 +118,6 @@ pub trait ScriptView<P: Protocol = Self> {
 
     fn open_goals(&self, world: &dyn WorldView<P>) -> OpenGoals;
 
-    /// Whether a timer is routine, so that a run can settle while it keeps firing.
-    fn is_background(&self, node: NodeId, timer: &P::Timer) -> bool;
-
-    /// See [`Protocol::has_local_messages`].
-    fn keeps_messages_local(&self) -> bool;
-
     fn restrictions(&self) -> Restrictions<'_>;
 
     fn forms_by_node(&self) -> FormsByNode;
@@ -151,6 +150,43 @@ pub trait ScriptView<P: Protocol = Self> {
 
     /// What the script says of a run that has settled in this world, without a full stop.
     fn ending(&self, world: &dyn WorldView<P>, goal: Goal) -> Option<LocalizedText>;
+
+    /// The variables that a property reads in this world, each with its node.
+    fn variables_read(
+        &self,
+        property: Property,
+        seen: &P::Observer,
+        world: &dyn WorldView<P>,
+    ) -> Vec<(NodeId, &'static str)>;
+
+    /// Calls `react`, which runs a handler, and returns the parts of the script that ran, in order.
+    fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart>;
+
+    /// Returns this protocol with the script's `sometimes` as its only properties, and the list of
+    /// them. Each is a safety property that is violated when its condition is true. `None` if there
+    /// are none.
+    fn examples(&self) -> Option<(P, Vec<Property>)>;
+
+    /// Whether a handler or a property depends on a clock, which stands still during model
+    /// checking. Reading it at a restart does not count.
+    fn uses_clocks(&self) -> bool;
+
+    /// Changes the parameters for a search with crashes, if single runs assume more of the disk
+    /// than the script can rely on.
+    fn weaken_disk(&self, params: &mut Params);
+
+    /// Starts to record which parts of the script run, in this value and in all of its clones.
+    fn watch_coverage(&self);
+
+    /// Warnings about the parts that have not run since [`ScriptView::watch_coverage`], and about a
+    /// missing `ask`.
+    fn warnings(&self) -> Vec<Warning>;
+
+    /// Whether the script has an `exercise` line, whose goal applies only to its own run.
+    fn is_exercise(&self) -> bool;
+
+    /// The line of the property or `sometimes` with this name, from 1.
+    fn line_of(&self, property: &str) -> Option<u32>;
 }
 
 /// The faults that a script claims to tolerate.

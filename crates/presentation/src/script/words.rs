@@ -19,8 +19,8 @@ pub fn forms_by_node(player: &dyn Player) -> FormsByNode {
 pub fn told(player: &dyn Player, node: NodeId, request: RequestText, lang: Lang) -> String {
     let (forms, cluster) = (forms_by_node(player), player.cluster());
     let (form, _) = read(forms.of(cluster, node), request);
-    if is_unnamed(player, request) && form.sentence == RequestForm::plain().sentence {
-        let start = RequestForm { sentence: StaticText::new("to start", "开始"), ..form };
+    if is_unnamed(player, request) && form.is_plain() {
+        let start = RequestForm { sentence: StaticText::new("start", "开始"), ..form };
         return told_by(&[start], cluster, node, request, lang);
     }
     forms.told(cluster, node, request, lang)
@@ -43,7 +43,7 @@ pub fn briefly(
     }
     let forms = forms_by_node(player);
     let forms = forms.of(player.cluster(), node);
-    if read(forms, request).0.sentence == RequestForm::plain().sentence {
+    if read(forms, request).0.is_plain() {
         return (request.to_string(), true);
     }
     request_form::briefly(forms, request, lang)

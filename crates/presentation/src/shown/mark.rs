@@ -4,6 +4,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
+use crate::naming::Naming;
 use crate::shown::Place;
 
 /// The most findings in [`Observed::findings`].
@@ -35,6 +36,7 @@ pub struct Observed<'a, P: Protocol> {
     /// The latest findings, oldest first.
     pub findings: Vec<&'a P::Finding>,
     pub goal: Goal,
+    pub naming: Naming,
     /// The reading of each node's clock.
     pub clocks_us: Vec<u64>,
 }

@@ -48,7 +48,7 @@ impl ShownMessage {
         }
     }
 
-    /// The message of a protocol that has only the released hooks, which return plain text.
+    /// The message of a run that is not simulated here, which has only plain text.
     pub(crate) fn of_text(label: &str, payload: Option<String>) -> ShownMessage {
         let mut fields = label.split(Label::SEPARATOR);
         let mut message = ShownMessage::new(&fields.next().unwrap_or_default());

@@ -24,7 +24,7 @@ mod slot;
 
 use std::fmt::Display;
 
-use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::cluster_info::Hue;
@@ -75,6 +75,20 @@ impl Shown {
 
     fn push(&mut self, place: Place, heading: LocalizedText, item: Item) {
         self.items.push(ShownItem { place, heading, item });
+    }
+
+    /// Its cells in one line, or else its status, for a place that has no room for slots.
+    pub fn summary(&self, lang: Lang) -> Option<String> {
+        let cells = self.items.iter().filter_map(|shown| match &shown.item {
+            Item::Cell(cell) if cell.text.is_empty() => None,
+            Item::Cell(cell) if shown.heading.is_empty() => Some(cell.text.get(lang).to_string()),
+            Item::Cell(cell) => {
+                Some(format!("{} {}", shown.heading.get(lang), cell.text.get(lang)))
+            }
+            _ => None,
+        });
+        let status = || Some(self.status.as_ref().or(self.detail.as_ref())?.get(lang).to_string());
+        cells.reduce(|line, cell| format!("{line} · {cell}")).or_else(status)
     }
 
     pub fn item(&self, place: Place) -> Option<&Item> {

@@ -40,7 +40,7 @@ pub struct InCharge {
 impl SideRow {
     /// The row of a run as far as it is simulated.
     pub fn new(player: &dyn Player, prices: Option<Prices>) -> SideRow {
-        let lanes = player.lanes();
+        let lanes = player.clients().lanes();
         let clients = alike(player, lanes.operations.iter().map(|operation| operation.client));
         // Servers come right behind the clients, also if they never hold anything.
         let first_server = clients.last().map(|client| NodeId(client.0 + 1));
@@ -51,7 +51,7 @@ impl SideRow {
             matches!(band.kind, BandKind::CutOff | BandKind::Paused | BandKind::Crashed)
         };
         SideRow {
-            manner: player.manner(),
+            manner: player.clients().replication_scheme(),
             clients,
             servers,
             in_charge: in_charge(lanes),

@@ -67,7 +67,7 @@ pub fn in_peace(side: &Scenario, client: NodeId) -> Scenario {
 
 /// The prices in a finished run of [`in_peace`]; `None` if an operation got no response.
 pub fn measure(player: &dyn Player) -> Option<Prices> {
-    let [_, write, read] = player.lanes().operations.as_slice() else { return None };
+    let [_, write, read] = player.clients().lanes().operations.as_slice() else { return None };
     Some(Prices {
         write: price(player, write, read.asked.time)?,
         read: price(player, read, Time::from_ms(UNTIL_MS))?,

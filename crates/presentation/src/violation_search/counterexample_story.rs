@@ -145,6 +145,5 @@ fn advice(rules: &[BrokenRule<'_>], is_fixed: bool) -> LocalizedText {
 }
 
 fn shown(param: &ParamText, value: &str, lang: Lang) -> String {
-    let text = param.values.iter().find(|(known, _)| *known == value);
-    text.map_or(value.to_string(), |(_, text)| text.get(lang).to_string())
+    param.label(value).map_or(value.to_string(), |text| text.get(lang).to_string())
 }

@@ -73,7 +73,7 @@ impl<P: ProtocolView> Subject<P> {
         };
         let mut params = self.scenario.params.clone();
         let spec = FixedChoices::PARAM;
-        if let Some(choices) = setup.protocol.fixed_choices() {
+        if let Some(choices) = setup.protocol.hooks().map(|hooks| hooks.fixed_choices()) {
             // Any text is a valid value.
             let _ = params.set(&[spec], spec.key, &choices.to_string());
         }

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::groups::{components, groups};
-use splitbrain_presentation::player::{NodeLook, Outline, Picture, Status};
+use splitbrain_presentation::player::{NodeLook, Picture, Status};
 use splitbrain_presentation::roles::{NodeRole, Quorum, RoleStyle};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::scheduler::random::{Stream, draw};
@@ -45,17 +45,8 @@ fn components_are_the_nodes_that_reach_each_other() {
 
 /// The labels of a client and three servers.
 fn labels(cuts: &[(u16, u16)], crashed: Option<usize>) -> Vec<String> {
-    let look = |index| NodeLook {
-        status: if crashed == Some(index) { Status::Crashed } else { Status::Up },
-        ring: Outline::Plain,
-        badge: None,
-        badge_fresh: false,
-        caption: None,
-        timer: None,
-        slow: false,
-        clock_off: false,
-        locks: Vec::new(),
-        blocked: None,
+    let look = |index| {
+        NodeLook::plain(if crashed == Some(index) { Status::Crashed } else { Status::Up }, None)
     };
     let cuts = cuts.iter().map(|(from, to)| (NodeId(*from), NodeId(*to))).collect();
     let picture =

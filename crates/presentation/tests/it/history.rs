@@ -331,7 +331,7 @@ mod thorough {
                 .collect();
             scenario.until = Time::from_ms(400);
             let player = finished(&scenario);
-            let judged = JudgedLanes::new(player.lanes(), player.clients());
+            let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
             SHOWN.map(|level| judged.verdicts.at(level, player.event_count()))
         };
         assert_eq!(statuses(256), [Status::Holds; 5]);
@@ -365,7 +365,7 @@ mod thorough {
             }
             let player = finished(&scenario);
             let JudgedLanes { lanes, verdicts: shown, .. } =
-                JudgedLanes::new(player.lanes(), player.clients());
+                JudgedLanes::new(player.clients().lanes(), player.clients().kind());
             if lanes.operations.is_empty() {
                 continue;
             }

@@ -19,7 +19,7 @@ fn standings(payload: &str) -> Vec<Status> {
     let nodes = &player.cluster().nodes;
     let mut all: Vec<Status> = Vec::new();
     for applied in 0..=player.event_count() {
-        let logs = player.logs(Moment { applied, ..Moment::default() }).expect("logs");
+        let logs = player.log().logs(Moment { applied, ..Moment::default() }).expect("logs");
         let name = |server: &ServerLog| nodes[server.node.index()].name.clone();
         let now = Status::of(&logs, 2, name).filter(|now| all.last() != Some(now));
         all.extend(now);
@@ -54,16 +54,6 @@ fn long_logs_begin_with_what_all_have() {
     assert_eq!(folded(10_000, 10_000), 9_996);
     // A server that was cut off has little: the newest entries are shown all the same.
     assert_eq!(folded(2, 10_000), 9_940);
-}
-
-#[test]
-fn the_picture_shows_who_voted_for_whom() {
-    let player = finished(&open("raft.figure8"));
-    let time = Time::from_ms(620);
-    let picture = player.picture(Moment { applied: player.events_until(time), time });
-    let votes = picture.nodes[2..].iter().map(|node| Some(node.badge.as_ref()?.voted_for?.0));
-    // S1, which is node 2, leads term 4, and S5 is down.
-    assert_eq!(votes.collect::<Vec<_>>(), [None, Some(2), Some(2), Some(2), None]);
 }
 
 /// What C1 was told at each attempt of its latest operation, and what became of the question.
@@ -106,7 +96,7 @@ fn messages_and_lanes_have_the_terms_that_their_texts_name() {
         let named = label.rsplit_once("term ").and_then(|(_, term)| term.parse().ok());
         assert_eq!(message.term, named, "{}", message.label);
     }
-    let led = player.lanes().held.iter().filter(|span| span.holding.is_belief);
+    let led = player.clients().lanes().held.iter().filter(|span| span.holding.is_belief);
     let led: Vec<_> = led.filter_map(|span| Some((span.node.0, span.holding.term?))).collect();
     assert_eq!(led[1..], [(2, 2), (6, 3), (2, 4), (6, 5)], "S1 and S5 in the terms of the paper");
 }
@@ -130,7 +120,7 @@ mod thorough {
             set(&mut scenario, "n", "9");
             let player = finished(&scenario);
             let end = Moment { applied: player.event_count(), time: until };
-            let logs = player.logs(end).expect("logs");
+            let logs = player.log().logs(end).expect("logs");
             assert!(
                 (count..count + 10).contains(&logs.committed),
                 "{protocol}: {}",

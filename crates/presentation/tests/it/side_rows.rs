@@ -59,7 +59,7 @@ struct Told {
 fn told(story: &Scenario) -> Vec<Told> {
     let tell = |player: &dyn Player, side: &Scenario| {
         let at = Moment { applied: player.event_count(), time: side.until };
-        let judged = JudgedLanes::new(player.lanes(), player.clients());
+        let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
         let row = SideRow::new(player, prices(side));
         let wait = |client: &NodeId| row.longest_us(&judged.lanes, *client, at.time) / 1_000;
         Told {
@@ -101,7 +101,7 @@ fn nothing_is_said_before_somebody_was_answered() {
         let player = &*side.player;
         let time = Time::from_ms(60);
         let at = Moment { applied: player.events_until(time), time };
-        let judged = JudgedLanes::new(player.lanes(), player.clients());
+        let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
         let row = SideRow::new(player, prices(&side.part.scenario));
         assert_eq!(rungs(&judged, at), [Status::Unasked; 5]);
         assert!(summary(&row, &judged, player.cluster(), at).headline.is_empty());

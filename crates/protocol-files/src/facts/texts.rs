@@ -1,14 +1,11 @@
 //! Compiles one file to the constants that a protocol's view shows. They are part of its chunk.
 
-use super::{Facts, shared, static_text, written_out};
+use super::{Facts, static_text, written_out};
 use crate::stories::value::{Result, Value};
 use crate::stories::{Folder, pair};
 
-/// The prefix, in English and Chinese, of the description of a parameter value that leaves its rule
-/// on. The released `ParamText::is_off` recognises such a value only by this prefix.
-const ON: (&str, &str) = ("on: ", "开启：");
-
 const LIVENESS_ONLY: &str = "liveness_only";
+const AS_LIST: &str = "as_list";
 const UNUSED_WITH: &str = "unused_with";
 
 /// A table of named entries, which becomes a module of constants. An entry is either written out
@@ -39,14 +36,11 @@ pub fn module(facts: &Facts, files: &[Facts], folders: &[Folder]) -> Result<Stri
     for section in [&PROPERTIES, &CAVEATS, &PARAMS, &RULES] {
         code += &section.module(facts, files)?;
     }
-    code += &PROPERTIES.array(facts, None)?;
-    let assumes_no_lies = facts.file.get("assumes_no_lies").map_or(Ok(false), Value::boolean)?;
-    code += &CAVEATS.array(facts, assumes_no_lies.then_some("NODES_ONLY_STOP"))?;
-    if !facts.is_shared {
-        code += &facts_constant(facts, files)?;
-    }
+    code += &PROPERTIES.array(facts)?;
     code += &labels(facts)?;
-    code += &param_function(facts)?;
+    if !facts.is_shared {
+        code += &cluster_function(facts)?;
+    }
     Ok(format!("pub mod r#{} {{\nuse super::*;\n{code}}}\n", facts.id))
 }
 
@@ -81,10 +75,13 @@ impl Section {
         format!("{}::{}", self.key, constant_name(entry))
     }
 
-    /// Returns an array of the entries, followed by `last`.
-    fn array(&self, facts: &Facts, last: Option<&str>) -> Result<String> {
-        let entries = facts.file.entries(self.key)?.into_iter().map(|entry| self.path(entry));
-        let items: Vec<String> = entries.chain(last.map(String::from)).collect();
+    fn paths(&self, facts: &Facts) -> Result<Vec<String>> {
+        Ok(facts.file.entries(self.key)?.into_iter().map(|entry| self.path(entry)).collect())
+    }
+
+    /// Returns an array of the entries.
+    fn array(&self, facts: &Facts) -> Result<String> {
+        let items = self.paths(facts)?;
         let name = self.key.to_uppercase();
         let array_type = format!("[{}; {}]", self.item_type, items.len());
         Ok(format!("pub const {name}: {array_type} = [{}];\n", items.join(", ")))
@@ -110,49 +107,50 @@ fn name_and_topic(facts: &Facts, folders: &[Folder]) -> Result<String> {
     ))
 }
 
-fn facts_constant(Facts { file, .. }: &Facts, files: &[Facts]) -> Result<String> {
-    let mut properties = file.entries("properties")?;
-    if let Some(from) = file.get("shared_properties") {
-        properties.extend(shared(from, files)?.file.entries("properties")?);
-    }
-    let mut noticed = Vec::new();
-    for property in &properties {
-        if property.get("noticed").map_or(Ok(false), Value::boolean)? {
-            noticed.push(property.key.clone());
+/// Compiles all that the file says about a run's `ClusterInfo`.
+fn cluster_function(facts: &Facts) -> Result<String> {
+    let file = &facts.file;
+    let mut params = String::new();
+    for section in [&PARAMS, &RULES] {
+        for entry in file.entries(section.key)? {
+            let (key, words, modes) = (&entry.key, section.path(entry), unused_with(entry, file)?);
+            params += &format!("({key:?}, &{words}, &[{modes}]), ");
         }
     }
-    let mut liveness_rules = Vec::new();
-    for rule in file.entries(RULES.key)? {
-        if rule.get(LIVENESS_ONLY).map_or(Ok(false), Value::boolean)? {
-            liveness_rules.push(rule.key.clone());
-        }
+
+    let mut caveats = CAVEATS.paths(facts)?;
+    if flag(file, "assumes_no_lies")? {
+        caveats.push("NODES_ONLY_STOP".into());
     }
-    let id = |entry| written_out(entry, "properties", files)?.require("id")?.string();
-    let ids = properties.into_iter().map(id).collect::<Result<Vec<_>>>()?;
-    let chooses_one_value = file.get("chooses_one_value").map_or(Ok(false), Value::boolean)?;
-    let chooses_entries = file.get("chooses_entries").map_or(Ok(false), Value::boolean)?;
-    let preloads_data = file.get("preloads_data").map_or(Ok(false), Value::boolean)?;
+    let caveats = caveats.join(", ");
+
+    let mut flags = String::new();
+    for key in ["chooses_one_value", "chooses_entries", "preloads_data"] {
+        flags += &format!("{key}: {}, ", flag(file, key)?);
+    }
     Ok(format!(
-        "pub static FACTS: Facts = Facts {{ property_ids: &{ids:?}, noticed: &{noticed:?}, \
-         liveness_rules: &{liveness_rules:?}, chooses_one_value: {chooses_one_value}, \
-         chooses_entries: {chooses_entries}, preloads_data: {preloads_data}, unused: &[{}] }};\n",
-        unused(file)?
+        "/// Returns what `protocol.toml` says, for a protocol with these parameters.\n\
+         pub fn cluster(specs: &[ParamSpec]) -> ClusterInfo {{ ClusterInfo {{ protocol: PROTOCOL, \
+         params: param_texts(specs, &[{params}]), properties: PROPERTIES.to_vec(), \
+         caveats: <[_]>::to_vec(&[{caveats}]), state_labels: STATE_LABELS, is_built_in: true, {flags}\
+         ..ClusterInfo::default() }} }}\n"
     ))
 }
 
-/// Compiles the modes in which settings have no effect.
-fn unused(file: &Value) -> Result<String> {
+fn flag(table: &Value, key: &str) -> Result<bool> {
+    table.get(key).map_or(Ok(false), Value::boolean)
+}
+
+/// Compiles the modes in which a setting has no effect.
+fn unused_with(setting: &Value, file: &Value) -> Result<String> {
     let settings = [file.entries(PARAMS.key)?, file.entries(RULES.key)?].concat();
     let keys: Vec<&str> = settings.iter().map(|setting| setting.key.as_str()).collect();
     let mut code = String::new();
-    for setting in &settings {
-        for mode in setting.entries(UNUSED_WITH)? {
-            if !keys.contains(&mode.key.as_str()) {
-                return Err(mode.unknown("setting", &mode.key, &keys));
-            }
-            let (key, values, mode) = (&setting.key, mode.strings()?, &mode.key);
-            code += &format!("Unused {{ key: {key:?}, mode: {mode:?}, values: &{values:?} }}, ");
+    for mode in setting.entries(UNUSED_WITH)? {
+        if !keys.contains(&mode.key.as_str()) {
+            return Err(mode.unknown("setting", &mode.key, &keys));
         }
+        code += &format!("Mode {{ key: {:?}, values: &{:?} }}, ", mode.key, mode.strings()?);
     }
     Ok(code)
 }
@@ -174,9 +172,10 @@ fn property(property: &Value) -> Result<String> {
     let (meaning_en, meaning_zh) = pair(property.require("meaning")?)?;
     let en = format!("{title_en} — {meaning_en}");
     let zh = format!("{title_zh} — {meaning_zh}");
+    let (id, is_noticed) = (id.string()?, flag(property, "noticed")?);
     Ok(format!(
         "PropertyText {{ property: Property::{kind}({name:?}), \
-         text: StaticText::new({en:?}, {zh:?}) }}"
+         text: StaticText::new({en:?}, {zh:?}), id: {id:?}, is_noticed: {is_noticed} }}"
     ))
 }
 
@@ -188,7 +187,8 @@ fn param(param: &Value) -> Result<String> {
 fn rule(rule: &Value) -> Result<String> {
     let rule = &rule.without_retired("alternatives")?;
     rule.allow(
-        &[&["title", "meaning", "values", "keeps", LIVENESS_ONLY], RULES.own_keys].concat(),
+        &[&["title", "meaning", "values", "keeps", LIVENESS_ONLY, AS_LIST], RULES.own_keys]
+            .concat(),
     )?;
     param_words(rule)
 }
@@ -196,7 +196,12 @@ fn rule(rule: &Value) -> Result<String> {
 fn param_words(param: &Value) -> Result<String> {
     let title = static_text(param.require("title")?)?;
     let meaning = static_text(param.require("meaning")?)?;
-    Ok(format!("({title}, {meaning}, {})", values(param)?))
+    let (values, keeps) = (values(param)?, param.get("keeps").map_or(Ok(vec![]), Value::strings)?);
+    let (is_liveness_only, is_list) = (flag(param, LIVENESS_ONLY)?, flag(param, AS_LIST)?);
+    Ok(format!(
+        "ParamWords {{ title: {title}, meaning: {meaning}, values: {values}, keeps: &{keeps:?}, \
+         is_liveness_only: {is_liveness_only}, is_list: {is_list} }}"
+    ))
 }
 
 fn values(param: &Value) -> Result<String> {
@@ -218,27 +223,12 @@ fn values(param: &Value) -> Result<String> {
     for value in values {
         // A number or a formula reads the same in both languages.
         let (en, zh) = value.string().map(|text| (text, text)).or_else(|_| pair(value))?;
-        if en.starts_with(ON.0) {
+        if en.starts_with("on: ") {
             return Err(value.error("leave out \"on: \", and list the value in `keeps`"));
         }
-        let (on_en, on_zh) = if keeps.contains(&value.key.as_str()) { ON } else { ("", "") };
-        let text = (format!("{on_en}{en}"), format!("{on_zh}{zh}"));
-        code += &format!("({:?}, StaticText::new{text:?}), ", value.key);
+        code += &format!("({:?}, StaticText::new({en:?}, {zh:?})), ", value.key);
     }
     Ok(format!("&[{code}]"))
-}
-
-fn param_function(facts: &Facts) -> Result<String> {
-    let mut rows = String::new();
-    for section in [&PARAMS, &RULES] {
-        for entry in facts.file.entries(section.key)? {
-            rows += &format!("({:?}, {}), ", entry.key, section.path(entry));
-        }
-    }
-    Ok(format!(
-        "/// Returns the title, the meaning and the values of a parameter.\n\
-         pub fn param(key: &str) -> Option<ParamWords> {{ find(&[{rows}], key) }}\n"
-    ))
 }
 
 fn labels(facts: &Facts) -> Result<String> {

@@ -32,6 +32,7 @@ mod client;
 mod formulas;
 mod goals;
 mod history;
+mod hooks;
 mod judgement;
 mod meter;
 mod names;
@@ -43,27 +44,25 @@ mod values;
 pub mod view;
 mod wording;
 
-use std::any::Any;
 use std::sync::Arc;
 
 use splitbrain_judge::operation::Action;
-use splitbrain_script::declared::{is_background, remembered_names, skew_ms};
+use splitbrain_script::declared::skew_ms;
 use splitbrain_script::interpreter::{
     self, Circumstances, Effect, Outcome, REACTION_STEPS_MAX, Ran, Trigger,
 };
-use splitbrain_script::program::{Storage, WRITTEN_MAX};
+use splitbrain_script::program::WRITTEN_MAX;
 use splitbrain_script::requests;
 use splitbrain_script::tagged::Tagged;
 use splitbrain_script::value::{Node, Value};
-use splitbrain_sim::assumptions::{
-    Assumptions, CUTS, CUTS_LAST, ME, ME_LOCAL, ReliableLinks, SearchBounds,
-};
+use splitbrain_sim::assumptions::{Assumptions, CUTS, CUTS_LAST, ME, ME_LOCAL};
 use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::params::{ParamError, ParamKind, ParamSpec, Params};
 use splitbrain_sim::protocol::{
     Configured, Effects, Goal, NodeId, Observation, Property, PropertyKind, Protocol, StateRows,
 };
 use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::script_hooks::ScriptHooks;
 use splitbrain_sim::time::Span;
 use splitbrain_sim::world_view::WorldView;
 
@@ -330,48 +329,6 @@ impl Protocol for OwnProtocol {
         }
     }
 
-    fn reliable_links(&self) -> Option<ReliableLinks> {
-        let assumed = self.program.script.assumptions;
-        let links = if assumed.ordered { ReliableLinks::Ordered } else { ReliableLinks::Unordered };
-        assumed.reliable.then_some(links)
-    }
-
-    fn has_local_messages(&self) -> bool {
-        self.has_local_messages
-    }
-
-    fn is_background_timer(&self, me: NodeId, timer: &Timer) -> bool {
-        is_background(&self.program.script, me.0, timer.index)
-    }
-
-    fn state_after_write(&self, me: NodeId, state: &State) -> Option<State> {
-        self.acknowledged(me, state)
-    }
-
-    fn disk_after_crash(&self, me: NodeId, state: &State, disk: &Vec<Value>) -> Option<Vec<Value>> {
-        self.with_interrupted(me, state, disk)
-    }
-
-    fn fixed_choices(&self) -> Option<&FixedChoices> {
-        Some(&self.choices)
-    }
-
-    fn with_fixed_choices(&self, choices: &FixedChoices) -> Option<Self> {
-        Some(OwnProtocol { choices: choices.clone(), ..self.clone() })
-    }
-
-    fn search_bounds(&self) -> Option<SearchBounds> {
-        let (script, mut bounds) = (&self.program.script, SearchBounds::default());
-        bounds.until_us = script.assumptions.until_ms.map(|ms| ms * 1_000);
-        bounds.partitions = script.assumptions.partitions;
-        bounds.heals = script.assumptions.heals;
-        script.search.as_ref().map(|_| bounds)
-    }
-
-    fn is_pruned(&self, seen: &Memory) -> bool {
-        seen.is_pruned
-    }
-
     fn stall_timeout_us(&self) -> u64 {
         (self.program.run_ms + STALL_MARGIN_MS) * 1_000
     }
@@ -416,14 +373,6 @@ impl Protocol for OwnProtocol {
         groups.map(|group| group.into_iter().map(NodeId).collect()).collect()
     }
 
-    fn without_observed(&self, state: &State) -> Option<State> {
-        (!state.answers.is_empty() || state.client.is_some()).then(|| {
-            let mut state = state.clone();
-            state.forget_observed();
-            state
-        })
-    }
-
     fn on_start(&self, me: NodeId, disk: &Vec<Value>, fx: &mut Effects<Self>) -> State {
         let client = self.program.script.role(me.0).is_client().then(Client::new);
         let mut state = State { variables: Vec::new(), answers: Vec::new(), stopped: None, client };
@@ -432,24 +381,6 @@ impl Protocol for OwnProtocol {
         let variables = self.program.script.role(me.0).variables.len();
         state.variables.resize(variables.max(state.variables.len()), Value::None);
         state
-    }
-
-    fn forced_part(
-        &self,
-        me: NodeId,
-        on_disk: &Vec<Value>,
-        record: &Vec<Value>,
-    ) -> Option<Vec<Value>> {
-        let script = &self.program.script;
-        script.assumptions.reordered_writes.filter(|is_reordered| *is_reordered)?;
-        let before =
-            script.role(me.0).variables.iter().zip(self.program.with_disk(me.0, None, on_disk));
-        let kept = before.filter(|(variable, _)| variable.storage != Storage::Memory).zip(record);
-        let part = kept.map(|((variable, old), new)| match variable.storage {
-            Storage::LazyDisk => old,
-            _ => new.clone(),
-        });
-        Some(part.collect()).filter(|part| part != record)
     }
 
     fn on_message(
@@ -522,15 +453,6 @@ impl Protocol for OwnProtocol {
         own.chain(crate::register_clients::OF_HISTORIES).chain([observer::SCRIPT_RUNS]).collect()
     }
 
-    fn has_skipped(&self, seen: &Memory, property: Property) -> bool {
-        let is_undecided =
-            property == crate::register_clients::LINEARIZABLE && seen.clients.has_stopped();
-        let is_halted = seen.has_halted && property != SCRIPT_RUNS;
-        is_halted
-            || is_undecided
-            || self.is_among(property, seen.skipped | seen.unknown | seen.undecided)
-    }
-
     fn observe(
         &self,
         seen: &mut Memory,
@@ -547,22 +469,8 @@ impl Protocol for OwnProtocol {
         goal
     }
 
-    fn misses_lasting_goal(&self, seen: &Memory) -> Option<bool> {
-        self.program.has_lasting_goal.then_some(seen.is_settled == Some(false))
-    }
-
-    fn remembered(&self, seen: &Memory) -> StateRows {
-        let names = remembered_names(&self.program.script).iter();
-        let rows = names.zip(&seen.remembered);
-        rows.filter_map(|(name, value)| Some((names::lasting(name)?, value.to_string()))).collect()
-    }
-
-    fn steps_taken(&self) -> Option<u64> {
-        Some(self.meter.steps())
-    }
-
-    fn values_in(&self, part: &dyn Any) -> u32 {
-        sizes::values_in(part)
+    fn hooks(&self) -> Option<&dyn ScriptHooks<Self>> {
+        Some(self)
     }
 }
 

@@ -1,7 +1,7 @@
 //! What the views of all protocols share.
 
-pub mod circle;
 pub mod event_phrases;
+pub mod links;
 pub(crate) mod measures;
 pub(crate) mod phrases;
 pub mod roles;

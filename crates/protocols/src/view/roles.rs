@@ -2,12 +2,10 @@
 
 use std::fmt::Display;
 
-use splitbrain_base::lang::StaticText;
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Access;
 use splitbrain_presentation::lanes::value_text;
-use splitbrain_presentation::names;
-use splitbrain_presentation::roles::{NodeRole, RoleStyle};
+use splitbrain_presentation::roles::{NodeRole, RoleKind, RoleStyle};
 
 use crate::register_clients::key_name;
 use crate::replicated_log::update_text;
@@ -15,22 +13,18 @@ use crate::view::phrases::Phrases;
 
 pub const CLIENT: NodeRole = NodeRole::new(RoleStyle::Client, "Client", "客户端");
 pub const LEADER: NodeRole = NodeRole::new(RoleStyle::Leader, "Leader", "领导者");
-pub const CANDIDATE: NodeRole =
-    NodeRole { style: RoleStyle::Candidate, name: names::CANDIDATE, term: None };
+pub const CANDIDATE: NodeRole = NodeRole::CANDIDATE;
 pub const FOLLOWER: NodeRole = NodeRole::new(RoleStyle::Member, "Follower", "跟随者");
 pub const PRIMARY: NodeRole = NodeRole::new(RoleStyle::Leader, "Primary", "主节点");
 pub const BACKUP: NodeRole = NodeRole::new(RoleStyle::Member, "Backup", "备份");
 pub const REPLICA: NodeRole = NodeRole::new(RoleStyle::Member, "Replica", "副本");
 pub const ACCEPTOR: NodeRole = NodeRole::new(RoleStyle::Member, "Acceptor", "接受者");
 pub const LEARNER: NodeRole = NodeRole::new(RoleStyle::Member, "Learner", "学习者");
-pub const MEMBER: NodeRole = NodeRole { style: RoleStyle::Member, name: names::MEMBER, term: None };
+pub const MEMBER: NodeRole =
+    NodeRole { kind: RoleKind::Peer, ..NodeRole::new(RoleStyle::Member, "Member", "成员") };
 pub const NON_MEMBER: NodeRole = NodeRole::new(RoleStyle::Member, "Non-member", "非成员");
 pub const JOINING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Joining", "加入中");
 pub const RECOVERING: NodeRole = NodeRole::new(RoleStyle::Candidate, "Recovering", "恢复中");
-
-pub const TERM: &StaticText = &names::TERM;
-/// The number of a Paxos ballot, which two proposers can share.
-pub const ROUND: &StaticText = &names::BALLOT;
 
 /// A client's request, for instance `write x=3`.
 pub fn request_payload(access: Access) -> String {

@@ -1,23 +1,26 @@
-//! A node's state in Chinese.
+//! A node's state in either language.
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_sim::protocol::StateRows;
 
 use crate::view::phrases::{PhrasedState, Phrases};
 
-/// Implements `ProtocolView::state_in_chinese` for a protocol that names no records.
-pub fn in_chinese<P: PhrasedState>(
+/// Implements `ProtocolView::rows`. `labels` and `timer_name` have the Chinese.
+pub fn rows<P: PhrasedState>(
     protocol: &P,
     part: StatePart<P>,
+    lang: Lang,
     labels: &'static [StaticText],
     timer_name: fn(&P::Timer) -> String,
-) -> Option<StateRows> {
+) -> StateRows {
     let phrases = Phrases::chinese(labels);
     match part {
-        StatePart::Memory(me, state) => Some(protocol.memory_in(me, state, phrases)),
-        StatePart::Disk(me, disk) => Some(protocol.disk_in(me, disk, phrases)),
-        StatePart::Timer(timer) => Some(vec![("timer", timer_name(timer))]),
-        StatePart::Write { .. } => None,
+        _ if lang == Lang::En => part.own_rows(protocol),
+        StatePart::Memory(me, state) => protocol.memory_in(me, state, phrases),
+        StatePart::Disk(me, disk) | StatePart::Write { me, after: disk, .. } => {
+            protocol.disk_in(me, disk, phrases)
+        }
+        StatePart::Timer(timer) => vec![("timer", timer_name(timer))],
     }
 }

@@ -37,7 +37,7 @@ pub fn latency_ms(protocol: &str, servers: u16, word: &str) -> u64 {
     set(&mut scenario, "clients", "1");
     set(&mut scenario, "n", &servers.to_string());
     let player = finished(&scenario);
-    let OperationEnd::Answered(at) = player.lanes().operations[0].end else {
+    let OperationEnd::Answered(at) = player.clients().lanes().operations[0].end else {
         panic!("nobody answers {word}");
     };
     at.time.us() / 1_000 - ASKED_MS
@@ -73,7 +73,7 @@ fn a_late_answer_to_a_version_query_still_finds_its_version() {
     let run = "chain?reads=ask&net=f10000&until=150&q=5-1-wx1.6-0-rx&f=27l4-2-1-50000";
     let player = finished(&open(run));
     let is_read = |operation: &&ClientOperation| !operation.access.action.changes();
-    let read = player.lanes().operations.iter().find(is_read).expect("a read");
+    let read = player.clients().lanes().operations.iter().find(is_read).expect("a read");
     assert_eq!(read.access.action, Action::Read(None));
     assert_eq!(read.answered().map(|at| at.time), Some(Time::from_ms(96)));
     assert_eq!(violated_in(&*player), [""; 0]);

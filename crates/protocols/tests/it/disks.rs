@@ -1,5 +1,6 @@
 //! The disk array as a whole: what clients are told, what repairs cost, and what the picture shows.
 
+use splitbrain_base::lang::Lang;
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::stripe::{ReadOutcome, Stripe};
@@ -13,7 +14,7 @@ fn end(player: &dyn Player) -> Moment {
 
 fn stripe(link: &str) -> Stripe {
     let player = finished(&open(link));
-    player.stripe(end(&*player)).expect("a stripe")
+    player.disks().stripe(end(&*player)).expect("a stripe")
 }
 
 fn outcomes(link: &str) -> Vec<ReadOutcome> {
@@ -58,7 +59,7 @@ fn a_repair_reads_k_shards_and_writes_one() {
     for (code, k, m) in SHAPES {
         let link = format!("disks?code={code}&k={k}&m={m}&q=none&until=400&f={}", losses(1));
         let player = finished(&open(&link));
-        let works = player.costs(end(&*player)).works;
+        let works = player.simulation().costs(end(&*player)).works;
         let works: Vec<_> = works.iter().map(|work| (work.name.as_str(), work.messages)).collect();
         assert_eq!(works, [("1.1 rebuild D1", 2 * k + 2)], "{link}");
         assert_eq!(stripe(&link).costs[0].repair_reads, k);
@@ -120,7 +121,7 @@ fn shares_hide_the_secret_unless_coefficients_are_reused() {
     let player = finished(&open("disks.secret?until=50"));
     let possible = |disks: &[u16]| {
         let disks: Vec<NodeId> = disks.iter().copied().map(NodeId).collect();
-        player.possible_secrets(&disks, end(&*player))
+        player.disks().possible_secrets(&disks, end(&*player))
     };
     assert_eq!([possible(&[]).len(), possible(&[2]).len()], [256, 256]);
     assert_eq!([possible(&[1, 3]), possible(&[1, 2, 3])], [[42], [42]]);
@@ -143,10 +144,7 @@ fn a_disk_can_have_a_twin() {
     let player = finished(&open("disks?q=20-0-ra&f=5y1-0.10e7-3.10e7-6.10e7-9"));
     assert_eq!(violated_in(&*player), ["Intact"]);
     let twin = player.picture(end(&*player)).nodes.swap_remove(7);
-    assert_eq!(
-        twin.caption.map(|caption| caption.text.en).as_deref(),
-        Some("block a = 221 · fixes bit 12")
-    );
+    assert_eq!(twin.shown.summary(Lang::En).as_deref(), Some("block a = 221 · fixes bit 12"));
 }
 
 #[test]

@@ -132,7 +132,7 @@ fn judged(protocol: &str, seed: u64, sessions: &str) -> (JudgedLanes, Status) {
     sizes.iter().for_each(|(key, size)| set(&mut scenario, key, size));
     set(&mut scenario, "sessions", sessions);
     let player = finished(&scenario);
-    let judged = JudgedLanes::new(player.lanes(), Clients::Nodes);
+    let judged = JudgedLanes::new(player.clients().lanes(), Clients::Nodes);
     let standing = judged.verdicts.at(Level::Linearizable, player.event_count());
     (judged, standing)
 }

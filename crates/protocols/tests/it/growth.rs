@@ -106,7 +106,7 @@ fn the_history_of_a_script_is_exported_in_one_replay() {
         let setup = erased(&scenario);
         let mut sim = Simulation::new(&setup);
         while sim.step(&setup).is_some() {}
-        let once = setup.protocol.steps_taken().expect("a script");
+        let once = setup.protocol.hooks().map(|hooks| hooks.steps_taken()).expect("a script");
 
         let player = finished(&scenario);
         let before = player.steps_taken();

@@ -179,7 +179,7 @@ fn numbers_in_the_stories_are_those_of_their_runs() {
         let scenario = (entry.make)();
         let player = finished(&scenario);
         let at = Moment { applied: player.event_count(), time: scenario.until };
-        let picture = player.ring(None, at).expect("a ring");
+        let picture = player.ring().picture(None, at).expect("a ring");
         let loads: Vec<f64> = picture.members.iter().map(|member| member.keys as f64).collect();
         let (n, v) = (loads.len() as f64, f64::from(picture.members[0].points));
         let mean = loads.iter().sum::<f64>() / n;
@@ -202,8 +202,11 @@ fn numbers_in_the_stories_are_those_of_their_runs() {
         let scenario = open(id);
         let player = finished(&scenario);
         let at = Moment { applied: player.event_count(), time: scenario.until };
-        let change =
-            player.ring(None, at).and_then(|picture| picture.change.clone()).expect("a change");
+        let change = player
+            .ring()
+            .picture(None, at)
+            .and_then(|picture| picture.change.clone())
+            .expect("a change");
         let words = format!("{} of {}", change.moved, change.keys);
         assert!(
             scenario.story.summary.en.contains(&words)
@@ -229,8 +232,8 @@ fn a_hot_key_is_served_by_its_owner_or_by_its_replicas_in_turn() {
         let scenario = open(payload);
         let player = finished(&scenario);
         let at = Moment { applied: player.event_count(), time: scenario.until };
-        let picture = player.ring(None, at).expect("a ring");
-        let path = player.ring_key("key1", None, at).expect("a path");
+        let picture = player.ring().picture(None, at).expect("a ring");
+        let path = player.ring().key_path("key1", None, at).expect("a path");
         let served = |id: &NodeId| picture.members[id.index()].served;
         let first: Vec<u32> = path.replicas.iter().take(2).map(served).collect();
         assert_eq!(first, expected, "{payload}");
@@ -241,7 +244,7 @@ fn a_hot_key_is_served_by_its_owner_or_by_its_replicas_in_turn() {
 }
 
 fn compared(player: &dyn Player, at: Moment) -> Vec<ComparisonRow> {
-    let mut comparing = player.comparison(None, at).expect("a ring");
+    let mut comparing = player.ring().comparison(None, at).expect("a ring");
     assert!(comparing.rows().iter().all(|row| row.measured.is_none()));
     while comparing.work() {}
     comparing.rows()
@@ -254,7 +257,11 @@ fn the_picture_and_the_comparison_agree_on_modulo() {
     let mut player = catalog::open(&(entry.make)()).expect("well-formed");
     while !player.advance(1 << 16).finished {}
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    let change = player.ring(None, end).and_then(|ring| ring.change.clone()).expect("E has joined");
+    let change = player
+        .ring()
+        .picture(None, end)
+        .and_then(|ring| ring.change.clone())
+        .expect("E has joined");
     let rows = compared(&*player, end);
     let modulo = rows.iter().find(|row| row.algorithm.en == "h(x) mod n").expect("a row of it");
     assert_eq!(Some(change.modulo_ppm), modulo.measured.map(|measured| measured.moved_ppm));
@@ -266,7 +273,8 @@ fn the_picture_and_the_comparison_agree_on_an_anchor_with_a_past() {
     let link = "ring.classic?algo=anchor&q=500-1-leave.1500-4-join.3000-2-leave&until=4500";
     let player = finished(&open(link));
     let end = Moment { applied: player.event_count(), time: Time::from_ms(4_500) };
-    let change = player.ring(None, end).and_then(|ring| ring.change.clone()).expect("C has left");
+    let change =
+        player.ring().picture(None, end).and_then(|ring| ring.change.clone()).expect("C has left");
     let rows = compared(&*player, end);
     let measured = rows.iter().find(|row| row.current).and_then(|row| row.measured);
     let moved = measured.map(|measured| u64::from(measured.moved_ppm));
@@ -399,7 +407,7 @@ mod thorough {
             let scenario = open(&format!("ring?n=40&keys={keys}&r=3&q=500-40-join&until=1500"));
             let player = finished(&scenario);
             let at = Moment { applied: player.event_count(), time: scenario.until };
-            let picture = player.ring(None, at).expect("a ring");
+            let picture = player.ring().picture(None, at).expect("a ring");
             assert_eq!(picture.members.iter().map(|member| member.keys).sum::<u64>(), keys);
             let arcs: u64 = picture.members.iter().map(|member| u64::from(member.arc_ppm)).sum();
             assert!(arcs.abs_diff(1_000_000) <= 41, "{arcs}");
@@ -414,7 +422,7 @@ mod thorough {
             let moved = marks.iter().filter(|mark| mark.moved).count() as u64;
             assert!(moved == change.moved || marks.len() < keys as usize);
             for mark in marks.iter().step_by(7) {
-                let path = player.ring_key(&mark.name, None, at).expect("a path");
+                let path = player.ring().key_path(&mark.name, None, at).expect("a path");
                 assert_eq!((path.position, path.replicas[0]), (mark.position, mark.owner));
                 assert_eq!(path.replicas.len(), 3);
             }
@@ -440,11 +448,11 @@ mod thorough {
                 for applied in 0..=player.event_count() {
                     let at = Moment { applied, time: scenario.until };
                     for viewer in [None, Some(NodeId(0)), Some(NodeId(1))] {
-                        let picture = player.ring(viewer, at);
+                        let picture = player.ring().picture(viewer, at);
                         let keys = picture.as_ref().and_then(|ring| ring.change.as_ref());
                         assert!(keys.is_none_or(|change| change.modulo_ppm <= 1_000_000), "{link}");
-                        player.ring_key("key1", viewer, at);
-                        if let Some(mut comparing) = player.comparison(viewer, at) {
+                        player.ring().key_path("key1", viewer, at);
+                        if let Some(mut comparing) = player.ring().comparison(viewer, at) {
                             while comparing.work() {}
                         }
                     }
@@ -490,12 +498,12 @@ mod thorough {
             for (from, node) in changed {
                 let time = Time::from_ms(from + STEP - 1);
                 let moment = Moment { applied: player.events_until(time), time };
-                let picture = player.ring(Some(NodeId(0)), moment).expect("a ring");
+                let picture = player.ring().picture(Some(NodeId(0)), moment).expect("a ring");
                 let node = NodeId(node as u16);
                 let flows = &picture.change.as_ref().expect("a change").flows;
                 let is_its = |(old, new, _): &(NodeId, NodeId, u64)| *old == node || *new == node;
                 // With one replica, the keys of a crashed node cannot move.
-                let is_down = player.unavailable_keys(moment).is_some();
+                let is_down = player.ring().unavailable_keys(moment).is_some();
                 assert!(
                     flows.is_empty() == is_down && flows.iter().all(is_its),
                     "{from} in {link}: {flows:?}"
@@ -519,7 +527,7 @@ mod thorough {
             );
             let player = finished(&open(&link));
             let end = Moment { applied: player.event_count(), time: Time::from_ms(9_000) };
-            let picture = player.ring(None, end).expect("a ring");
+            let picture = player.ring().picture(None, end).expect("a ring");
             assert_eq!(picture.disagreeing, Vec::<NodeId>::new(), "{link}");
             let goal = player.properties(end, Lang::En).pop().expect("the goal");
             assert!(matches!(goal.verdict, Verdict::Holds), "{link}: {}", goal.text);
@@ -580,7 +588,7 @@ mod thorough {
         let outcome = |algorithm: &str| {
             let player = finished(&open(&format!("ring.classic?algo={algorithm}")));
             let end = Moment { applied: player.event_count(), time: Time::from_ms(2_000) };
-            let picture = player.ring(None, end).expect("a ring");
+            let picture = player.ring().picture(None, end).expect("a ring");
             let change = picture.change.clone().expect("E has joined");
             (change.moved * 1_000, change.modulo_ppm, compared(&*player, end))
         };

@@ -18,8 +18,8 @@ fn moment(player: &dyn Player, ms: u64) -> Moment {
 fn shown(link: &str, ms: u64) -> (RingPicture, RingDetails) {
     let player = finished(&open(link));
     let at = moment(&*player, ms);
-    let picture = player.ring(None, at).expect(link);
-    ((*picture).clone(), player.ring_details(None, at).expect(link))
+    let picture = player.ring().picture(None, at).expect(link);
+    ((*picture).clone(), player.ring().details(None, at).expect(link))
 }
 
 fn change(link: &str, ms: u64) -> RingChange {
@@ -69,9 +69,9 @@ fn the_printed_numbers_give_every_owner() {
         );
         let player = finished(&open(&link));
         for at in [2, 7, 12].map(|ms| moment(&*player, ms)) {
-            let picture = player.ring(None, at).expect("a ring");
-            for dot in player.ring_details(None, at).expect("a ring").dots {
-                let path = player.ring_key(&dot.name, None, at).expect("a path");
+            let picture = player.ring().picture(None, at).expect("a ring");
+            for dot in player.ring().details(None, at).expect("a ring").dots {
+                let path = player.ring().key_path(&dot.name, None, at).expect("a path");
                 assert_eq!(owner_by_pencil(&path, &picture), name(dot.owner), "{link}: {path:?}");
                 assert_eq!(step(&path, "owner"), Some(&*name(dot.owner)), "{link}");
             }
@@ -101,7 +101,7 @@ fn the_notes_have_the_numbers_of_the_lookup() {
     ] {
         let scenario = open(story);
         let player = finished(&scenario);
-        let path = player.ring_key("key4", None, moment(&*player, ms)).expect("a path");
+        let path = player.ring().key_path("key4", None, moment(&*player, ms)).expect("a path");
         let number = step(&path, label).and_then(|it| it.split(", ").next()).expect(label);
         let note = scenario.story.notes.iter().find(|note| note.at == Time::from_ms(ms));
         let text = &note.expect("a note").text;
@@ -169,13 +169,13 @@ mod thorough {
             let player = finished(&open(&link));
             for applied in 1..=player.event_count() {
                 let at = Moment { applied, time: Time::ZERO };
-                let picture = player.ring(None, at).expect("a ring");
+                let picture = player.ring().picture(None, at).expect("a ring");
                 assert_eq!(picture.members.iter().map(|it| it.keys).sum::<u64>(), 240, "{link}");
                 let Some(change) = &picture.change else { continue };
-                let dots = player.ring_details(None, at).expect("a ring").dots;
+                let dots = player.ring().details(None, at).expect("a ring").dots;
                 assert_eq!(dots.iter().filter(|dot| dot.moved).count() as u64, change.moved);
                 assert_eq!(change.flows.iter().map(|(.., keys)| keys).sum::<u64>(), change.moved);
-                let reports = player.reports(applied - 1);
+                let reports = player.ring().reports(applied - 1);
                 let told = reports.iter().find(|it| it.subject == Subject::Move);
                 let count = format!("{} of", change.moved);
                 let agrees = told.is_none_or(|it| it.remark.text.en.starts_with(&count));

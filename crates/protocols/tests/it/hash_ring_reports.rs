@@ -114,7 +114,8 @@ fn a_written_key_counts_from_when_it_is_written() {
 
     let player = finished(&open(link));
     let end = moment(&*player, 200);
-    let (picture, details) = (player.ring(None, end).unwrap(), player.ring_details(None, end));
+    let (picture, details) =
+        (player.ring().picture(None, end).unwrap(), player.ring().details(None, end));
     assert_eq!(Vec::from_iter(picture.members.iter().map(|member| member.keys)), [4]);
     let details = details.unwrap();
     assert_eq!(details.former_keys.iter().sum::<u64>(), 3);
@@ -135,7 +136,7 @@ fn a_request_is_told_as_ignored_exactly_if_it_has_no_effect() {
         let player = finished(&open(&link));
 
         for event in (0..player.event_count()).filter_map(|it| player.event(it, Lang::En)) {
-            let ignored = player.told_request(event.index).filter(|told| told.is_ignored);
+            let ignored = player.ring().told_request(event.index).filter(|told| told.is_ignored);
             let has_no_effect = event.kind == EventCategory::Request && event.details.is_empty();
             assert_eq!(ignored.is_some(), has_no_effect, "{link}: {}", event.text);
             reasons
@@ -266,7 +267,7 @@ mod thorough {
 
     /// The first sentences of the reports on a subject between two moments.
     fn told(player: &dyn Player, from: Moment, to: Moment, subject: Subject) -> Vec<String> {
-        let reports = (from.applied..to.applied).flat_map(|event| player.reports(event));
+        let reports = (from.applied..to.applied).flat_map(|event| player.ring().reports(event));
         reports.filter(|it| it.subject == subject).map(|it| it.remark.text.en).collect()
     }
 
@@ -274,7 +275,8 @@ mod thorough {
     fn check_moves(player: &dyn Player, [from, to]: [Moment; 2], old: &[u16], new: &[u16]) -> bool {
         let moved = old.iter().zip(new).filter(|(old, new)| old != new).count() as u64;
         let owned = |owners: &[u16], node| owners.iter().filter(|it| **it == node).count() as u64;
-        let (picture, details) = (player.ring(None, to).unwrap(), player.ring_details(None, to));
+        let (picture, details) =
+            (player.ring().picture(None, to).unwrap(), player.ring().details(None, to));
         let details = details.unwrap();
         let note = told(player, from, to, Subject::Move).pop().unwrap_or_default();
         let count = if moved == 0 { "no key".to_string() } else { format!("{moved} of 40 keys") };
@@ -282,7 +284,7 @@ mod thorough {
         details.former_keys == Vec::from_iter((0..NODES).map(|node| owned(old, node)))
             && picture.members.iter().all(|member| member.keys == owned(new, member.node.0))
             && details.flows.iter().map(|(.., keys)| keys).sum::<u64>() == moved
-            && (player.unavailable_keys(to).is_some()
+            && (player.ring().unavailable_keys(to).is_some()
                 || picture.change.as_ref().is_some_and(|it| (it.moved, it.keys) == (moved, 40)))
             && note.starts_with(&count)
     }

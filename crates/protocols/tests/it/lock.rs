@@ -49,7 +49,7 @@ fn a_clock_that_jumps_moves_the_end_of_what_a_client_believes() {
         let mut scenario = open("lock?ttl=1000&work=2000&renew=off&q=100-0-a&until=1500");
         scenario.faults = faults(&[(500, Fault::JumpClock { node: NodeId(0), by_us })]);
         let player = finished(&scenario);
-        let believed = player.lanes().held.iter().filter(|span| span.holding.is_belief);
+        let believed = player.clients().lanes().held.iter().filter(|span| span.holding.is_belief);
         believed.filter_map(|span| span.end()).max().expect("a lease").us()
     };
     assert_eq!(ends_us(100_000) - ends_us(300_000), 200_000);

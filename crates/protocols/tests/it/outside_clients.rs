@@ -32,7 +32,7 @@ const SUM_DURING_A_TRANSFER: &str =
 const SIZES: &[(&str, u32, u32)] = &[("n", 2, 4), ("coord", 1, 2), ("accounts", 1, 2)];
 
 fn judged(player: &dyn Player) -> JudgedLanes {
-    JudgedLanes::new(player.lanes(), player.clients())
+    JudgedLanes::new(player.clients().lanes(), player.clients().kind())
 }
 
 /// The promises that are broken at the end of a run, the strongest first.

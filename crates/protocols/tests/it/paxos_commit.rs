@@ -136,7 +136,7 @@ fn beside_the_others_it_ends_and_commits() {
 fn costs(payload: &str) -> Costs {
     let scenario = open(payload);
     let player = finished(&scenario);
-    player.costs(end(&*player, &scenario))
+    player.simulation().costs(end(&*player, &scenario))
 }
 
 fn transfer(n: u16) -> String {

@@ -42,7 +42,8 @@ fn at_ms(player: &dyn Player, ms: u64) -> Moment {
 /// The number of messages of each of these kinds in a whole run.
 fn sent<const N: usize>(link: &str, kinds: [&str; N]) -> [u32; N] {
     let player = finished(&open(link));
-    let costs = player.costs(at_ms(&*player, player.progress().simulated.us() / 1_000));
+    let costs =
+        player.simulation().costs(at_ms(&*player, player.progress().simulated.us() / 1_000));
     let known = &player.cluster().message_kinds;
     kinds.map(|kind| costs.messages[known.iter().position(|it| it.name == kind).expect(kind)])
 }

@@ -124,7 +124,7 @@ fn has_no_failover(scenario: &Scenario) -> bool {
 
 fn statuses(scenario: &Scenario) -> [Status; SHOWN.len()] {
     let player = finished(scenario);
-    let verdicts = JudgedLanes::new(player.lanes(), player.clients()).verdicts;
+    let verdicts = JudgedLanes::new(player.clients().lanes(), player.clients().kind()).verdicts;
     SHOWN.map(|level| verdicts.at(level, player.event_count()))
 }
 

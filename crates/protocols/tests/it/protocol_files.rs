@@ -60,15 +60,10 @@ fn every_built_in_protocol_declares_the_ids_of_its_properties() {
     for info in PROTOCOLS {
         let player = catalog::open(&(info.plain)()).expect(info.id);
         if player.script().is_none() {
-            let ids = player.facts().expect("the view returns `facts::FACTS`").property_ids;
-            assert_eq!(ids.len(), player.cluster().properties.len(), "{}", info.id);
+            assert!(player.cluster().is_built_in, "{}: start from `facts::cluster`", info.id);
             for (index, text) in player.cluster().properties.iter().enumerate() {
                 let id = player.property_id(index);
-                assert!(
-                    ids.contains(&id) && id.starts_with(text.property.name),
-                    "{}: {id}",
-                    info.id
-                );
+                assert!(id.starts_with(&format!("{} — ", text.property.name)), "{}: {id}", info.id);
             }
         }
     }

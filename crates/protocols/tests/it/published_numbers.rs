@@ -113,7 +113,7 @@ fn leases_end_when_the_drifting_clocks_say() {
         scenario.faults = faults(&[drift(client, "client_rate"), drift(service, "service_rate")]);
         let player = finished(&scenario);
         for (node, key) in [(client, "client_stops_at_ms"), (service, "service_frees_at_ms")] {
-            let mut held = player.lanes().held.iter();
+            let mut held = player.clients().lanes().held.iter();
             let lease = held.find(|span| span.node == node && span.holding.value.is_some());
             let end_us = lease.and_then(|lease| lease.end()).expect(key).us();
             let found_us = end_us - 100_000 - delay_us;

@@ -60,7 +60,7 @@ fn outcomes(entries: u32, masks: [u32; 3]) -> [bool; 4] {
     });
     let until = Time::from_ms(95);
     let truncated = finished(&Scenario { until, ..damaged("truncate", entries, masks) });
-    let logs = truncated.logs(Moment { applied: truncated.event_count(), time: until });
+    let logs = truncated.log().logs(Moment { applied: truncated.event_count(), time: until });
     let is_gone = logs.expect("logs").servers.iter().all(|it| it.entries.len() < entries as usize);
     [ask, stop, violated_in(&*truncated).contains(&"Durable"), is_gone]
 }

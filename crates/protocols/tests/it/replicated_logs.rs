@@ -43,7 +43,7 @@ mod thorough {
             let player = finished(&scenario);
             assert_eq!(violated_in(&*player), [""; 0], "{protocol}");
             let end = Moment { applied: player.event_count(), time: scenario.until };
-            let logs = player.logs(end).expect("logs");
+            let logs = player.log().logs(end).expect("logs");
             assert!(logs.committed >= 9_999, "{protocol}: {}", logs.committed);
             for server in &logs.servers {
                 assert_eq!(server.commit_index, Some(logs.committed), "{protocol}");

@@ -12,7 +12,10 @@ fn played(lines: &str) -> Box<dyn Player> {
 }
 
 fn table_after(player: &dyn Player, applied: u32) -> Table {
-    player.table(Moment { applied, time: player.progress().simulated }).unwrap()
+    player
+        .script()
+        .and_then(|script| script.table(Moment { applied, time: player.progress().simulated }))
+        .unwrap()
 }
 
 #[test]

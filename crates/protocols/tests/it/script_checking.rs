@@ -9,6 +9,7 @@ use splitbrain_explorer::exploration::{Exploration, TypedExploration};
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain_presentation::protocol_view::ProtocolView;
+use splitbrain_presentation::script::view::ScriptView;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::registry;
@@ -102,7 +103,7 @@ fn warnings(text: &str) -> Vec<String> {
     let script = protocol(text);
     script.watch_coverage();
     search(&script, &[]);
-    let warnings = script.script_warnings().into_iter();
+    let warnings = script.warnings().into_iter();
     warnings.map(|one| format!("{}: {}", one.line.expect("a line"), one.text.en)).collect()
 }
 

@@ -72,7 +72,7 @@ mod thorough {
         for text in [&register(), &broken_register, COPIES, ONE_COPY] {
             for seed in 0..60 {
                 let player = finished(&Scenario { seed, ..scenario(text) });
-                let judged = JudgedLanes::new(player.lanes(), player.clients());
+                let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
                 let standing = judged.at(Promise::Consistency(Level::Linearizable), u32::MAX);
                 let is_broken = violated_in(&*player).contains(&"Linearizable");
                 assert_eq!(is_broken, matches!(standing, Status::Broken(_)), "{seed}: {text}");
@@ -84,7 +84,7 @@ mod thorough {
         }
         assert!(held > 100 && broke > 50, "{held} held, {broke} broke");
         let one_copy = finished(&scenario(ONE_COPY));
-        assert_eq!(one_copy.lanes().operations.len(), 12);
+        assert_eq!(one_copy.clients().lanes().operations.len(), 12);
         assert!(violated_in(&*one_copy).is_empty());
     }
 

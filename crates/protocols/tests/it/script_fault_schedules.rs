@@ -97,7 +97,7 @@ mod thorough {
             // A run does not grow for as long as a slow script needs to work off its queue.
             let mut scenario = script.under_load(REQUESTS, 100);
             let (mut player, mut end) = grown(&scenario);
-            if end == EndState::Limit && !player.is_full() {
+            if end == EndState::Limit && !player.progress().is_full {
                 scenario = script.under_load(REQUESTS, 500);
                 (player, end) = grown(&scenario);
             }

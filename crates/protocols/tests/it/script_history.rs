@@ -155,7 +155,8 @@ fn anomalies_have_their_names() {
 fn the_table_has_a_verdict_for_each_model_at_each_moment() {
     let player = played(MODELS);
     let verdicts = |ms| {
-        let rows = player.table(at(&*player, ms)).unwrap().phases;
+        let rows =
+            player.script().and_then(|script| script.table(at(&*player, ms))).unwrap().phases;
         rows.iter().map(|(_, cells)| cells[0].0.en.clone()).collect::<Vec<_>>().join(", ")
     };
     assert_eq!(verdicts(8), ["not checked"; 4].join(", "));
@@ -237,7 +238,7 @@ fn live_verdicts_on_register_clients_agree_with_those_of_the_lanes() {
     let mut broken = 0;
     for seed in 0..40 {
         let player = finished(&Scenario { seed, ..scenario(&text) });
-        let judged = JudgedLanes::new(player.lanes(), player.clients());
+        let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
         let names = ["Linearizable", "Sequential", "Causal", "Read your writes", "Monotonic reads"];
         for (level, name) in SHOWN.into_iter().zip(names) {
             let status = judged.at(Promise::Consistency(level), u32::MAX);

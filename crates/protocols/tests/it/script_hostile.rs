@@ -68,7 +68,7 @@ fn scenario(text: &str) -> Scenario {
 }
 
 fn told(player: &dyn Player) -> String {
-    player.findings().into_iter().map(|(_, text)| text.en + ".").collect()
+    player.words().findings().into_iter().map(|(_, text)| text.en + ".").collect()
 }
 
 #[test]

@@ -97,7 +97,7 @@ fn a_sender_retransmits_only_while_it_is_up_and_has_its_disk() {
         let mut faults = vec![(8, Fault::Drop { message: FIRST }), (9, Fault::Crash { node: A })];
         faults.extend(restart.map(|fault| (100, fault)));
         let player = finished(&scripted(&numbers("reliable", 1), &faults));
-        assert!(player.activity().unwrap().is_idle);
+        assert!(player.simulation().activity().unwrap().is_idle);
         player.timeline().contains("deliver A→B")
     };
     assert!(events(Some(Fault::Restart { node: A })));
@@ -108,7 +108,10 @@ fn a_sender_retransmits_only_while_it_is_up_and_has_its_disk() {
 fn nothing_is_retransmitted_to_a_node_that_stays_down() {
     let scenario = scripted(&numbers("reliable", 8), &[(1, Fault::Crash { node: B })]);
     let player = finished(&Scenario { until: Time::from_ms(100_000), ..scenario });
-    assert!(!player.timeline().contains("retransmit") && player.activity().unwrap().is_idle);
+    assert!(
+        !player.timeline().contains("retransmit")
+            && player.simulation().activity().unwrap().is_idle
+    );
 }
 
 fn model(text: &str, budget: &str, invariants: &[&'static str]) -> ProtocolModel<DynProtocol> {

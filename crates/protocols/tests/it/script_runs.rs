@@ -106,7 +106,7 @@ fn the_parts_that_ran_are_known_for_every_event() {
                 on request { if n > 5 { n = 9 } else { n = 3 } } }\nask A at 10";
     let player = finished(&scenario(text));
     let ran = |event: u32| -> Vec<(String, Option<String>)> {
-        let parts = player.ran(event).into_iter();
+        let parts = player.script().map_or_else(Vec::new, |script| script.ran(event)).into_iter();
         let source = |(from, to): (u32, u32)| text[from as usize..to as usize].to_string();
         parts.map(|part| (source(part.range), part.value)).collect()
     };
@@ -115,7 +115,8 @@ fn the_parts_that_ran_are_known_for_every_event() {
     assert_eq!(ran(1), [part("n > 5", "false"), part("n", "3")]);
     assert_eq!(ran(99), []);
     let looped = "node A { let n = 0\n on start { for x in [4, 5] { n = x } } }";
-    let values = finished(&scenario(looped)).ran(0).into_iter().filter_map(|part| part.value);
+    let player = finished(&scenario(looped));
+    let values = player.script().unwrap().ran(0).into_iter().filter_map(|part| part.value);
     assert_eq!(values.collect::<Vec<_>>(), ["5"], "of what ran twice the last value counts");
     // Looking changes nothing.
     assert_eq!(player.trace_hash(), finished(&scenario(text)).trace_hash());

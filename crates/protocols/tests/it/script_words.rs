@@ -99,8 +99,8 @@ fn a_busy_client_without_a_caption_shows_its_bar_or_that_it_waits() {
         draw C as client
         ask C pay at 5",
     );
-    let caption = |ms| player.picture(at(&*player, ms)).nodes[0].caption.clone();
-    let captions = [2, 10, 20, 30].map(|ms| caption(ms).map(|it| it.text.en).unwrap_or_default());
+    let caption = |ms| player.picture(at(&*player, ms)).nodes[0].shown.summary(Lang::En);
+    let captions = [2, 10, 20, 30].map(|ms| caption(ms).unwrap_or_default());
     assert_eq!(captions, ["", "waiting", "locks x", ""]);
 }
 
@@ -109,9 +109,8 @@ fn messages_are_worded_in_the_picture_the_diagram_and_the_details() {
     let player = played(CUT);
     let now = at(&*player, 8);
     let picture = player.picture(now);
-    let view = ClusterView::new(&*player, &picture, now);
     assert_eq!(picture.flying[0].label, "pay 10");
-    assert_eq!(view.messages[0].payload.as_deref(), Some("pay 10"));
+    assert_eq!(player.message_payload(picture.flying[0].message).as_deref(), Some("pay 10"));
     let shown = player.shown_message(picture.flying[0].message, Some(now)).unwrap();
     assert_eq!(shown.label(Lang::Zh), "支付 10");
     assert_eq!(shown.payload().unwrap().zh, "支付 10");
@@ -141,7 +140,7 @@ fn the_register_has_a_quorum_bars_and_a_worded_violation() {
     let player = played(REGISTER);
     let quorum = &player.quorums(at(&*player, 0))[0];
     assert!(quorum.is_majority() && quorum.voters.len() == 3);
-    let held = player.lanes().held.iter().filter(|span| span.node == quorum.voters[0]);
+    let held = player.clients().lanes().held.iter().filter(|span| span.node == quorum.voters[0]);
     let held: Vec<_> = held.map(|span| (&*span.holding.text.en, span.holding.value)).collect();
     assert_eq!(held, [("x=1", Some(1)), ("x=2", Some(2))]);
     assert_eq!(
@@ -161,7 +160,8 @@ fn the_register_has_a_quorum_bars_and_a_worded_violation() {
 fn a_wrong_cell_has_a_cross() {
     let player =
         played(&format!("{NODES}table 't': [['a', 'b', 'c'], [1, {{wrong: 2}}, {{wrong: none}}]]"));
-    let cells = player.table(at(&*player, 1)).unwrap().rows.remove(0).1;
+    let cells =
+        player.script().and_then(|script| script.table(at(&*player, 1))).unwrap().rows.remove(0).1;
     assert_eq!((&*cells[0].0.en, cells[0].1), ("✗ 2", Tone::Refused));
     assert!(cells[1].0.is_empty());
 }

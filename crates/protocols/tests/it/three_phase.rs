@@ -157,7 +157,7 @@ fn a_clean_commit_costs_what_the_literature_says() {
         let costs = |id: &str| {
             let scenario = open(&format!("{id}?n={n}&q=5-0-t{accounts}1&net=f10000"));
             let player = finished(&scenario);
-            player.costs(end(&*player, &scenario))
+            player.simulation().costs(end(&*player, &scenario))
         };
         let (three, two) = (costs("threephase"), costs("commit"));
         let delays = |costs: &splitbrain_presentation::costs::Costs| {

@@ -8,7 +8,7 @@ use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_sim::time::Time;
 
 fn costs_at(player: &dyn Player, time: Time) -> Costs {
-    player.costs(Moment { applied: player.events_until(time), time })
+    player.simulation().costs(Moment { applied: player.events_until(time), time })
 }
 
 fn costs(payload: &str) -> Costs {

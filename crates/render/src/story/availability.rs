@@ -31,7 +31,7 @@ pub enum Probe {
 /// `None` if the result is not known, or if the request fails even without the faults.
 pub(super) async fn probe(run: &ToldRun) -> Option<Probe> {
     let mut nodes = entry_points(&**run.player.borrow())?;
-    let activity = run.player.borrow().activity()?;
+    let activity = run.player.borrow().simulation().activity()?;
     let at = run.scenario.until;
     if run.scenario.faults.is_empty() || activity.last_input > at {
         return None;
@@ -53,8 +53,12 @@ pub(super) async fn probe(run: &ToldRun) -> Option<Probe> {
         if is_served(&*player) {
             return Some(Probe::Served);
         }
-        let tried =
-            player.ledger()?.requests.iter().rfind(|it| it.node == node && it.asked.time >= at);
+        let tried = player
+            .clients()
+            .ledger()?
+            .requests
+            .iter()
+            .rfind(|it| it.node == node && it.asked.time >= at);
         let is_answered = tried.is_some_and(|request| request.answered().is_some());
         failed.get_or_insert(FailedProbe { node, word, is_answered });
     }
@@ -66,7 +70,7 @@ pub(super) async fn probe(run: &ToldRun) -> Option<Probe> {
 /// The last request that a client has made, with its node.
 fn last_request(player: &dyn Player) -> Option<(NodeId, RequestText)> {
     let request = client_requests(player).pop()?;
-    Some((request.node, player.request_word(request.asked.event)?))
+    Some((request.node, player.clients().request_word(request.asked.event)?))
 }
 
 /// The running clients, or in a protocol without client nodes all nodes that take requests. `None`
@@ -74,8 +78,8 @@ fn last_request(player: &dyn Player) -> Option<(NodeId, RequestText)> {
 fn entry_points(player: &dyn Player) -> Option<Vec<NodeId>> {
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
     if player.script().is_some()
-        || player.facts()?.chooses_one_value
-        || player.ring(None, end).is_some()
+        || player.cluster().chooses_one_value
+        || player.ring().picture(None, end).is_some()
     {
         return None;
     }
@@ -94,12 +98,12 @@ fn ends_in_success(player: &dyn Player, from: Time) -> bool {
     let succeeds =
         |act: &ClientAct| matches!(act, ClientAct::Answered(it) if it.outcome == Outcome::Ok);
     player.outline(event).is_some_and(|it| it.answers && it.time >= from)
-        && player.client_acts(event).iter().any(succeeds)
+        && player.clients().acts(event).iter().any(succeeds)
         && !is_aborted(player)
 }
 
 /// Whether the latest transaction has failed, which its completion does not show.
 fn is_aborted(player: &dyn Player) -> bool {
-    let transactions = player.lanes().whole(player.clients()).transactions;
+    let transactions = player.clients().lanes().whole(player.clients().kind()).transactions;
     transactions.last().is_some_and(|it| matches!(it.end, OperationEnd::Failed(_)))
 }

@@ -66,9 +66,7 @@ pub(super) async fn blame(Subject { run, lesson, .. }: &Subject, violation: &mut
 /// Whether a rule can prevent a violation other than by chance. One that serves only liveness
 /// changes when things happen, and a fault at a fixed time may then miss them.
 fn can_prevent(run: &ToldRun, rule: &ParamText, property: usize) -> bool {
-    let facts = run.player.borrow().facts();
-    run.cluster.properties[property].property.kind != PropertyKind::Safety
-        || facts.is_none_or(|facts| !facts.liveness_rules.contains(&rule.spec.key))
+    run.cluster.properties[property].property.kind != PropertyKind::Safety || !rule.is_liveness_only
 }
 
 /// The faults that the violation which a client would notice needs, if another one precedes it.

@@ -53,7 +53,7 @@ impl Reruns {
             self.events += 1;
             self.steps += player.steps_taken() - steps;
             if is_finished || is_decided(&*player) {
-                return (!player.is_full()).then_some(player);
+                return (!player.progress().is_full).then_some(player);
             }
         }
         None

@@ -145,9 +145,7 @@ fn change(run: &ToldRun, switched: &[&'static str]) -> Option<Change> {
     // Faults of the reader's own are an experiment to which nobody has written an answer.
     let Some(param) = param else { return Some(Change::Experiment(StaticText::default())) };
     let value = run.scenario.params.get(&param.spec);
-    let words = param.values.iter().find(|(known, _)| *known == value);
-    let value = words
-        .map_or(LocalizedText::same(value), |(_, words)| LocalizedText::new(words.en, words.zh));
+    let value = param.label(value).unwrap_or_else(|| LocalizedText::same(value));
     Some(Change::Rule { title: param.title, value })
 }
 

@@ -79,7 +79,7 @@ fn more_sides_fit_if_all_have_clients() {
     assert!(error.to_string().contains("9 is too many (at most 8)"), "{error}");
     for info in PROTOCOLS.iter().filter(|info| info.id != "own") {
         let player = catalog::open(&(info.plain)()).expect(info.id);
-        assert_eq!(info.has_clients, player.clients() == Clients::Nodes, "{}", info.id);
+        assert_eq!(info.has_clients, player.clients().kind() == Clients::Nodes, "{}", info.id);
     }
 }
 

@@ -55,17 +55,20 @@ impl Load {
         self.steps += steps + EVENT_VALUES;
         self.values += EVENT_VALUES;
         for sent in &event.sent {
-            self.values += EVENT_VALUES + u64::from(protocol.values_in(&sent.message));
+            self.values += EVENT_VALUES
+                + u64::from(protocol.hooks().map_or(0, |hooks| hooks.values_in(&sent.message)));
         }
         for effect in &event.effects {
             if let Effect::Note(note) = effect {
-                self.values += EVENT_VALUES + u64::from(protocol.values_in(note));
+                self.values += EVENT_VALUES
+                    + u64::from(protocol.hooks().map_or(0, |hooks| hooks.values_in(note)));
             }
         }
     }
 
     pub(super) fn add_finding<P: Protocol>(&mut self, protocol: &P, finding: &P::Finding) {
-        self.values += FINDING_VALUES + u64::from(protocol.values_in(finding));
+        self.values += FINDING_VALUES
+            + u64::from(protocol.hooks().map_or(0, |hooks| hooks.values_in(finding)));
     }
 
     /// Adds the size of a snapshot of `sim` and `observer` to the recording's, and resets the count
@@ -82,7 +85,8 @@ impl Load {
             values += node.values(protocol);
         }
 
-        self.snapshot_values = values + u64::from(protocol.values_in(observer));
+        self.snapshot_values =
+            values + u64::from(protocol.hooks().map_or(0, |hooks| hooks.values_in(observer)));
         self.values += self.snapshot_values;
         self.steps = 0;
     }

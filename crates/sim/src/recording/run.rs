@@ -49,7 +49,7 @@ impl<P: Protocol> Run<P> {
     /// Creates a run in which no event has been simulated yet.
     pub fn new(setup: SimulationConfig<P>) -> Run<P> {
         // A script's run keeps all of its snapshots, because `Load` already limits their size.
-        let is_script = setup.protocol.steps_taken().is_some();
+        let is_script = setup.protocol.hooks().is_some();
         let (snapshots_max, observers_max) =
             if is_script { (UNLIMITED, UNLIMITED) } else { (SNAPSHOTS_MAX, OBSERVERS_MAX) };
         Run::with_snapshot_limits(setup, snapshots_max, observers_max)
@@ -140,14 +140,15 @@ impl<P: Protocol> Run<P> {
         // Event numbers are 32 bits wide, far more than a run needs.
         let is_full = self.trace.events.len() >= u32::MAX as usize - 1;
         let ends = self.finished || is_full || self.limit.is_some();
-        let steps_before = self.setup.protocol.steps_taken();
+        let steps_before = self.setup.protocol.hooks().map(|hooks| hooks.steps_taken());
         let event = if ends { None } else { self.latest.step(&self.setup) };
         self.finished = event.is_none();
 
         if let Some(event) = event {
             let protocol = &self.setup.protocol;
             if let Some(before) = steps_before {
-                let steps = protocol.steps_taken().unwrap_or(before) - before;
+                let steps =
+                    protocol.hooks().map(|hooks| hooks.steps_taken()).unwrap_or(before) - before;
                 self.load.add_event(protocol, &event, steps);
             }
             watch(protocol, &event, &self.latest, self.event_count());
@@ -209,7 +210,7 @@ impl<P: Protocol> Run<P> {
         let &(_, changed, goal) = self.trace.goals.last()?;
         let (protocol, world) = (&self.setup.protocol, &self.latest.world);
         let is_judged = goal == Goal::Impossible
-            && protocol.steps_taken().is_some()
+            && protocol.hooks().is_some()
             && self.finished
             && world.checks_liveness(protocol)
             && !self.latest.has_input_left(&self.setup)
@@ -239,7 +240,7 @@ impl<P: Protocol> Run<P> {
         if !self.finished || self.latest.is_over(&self.setup) {
             return None;
         }
-        self.setup.protocol.misses_lasting_goal(&self.observer)?;
+        self.setup.protocol.hooks().and_then(|hooks| hooks.misses_lasting_goal(&self.observer))?;
 
         // The last two losses of the goal, if no fault or request explains them.
         let last_request = self.setup.requests.last().map(|(at, ..)| *at);

@@ -336,7 +336,10 @@ impl<P: Protocol> Simulation<P> {
         let bits = draw(setup.seed, Stream::Choice, key, runtime.choices);
 
         let last = choices.len().saturating_sub(1) as u64;
-        let fixed = setup.protocol.fixed_choices().and_then(|it| it.option(node, runtime.choices));
+        let fixed = setup
+            .protocol
+            .hooks()
+            .and_then(|hooks| hooks.fixed_choices().option(node, runtime.choices));
         let option = fixed.filter(|it| *it <= last).unwrap_or(random::uniform(bits, 0, last));
 
         if let Some(choice) = choices.get(option as usize) {

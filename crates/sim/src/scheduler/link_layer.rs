@@ -86,19 +86,6 @@ impl<P: Protocol> LinkLayer<P> {
         }
     }
 
-    /// Returns the link layer for a protocol, or `None` if it has no reliable links.
-    pub(super) fn of(protocol: &P) -> Option<LinkLayer<P>> {
-        if P::SUPPLIES_LINK_LAYER {
-            return Some(*protocol.link_layer()?.downcast().ok()?);
-        }
-        protocol.reliable_links().map(LinkLayer::new)
-    }
-
-    /// Returns the kind of reliable links.
-    pub fn links(&self) -> ReliableLinks {
-        self.links
-    }
-
     pub(super) fn len(&self) -> usize {
         self.undelivered.len()
     }
@@ -170,7 +157,10 @@ impl<P: Protocol> Simulation<P> {
 
         self.layer().in_background.retain(|(known, _)| known != node);
         if let Fired { timer, .. } = kind
-            && setup.protocol.is_background_timer(self.world.original(*node), timer)
+            && setup
+                .protocol
+                .hooks()
+                .is_some_and(|hooks| hooks.is_background_timer(self.world.original(*node), timer))
         {
             self.layer().in_background.push((*node, timer.clone()));
         }

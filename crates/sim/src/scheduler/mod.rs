@@ -133,8 +133,11 @@ impl<P: Protocol> Simulation<P> {
             link_count: 0,
             copies: 0,
             connections: setup.protocol.assumptions().connections.then(Connections::default),
-            link_layer: LinkLayer::of(&setup.protocol),
-            has_local_messages: setup.protocol.has_local_messages(),
+            link_layer: setup.protocol.hooks().and_then(|hooks| hooks.link_layer()),
+            has_local_messages: setup
+                .protocol
+                .hooks()
+                .is_some_and(|hooks| hooks.has_local_messages()),
             burst: (Time::ZERO, 0),
             hash: Some(Fingerprint::default()),
             actions: None,

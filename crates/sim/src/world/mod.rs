@@ -193,8 +193,8 @@ impl<P: Protocol> World<P> {
     ) -> (World<P>, Vec<Vec<Effect<P>>>) {
         let (world, started) = World::with_started_nodes(protocol);
         let link_order = link_order
-            .with_reliability(protocol.reliable_links())
-            .with_local_messages(protocol.has_local_messages());
+            .with_reliability(protocol.hooks().and_then(|hooks| hooks.reliable_links()))
+            .with_local_messages(protocol.hooks().is_some_and(|hooks| hooks.has_local_messages()));
         let mut world = World { budget, link_order, orders_requests: true, ..world };
 
         for request in requests {
@@ -460,7 +460,8 @@ impl<P: Protocol> World<P> {
 
         // The memory is lost. A reliable link may first log the message that was being handled.
         if let Some(state) = node.state.take()
-            && let Some(disk) = protocol.disk_after_crash(me, &state, &node.synced)
+            && let Some(disk) =
+                protocol.hooks().and_then(|hooks| hooks.disk_after_crash(me, &state, &node.synced))
         {
             node.synced = disk;
         }
@@ -495,7 +496,8 @@ impl<P: Protocol> World<P> {
         // If only a part of the record was forced, the rest follows as a lazy write.
         if let Some(record) = node.unsynced.take() {
             if node.writing
-                && let Some(part) = protocol.forced_part(me, &node.synced, &record)
+                && let Some(part) =
+                    protocol.hooks().and_then(|hooks| hooks.forced_part(me, &node.synced, &record))
             {
                 node.synced = part;
                 node.deferred.insert(0, Effect::Write(record));
@@ -506,7 +508,8 @@ impl<P: Protocol> World<P> {
 
         if node.writing
             && let Some(state) = node.state.as_mut()
-            && let Some(after) = protocol.state_after_write(me, state)
+            && let Some(after) =
+                protocol.hooks().and_then(|hooks| hooks.state_after_write(me, state))
         {
             *state = after;
         }

@@ -16,7 +16,8 @@ impl<P: Protocol> Node<P> {
     /// Returns the size of a node that runs a script, counted in script values: its memory, its
     /// disk, and its pending writes, choices and effects.
     pub fn values(&self, protocol: &P) -> u64 {
-        let size = |part: &dyn Any| u64::from(protocol.values_in(part));
+        let size =
+            |part: &dyn Any| u64::from(protocol.hooks().map_or(0, |hooks| hooks.values_in(part)));
         let choices = |choices: &[P::Choice]| choices.iter().map(|one| size(one)).sum::<u64>();
         let deferred = self.deferred.iter().map(|effect| match effect {
             Effect::Send { message, .. } => size(message),

@@ -162,7 +162,8 @@ impl<'a> Resolver<'a> {
             return Ok(false);
         };
         let (action, sent_at, due) = (filter.action, flight.sent_at, flight.due);
-        let is_local = message.from == message.to && self.setup.protocol.has_local_messages();
+        let is_local = message.from == message.to
+            && self.setup.protocol.hooks().is_some_and(|hooks| hooks.has_local_messages());
         let (kind, is_possible) = match action {
             Action::Delay { .. } => (Action::Delay { by_us: 0 }, !flight.arrived),
             Action::Hold => (action, !flight.arrived),
@@ -218,7 +219,7 @@ impl<'a> Resolver<'a> {
         let mut copies =
             self.sim.flights().filter(|it| self.history.messages[it.0 as usize].name == name);
         !protocol.assumptions().connections
-            && protocol.reliable_links().is_none()
+            && protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_none()
             && !self.filters.holds(id)
             && copies.nth(1).is_none()
     }

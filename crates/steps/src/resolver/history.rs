@@ -70,7 +70,7 @@ impl History {
         };
         let inputs = [setup.faults.last().map(|it| it.at), setup.requests.last().map(|it| it.0)];
         let activity = Activity {
-            timeout_us: setup.protocol.detection_us().max(write_us).max(setup.disk.lazy_us),
+            timeout_us: setup.protocol.cluster().detection_us.max(write_us).max(setup.disk.lazy_us),
             stall_us: setup.protocol.stall_timeout_us(),
             last_input: inputs.into_iter().flatten().max().unwrap_or_default(),
             // A script may count silent timeouts before it acts, so only the limit ends its waits.

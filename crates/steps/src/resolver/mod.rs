@@ -99,7 +99,7 @@ impl<'a> Resolver<'a> {
         }
         let sim = unhashed_simulation(&reserving);
         let mut preloading = Vec::new();
-        if setup.protocol.facts().is_some_and(|facts| facts.preloads_data) {
+        if setup.protocol.cluster().preloads_data {
             let nodes = (0..setup.protocol.nodes()).map(NodeId);
             preloading.extend(nodes.filter(|node| sim.world().node(*node).writing));
         }
@@ -406,7 +406,7 @@ impl<'a> Resolver<'a> {
         let now = self.now;
         if self.history.event_count >= MEMORY_EVENTS_MAX
             || self.sim.is_flooded()
-            || self.setup.protocol.steps_taken() > Some(SCRIPT_STEPS_MAX)
+            || self.setup.protocol.hooks().map(|hooks| hooks.steps_taken()) > Some(SCRIPT_STEPS_MAX)
         {
             let events = self.history.event_count;
             return Err(self.error(localized!(

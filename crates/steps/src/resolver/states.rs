@@ -52,7 +52,7 @@ impl Resolver<'_> {
         let (me, node) = (world.original(id), world.node(id));
         let Some(state) = &node.state else { return vec!["crashed".into(), "down".into()] };
         let role = protocol.node_role(me, state).map(|role| role.name.en.to_string());
-        let shown = protocol.show_node(me, Some(state), &node.synced).unwrap_or_default();
+        let shown = protocol.show_node(me, Some(state), &node.synced);
         let mut states = Vec::from_iter(role.into_iter().chain(shown.status.map(|it| it.en)));
         for item in shown.items {
             // A decision such as "commit" is a state, but a decided value such as "x=1" is not.

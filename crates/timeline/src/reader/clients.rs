@@ -18,7 +18,7 @@ impl Reader {
         node: NodeId,
         step: &mut TimelineStep,
     ) -> bool {
-        let (lanes, lang) = (event.player.lanes(), event.lang);
+        let (lanes, lang) = (event.player.clients().lanes(), event.lang);
         let open = &mut self.nodes[node.index()].operation;
         let first = lanes.operations.partition_point(|it| it.asked.event < event.index);
         let end = lanes.operations.partition_point(|it| it.asked.event <= event.index);
@@ -61,7 +61,7 @@ impl Reader {
     pub(super) fn read_request(&mut self, event: &Event, node: NodeId, step: &mut TimelineStep) {
         let player = event.player;
         // A script need not answer its requests, and has bars of its own.
-        if player.clients() == Clients::Nodes
+        if player.clients().kind() == Clients::Nodes
             || player.script().is_some()
             || !self.clients.contains(&node)
         {
@@ -69,7 +69,7 @@ impl Reader {
         }
 
         // The client of a real program waits for one message, or times out.
-        let is_test = player.facts().is_none();
+        let is_test = !player.cluster().is_built_in;
         let hue = match step.kind {
             Kind::Request if !event.details.is_refused => Some(Hue::Ink),
             Kind::Fault(Sign::Crash) => None,

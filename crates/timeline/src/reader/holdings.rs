@@ -26,7 +26,7 @@ pub(super) fn role_begun(event: &Event, node: NodeId) -> Option<NodeRole> {
 }
 
 fn holding_begun<'a>(event: &Event<'a>, node: NodeId) -> Option<&'a HeldSpan> {
-    let spans = &event.player.lanes().held;
+    let spans = &event.player.clients().lanes().held;
     let first = spans.partition_point(|span| span.from.event < event.index);
     let mut begun = spans[first..].iter().take_while(|span| span.from.event == event.index);
     begun.find(|span| span.node == node)
@@ -49,7 +49,7 @@ impl Reader {
             return;
         }
 
-        let held = event.player.lane_state(node, event.at.applied, event.lang);
+        let held = event.player.simulation().lane_state(node, event.at.applied, event.lang);
         let shown = &mut self.nodes[node.index()];
         let before = shown.role;
         let is_crash = event.outline.kind == EventCategory::Crash;
@@ -147,7 +147,7 @@ impl Reader {
         if !event.player.cluster().has_terms() {
             return;
         }
-        let Some(logs) = event.player.logs(event.at) else { return };
+        let Some(logs) = event.player.log().logs(event.at) else { return };
         let Some(now) = logs.servers.into_iter().find(|log| log.node == node) else { return };
 
         let before = &mut self.nodes[node.index()].log;

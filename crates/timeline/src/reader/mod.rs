@@ -127,7 +127,13 @@ impl Reader {
             prevote_ends: Time::ZERO,
             snapshots: Vec::new(),
             undecorated,
-            culprits: settings.violations.iter().flat_map(|it| player.variables_read(it)).collect(),
+            culprits: settings
+                .violations
+                .iter()
+                .flat_map(|it| {
+                    player.script().map_or_else(Vec::new, |script| script.variables_read(it))
+                })
+                .collect(),
             settings,
         }
     }
@@ -143,7 +149,8 @@ impl Reader {
         let details = player.event_details(index);
         // A refusal that is part of every request is news only after a fault.
         let has_fault = self.settings.faults.first().is_some_and(|it| it.event < Some(index));
-        let refusal = player.refusal(index).filter(|it| has_fault || it.weight != Weight::Routine);
+        let refusal =
+            player.words().refusal(index).filter(|it| has_fault || it.weight != Weight::Routine);
         let event =
             Event { player, lang: self.settings.lang, index, at, outline, details, refusal };
 

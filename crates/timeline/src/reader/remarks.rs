@@ -93,8 +93,8 @@ impl Reader {
     ) {
         let Event { player, lang, .. } = *event;
         let (findings, mut remarks): (Vec<Remark>, Vec<Remark>) =
-            player.remarks(event.index).into_iter().partition(|remark| remark.is_sentence);
-        let reports = player.reports(event.index);
+            player.words().remarks(event.index).into_iter().partition(|remark| remark.is_sentence);
+        let reports = player.ring().reports(event.index);
         for finding in findings.iter().filter(|it| it.kind != RemarkKind::Step) {
             let report = reports.iter().find(|report| report.remark == *finding);
             if let Some(words) = report.map_or(Some(&finding.text), |report| report.chip.as_ref()) {
@@ -115,12 +115,12 @@ impl Reader {
         }
 
         // The author of a script or a program chose its notes, so all of them matter.
-        if player.facts().is_none() || player.script().is_some() {
+        if !player.cluster().is_built_in {
             if event.outline.kind == EventCategory::Choice {
                 step.chips.insert(0, Chip::act(&faults::summary(event)));
             }
 
-            let request = player.request_word(event.index);
+            let request = player.clients().request_word(event.index);
             let request = request.map(|request| briefly(player, node, request, Lang::En).0);
             let mut notes = Vec::from_iter(&event.details.notes);
             notes.retain(|note| request.as_ref().is_none_or(|request| !echoes(&note.en, request)));
@@ -193,11 +193,11 @@ impl Reader {
 /// Adds the chip of a request, unless its arrows or a script's note say the same.
 fn add_request(event: &Event, node: NodeId, step: &mut TimelineStep) {
     let Event { player, lang, .. } = *event;
-    let Some(request) = player.request_word(event.index) else { return };
+    let Some(request) = player.clients().request_word(event.index) else { return };
     let mut whole = told(player, node, request, lang);
     let (mut words, mut is_whole) = briefly(player, node, request, lang);
     let mut is_ignored = false;
-    if let Some(request) = player.told_request(event.index) {
+    if let Some(request) = player.ring().told_request(event.index) {
         whole = request.sentence.get(lang).to_string();
         words = request.chip.get(lang).to_string();
         is_whole = false;
@@ -256,7 +256,8 @@ fn whole_finding(event: &Event, finding: &str) -> Option<Chip> {
     if letters(finding) <= LETTERS_MAX {
         return Some(Chip::new(finding.to_string(), Style::Solid, Hue::Ink));
     }
-    let committed = |applied| Some(event.player.logs(Moment { applied, ..event.at })?.committed);
+    let committed =
+        |applied| Some(event.player.log().logs(Moment { applied, ..event.at })?.committed);
     let (before, index) = (committed(event.index)?, committed(event.at.applied)?);
     let word = commit_word(event.player).get(event.lang);
     let words = text!(event.lang, "entry {index} is {word}", "条目 {index} 已{word}");
@@ -301,7 +302,7 @@ pub(super) fn read_marks(
             mark: mark.clone(),
         };
         if let [Some(tail), Some(head)] =
-            [from, to].map(|name| note.bar(&event.player.lanes().held, name))
+            [from, to].map(|name| note.bar(&event.player.clients().lanes().held, name))
         {
             let label = format!("{from} → {to} {}", label.get(event.lang));
             step.dependencies.push(Dependency { from: tail.node, to: head.node, label });

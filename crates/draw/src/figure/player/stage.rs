@@ -60,7 +60,7 @@ impl PlayerFigure<'_> {
         let cells = content.cells.as_ref().map(|cells| cells.room());
         let description = content.description(pane.room.width() >= TWO_COLUMNS_MIN);
         let picture = Picture { flying: Vec::new(), ..player.picture(at) };
-        let view = ClusterView::for_stage(player, &picture, at);
+        let view = ClusterView::new(player, &picture, at);
         Some(Plan::new(&picture, &view, description, cells.unwrap_or_default()))
     }
 
@@ -72,7 +72,7 @@ impl PlayerFigure<'_> {
         let (player, at) = (self.sides[pane.side].player, self.moment_of(pane.side, first));
         let picture = player.picture(at);
         let has_sides = !picture.cuts.is_empty() && player.groups(&picture, at).len() > 1;
-        let form = Form::of(player.ring(None, at)?.has_points, has_sides);
+        let form = Form::of(player.ring().picture(None, at)?.has_points, has_sides);
         Some(Contents::of_figure(
             form,
             if shows_grid(player) { None } else { Some(picture.nodes.len()) },

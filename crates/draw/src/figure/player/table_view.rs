@@ -26,7 +26,8 @@ pub(super) fn draw(player: &dyn Player, at: Moment, room: &Rect, lang: Lang) -> 
 }
 
 fn algorithms(player: &dyn Player, at: Moment) -> Option<Table> {
-    let (ring, mut comparing) = (player.ring(None, at)?, player.comparison(None, at)?);
+    let (ring, mut comparing) =
+        (player.ring().picture(None, at)?, player.ring().comparison(None, at)?);
     while comparing.work() {}
     let row = |row: ComparisonRow| {
         let measured = row.measured?;

@@ -2,7 +2,6 @@
 //! right.
 
 use std::collections::BTreeSet;
-use std::f32::consts::TAU;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{NodeKind, Trace};
@@ -16,24 +15,19 @@ use crate::player::verdict;
 const LINKS_MAX: usize = 120;
 
 pub fn cluster(trace: &Trace, message_kinds: Vec<MessageKind>) -> ClusterInfo {
-    let mut nodes = Vec::new();
-    for alike in trace.nodes.chunk_by(|a, b| a.kind == b.kind) {
-        for (index, node) in alike.iter().enumerate() {
-            nodes.push(ClusterNode {
-                id: NodeId(nodes.len() as u16),
-                name: node.name.clone(),
-                role: role(node.kind).name,
-                hue: match node.kind {
-                    NodeKind::Server => Hue::Blue,
-                    NodeKind::Client => Hue::Ink,
-                    NodeKind::Service => Hue::Green,
-                },
-                place: place(node.kind, index, alike.len()),
-            });
-        }
-    }
+    let nodes = (0..).zip(&trace.nodes).map(|(id, node)| ClusterNode {
+        id: NodeId(id),
+        name: node.name.clone(),
+        role: role(node.kind).name,
+        hue: match node.kind {
+            NodeKind::Server => Hue::Blue,
+            NodeKind::Client => Hue::Ink,
+            NodeKind::Service => Hue::Green,
+        },
+        is_client: node.kind == NodeKind::Client,
+    });
     ClusterInfo {
-        nodes,
+        nodes: nodes.collect(),
         links: links(trace),
         message_kinds,
         properties: vec![verdict::property(trace)],
@@ -67,15 +61,4 @@ fn links(trace: &Trace) -> Vec<(NodeId, NodeId)> {
         return Vec::new();
     }
     links.iter().map(|(a, b)| (NodeId(*a), NodeId(*b))).collect()
-}
-
-fn place(kind: NodeKind, index: usize, count: usize) -> (f32, f32) {
-    let down = if count == 1 { 0.5 } else { index as f32 / (count - 1) as f32 };
-    let angle = TAU * index as f32 / count as f32;
-    match kind {
-        NodeKind::Client => (0.0, down),
-        NodeKind::Service => (1.0, down),
-        NodeKind::Server if count < 3 => (0.55, down),
-        NodeKind::Server => (0.55 + 0.25 * angle.sin(), 0.5 - 0.5 * angle.cos()),
-    }
 }

@@ -2,12 +2,10 @@
 
 use std::ops::Range;
 
-use splitbrain_base::lang::StaticText;
 use splitbrain_maelstrom::{Json, NodeKind, Trace, TraceEffect, TraceStep, state_in};
 use splitbrain_presentation::lanes::At;
-use splitbrain_presentation::names;
 use splitbrain_presentation::player::Status;
-use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle};
+use splitbrain_presentation::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -15,10 +13,9 @@ use crate::player::cluster;
 use crate::player::faults::{NEVER, covers};
 use crate::player::text::members;
 
-pub static TERM: StaticText = names::TERM;
 const ROLES: [NodeRole; 3] = [
     NodeRole::new(RoleStyle::Leader, "Leader", "领导者"),
-    NodeRole { style: RoleStyle::Candidate, name: names::CANDIDATE, term: None },
+    NodeRole::CANDIDATE,
     NodeRole::new(RoleStyle::Member, "Follower", "跟随者"),
 ];
 
@@ -151,7 +148,7 @@ pub fn reported_role(state: &str) -> Option<NodeRole> {
             _ => {}
         }
     }
-    role.map(|role| term.map_or(role, |term| role.in_term(&TERM, term)))
+    role.map(|role| term.map_or(role, |term| role.in_term(TermKind::Term, term)))
 }
 
 fn role_called(value: Json) -> Option<NodeRole> {

@@ -22,7 +22,8 @@ use splitbrain_presentation::checks::Check;
 use splitbrain_presentation::logs::{LogMessage, Logs};
 use splitbrain_presentation::picture::SentMessage;
 use splitbrain_presentation::player::*;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleSpan};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleSpan, TermKind};
+use splitbrain_presentation::run_views::LogRun;
 use splitbrain_sim::fault::MessageName;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -55,7 +56,7 @@ impl TestPlayer {
         let lives = lives::lives(&trace);
         let commits = Commits::of(&trace);
         if commits.is_some() {
-            message_kinds.iter_mut().for_each(|kind| kind.term_word = Some(&lives::TERM));
+            message_kinds.iter_mut().for_each(|kind| kind.term = Some(TermKind::Term));
         }
         TestPlayer {
             cluster: cluster::cluster(&trace, message_kinds),
@@ -103,7 +104,12 @@ impl Player for TestPlayer {
     }
 
     fn progress(&self) -> Progress {
-        Progress { simulated: self.moment_after(u32::MAX).time, finished: true, quiet: true }
+        Progress {
+            simulated: self.moment_after(u32::MAX).time,
+            finished: true,
+            quiet: true,
+            is_full: false,
+        }
     }
 
     fn cluster(&self) -> &ClusterInfo {
@@ -176,14 +182,6 @@ impl Player for TestPlayer {
         nodes.map(|(node, life)| lives::role(&self.trace, life, node.kind, at.applied)).collect()
     }
 
-    fn logs(&self, at: Moment) -> Option<Logs> {
-        Some(self.commits.as_ref()?.logs(&self.trace, &self.lives, at.applied))
-    }
-
-    fn log_message(&self, id: u32) -> Option<LogMessage> {
-        self.has_message(id).then(|| self.term_of(id).map_or(LogMessage::Other, LogMessage::OfTerm))
-    }
-
     fn role_spans(&self) -> &[RoleSpan] {
         &self.role_spans
     }
@@ -221,10 +219,6 @@ impl Player for TestPlayer {
         properties.iter().map(verdict::check).collect()
     }
 
-    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
-        self.window_between((from, to), marks_max, &|_| true, &|_| true)
-    }
-
     fn filtered_window(
         &self,
         times: (Time, Time),
@@ -252,11 +246,25 @@ impl Player for TestPlayer {
         Vec::from_iter(verdict::violation(&self.trace, lang))
     }
 
+    fn log(&self) -> &dyn LogRun {
+        self
+    }
+
     fn trace_hash(&self) -> u64 {
         self.trace.report.hash
     }
 
     fn timeline(&self) -> String {
         self.events_as_text()
+    }
+}
+
+impl LogRun for TestPlayer {
+    fn logs(&self, at: Moment) -> Option<Logs> {
+        Some(self.commits.as_ref()?.logs(&self.trace, &self.lives, at.applied))
+    }
+
+    fn message(&self, id: u32) -> Option<LogMessage> {
+        self.has_message(id).then(|| self.term_of(id).map_or(LogMessage::Other, LogMessage::OfTerm))
     }
 }

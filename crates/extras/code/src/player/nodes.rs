@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_maelstrom::{FaultKind, NodeKind, OperationOutcome, TraceOperation, TraceStep};
-use splitbrain_presentation::player::{Caption, Fact, Moment, NodeLook, NodeView, Outline, Status};
+use splitbrain_presentation::player::{Fact, Moment, NodeLook, NodeView, Status};
 
 use crate::player::TestPlayer;
 use crate::player::lives::{Life, begun, line, reported_role};
@@ -26,17 +26,8 @@ const WRITES: StaticText = StaticText::new("completed writes", "已落盘的写�
 
 impl TestPlayer {
     pub(super) fn looks(&self, at: Moment) -> Vec<NodeLook> {
-        let look = |(node, life): (usize, &Life)| NodeLook {
-            status: life.status(at.applied),
-            ring: Outline::Plain,
-            badge: None,
-            badge_fresh: false,
-            caption: self.caption(node, at.applied).map(|text| Caption { text, chip: false }),
-            timer: None,
-            slow: false,
-            clock_off: false,
-            locks: Vec::new(),
-            blocked: None,
+        let look = |(node, life): (usize, &Life)| {
+            NodeLook::plain(life.status(at.applied), self.caption(node, at.applied))
         };
         let mut looks: Vec<NodeLook> = self.lives.iter().enumerate().map(look).collect();
         for kind in self.faults.active(&self.trace, at.applied) {

@@ -44,7 +44,7 @@ pub fn property(trace: &Trace) -> PropertyText {
         Some(kind) if kind.is_of_state() => RAFT,
         _ => workload_property(trace.options.workload),
     };
-    PropertyText { property: Property::safety(text.name(Lang::En)), text }
+    PropertyText::new(Property::safety(text.name(Lang::En)), text)
 }
 
 pub fn violation(trace: &Trace, lang: Lang) -> Option<ViolationView> {

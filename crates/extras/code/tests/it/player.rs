@@ -114,7 +114,7 @@ fn a_partition_divides_the_servers_and_each_client_stays_with_its_own() {
     let [partition] = &Overview::new(&player, false).partitions[..] else { panic!() };
     assert_eq!((partition.from, partition.to, partition.is_one_way), (from, to, false));
     let band = Band { node: NodeId(2), kind: BandKind::CutOff, from, to };
-    assert!(player.window(at.time, at.time + 1, 100).bands.contains(&band));
+    assert!(<dyn Player>::window(&player, at.time, at.time + 1, 100).bands.contains(&band));
     assert_eq!(player.picture(at_ms(&player, 1_500)).partition, None);
 }
 
@@ -164,7 +164,7 @@ fn a_state_line_gives_rows_and_a_role_until_the_node_crashes() {
     assert_eq!(rows(0, 1_200), [""; 0]);
     let at = at_ms(&player, 500);
     assert_eq!(player.roles(at)[0].label(Lang::Zh), "领导者 · 任期 3");
-    assert_eq!(player.picture(at).nodes[0].caption.as_ref().unwrap().text.en, "log=[1]");
+    assert_eq!(player.picture(at).nodes[0].shown.detail.as_ref().unwrap().en, "log=[1]");
     let [first, second] = player.role_spans() else { panic!() };
     assert_eq!(first.to.map(|end| end.time), Some(at_ms(&player, 1_000).time));
     assert_eq!((second.role.style, second.to), (RoleStyle::Leader, None));
@@ -203,7 +203,7 @@ fn only_heartbeats_are_hidden_in_the_diagram() {
     });
     let (overview, all) = (Overview::new(&player, false), (Time::ZERO, Time(u64::MAX / 2)));
     let shown = Content::new(&player, &overview, &Revealed::default(), all, 1_000).window.messages;
-    let mut hidden = player.window(all.0, all.1, 1_000).messages;
+    let mut hidden = <dyn Player>::window(&player, all.0, all.1, 1_000).messages;
     hidden.retain(|message| shown.iter().all(|it| it.id != message.id));
     let labels: BTreeSet<String> = hidden.into_iter().map(|message| message.label).collect();
     assert_eq!(labels, BTreeSet::from(["append_entries entries=[]".into()]));
@@ -212,7 +212,7 @@ fn only_heartbeats_are_hidden_in_the_diagram() {
 #[test]
 fn logs_in_state_lines_fill_the_table() {
     let plain = player("", nothing);
-    assert!(plain.logs(at_ms(&plain, 500)).is_none() && !plain.cluster().has_terms());
+    assert!(plain.log().logs(at_ms(&plain, 500)).is_none() && !plain.cluster().has_terms());
     let player = player("kill:n1@1000-1500", |me, _| {
         vec![log(match me {
             "n0" => r#"state {"role":"leader","term":2,"commit":2,"log":[[1,"a"],[2,"b"]]}"#,

@@ -102,7 +102,12 @@ fn simulate<P: Protocol>(
     config: SimulationConfig<P>,
     loops: bool,
 ) -> Option<Confirmed<P>> {
-    let may_flap = loops && config.protocol.misses_lasting_goal(&Default::default()).is_some();
+    let may_flap = loops
+        && config
+            .protocol
+            .hooks()
+            .and_then(|hooks| hooks.misses_lasting_goal(&Default::default()))
+            .is_some();
     let flaps = if may_flap { simulate_flapping(bounds, config.clone()) } else { None };
     flaps.or_else(|| simulate_stall(bounds, config, loops))
 }
@@ -125,7 +130,8 @@ fn simulate_flapping<P: Protocol>(
     let mut losses = 0;
     while run.step(|_, _, _, _| {}) && run.event_count() <= EVENTS_MAX {
         let now = run.latest().now();
-        let is_unsettled = config.protocol.misses_lasting_goal(run.observer())?;
+        let is_unsettled =
+            config.protocol.hooks().and_then(|hooks| hooks.misses_lasting_goal(run.observer()))?;
         let is_loss = !std::mem::replace(&mut was_unsettled, is_unsettled) && is_unsettled;
         if now <= last_input {
             continue;

@@ -351,9 +351,14 @@ impl<P: Protocol> LivenessSearch<P> {
 }
 
 fn requirement<P: Protocol>(model: &ProtocolModel<P>) -> Requirement {
-    if model.protocol.misses_lasting_goal(&model.start().observer).is_some() {
+    if model
+        .protocol
+        .hooks()
+        .and_then(|hooks| hooks.misses_lasting_goal(&model.start().observer))
+        .is_some()
+    {
         Requirement::LastingGoal
-    } else if model.protocol.steps_taken().is_some() {
+    } else if model.protocol.hooks().is_some() {
         Requirement::ScriptGoal
     } else {
         Requirement::Progress

@@ -142,10 +142,12 @@ impl<P: Protocol> Timed<P> {
             let mut clocks = world_clocks::clocks(&state.world, self.timing(is_fault_free));
             clocks.is_choosing |= self.waits_for_network(&state.world, is_fault_free);
             let protocol = &self.model_states.model.protocol;
-            let goal = (!protocol.is_pruned(&state.observer))
+            let goal = (!protocol.hooks().is_some_and(|hooks| hooks.is_pruned(&state.observer)))
                 .then(|| protocol.goal(&state.observer, &state.world));
             self.place_bytes += size_of::<Place>() + size_of_val(&*clocks.list);
-            let is_unsettled = protocol.misses_lasting_goal(&state.observer) == Some(true);
+            let is_unsettled =
+                protocol.hooks().and_then(|hooks| hooks.misses_lasting_goal(&state.observer))
+                    == Some(true);
             self.places.push(Place { clocks, goal, is_unsettled, widest: Vec::new(), edges: None });
         }
         place

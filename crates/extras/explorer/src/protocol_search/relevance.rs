@@ -70,7 +70,8 @@ impl<P: Protocol> Values<P> {
             && effects.iter().any(|effect| matches!(effect, Effect::SetTimer { .. }));
         let after = world.node_arc(*id);
         let only_forgets = || {
-            let seen = |state| self.model.protocol.without_observed(state);
+            let seen =
+                |state| self.model.protocol.hooks().and_then(|hooks| hooks.without_observed(state));
             before.state.as_ref().and_then(seen).is_some_and(|state| {
                 let mut node = Node::clone(before);
                 node.state = Some(state);

@@ -90,7 +90,9 @@ impl<P: Protocol> Values<P> {
     fn judged(&self, mut state: State<P>) -> State<P> {
         if self.judges_goal {
             let protocol = &self.model.protocol;
-            let is_unsettled = protocol.misses_lasting_goal(&state.observer) == Some(true);
+            let is_unsettled =
+                protocol.hooks().and_then(|hooks| hooks.misses_lasting_goal(&state.observer))
+                    == Some(true);
             let goal = protocol.goal(&state.observer, &state.world) as u64;
             state.broken = if is_unsettled { goal | UNSETTLED } else { goal };
         }
@@ -196,7 +198,9 @@ impl<P: Protocol> Values<P> {
             Ok(number) => number,
             Err(known) => return known,
         };
-        self.script_values += u64::from(self.model.protocol.values_in(&envelope.message));
+        self.script_values += u64::from(
+            self.model.protocol.hooks().map_or(0, |hooks| hooks.values_in(&envelope.message)),
+        );
         let stimulus = self.stimulus(Action::Deliver(envelope.clone()));
         let from = envelope.from.0;
         let to = envelope.to.0;
@@ -247,8 +251,11 @@ impl<P: Protocol> Values<P> {
         match self.observers.add(hash, value) {
             Ok(number) => {
                 let (observer, _) = &self.observers.values[number as usize];
-                self.script_values += u64::from(self.model.protocol.values_in(observer));
-                let is_pruned = self.model.protocol.is_pruned(observer);
+                self.script_values += u64::from(
+                    self.model.protocol.hooks().map_or(0, |hooks| hooks.values_in(observer)),
+                );
+                let is_pruned =
+                    self.model.protocol.hooks().is_some_and(|hooks| hooks.is_pruned(observer));
                 tables.has_pruned |= is_pruned;
                 tables.observers.push(ObserverRow { hash, broken, is_pruned });
                 number

@@ -113,12 +113,16 @@ fn find<P: Protocol>(
     let timing = model.timing();
     let mut choices = FixedChoices::default();
     let mut odds = 1_usize;
-    let drawing = model.protocol.with_fixed_choices(&choices);
+    let drawing = model.protocol.hooks().map(|hooks| hooks.with_fixed_choices(&choices));
     for choice in &outline.choices {
         choices.fix(choice.node, choice.nth, choice.taken as u64);
         odds = odds.saturating_mul(choice.options);
     }
-    let fixing = if odds > 1 { model.protocol.with_fixed_choices(&choices) } else { None };
+    let fixing = if odds > 1 {
+        model.protocol.hooks().map(|hooks| hooks.with_fixed_choices(&choices))
+    } else {
+        None
+    };
     if fixing.is_none() || odds <= CHOICE_ODDS_MAX {
         let protocol = drawing.as_ref().unwrap_or(&model.protocol);
         if let Some(found) = find_for(protocol, steps, &outline, &timing, orders, passes) {

@@ -37,7 +37,7 @@ pub fn first_violation<P: Protocol>(
         if let Some(property) = violated.find(is_meant) {
             return Some(Found { property, at, events });
         }
-        if script.protocol.is_pruned(run.observer()) {
+        if script.protocol.hooks().is_some_and(|hooks| hooks.is_pruned(run.observer())) {
             return None;
         }
     }

@@ -2,13 +2,17 @@
 //! server, and the others are interchangeable clients. A node's state is one small number.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::protocol_model::ProtocolModel;
+use splitbrain_sim::assumptions::{ReliableLinks, SearchBounds};
+use splitbrain_sim::fixed_choices::FixedChoices;
 use splitbrain_sim::protocol::{
     Effects, Goal, Never, NodeId, Observation, Property, Protocol, StateRows,
 };
 use splitbrain_sim::request_text::RequestText;
+use splitbrain_sim::script_hooks::ScriptHooks;
 use splitbrain_sim::time::Span;
 use splitbrain_sim::world_view::WorldView;
 use splitbrain_sim::{Assumptions, Network};
@@ -226,8 +230,8 @@ impl Protocol for RuleTable {
         }
     }
 
-    fn steps_taken(&self) -> Option<u64> {
-        self.is_script.then_some(0)
+    fn hooks(&self) -> Option<&dyn ScriptHooks<Self>> {
+        self.is_script.then_some(self)
     }
 
     /// The goal is that the server's state is not 0.
@@ -237,5 +241,73 @@ impl Protocol for RuleTable {
             Some(0) => Goal::Possible,
             Some(_) => Goal::Reached,
         }
+    }
+}
+
+/// A script that declares nothing.
+impl ScriptHooks for RuleTable {
+    fn reliable_links(&self) -> Option<ReliableLinks> {
+        None
+    }
+
+    fn has_local_messages(&self) -> bool {
+        false
+    }
+
+    fn is_background_timer(&self, _: NodeId, _: &u8) -> bool {
+        false
+    }
+
+    fn forced_part(&self, _: NodeId, _: &u8, _: &u8) -> Option<u8> {
+        None
+    }
+
+    fn state_after_write(&self, _: NodeId, _: &u8) -> Option<u8> {
+        None
+    }
+
+    fn disk_after_crash(&self, _: NodeId, _: &u8, _: &u8) -> Option<u8> {
+        None
+    }
+
+    fn fixed_choices(&self) -> &FixedChoices {
+        static NONE: LazyLock<FixedChoices> = LazyLock::new(FixedChoices::default);
+        &NONE
+    }
+
+    fn with_fixed_choices(&self, _: &FixedChoices) -> Self {
+        self.clone()
+    }
+
+    fn search_bounds(&self) -> Option<SearchBounds> {
+        None
+    }
+
+    fn is_pruned(&self, _: &()) -> bool {
+        false
+    }
+
+    fn without_observed(&self, _: &u8) -> Option<u8> {
+        None
+    }
+
+    fn has_skipped(&self, _: &(), _: Property) -> bool {
+        false
+    }
+
+    fn misses_lasting_goal(&self, _: &()) -> Option<bool> {
+        None
+    }
+
+    fn remembered(&self, _: &()) -> StateRows {
+        Vec::new()
+    }
+
+    fn steps_taken(&self) -> u64 {
+        0
+    }
+
+    fn values_in(&self, _: &dyn std::any::Any) -> u32 {
+        0
     }
 }

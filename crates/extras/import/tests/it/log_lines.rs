@@ -100,7 +100,8 @@ fn a_label_repeats_neither_its_level_nor_its_lane() {
     ] {
         let log = format!("{line}\nn1 {{\"n1\":1}}\n");
         let trace = Source::of_text("", &log).read().expect(line);
-        let marks = ImportedTracePlayer::new(trace.into()).window(Time::ZERO, Time(9_000), 9).marks;
+        let player: &dyn Player = &ImportedTracePlayer::new(trace.into());
+        let marks = player.window(Time::ZERO, Time(9_000), 9).marks;
         assert_eq!(marks[0].label.as_ref().map(|it| it.en.as_str()), Some(label));
     }
 }

@@ -18,7 +18,7 @@ use crate::ui::strings;
 /// Whether another protocol has such clients, and a request in common with the cluster.
 pub fn takes_same_requests(other: &dyn Player, cluster: &ClusterInfo, clients: Clients) -> bool {
     let mut forms = other.cluster().requests.iter();
-    other.clients() == clients
+    other.clients().kind() == clients
         && forms.any(|form| {
             cluster.requests.iter().any(|own| (own.text, own.verb) == (form.text, form.verb))
         })

@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use splitbrain_draw::memo::memo;
-use splitbrain_presentation::player::RanPart;
+use splitbrain_presentation::script::run::RanPart;
 use splitbrain_script::completion::completions;
 use splitbrain_script::error::ScriptError;
 use splitbrain_script::lexer::{Colour, colours};
@@ -52,7 +52,8 @@ impl MarkedEvent {
         let own = node(self.event);
         let events = (0..=self.event).rev().take(EVENTS_BACK).filter(|event| node(*event) == own);
         let events = events.take(REPLAYED_MAX);
-        let ran = events.map(|event| player.ran(event));
+        let ran =
+            events.map(|event| player.script().map_or_else(Vec::new, |script| script.ran(event)));
         ran.into_iter().find(|ran| !ran.is_empty()).unwrap_or_default()
     }
 }

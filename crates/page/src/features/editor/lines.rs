@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::name_and_meaning;
 use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_presentation::player::RanPart;
+use splitbrain_presentation::script::run::RanPart;
 use splitbrain_sim::sort::sort_by_number;
 
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -43,7 +43,13 @@ pub fn read(model: &mut Model) -> Vec<Cmd> {
     let mut ran = Vec::new();
     let mut last = first;
     while last < end.min(first + EVENTS_AT_ONCE) && allowance.is_left() {
-        ran.extend(player.ran(last).iter().map(|part| (starts.index(part.range.0), last)));
+        ran.extend(
+            player
+                .script()
+                .map_or_else(Vec::new, |script| script.ran(last))
+                .iter()
+                .map(|part| (starts.index(part.range.0), last)),
+        );
         last += 1;
     }
     drop(player);

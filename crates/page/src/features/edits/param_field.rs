@@ -2,8 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::facts::Unused;
-use splitbrain_presentation::player::{ClusterInfo, ParamControl, ParamText};
+use splitbrain_presentation::player::{ClusterInfo, ParamText};
 pub use splitbrain_render::words::value_words;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::params::ParamKind;
@@ -22,7 +21,6 @@ const NUMBERS_LISTED_MAX: u32 = 9;
 pub struct Setting {
     pub param: ParamText,
     pub value: String,
-    pub control: ParamControl,
     /// The values to list, those with a description first.
     pub offered: Vec<String>,
     /// The setting and its value with which this one has no effect.
@@ -34,31 +32,23 @@ pub struct Setting {
 pub struct Settings {
     pub cluster: Rc<ClusterInfo>,
     pub scenario: Rc<Scenario>,
-    /// The control of each of the cluster's parameters.
-    controls: Vec<ParamControl>,
-    unused: &'static [Unused],
 }
 
 impl Settings {
     pub fn of(run: &Run) -> Settings {
-        let player = run.player.borrow();
-        let controls = run.cluster.params.iter().map(|param| player.param_control(param.spec.key));
-        let controls = controls.collect();
-        let unused = player.facts().map_or(&[][..], |facts| facts.unused);
-        Settings { cluster: run.cluster.clone(), scenario: run.scenario.clone(), controls, unused }
+        Settings { cluster: run.cluster.clone(), scenario: run.scenario.clone() }
     }
 
     /// Returns the settings of the rules (if `rules`) or of the other parameters. A rule without
     /// effect stays, to say what it needs.
     pub fn list(&self, rules: bool) -> Vec<Setting> {
-        let all = self.cluster.params.iter().zip(self.controls.iter().copied());
-        let shown = all.filter(|(param, control)| {
-            param.spec.is_rule == rules && (rules || *control != ParamControl::Unused)
+        let shown = self.cluster.params.iter().filter(|param| {
+            param.spec.is_rule == rules && (rules || self.unused_with(param.spec.key).is_none())
         });
-        shown.map(|(param, control)| self.setting(param, control)).collect()
+        shown.map(|param| self.setting(param)).collect()
     }
 
-    pub fn setting(&self, param: &ParamText, control: ParamControl) -> Setting {
+    pub fn setting(&self, param: &ParamText) -> Setting {
         let value = self.scenario.params.get(&param.spec).to_string();
         let mut offered = all_values(param);
         // A quorum can't exceed its group. Smaller values stay: their error says what to change.
@@ -70,18 +60,14 @@ impl Settings {
         Setting {
             param: param.clone(),
             value,
-            control,
             offered,
             unused_with: self.unused_with(param.spec.key),
         }
     }
 
     fn unused_with(&self, key: &str) -> Option<(ParamText, String)> {
-        self.unused.iter().filter(|unused| unused.key == key).find_map(|unused| {
-            let mode = self.cluster.params.iter().find(|param| param.spec.key == unused.mode)?;
-            let value = self.scenario.params.get(&mode.spec);
-            unused.values.contains(&value).then(|| (mode.clone(), value.to_string()))
-        })
+        let mode = self.cluster.mode_without(key, &self.scenario.params)?;
+        Some((mode.clone(), self.scenario.params.get(&mode.spec).to_string()))
     }
 
     /// Whether the scenario's parameters stay valid when `param` is set to `value`.
@@ -175,10 +161,7 @@ mod tests {
         let scenario = Scenario::clone(&link::decode(payload, PROTOCOLS).unwrap().scenario);
         let player = catalog::open(&scenario).unwrap();
         let cluster = Rc::new(player.cluster().clone());
-        let controls =
-            cluster.params.iter().map(|param| player.param_control(param.spec.key)).collect();
-        let unused = player.facts().map_or(&[][..], |facts| facts.unused);
-        let settings = Settings { cluster, scenario: Rc::new(scenario), controls, unused };
+        let settings = Settings { cluster, scenario: Rc::new(scenario) };
         [settings.list(true), settings.list(false)].concat()
     }
 

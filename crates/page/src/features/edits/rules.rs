@@ -1,15 +1,13 @@
 //! The rules of the protocol as switches: on follows the paper, off breaks the rule.
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::player::ParamControl;
 use splitbrain_search::glossary::anchor_of;
 use splitbrain_sim::params::ParamKind;
 use yew::functional::Hook;
 use yew::prelude::*;
 
 use crate::features::edits::param_field::{Setting, Settings, param_field, value_words};
-use crate::features::edits::rule_runs;
-use crate::features::edits::strings as words;
+use crate::features::edits::{rule_runs, strings as words};
 use crate::state::edits::EditMsg;
 use crate::ui::context::UiContext;
 use crate::ui::controls::rule_row::{RuleRow, rule_row};
@@ -77,7 +75,7 @@ fn rule(props: RuleProps) -> Html {
 fn use_rule(props: &RuleProps) -> Html {
     let ui = &props.ui;
     let setting = &props.setting;
-    let Setting { param, value, offered, control, unused_with } = setting;
+    let Setting { param, value, offered, unused_with } = setting;
     let spec = param.spec;
     let frame = use_node_ref();
     {
@@ -91,7 +89,7 @@ fn use_rule(props: &RuleProps) -> Html {
     }
     let title = ui.t(param.title);
     let help = glossary::help(ui, anchor_of(title, ui.lang));
-    if *control == ParamControl::List {
+    if param.is_list {
         return html! {
             <div ref={frame} class={classes!("rule", props.shown.then_some("shown"))}>
                 <div>

@@ -98,7 +98,10 @@ fn next_length(model: &mut Model) -> Option<Time> {
 
 /// Whether a side can hold no more events.
 pub fn is_out_of_memory(model: &Model) -> bool {
-    model.runs.iter().any(|run| run.player.borrow().is_full() || run.events >= MEMORY_EVENTS_MAX)
+    model
+        .runs
+        .iter()
+        .any(|run| run.player.borrow().progress().is_full || run.events >= MEMORY_EVENTS_MAX)
 }
 
 fn lengthen(run: &mut Run, until: Time) {

@@ -190,7 +190,7 @@ fn switch_rule(model: &mut Model, key: &str, value: &str) -> Vec<Cmd> {
     };
     let change = |scenario: &mut Scenario| keeping_twins(scenario, change);
     let is_bank = model.run().is_some_and(|run| {
-        run.player.borrow().clients() == Clients::Transactors && !run.scenario.story.tells()
+        run.player.borrow().clients().kind() == Clients::Transactors && !run.scenario.story.tells()
     });
     let change = |scenario: &mut Scenario| {
         if is_bank { keeping_first_offer(scenario, change) } else { change(scenario) }

@@ -19,7 +19,7 @@ use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::vary::{Variable, VariableKind};
 use splitbrain_presentation::measures::{Measure, Unit};
-use splitbrain_presentation::player::{ClusterInfo, ParamControl};
+use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::assumptions::{CUTS, ME};
@@ -101,7 +101,7 @@ impl Form {
         variables.retain(|it| ![CUTS.key, ME.key].contains(&it.key.as_str()));
         variables.retain(|Variable { key, kind, .. }| match (kind, &player) {
             (VariableKind::Param(spec), Some(player)) => {
-                player.param_control(spec.key) != ParamControl::Unused
+                player.cluster().mode_without(spec.key, &experiment.scenario.params).is_none()
                     || experiment.vary.iter().any(|vary| vary.key == *key)
             }
             _ => true,

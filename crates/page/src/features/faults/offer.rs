@@ -42,8 +42,8 @@ fn verb(form: &RequestForm) -> Option<StaticText> {
         return Some(form.verb);
     }
     let before_field = |text: &'static str| text.split('{').next().unwrap_or_default().trim();
-    let en = before_field(form.sentence.en).strip_prefix("to ")?;
-    Some(StaticText::new(en, before_field(form.sentence.zh)))
+    let verb = StaticText::new(before_field(form.sentence.en), before_field(form.sentence.zh));
+    (form.requester == Requester::Client && !form.is_plain()).then_some(verb)
 }
 
 /// The offered request of the selected node, or else of the running one that has had the fewest.

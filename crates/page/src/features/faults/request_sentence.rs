@@ -48,8 +48,12 @@ impl RequestSentence<'_> {
         let requester = requester(self.cluster, self.draft.node, form);
         // The sentence needs a verb, because that is the control that selects the kind of request.
         let lacks_verb = requester == Requester::Operator && !form.sentence.en.contains("{verb}");
-        let what = if lacks_verb { words::OPERATOR_ASKS } else { form.sentence };
-        let framed = self.ui.t(requester.frame()).replace("{what}", self.ui.t(what));
+        let what = if lacks_verb {
+            self.ui.t(words::OPERATOR_ASKS).into()
+        } else {
+            form.template(self.ui.lang)
+        };
+        let framed = self.ui.t(requester.frame()).replace("{what}", &what);
         sentence(&framed, |key| match (key, key.parse()) {
             ("node", _) => self.node(),
             (_, Ok(index)) => self.field(index),
@@ -130,7 +134,7 @@ impl RequestSentence<'_> {
         });
         let (takes, rule) = match &field.entry {
             Entry::Word => (Takes::Word, words::BAD_WORD),
-            Entry::Number => (Takes::Number, words::BAD_NUMBER),
+            Entry::Number | Entry::Dollars => (Takes::Number, words::BAD_NUMBER),
             // A form offers three registers, but any letter names one.
             Entry::Choice(choices)
                 if choices.iter().all(|(text, name)| is_letter(text, &name.en)) =>

@@ -29,7 +29,7 @@ pub fn edit_time(model: &Model, fault: Option<&Fault>) -> Time {
 pub fn end_of_preloading(run: &Run, node: NodeId) -> Option<Time> {
     let player = run.player.borrow();
     let start = Moment { applied: 0, time: Time::ZERO };
-    if !player.facts()?.preloads_data || player.node(node, start).status != Status::Writing {
+    if !player.cluster().preloads_data || player.node(node, start).status != Status::Writing {
         return None;
     }
     let events = (0..).map_while(|event| Some((event, player.outline(event)?)));

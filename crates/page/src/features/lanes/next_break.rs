@@ -10,7 +10,7 @@ pub type NextBreak = fn(&Run) -> Option<(Promise, u32)>;
 /// first, and the event that violates it.
 pub fn next_break(run: &Run) -> Option<(Promise, u32)> {
     let player = run.player.borrow();
-    let judged = JudgedLanes::new(player.lanes(), player.clients());
+    let judged = JudgedLanes::new(player.clients().lanes(), player.clients().kind());
     let broken =
         judged.promises().into_iter().filter_map(|promise| match judged.at(promise, u32::MAX) {
             Status::Broken(at) => Some((at.event, promise)),

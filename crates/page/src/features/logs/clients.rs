@@ -96,7 +96,7 @@ fn client(ui: &UiContext, player: &dyn Player, attempts: &Attempts, applied: u32
             <tr>
                 <th scope="rowgroup" colspan="3">
                     { name(player, operation.client) }{ " " }
-                    { text_of(player.lanes(), operation, is_answered).0 }{ " " }
+                    { text_of(player.clients().lanes(), operation, is_answered).0 }{ " " }
                     <small class={is_answered.then_some("answered")}>
                         { words::end(operation.asked.time, end, ui.lang) }
                     </small>

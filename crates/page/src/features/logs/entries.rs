@@ -23,7 +23,7 @@ pub fn click(model: &mut Model, entry: CellId) -> Option<FaultMsg> {
     let run = model.run()?;
     if model.selection.tool == Tool::Corrupt
         && model.editable()
-        && let Some(edit) = rot(&run.cluster, &run.player.borrow().logs(run.playhead)?, entry)
+        && let Some(edit) = rot(&run.cluster, &run.player.borrow().log().logs(run.playhead)?, entry)
     {
         return Some(edit);
     }

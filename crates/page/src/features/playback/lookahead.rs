@@ -57,7 +57,7 @@ pub fn lookahead(model: &Model, animate: Animate) -> Option<Lookahead> {
 /// rows of a comparison have no gliding marks.
 fn can_glide(model: &Model) -> bool {
     let has_marks = |run: &Run| {
-        let is_row = model.runs.len() > 1 && run.player.borrow().clients() == Clients::Nodes;
+        let is_row = model.runs.len() > 1 && run.player.borrow().clients().kind() == Clients::Nodes;
         !is_row && !has_many_nodes(&run.cluster)
     };
     !model.reduced_motion()

@@ -80,7 +80,7 @@ fn add_node(model: &mut Model) -> Vec<Cmd> {
 
 /// The ring as its best-informed member sees it.
 fn ring(model: &Model, at: Moment) -> Option<Rc<RingPicture>> {
-    model.run()?.player.borrow().ring(None, at)
+    model.run()?.player.borrow().ring().picture(None, at)
 }
 
 /// Moves the playhead to the first event after which the request of node `by` shows in the ring.

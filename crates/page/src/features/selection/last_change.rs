@@ -91,7 +91,7 @@ fn held(player: &dyn Player, node: NodeId, value: &Value, at: Moment) -> Option<
             items.iter().find(|it| it.place == *place).map(|it| Held::Item(it.item.clone()))
         }
         Value::InLog(index) => {
-            let logs = player.logs(at)?;
+            let logs = player.log().logs(at)?;
             let entry = logs.servers.iter().find(|server| server.node == node)?.entry(*index)?;
             Some(Held::Entry(entry.term, entry.command.clone()))
         }

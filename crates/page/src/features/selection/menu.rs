@@ -105,7 +105,7 @@ fn props(context: &RenderContext) -> Option<MenuProps> {
         Menu::Actions { of: Selection::Message(id), at } => {
             let message = run.player.borrow().message(id)?;
             let in_flight = is_in_flight(&message, run.playhead);
-            let lies = run.player.borrow().lies(id, run.playhead);
+            let lies = run.player.borrow().simulation().lies(id, run.playhead);
             let title = format!("{} → {}", message.label, name(message.name.to));
             (title, Subject::Message { name: message.name, in_flight, lies }, at)
         }

@@ -199,7 +199,7 @@ fn compare_dialog(
     let most = comparison::sides_max(run.edited(), &catalog::protocols());
     let room = model.runs.len() < most;
     let (protocol, cluster) = (run.scenario.protocol, run.cluster.clone());
-    let clients = run.player.borrow().clients();
+    let clients = run.player.borrow().clients().kind();
     let body = memo(compare, CompareProps { ui: ui.clone(), protocol, cluster, clients, room });
     let algorithms = match loaded.ring_tools {
         Some(views) if derived.ring.picture.is_some() => Some((views.algorithms)(ui, derived)),

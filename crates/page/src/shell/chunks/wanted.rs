@@ -58,7 +58,8 @@ pub fn missing_chunks(model: &Model) -> Vec<&'static File> {
 
 /// Whether the diagram of a run has operations, bars or the annotations of a script.
 fn has_overlay(run: &Run) -> bool {
-    !run.player.borrow().lanes().is_empty() || run.script().is_some_and(Script::annotates_diagram)
+    !run.player.borrow().clients().lanes().is_empty()
+        || run.script().is_some_and(Script::annotates_diagram)
 }
 
 /// The chunks to prefetch for what the front page leads to. `has_intent` says

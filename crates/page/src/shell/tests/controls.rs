@@ -103,7 +103,7 @@ fn compare_offers_the_protocols_that_take_the_same_requests() {
     for (own, rival) in RIVALS {
         let [own, rival] = [own, rival].map(|id| catalog::open(&catalog::built_in(id).expect(id)));
         let (own, rival) = (own.expect("a run"), rival.expect("a run"));
-        assert!(takes_same_requests(&*rival, own.cluster(), own.clients()));
+        assert!(takes_same_requests(&*rival, own.cluster(), own.clients().kind()));
     }
 }
 

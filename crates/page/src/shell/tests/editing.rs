@@ -78,7 +78,7 @@ fn control_and_y_redo() {
 /// The members of the ring that is drawn, and the places of their points.
 fn ring(model: &Model) -> (Vec<u16>, Vec<u32>) {
     let run = run(model);
-    let ring = run.player.borrow().ring(model.ring.viewer, run.playhead).expect("a ring");
+    let ring = run.player.borrow().ring().picture(model.ring.viewer, run.playhead).expect("a ring");
     let members = ring.members.iter().filter(|member| member.up);
     (
         members.map(|member| member.node.0).collect(),

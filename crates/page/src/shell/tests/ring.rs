@@ -80,7 +80,7 @@ fn any_key_is_looked_up_with_its_way_and_its_replicas() {
     let page = Page::visit("?ui=full#ring.crash");
     for name in ["user:42", "购物车/7"] {
         page.send(RingMsg::KeyPicked { name: Some(name.into()) });
-        let replicas = page.run().player.borrow().ring_key(name, None, page.run().playhead);
+        let replicas = page.run().player.borrow().ring().key_path(name, None, page.run().playhead);
         let letter =
             |nth: usize| ["A", "B", "C", "D"][replicas.as_ref().unwrap().replicas[nth].index()];
         let document = page.document();
@@ -168,7 +168,13 @@ fn details_has_the_selected_nodes_own_view() {
     let page = Page::visit("?ui=full&t=5000#ring?q=none&until=5000&f=100x0-1");
     for node in [1, 2] {
         page.send(SelectionMsg::NodeSelected { node: NodeId(node) });
-        let own = page.run().player.borrow().ring(Some(NodeId(node)), page.run().playhead).unwrap();
+        let own = page
+            .run()
+            .player
+            .borrow()
+            .ring()
+            .picture(Some(NodeId(node)), page.run().playhead)
+            .unwrap();
         let keys = own.members[usize::from(node)].keys;
         let details = page.details(Tab::State);
         assert_eq!(details.count(".load .card .alarm"), 0, "it is running");

@@ -56,7 +56,7 @@ fn try_next(model: &mut Model) -> &'static str {
 }
 
 fn ring_change(model: &Model) -> Option<RingChange> {
-    run(model).player.borrow().ring(None, run(model).playhead)?.change.clone()
+    run(model).player.borrow().ring().picture(None, run(model).playhead)?.change.clone()
 }
 
 /// The violated properties by name, which an ending leaves to evidence such as "Lost update: …".

@@ -50,7 +50,8 @@ impl DerivedState {
             return;
         }
         self.costs_key = Some(key);
-        let costs = (run.events <= COUNTED_EVENTS_MAX).then(|| run.player.borrow().costs(key.1));
+        let costs = (run.events <= COUNTED_EVENTS_MAX)
+            .then(|| run.player.borrow().simulation().costs(key.1));
         let costs = costs.filter(|costs| !costs.works.is_empty());
         if self.costs.as_deref() != costs.as_ref() {
             self.costs = costs.map(Rc::new);

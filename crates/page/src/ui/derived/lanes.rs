@@ -40,12 +40,12 @@ pub fn refresh(state: &mut LaneState, model: &Model, run: &Run) {
         // The code for a script's marks may still be loading.
         let Some(marks) = marks else { return *state = LaneState::default() };
         state.key = Some((model.generation, run.events));
-        let lanes = player.lanes();
-        let judge = || Rc::new(JudgedLanes::new(lanes, player.clients()));
+        let lanes = player.clients().lanes();
+        let judge = || Rc::new(JudgedLanes::new(lanes, player.clients().kind()));
         state.judged = (!lanes.is_empty() || !marks.is_empty()).then(judge);
         state.marks = Some(Rc::new(marks));
-        state.short_holding = player.short_holding();
-        let is_row = model.runs.len() > 1 && player.clients() == Clients::Nodes;
+        state.short_holding = player.clients().short_holding();
+        let is_row = model.runs.len() > 1 && player.clients().kind() == Clients::Nodes;
         state.row = is_row.then(|| {
             let client = lanes.operations.first().map_or(NodeId(0), |first| first.client);
             let prices = prices(state, &run.scenario, client);

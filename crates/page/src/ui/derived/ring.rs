@@ -83,8 +83,10 @@ impl RingState {
             is_changed |= self.name != name;
             if is_changed {
                 let (beliefs, at) = (self.beliefs.as_ref(), run.playhead);
-                source.key =
-                    name.as_ref().and_then(|it| player.ring_key(it, viewer, at)).map(Rc::new);
+                source.key = name
+                    .as_ref()
+                    .and_then(|it| player.ring().key_path(it, viewer, at))
+                    .map(Rc::new);
                 source.sides = Rc::new(side_rings(&**player, beliefs, name.as_deref(), at));
                 self.name = name;
             }
@@ -108,7 +110,7 @@ impl RingState {
             && self.subject.as_ref() != Some(&subject)
         {
             self.subject = Some(subject);
-            self.comparing = player.comparison(viewer, run.playhead);
+            self.comparing = player.ring().comparison(viewer, run.playhead);
             self.show_rows();
         }
     }
@@ -122,9 +124,12 @@ impl RingState {
 
         self.own_view = None;
         if node.is_some()
-            && let Some(picture) = player.ring(node, run.playhead)
+            && let Some(picture) = player.ring().picture(node, run.playhead)
         {
-            let key = self.name.as_ref().and_then(|name| player.ring_key(name, node, run.playhead));
+            let key = self
+                .name
+                .as_ref()
+                .and_then(|name| player.ring().key_path(name, node, run.playhead));
             self.own_view = Some(OwnView { picture, key });
         }
     }
@@ -133,7 +138,7 @@ impl RingState {
     /// partition have changed. What has not changed keeps its address, and is not drawn again.
     fn refresh_source(&mut self, player: &dyn Player, run: &Run, key: Key) -> bool {
         let (viewer, at) = (key.viewer, run.playhead);
-        let Some(picture) = player.ring(viewer, at) else {
+        let Some(picture) = player.ring().picture(viewer, at) else {
             *self = RingState { key: self.key, ..RingState::default() };
             return false;
         };
@@ -157,7 +162,7 @@ impl RingState {
             sides: old.as_ref().map(|old| old.sides.clone()).unwrap_or_default(),
             tells_views: viewer.is_some() || has_faults(player, at),
             states: kept(old.as_ref().map(|old| old.states.clone()), node_states(player, at)),
-            unavailable: player.unavailable_keys(at).map(Rc::new),
+            unavailable: player.ring().unavailable_keys(at).map(Rc::new),
             key: old.and_then(|old| old.key),
             selected: None,
         });

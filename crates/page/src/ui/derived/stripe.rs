@@ -42,7 +42,9 @@ pub fn refresh(state: &mut StripeState, model: &Model, run: &Run) {
         is_picking,
         selected,
         is_for_touch,
-        possible_secrets: Box::new(move |disks| player.borrow().possible_secrets(disks, at)),
+        possible_secrets: Box::new(move |disks| {
+            player.borrow().disks().possible_secrets(disks, at)
+        }),
     };
     let cells = BitCells::new(&**run.player.borrow(), at, lang, Some(live));
     state.cells = cells.map(|cells| Rc::new(cells) as Rc<dyn Cells>);

@@ -7,6 +7,7 @@ use splitbrain_sim::recording::run::Run;
 use splitbrain_sim::time::Time;
 
 use super::Sentence;
+use crate::naming::Naming;
 use crate::narration::words::sentence;
 use crate::protocol_view::ProtocolView;
 use crate::script::view::GoalState;
@@ -85,7 +86,11 @@ impl Goals {
         let mut sentences = vec![verdict(run, property, &how)];
         sentences.extend(self.goals.iter().filter_map(Watched::why_missed).map(Sentence));
         if self.goals.is_empty() {
-            let text = run.setup().protocol.goal_text(run.latest().world(), run.goal());
+            let text = run.setup().protocol.goal_text(
+                run.latest().world(),
+                run.goal(),
+                Naming::ForPrograms,
+            );
             sentences.push(Sentence(sentence(&localized!("the goal: {}", "目标：{}", text))));
         }
         sentences.extend(lasting_faults(run).into_iter().map(Sentence));

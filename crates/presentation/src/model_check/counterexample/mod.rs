@@ -16,6 +16,7 @@ use splitbrain_sim::time::Time;
 
 use self::ending::Goals;
 use self::steps::Steps;
+use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -98,7 +99,7 @@ impl Counterexample {
             if let Some((_, found)) =
                 findings.iter().find(|(_, observation)| observation.violates == Some(property))
             {
-                let why = run.setup().protocol.finding(&found.finding);
+                let why = run.setup().protocol.finding(&found.finding, Naming::ForPrograms);
                 let explanation = vec![ending::verdict(&run, property, &why)];
                 let mut steps = steps.finish();
                 if steps.is_empty() {

@@ -13,6 +13,7 @@ use super::{Change, CounterexampleStep};
 use crate::byzantine::Byzantine;
 use crate::event_text;
 use crate::groups::{cut_off, groups_of};
+use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
 
 /// A long counterexample keeps only this many steps at its start, and `LAST_STEPS` at its end.
@@ -139,7 +140,11 @@ impl Steps {
             let gone = known.filter(|known| variables.iter().all(|(now, _)| now != *known));
             variables.extend(Vec::from_iter(gone.map(|gone| (gone.clone(), NO_VALUE.into()))));
         }
-        variables.extend(named("", setup.protocol.remembered(run.observer()), ""));
+        variables.extend(named(
+            "",
+            setup.protocol.hooks().map_or_else(Vec::new, |hooks| hooks.remembered(run.observer())),
+            "",
+        ));
         let is_first = matches!(event.kind, EventKind::Started { .. } | EventKind::Twinned { .. });
         let mut changes = Vec::new();
         for (variable, after) in variables {
@@ -270,7 +275,9 @@ fn effects<P: ProtocolView>(run: &Run<P>, event: &Event<P>, lang: Lang) -> Vec<S
     });
     let others = event.effects.iter().filter_map(|effect| match effect {
         Effect::Reply(response) => Some(text!(lang, "answers {response}", "响应 {response}")),
-        Effect::Note(note) => Some(run.setup().protocol.note(note).get(lang).to_string()),
+        Effect::Note(note) => {
+            Some(run.setup().protocol.note(note, Naming::ForPrograms).get(lang).to_string())
+        }
         Effect::Persist(_) => Some(text!(lang, "waits for its disk", "等待写盘")),
         _ => None,
     });

@@ -25,7 +25,7 @@ impl Scope {
     /// The life of a request. A client node leaves the counting to servers.
     fn of_request(player: &dyn Player, request: &Request) -> Scope {
         let last = request.answered().map_or(u32::MAX, |at| at.event);
-        let counts_itself = player.facts().is_some_and(|facts| facts.chooses_one_value);
+        let counts_itself = player.cluster().chooses_one_value;
         Scope { events: request.asked.event..=last, node: counts_itself.then_some(request.node) }
     }
 

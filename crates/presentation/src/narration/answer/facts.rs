@@ -109,7 +109,7 @@ impl Fact {
             localized!("{first} {}", "{first} {}", deed)
         } else {
             let does = if others.len() == 1 { "does" } else { "do" };
-            let en = match player.plural_of(at.event, &deed) {
+            let en = match plural_of(player, at.event, &deed) {
                 Some(plural) => format!("{} {plural}", all.en),
                 None => {
                     format!("{first} {}, and so {does} {}", deed.en, names(cluster, &others).en)
@@ -228,7 +228,7 @@ fn kind_of(player: &dyn Player, highlight: &Highlight) -> Option<Kind> {
         Topic::Remark(RemarkKind::Campaign) => Kind::Routine,
         Topic::Remark(RemarkKind::Step) if begins_transaction(player, event) => return None,
         // A protocol has a plural for the steps of its phases, which many nodes take together.
-        Topic::Remark(RemarkKind::Step) if player.plural_of(event, &highlight.deed).is_some() => {
+        Topic::Remark(RemarkKind::Step) if plural_of(player, event, &highlight.deed).is_some() => {
             Kind::Routine
         }
         Topic::Refusal(_) | Topic::Remark(_) => Kind::Other,
@@ -237,7 +237,7 @@ fn kind_of(player: &dyn Player, highlight: &Highlight) -> Option<Kind> {
 
 /// Whether an event is a request whose step has the words of its remark.
 fn begins_transaction(player: &dyn Player, event: u32) -> bool {
-    player.clients() == Clients::Transactors
+    player.clients().kind() == Clients::Transactors
         && player.script().is_none()
         && player.outline(event).is_some_and(|it| it.kind == EventCategory::Request)
 }
@@ -289,7 +289,7 @@ fn end_of(player: &dyn Player, request: &Request) -> Option<Fact> {
 pub(super) fn answer_to(player: &dyn Player, request: &Request) -> Option<Fact> {
     let at = request.answered()?;
     if let Some(access) = request.access
-        && player.clients() == Clients::Nodes
+        && player.clients().kind() == Clients::Nodes
     {
         return Some(Fact::plain(at, Kind::Answer, completion(player, request.node, access)));
     }
@@ -297,7 +297,7 @@ pub(super) fn answer_to(player: &dyn Player, request: &Request) -> Option<Fact> 
     // One event may answer several requests, in their order.
     let earlier = client_requests(player).into_iter().take_while(|it| it.asked != request.asked);
     let position = earlier.filter(|it| it.end == request.end).count();
-    let remarks = player.remarks(at.event).into_iter();
+    let remarks = player.words().remarks(at.event).into_iter();
     let remark = remarks.filter(|it| it.kind == RemarkKind::Answer).nth(position)?;
 
     if remark.is_sentence {
@@ -335,4 +335,9 @@ fn violations(player: &dyn Player) -> Vec<Fact> {
         facts.push(fact);
     }
     facts
+}
+
+/// The English of a remark on an event for several nodes: `commit` for `commits`.
+fn plural_of(player: &dyn Player, event: u32, deed: &LocalizedText) -> Option<String> {
+    player.words().remarks(event).into_iter().find(|remark| remark.text == *deed)?.plural
 }

@@ -44,14 +44,14 @@ pub fn fate(player: &dyn Player, request: &Request) -> RequestFate {
 fn first_attempt(player: &dyn Player, request: &Request) -> Option<(u32, (u16, u16))> {
     request.access.filter(|access| access.action.changes())?;
     let first = player.event_messages(request.first_sent?.1).1.start;
-    Some((first, player.log_message(first)?.operation()?))
+    Some((first, player.log().message(first)?.operation()?))
 }
 
 /// That a server's log has a write at the end of the run, as a sentence without its full stop.
 pub(super) fn kept_by(player: &dyn Player, write: &Request, node: NodeId) -> Option<LocalizedText> {
     let origin = Origin::Client(write.node, first_attempt(player, write)?.1);
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    let log = player.logs(end)?.servers.into_iter().find(|log| log.node == node)?;
+    let log = player.log().logs(end)?.servers.into_iter().find(|log| log.node == node)?;
     log.entries.iter().find(|entry| entry.origin == origin)?;
 
     let (what, who) = (request_name(player, write), name(player.cluster(), node));
@@ -65,13 +65,13 @@ pub(super) fn kept_by(player: &dyn Player, write: &Request, node: NodeId) -> Opt
 /// The fate of a write's entry in a replicated log, if that is decided.
 fn fate_in_log(player: &dyn Player, request: &Request) -> Option<RequestFate> {
     let origin = Origin::Client(request.node, first_attempt(player, request)?.1);
-    let mut commitments = (1..).map_while(|index| player.commitment(index));
+    let mut commitments = (1..).map_while(|index| player.log().commitment(index));
     if let Some((at, _)) = commitments.find(|(_, committed)| *committed == origin) {
         return Some(RequestFate::InEffect(at));
     }
 
     let end = Moment { applied: player.event_count(), time: player.progress().simulated };
-    let logs = player.logs(end)?;
+    let logs = player.log().logs(end)?;
     if logs.servers.iter().flat_map(|log| &log.entries).any(|entry| entry.origin == origin) {
         return None;
     }
@@ -88,7 +88,7 @@ fn first_entry(player: &dyn Player, write: &Request) -> Option<(NodeId, u32)> {
         Some((message.name.to, appended_at(player, event, message.name.to, origin)?))
     };
     let is_attempt =
-        |id: &u32| player.log_message(*id).and_then(|it| it.operation()) == Some(number);
+        |id: &u32| player.log().message(*id).and_then(|it| it.operation()) == Some(number);
     (first..).take(MESSAGES_MAX).filter(is_attempt).find_map(appended)
 }
 
@@ -96,7 +96,7 @@ fn first_entry(player: &dyn Player, write: &Request) -> Option<(NodeId, u32)> {
 pub(super) fn replaced_entry(player: &dyn Player, write: &Request) -> Option<LocalizedText> {
     let (server, index) = first_entry(player, write)?;
     let own = Origin::Client(write.node, first_attempt(player, write)?.1);
-    if player.commitment(index)?.1 == own {
+    if player.log().commitment(index)?.1 == own {
         return None;
     }
 

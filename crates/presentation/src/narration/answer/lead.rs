@@ -102,16 +102,16 @@ fn result(
     let requests = client_requests(player);
 
     // An answer says which value is chosen, and a decision what the client of a transaction hears.
-    let decision = player.outcome_text(end);
-    let chooses_value = player.facts().is_some_and(|facts| facts.chooses_one_value);
+    let decision = player.words().outcome_text(end);
+    let chooses_value = player.cluster().chooses_one_value;
     let is_choice_untold = chooses_value && decision.is_none();
     let is_choice_answered = chooses_value && requests.iter().any(|it| it.answered().is_some());
-    let tells_clients = player.clients() == Clients::Transactors && decision.is_some();
+    let tells_clients = player.clients().kind() == Clients::Transactors && decision.is_some();
     let mut sentences = if is_choice_answered { Vec::new() } else { Vec::from_iter(decision) };
     let changes = changes_of_leader(player, facts);
     sentences.extend(changes.clone());
 
-    let stay_unavailable = player.unavailable_keys(end).is_some();
+    let stay_unavailable = player.ring().unavailable_keys(end).is_some();
     let (keys, earlier) =
         if player.has_ring() { ring::keys(facts, stay_unavailable) } else { Default::default() };
     sentences.extend(keys);
@@ -316,7 +316,7 @@ fn answers(
 ) -> Vec<LocalizedText> {
     let is_write = |request: &Request| {
         let action = request.access.map(|access| access.action);
-        player.clients() == Clients::Nodes && matches!(action, Some(Action::Write(_)))
+        player.clients().kind() == Clients::Nodes && matches!(action, Some(Action::Write(_)))
     };
     sort_by_number(&mut ended, |it| it.request.end.map_or(0, |(at, _)| at.event).into());
 

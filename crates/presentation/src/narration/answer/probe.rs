@@ -5,7 +5,6 @@ use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
-use crate::names::is_client;
 use crate::narration::words::name;
 use crate::player::Player;
 use crate::request_form;
@@ -26,7 +25,7 @@ impl FailedProbe {
         let [en, zh] =
             [Lang::En, Lang::Zh].map(|it| request_form::sentence(&cluster.requests, self.word, it));
 
-        let request = if is_client(cluster.nodes[self.node.index()].role) {
+        let request = if cluster.nodes[self.node.index()].is_client {
             localized!("If {who} now asked {en}", "如果 {who} 现在请求{zh}")
         } else {
             localized!("If a client now asked {who} {en}", "如果客户端现在请求 {who} {zh}")

@@ -51,7 +51,7 @@ impl Reason {
         key_step: Option<&KeyStep>,
     ) -> Reason {
         let requests = client_requests(player);
-        let is_transaction = player.clients() == Clients::Transactors;
+        let is_transaction = player.clients().kind() == Clients::Transactors;
         if player.script().is_some() || is_transaction && requests.len() != 1 {
             return Reason::default();
         }

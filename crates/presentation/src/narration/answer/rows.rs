@@ -233,7 +233,7 @@ fn answers_counted(player: &dyn Player, stretch: &Stretch) -> Option<Line> {
 
 /// The line on the running participants that the picture shows as blocked just before a step.
 fn blocked_until(player: &dyn Player, step: &Step) -> Option<Line> {
-    if player.clients() != Clients::Transactors {
+    if player.clients().kind() != Clients::Transactors {
         return None;
     }
     let moment = Moment { applied: *step.events.start(), time: step.time };

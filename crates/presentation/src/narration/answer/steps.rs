@@ -64,7 +64,7 @@ pub(super) fn steps(player: &dyn Player, highlights: &Highlights) -> Vec<Step> {
     }
 
     let is_workload = is_workload(player);
-    for request in player.ledger().into_iter().flat_map(|ledger| &ledger.requests) {
+    for request in player.clients().ledger().into_iter().flat_map(|ledger| &ledger.requests) {
         if !is_workload || !is_of_client(player, request) {
             steps.extend(of_request(player, request));
         }
@@ -121,9 +121,9 @@ fn of_request(player: &dyn Player, request: &Request) -> Option<Step> {
 fn request_text(player: &dyn Player, request: &Request) -> Option<LocalizedText> {
     let who = name(player.cluster(), request.node);
     if let Some(access) = request.access
-        && player.clients() == Clients::Nodes
+        && player.clients().kind() == Clients::Nodes
     {
-        let key = player.lanes().key_name(access.key);
+        let key = player.clients().lanes().key_name(access.key);
         return Some(match access.action {
             Action::Read(_) => localized!("{who} reads {key}", "{who} 读取 {key}"),
             _ => invocation(player, request.node, access),
@@ -131,9 +131,9 @@ fn request_text(player: &dyn Player, request: &Request) -> Option<LocalizedText>
     }
 
     // A coordinator's first remark gives the transaction the name that later sentences use.
-    if player.clients() == Clients::Transactors
+    if player.clients().kind() == Clients::Transactors
         && player.script().is_none()
-        && let Some(begins) = player.remarks(request.asked.event).first()
+        && let Some(begins) = player.words().remarks(request.asked.event).first()
     {
         return Some(localized!("{who} {}", "{who} {}", begins.text));
     }

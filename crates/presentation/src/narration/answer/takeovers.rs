@@ -5,13 +5,13 @@ use splitbrain_base::localized;
 
 use crate::ledger::Request;
 use crate::logs::Origin;
-use crate::names::TERM;
 use crate::narration::answer::facts::{Fact, Kind};
 use crate::narration::answer::fate;
 use crate::narration::answer::reason::Reason;
 use crate::narration::outcome::Outcome;
 use crate::narration::words::name;
 use crate::player::{Moment, Player};
+use crate::roles::TermKind;
 
 /// The fewest changes of leader that are a result in themselves.
 const LEADERS_MIN: usize = 3;
@@ -46,7 +46,7 @@ pub(super) fn add_inherited_writes(player: &dyn Player, facts: &mut [Fact]) {
 
 fn inherited_write(player: &dyn Player, previous: &Fact, next: &Fact) -> Option<Inherited> {
     // Where entries are restamped, a new leader adopts them, and the protocol's notes say so.
-    let logs = player.logs(Moment { applied: next.at.event + 1, time: next.at.time })?;
+    let logs = player.log().logs(Moment { applied: next.at.event + 1, time: next.at.time })?;
     if !logs.keeps_terms || previous.nodes == next.nodes {
         return None;
     }
@@ -93,7 +93,7 @@ pub(super) fn untold_handover<'a>(
 /// The sentence on how often a replicated log changes its leader after the last fault, if that is
 /// often.
 pub(super) fn changes_of_leader(player: &dyn Player, facts: &[Fact]) -> Option<LocalizedText> {
-    player.logs(Moment::default())?;
+    player.log().logs(Moment::default())?;
     let last_fault = player.fault_outcomes().iter().filter_map(|it| it.event).max()?;
     let count =
         facts.iter().filter(|it| it.kind == Kind::Leader && it.at.event > last_fault).count();
@@ -113,7 +113,7 @@ pub(super) fn two_leaders(player: &dyn Player) -> Option<LocalizedText> {
     let mut leaders = player.role_spans().iter().filter(|span| span.role.style.has_crown());
     let (new, old) = (leaders.next_back()?, leaders.next_back()?);
     let (new_term, old_term) = (new.role.term?, old.role.term?);
-    if *new_term.word != TERM || old.to.is_some_and(|to| to.time <= new.from.time) {
+    if new_term.kind != TermKind::Term || old.to.is_some_and(|to| to.time <= new.from.time) {
         return None;
     }
 

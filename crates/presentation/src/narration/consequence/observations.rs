@@ -84,7 +84,7 @@ impl Observations {
     pub fn new(player: &dyn Player) -> Observations {
         let mut taken = vec![0; player.cluster().nodes.len()];
         let mut answered = Vec::new();
-        for request in player.ledger().into_iter().flat_map(|ledger| &ledger.requests) {
+        for request in player.clients().ledger().into_iter().flat_map(|ledger| &ledger.requests) {
             let nth = &mut taken[request.node.index()];
             answered.extend(request.answered().map(|at| (at, *nth, request.clone())));
             *nth += 1;
@@ -93,9 +93,9 @@ impl Observations {
         // Where clients are nodes, all that counts is what they see.
         // A hash ring finds moves in every node's view, and reports those of the largest side.
         let mut found = VecDeque::new();
-        if player.clients() != Clients::Nodes && !player.has_ring() {
-            let texts = player.findings().into_iter().map(|(_, text)| text);
-            found.extend(player.finding_identities().into_iter().zip(texts));
+        if player.clients().kind() != Clients::Nodes && !player.has_ring() {
+            let texts = player.words().findings().into_iter().map(|(_, text)| text);
+            found.extend(player.words().finding_identities().into_iter().zip(texts));
         }
         let (answers, findings) = (Vec::new(), Vec::new());
         Observations { answers, findings, scanned: 0, answered: answered.into(), found }
@@ -115,7 +115,8 @@ impl Observations {
         let found = self.found.iter().take_while(|((event, _), _)| *event == at.event).count();
         let found: Vec<_> = self.found.drain(..found).collect();
         // An observer also keeps accounts that are no news, such as the number of intact disks.
-        let is_news = || player.remarks(at.event).iter().any(|it| it.kind == RemarkKind::Outcome);
+        let is_news =
+            || player.words().remarks(at.event).iter().any(|it| it.kind == RemarkKind::Outcome);
         if let Some(node) = outline.node
             && !found.is_empty()
             && is_news()
@@ -128,7 +129,8 @@ impl Observations {
             }));
         }
 
-        let moves = player.reports(at.event).into_iter().filter(|it| it.subject == Subject::Move);
+        let moves =
+            player.ring().reports(at.event).into_iter().filter(|it| it.subject == Subject::Move);
         for (node, report) in outline.node.into_iter().zip(moves) {
             let text = report.remark.text;
             let kind = Observed::Finding(fingerprint(&text.en));
@@ -150,17 +152,17 @@ fn answer(
         return Some((kind, completion(player, request.node, access)));
     }
     let (who, event) = (name(player.cluster(), request.node), request.answered()?.event);
-    let mut completions = player.client_acts(event).into_iter().filter_map(|act| match act {
+    let mut completions = player.clients().acts(event).into_iter().filter_map(|act| match act {
         ClientAct::Answered(completion) => Some(completion),
         _ => None,
     });
     let completion = completions.nth(position)?;
-    let remarks = player.remarks(event).into_iter();
+    let remarks = player.words().remarks(event).into_iter();
     let remark = remarks.filter(|remark| remark.kind == RemarkKind::Answer).nth(position);
     let text = match &remark {
         Some(remark) => localized!("{who} {}", "{who} {}", remark.text),
         None => {
-            let word = player.request_word(request.asked.event)?;
+            let word = player.clients().request_word(request.asked.event)?;
             let how = match completion.outcome {
                 Outcome::Ok => localized!("succeeds", "成功"),
                 Outcome::Fail => localized!("fails", "失败"),

@@ -143,7 +143,11 @@ impl Exchange<'_> {
     fn refusal(&self) -> Option<(Absence, At)> {
         let refuses = |at: &At| {
             at.event <= self.tally.at.event
-                && self.player.refusal(at.event).is_some_and(|it| it.weight > Weight::Routine)
+                && self
+                    .player
+                    .words()
+                    .refusal(at.event)
+                    .is_some_and(|it| it.weight > Weight::Routine)
         };
         Some((Absence::Refused, self.arrivals_at_peer().find(refuses)?))
     }

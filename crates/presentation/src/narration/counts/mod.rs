@@ -120,7 +120,7 @@ impl CountLog {
         let Some(outline) = player.outline(event) else { return };
         let Some(node) = outline.node else { return };
         let at = At { event, time: outline.time };
-        let counts = player.lane_state(node, event + 1, Lang::En).counts;
+        let counts = player.simulation().lane_state(node, event + 1, Lang::En).counts;
         let is_dropped = |open: &mut OpenCount| {
             open.node == node && !counts.iter().any(|count| count.is_same(&open.count))
         };
@@ -195,7 +195,7 @@ impl CountLog {
                 open.count.is_met().then_some(Standing::Met)
             }
             None if kind == EventCategory::Synced => None,
-            None if player.remarks(at.event).is_empty() => None,
+            None if player.words().remarks(at.event).is_empty() => None,
             None => Some(Standing::GivenUp),
         };
         if matches!(standing, None | Some(Standing::Met)) {

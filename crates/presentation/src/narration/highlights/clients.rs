@@ -19,10 +19,10 @@ use crate::script;
 
 /// The request that a node takes in an event, as a sentence without its full stop.
 pub fn request_sentence(player: &dyn Player, node: NodeId, event: u32) -> Option<LocalizedText> {
-    if let Some(request) = player.told_request(event) {
+    if let Some(request) = player.ring().told_request(event) {
         return Some(request.sentence);
     }
-    let word = player.request_word(event)?;
+    let word = player.clients().request_word(event)?;
     let text = |lang| script::words::told(player, node, word, lang);
     Some(LocalizedText::new(text(Lang::En), text(Lang::Zh)))
 }
@@ -30,7 +30,7 @@ pub fn request_sentence(player: &dyn Player, node: NodeId, event: u32) -> Option
 /// The highlight of a request; `None` if a remark or a client operation already covers it.
 pub fn request(player: &dyn Player, node: NodeId, at: At, remarks: &[Remark]) -> Option<Highlight> {
     let cluster = player.cluster();
-    let (form, _) = request_form::read(&cluster.requests, player.request_word(at.event)?);
+    let (form, _) = request_form::read(&cluster.requests, player.clients().request_word(at.event)?);
     let rank = match request_form::requester(cluster, node, &form) {
         Requester::Operator => Rank::Fault,
         Requester::Timer => Rank::Timeout,
@@ -42,7 +42,7 @@ pub fn request(player: &dyn Player, node: NodeId, at: At, remarks: &[Remark]) ->
     {
         return None;
     }
-    let acts = player.client_acts(at.event);
+    let acts = player.clients().acts(at.event);
     let who = name(cluster, node);
     let is_refused = acts.iter().any(|act| matches!(act, ClientAct::Refused(_)));
     if is_refused && rank == Rank::Timeout {
@@ -60,11 +60,11 @@ pub fn request(player: &dyn Player, node: NodeId, at: At, remarks: &[Remark]) ->
 /// Whether the client has an operation pending after the event. A request that it queues meanwhile
 /// is narrated only when its operation begins.
 fn has_operation(player: &dyn Player, client: NodeId, event: u32) -> bool {
-    let operations = &player.lanes().operations;
+    let operations = &player.clients().lanes().operations;
     let begun =
         &operations[..operations.partition_point(|operation| operation.asked.event <= event)];
     let last = begun.iter().rfind(|operation| operation.client == client);
-    player.clients() == Clients::Nodes
+    player.clients().kind() == Clients::Nodes
         && last.is_some_and(|operation| match operation.end {
             OperationEnd::Open => true,
             OperationEnd::Answered(at) | OperationEnd::Abandoned(at) | OperationEnd::Failed(at) => {
@@ -79,7 +79,7 @@ pub fn operations_in(player: &dyn Player, events: Range<u32>) -> Vec<ClientOpera
         events.contains(&operation.asked.event)
             || operation.answered().is_some_and(|at| events.contains(&at.event))
     };
-    player.lanes().operations.iter().filter(touches).copied().collect()
+    player.clients().lanes().operations.iter().filter(touches).copied().collect()
 }
 
 impl Highlights {
@@ -128,7 +128,7 @@ impl Highlights {
 /// The beginning of an operation, as a sentence without its full stop.
 pub fn invocation(player: &dyn Player, client: NodeId, access: Access) -> LocalizedText {
     let who = name(player.cluster(), client);
-    let key = player.lanes().key_name(access.key);
+    let key = player.clients().lanes().key_name(access.key);
     match access.action {
         Action::Read(_) => localized!("{who} starts a read of {key}", "{who} 请求读取 {key}"),
         Action::Write(value) => {
@@ -152,7 +152,7 @@ pub fn completion(
     Access { key, action }: Access,
 ) -> LocalizedText {
     let who = name(player.cluster(), client);
-    let key = player.lanes().key_name(key);
+    let key = player.clients().lanes().key_name(key);
     let value = value_word(action.result());
     match action {
         Action::Read(_) => localized!("{who} reads {key} = {value}", "{who} 读到 {key} = {value}"),

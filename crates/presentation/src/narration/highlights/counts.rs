@@ -80,7 +80,7 @@ impl Highlights {
             // These counts are the reason for the step that is told.
             Standing::Met if self.at(event).iter().any(|it| it.role.is_some()) => Rank::Step,
             Standing::Met => {
-                player.remarks(event).iter().find(|it| it.kind == RemarkKind::Proposal)?;
+                player.words().remarks(event).iter().find(|it| it.kind == RemarkKind::Proposal)?;
                 Rank::Step
             }
         };

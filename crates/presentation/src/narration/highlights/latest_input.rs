@@ -18,7 +18,7 @@ pub fn latest_input_note(player: &dyn Player, playhead: Time) -> Option<Localize
     let faults = player.fault_outcomes();
     let fault = faults.iter().rfind(|it| it.event.is_some() && times.contains(&it.at));
     let fault = fault.and_then(|it| Some(At { event: it.event?, time: it.at }));
-    let mut requests = player.ledger()?.requests.iter();
+    let mut requests = player.clients().ledger()?.requests.iter();
     if let Some(request) = requests.rfind(|it| times.contains(&it.asked.time))
         && Some(request.asked) > fault
     {

@@ -5,12 +5,11 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::lanes::{At, Clients};
 use crate::localized;
-use crate::names::TERM;
 use crate::narration::highlights::{Highlight, Highlights, Rank, Topic};
 use crate::narration::words::{ms, name, names};
 use crate::player::{ClusterInfo, EventCategory, FaultOutcome, Player};
 use crate::remark::{Remark, RemarkKind};
-use crate::roles::{NodeRole, RoleSpan, RoleStyle};
+use crate::roles::{NodeRole, RoleSpan, RoleStyle, TermKind};
 
 /// A leader's role as a noun inside a sentence. `None` if several nodes have a role of that name,
 /// as in a script, or if the name is a single letter.
@@ -52,12 +51,12 @@ impl Highlights {
         });
         let rivals: Vec<NodeId> = rivals.map(|other| other.node).collect();
         // Only terms are won by votes. Ballots and views are not.
-        let is_term = span.role.term.is_some_and(|term| *term.word == TERM);
+        let is_term = span.role.term.is_some_and(|term| term.kind == TermKind::Term);
         let is_elected = is_term && before.is_some_and(|it| it.role.style == RoleStyle::Candidate);
         let predecessor =
             if had_leader { earlier.iter().rfind(leads).map(|it| it.node) } else { None };
         // A coordinator that starts another ballot has not been replaced, and its note says so.
-        if player.clients() == Clients::Transactors && predecessor == Some(span.node) {
+        if player.clients().kind() == Clients::Transactors && predecessor == Some(span.node) {
             return;
         }
         let highlight = self.takeover(player, span, predecessor, is_elected, &rivals);
@@ -85,7 +84,7 @@ impl Highlights {
         };
         let who = name(cluster, span.node);
         let term = span.role.term.map(|term| {
-            let word = term.word;
+            let word = term.kind.word();
             let number = term.number;
             localized!("{} {number}", "{} {number}", word)
         });

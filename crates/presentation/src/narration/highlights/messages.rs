@@ -17,7 +17,7 @@ impl Highlights {
     /// Tells of a kind of message that the event is the first to send, unless it has other news.
     pub(super) fn add_first_message(&mut self, player: &dyn Player, node: NodeId, at: At) {
         // The author of a script says in its notes what is worth telling.
-        if at.event >= OPENING_EVENTS || player.facts().is_none() || player.script().is_some() {
+        if at.event >= OPENING_EVENTS || !player.cluster().is_built_in {
             return;
         }
         let cluster = player.cluster();
@@ -33,7 +33,7 @@ impl Highlights {
             return;
         }
         // A ring has no phases: its picture shows which keys move.
-        if player.ring(None, Moment { applied: at.event, time: at.time }).is_some() {
+        if player.ring().picture(None, Moment { applied: at.event, time: at.time }).is_some() {
             return;
         }
         sent.retain(|message| message.kind == index);

@@ -303,7 +303,8 @@ impl Highlights {
                 _ if outline.is_fault => self.add_fault(player, &faults, at),
                 _ => {}
             }
-            let (mut remarks, reports) = (player.remarks(event), player.reports(event));
+            let (mut remarks, reports) =
+                (player.words().remarks(event), player.ring().reports(event));
             remarks.retain(|remark| reports.iter().all(|report| report.remark != *remark));
             if let Some(node) = outline.node {
                 if outline.kind == EventCategory::Request {
@@ -351,7 +352,7 @@ impl Highlights {
             RemarkKind::Proposal => Rank::Request,
             RemarkKind::Campaign | RemarkKind::Step => Rank::Step,
         };
-        let Remark { kind, mut text, why, is_sentence } = remark;
+        let Remark { kind, mut text, why, is_sentence, .. } = remark;
         if rank == Rank::Loss
             && !is_sentence
             && self.list.last().is_none_or(|last| (last.at, last.rank) != (at, Rank::Loss))

@@ -29,7 +29,7 @@ impl Highlights {
         at: At,
         remarks: &mut Vec<Remark>,
     ) {
-        let refusal = player.refusal(at.event);
+        let refusal = player.words().refusal(at.event);
         let is_news = self.refusals.is_news(player, at.event, refusal.as_ref());
         let (Some(refusal), Some(node)) = (refusal, node) else { return };
         if let Some(replaced) = &refusal.replaces {

@@ -6,6 +6,7 @@ pub mod bank;
 pub mod log;
 mod notes;
 mod observer;
+pub(crate) mod sentence;
 mod summary;
 pub mod transaction;
 pub mod view;

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::transaction::{Account, Id, Members, Transaction};
 use crate::atomic_commit::shared::{Ballot, Outcome, Values};
 
@@ -99,92 +100,66 @@ impl Note {
         }
     }
 
-    /// The note in English, with each transaction written by `name`.
-    pub(crate) fn in_english(&self, name: fn(Id) -> String) -> String {
-        let (transaction, id) = (self.transaction(), name(self.transaction()));
-        match self {
-            Note::Begins(begun) => {
-                format!("begins {id} {}", begun.word)
+    pub(crate) fn in_english(&self, terms: &Terms) -> String {
+        let (id, name) = (self.transaction(), terms.transaction);
+        let template = match self {
+            Note::Begins(begun) => format!("begins [@|a transaction]{}", (terms.work)(begun)),
+            Note::Decides(_, outcome) => format!("decides to {outcome}[ @]"),
+            Note::VotesMissing(_, of) => {
+                format!("times out with no vote[ on @] from {}", terms.members(*of))
             }
-            Note::Decides(_, outcome) => format!("decides to {outcome} {id}"),
-            Note::VotesMissing(_, members) => {
-                format!("times out with no vote on {id} from {members}")
+            Note::AcksMissing(_, of) => {
+                format!("times out with no ack[ for @] from {}", terms.members(*of))
             }
-            Note::AcksMissing(_, members) => {
-                format!("times out with no ack for {id} from {members}")
-            }
-            Note::Forgets(_) => format!("forgets {id}"),
+            Note::Forgets(_) => "forgets [@|the transaction]".into(),
             Note::Presumes(_, outcome) => {
-                format!("has no record of {id} and presumes {outcome}")
+                format!("has no record of [@|the transaction] and presumes {outcome}")
             }
             Note::FoundDecided(_, outcome) => {
-                format!("finds its decision to {outcome} {id} in its log")
+                format!("finds its decision to {outcome}[ @] in its log")
             }
-            Note::FoundUndecided(_) => format!("finds {id} undecided in its log"),
+            Note::FoundUndecided(_) => "finds [@|the transaction] undecided in its log".into(),
             Note::WaitsFor { holder, .. } => {
-                format!("makes {id} wait for a lock that {holder} holds", holder = name(*holder))
+                format!("makes @ wait for a lock that {} holds", name(*holder))
             }
-            Note::Prepares(_) => format!("prepares {id} and takes its locks"),
-            Note::OnlyReads(_) => format!("votes read-only on {id}"),
+            Note::Prepares(_) => "prepares[ @] and takes its locks".into(),
+            Note::OnlyReads(_) => "votes read-only[ on @]".into(),
             Note::LacksFunds { account, .. } => {
-                format!("votes no on {id}: insufficient funds in {account}")
+                format!("votes no[ on @]: insufficient funds in {}", (terms.account)(*account))
             }
-            Note::WaitedTooLong(_) => {
-                format!("votes no on {id}: the lock wait timed out")
-            }
+            Note::WaitedTooLong(_) => "votes no[ on @]: the lock wait timed out".into(),
             Note::Dies { holder, .. } => {
-                format!(
-                    "votes no on {id}: the older {holder} holds the lock",
-                    holder = name(*holder)
-                )
+                format!("votes no on @: the older {} holds the lock", name(*holder))
             }
-            Note::Ends(_, Outcome::Commit) => format!("commits {id}"),
-            Note::Ends(_, Outcome::Abort) => format!("aborts {id}"),
-            Note::InDoubt(_) => format!("asks for the outcome of {id}"),
-            Note::FoundPrepared(_) => format!("finds {id} prepared in its log"),
-            Note::AbortsUnvoted(_) => {
-                format!("aborts {id} because it has not voted yet")
-            }
-            Note::DecidesAlone(_, outcome) => {
-                format!("unilaterally decides to {outcome} {id}")
-            }
-            Note::Precommits(_) => format!("precommits {id}"),
-            Note::Retreats(_) => format!("moves {id} back to prepared"),
-            Note::Polls(_) => {
-                format!("times out on {id} and starts the termination protocol")
-            }
-            Note::TakesOver(_) => {
-                format!("becomes the backup coordinator of {id}")
-            }
-            Note::Learns(_, outcome) => {
-                format!("learns the outcome of {id}: {outcome}")
-            }
+            Note::Ends(_, outcome) => format!("{outcome}s[ @]"),
+            Note::InDoubt(_) => "asks for the outcome[ of @]".into(),
+            Note::FoundPrepared(_) => "finds [@|the transaction] prepared in its log".into(),
+            Note::AbortsUnvoted(_) => "aborts[ @] because it has not voted yet".into(),
+            Note::DecidesAlone(_, outcome) => format!("unilaterally decides to {outcome}[ @]"),
+            Note::Precommits(_) => "precommits[ @]".into(),
+            Note::Retreats(_) => "moves[ @] back to prepared".into(),
+            Note::Polls(_) => "times out[ on @] and starts the termination protocol".into(),
+            Note::TakesOver(_) => "becomes the backup coordinator[ of @]".into(),
+            Note::Learns(_, outcome) => format!("learns the outcome[ of @]: {outcome}"),
             Note::NobodyDecided(_, outcome) => {
-                format!("finds that no node has decided {id}, and decides to {outcome} it")
+                format!("finds that no node has decided[ @], and decides to {outcome}[ it]")
             }
-            Note::Leads(_, ballot) => {
-                format!("starts ballot {} of {id}", ballot.number(transaction))
-            }
-            Note::Accepts(_, ballot) => {
-                format!("accepts ballot {} of {id}", ballot.number(transaction))
-            }
-            Note::Proposes(_, values) => format!("proposes for {id}: {values}"),
-            Note::GivesUp(_, ballot) => {
-                format!("abandons ballot {} of {id}", ballot.number(transaction))
-            }
+            Note::Leads(_, ballot) => format!("starts ballot {}[ of @]", ballot.number(id)),
+            Note::Accepts(_, ballot) => format!("accepts ballot {}[ of @]", ballot.number(id)),
+            Note::Proposes(_, values) => format!("proposes[ for @]: {values}"),
+            Note::GivesUp(_, ballot) => format!("abandons ballot {}[ of @]", ballot.number(id)),
             Note::PresumesForgotten(_, outcome) => {
-                format!("has forgotten {id} and presumes {outcome}")
+                format!("has forgotten [@|the transaction] and presumes {outcome}")
             }
-            Note::QuorumMissing(_) => {
-                format!("times out waiting for a quorum on {id}")
-            }
-            Note::KnowsNothing(_) => format!("finds no trace of {id} in its log"),
-        }
+            Note::QuorumMissing(_) => "times out waiting for a quorum[ on @]".into(),
+            Note::KnowsNothing(_) => "finds no trace of [@|the transaction] in its log".into(),
+        };
+        terms.fill(&template, id)
     }
 }
 
 impl fmt::Display for Note {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.in_english(|id| id.to_string()))
+        f.write_str(&self.in_english(&Terms::OF_TRACE))
     }
 }

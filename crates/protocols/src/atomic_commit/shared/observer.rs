@@ -24,6 +24,7 @@ use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::bank::{Bank, OPENING_BALANCE, Part, Phase};
 use crate::atomic_commit::shared::log::{Kind, Log};
+use crate::atomic_commit::shared::sentence::Terms;
 use crate::atomic_commit::shared::summary::{BankSummary, Summary, insert};
 use crate::atomic_commit::shared::transaction::{Id, Members, Transaction};
 use crate::atomic_commit::shared::{CommitProtocol, Outcome, Who};
@@ -586,56 +587,47 @@ fn answer<P: CommitProtocol>(config: &P, world: &dyn WorldView<P>, id: Id) -> Op
 }
 
 impl Finding {
-    /// The finding in English, with each transaction written by `name`.
-    pub(crate) fn in_english(&self, name: fn(Id) -> String) -> String {
-        match self {
-            Finding::Ends { who, id, outcome: Outcome::Commit } => {
-                format!("{who} commits {id}", id = name(*id))
-            }
-            Finding::Ends { who, id, outcome: Outcome::Abort } => {
-                format!("{who} aborts {id}", id = name(*id))
-            }
+    pub(crate) fn in_english(&self, terms: &Terms) -> String {
+        let (id, template) = match self {
+            Finding::Ends { who, id, outcome } => (id, format!("{who} {outcome}s[ @]")),
             Finding::Split { id, committed, aborted } => {
-                format!("{committed} committed {id}, but {aborted} aborted it", id = name(*id))
+                (id, format!("{committed} committed[ @], but {aborted} aborted[ it]"))
             }
-            Finding::HalfDone { id, committed, missing } => {
+            Finding::HalfDone { id, committed, missing } => (
+                id,
                 format!(
-                    "{committed} committed {id}, but {missing} has no record of it",
-                    id = name(*id)
-                )
-            }
-            Finding::NotAllVotedYes { id, missing } => {
-                format!("{id} committed, but {missing} never voted yes", id = name(*id))
-            }
-            Finding::Undone { who, id } => {
-                format!("{who} reverses its decision on {id}", id = name(*id))
-            }
-            Finding::DecisionLost { who, id, decided, doubts } => format!(
-                "{who} decided to {decided} {id}, but would now tell {doubts} the opposite",
-                id = name(*id)
+                    "{committed} committed[ @], but {missing} has no record of [it|the transaction]"
+                ),
             ),
-            Finding::WorkLost { who, id } => {
+            Finding::NotAllVotedYes { id, missing } => {
+                let missing = terms.members(*missing);
+                (id, format!("[@|the transaction] committed, but {missing} never voted yes"))
+            }
+            Finding::Undone { who, id } => (id, format!("{who} reverses its decision[ on @]")),
+            Finding::DecisionLost { who, id, decided, doubts } => (
+                id,
+                format!("{who} decided to {decided}[ @], but would now tell {doubts} the opposite"),
+            ),
+            Finding::WorkLost { who, id } => (
+                id,
                 format!(
-                    "{id} committed, but {who} lost its writes after voting yes",
-                    id = name(*id)
-                )
+                    "[@|the transaction] committed, but {who} lost its writes after voting yes"
+                ),
+            ),
+            Finding::Dirty { who, id, writer } => {
+                let writer = (terms.transaction)(*writer);
+                (id, format!("@ reads an uncommitted write of {writer} at {who}"))
             }
             Finding::AddsUpTo { total, expected } => {
-                format!("the total balance is {total} instead of {expected}")
+                return format!("the total balance is {total} instead of {expected}");
             }
-            Finding::Dirty { who, id, writer } => {
-                format!(
-                    "{id} reads an uncommitted write of {writer} at {who}",
-                    id = name(*id),
-                    writer = name(*writer)
-                )
-            }
-        }
+        };
+        terms.fill(&template, *id)
     }
 }
 
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.in_english(|id| id.to_string()))
+        f.write_str(&self.in_english(&Terms::OF_TRACE))
     }
 }

@@ -1,9 +1,9 @@
 //! Primary–backup: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
 
 use crate::backup::{Acknowledge, Message, PrimaryBackup, State};
-use crate::view::roles::{BACKUP, CLIENT, PRIMARY, TERM};
+use crate::view::roles::{BACKUP, CLIENT, PRIMARY};
 
 const MONITOR: NodeRole = NodeRole::new(RoleStyle::Service, "Monitor", "监视器");
 
@@ -12,7 +12,7 @@ pub fn role(state: &State) -> NodeRole {
         State::Client(_) => CLIENT,
         State::Server(server) => {
             let role = if server.primary.is_some() { PRIMARY } else { BACKUP };
-            role.in_term(TERM, server.term.into())
+            role.in_term(TermKind::Term, server.term.into())
         }
         State::Monitor(_) => MONITOR,
     }

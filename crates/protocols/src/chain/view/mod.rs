@@ -7,16 +7,16 @@ mod roles;
 mod shown;
 pub mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::operation::Action;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
-use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Unit};
-use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
+use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
@@ -68,23 +68,15 @@ message_kinds! {
 }
 
 impl ProtocolView for ChainReplication {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::chain::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         ClusterInfo {
             nodes: clients::nodes(self.roles(), words::SERVER, words::MASTER),
             links: clients::links(self.roles()),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(ChainReplication::PARAMS, words::param),
             properties: clients::properties_with(&words::PROPERTIES),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.client_ids().collect(),
             requests: clients::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::chain::cluster(ChainReplication::PARAMS)
         }
     }
 
@@ -107,24 +99,24 @@ impl ProtocolView for ChainReplication {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -174,7 +166,7 @@ impl ProtocolView for ChainReplication {
         }
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         words::note(*note)
     }
 
@@ -182,15 +174,20 @@ impl ProtocolView for ChainReplication {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         words::finding(*finding)
     }
 
-    fn goal_text(&self, _: &dyn WorldView<ChainReplication>, goal: Goal) -> LocalizedText {
+    fn goal_text(
+        &self,
+        _: &dyn WorldView<ChainReplication>,
+        goal: Goal,
+        _: Naming,
+    ) -> LocalizedText {
         clients::goal_text(goal)
     }
 

@@ -4,7 +4,7 @@ use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
 
 use crate::chain::{Finding, Note};
-pub use crate::facts::chain::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::chain::{PROPERTIES, STATE_LABELS};
 use crate::register_clients::view::value_word;
 use crate::register_clients::{key_name, view as clients};
 

@@ -7,20 +7,20 @@ mod shown;
 mod stripe;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::{SoFar, unless};
 use splitbrain_presentation::costs::{Attribution, Written};
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
 use splitbrain_presentation::measures::Measure;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, CostView, MeasureView, RunEnd, StripeView};
@@ -34,7 +34,6 @@ use crate::disks::{
     Block, CONTROLLER, DURABLE, DiskId, Disks, Durable, Finding, INTACT, Io, Job, JobId, Message,
     Note, Observer, Request, Response, State, Timer,
 };
-use crate::view::circle::place;
 use crate::view::phrases::Phrases;
 use crate::view::state;
 
@@ -83,14 +82,11 @@ fn kind(message: &Message) -> Kind {
 
 impl Disks {
     fn cluster_node(&self, id: NodeId) -> ClusterNode {
-        let count = self.code.shard_count().into();
-        let (role, hue, place) = match DiskId::of(id) {
-            None if count <= 2 => (text::CONTROLLER, Hue::Orange, (0.25, 0.5)),
-            None => (text::CONTROLLER, Hue::Orange, (0.5, 0.5)),
-            Some(_) if count == 1 => (text::DISK, Hue::Blue, (0.75, 0.5)),
-            Some(disk) => (text::DISK, Hue::Blue, place(disk.0.into(), count)),
+        let (role, hue) = match DiskId::of(id) {
+            None => (text::CONTROLLER, Hue::Orange),
+            Some(_) => (text::DISK, Hue::Blue),
         };
-        ClusterNode { id, name: self.name(id), role, hue, place }
+        ClusterNode::new(id, self.name(id), role, hue)
     }
 
     fn request_forms(&self) -> Vec<RequestForm> {
@@ -102,7 +98,8 @@ impl Disks {
         let value = StaticText::new("Value to write", "写入的值");
         vec![
             RequestForm {
-                sentence: StaticText::new("to {verb} {0}", "{verb} {0}"),
+                requester: Requester::Client,
+                sentence: StaticText::new("{verb} {0}", "{verb} {0}"),
                 verb: StaticText::new("read", "读"),
                 text: "r{0}",
                 fields: vec![block.clone()],
@@ -110,7 +107,8 @@ impl Disks {
                 offers: vec!["ra"],
             },
             RequestForm {
-                sentence: StaticText::new("to {verb} {0} = {1}", "{verb} {0} = {1}"),
+                requester: Requester::Client,
+                sentence: StaticText::new("{verb} {0} = {1}", "{verb} {0} = {1}"),
                 verb: StaticText::new("write", "写"),
                 text: "w{0}{1}",
                 fields: vec![block, RequestField { name: value, entry: Entry::Number }],
@@ -140,23 +138,14 @@ impl Disks {
 }
 
 impl ProtocolView for Disks {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::disks::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         ClusterInfo {
             nodes: (0..self.nodes()).map(|id| self.cluster_node(NodeId(id))).collect(),
             links: self.disks().iter().map(|disk| (CONTROLLER, disk.node())).collect(),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(Disks::PARAMS, text::param),
-            properties: text::PROPERTIES.to_vec(),
-            protocol: text::PROTOCOL,
-            caveats: text::CAVEATS.to_vec(),
             askable: vec![CONTROLLER],
             requests: self.request_forms(),
-            state_labels: text::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::disks::cluster(Disks::PARAMS)
         }
     }
 
@@ -164,30 +153,24 @@ impl ProtocolView for Disks {
         kind(message) as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Durable) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Durable) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        match part {
-            StatePart::Write { after, .. } => Some(vec![(
-                "record",
-                Phrases::chinese(text::STATE_LABELS).word(record_name(after)),
-            )]),
-            _ => state::in_chinese(self, part, text::STATE_LABELS, timer_name),
-        }
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, text::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -207,11 +190,11 @@ impl ProtocolView for Disks {
         })
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         remarks::note(*note)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         remarks::finding(finding)
     }
 
@@ -219,8 +202,8 @@ impl ProtocolView for Disks {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Disks>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Disks>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
     fn why_unchecked(
@@ -242,14 +225,7 @@ impl ProtocolView for Disks {
         unless(so_far.has_evidence_for(property), why.en, why.zh)
     }
 
-    fn param_control(&self, key: &str) -> ParamControl {
-        match key {
-            "check" | "hole" => ParamControl::List,
-            _ => ParamControl::Usual,
-        }
-    }
-
-    fn goal_text(&self, world: &dyn WorldView<Disks>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<Disks>, goal: Goal, _: Naming) -> LocalizedText {
         remarks::goal_text(world, goal)
     }
 
@@ -281,8 +257,10 @@ impl CostView for Disks {
         Some(if job == Job::Scrub { job.to_string() } else { format!("{epoch}.{number} {job}") })
     }
 
-    fn written(&self, _: &Durable, after: &Durable) -> Option<Written> {
-        Some(Written { name: record_name(after).to_string(), work: None })
+    fn written(&self, _: &Durable, after: &Durable, _: Naming) -> Option<Written> {
+        let name = record_name(after);
+        let name = LocalizedText::new(name, Phrases::chinese(text::STATE_LABELS).word(name));
+        Some(Written { name, work: None })
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the narration tells of the disk array, and its notes and findings in Chinese.
 
 use splitbrain_presentation::localized;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Answer, Loss, Outcome, Step};
@@ -11,13 +12,13 @@ use splitbrain_sim::world_view::{WorldView, is_running};
 use crate::disks::controller::spaced;
 use crate::disks::{CONTROLLER, DiskSet, Disks, Failure, Finding, Note, Request, Response};
 
-pub fn remark(array: &Disks, on: Remarked<Disks>) -> Option<Remark> {
+pub fn remark(array: &Disks, on: Remarked<Disks>, naming: Naming) -> Option<Remark> {
     Some(match on {
         Remarked::Note(note @ (Note::CannotRebuild { .. } | Note::MarksStale(_))) => {
-            Loss.says(array.note(note))
+            Loss.says(array.note(note, naming))
         }
-        Remarked::Note(note @ Note::Reconstructs { .. }) => Step.says(array.note(note)),
-        Remarked::Note(note) => Outcome.says(array.note(note)),
+        Remarked::Note(note @ Note::Reconstructs { .. }) => Step.says(array.note(note, naming)),
+        Remarked::Note(note) => Outcome.says(array.note(note, naming)),
         Remarked::Finding(_) => return None,
         Remarked::Response(response) => Answer.says(answer(response)),
     })

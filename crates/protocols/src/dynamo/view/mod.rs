@@ -8,17 +8,17 @@ mod roles;
 mod shown;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, along, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
@@ -63,10 +63,6 @@ message_kinds! {
 }
 
 impl ProtocolView for Dynamo {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::dynamo::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let mut links = Vec::new();
         for home in self.home_ids().map(|id| self.node_of(id)) {
@@ -77,14 +73,9 @@ impl ProtocolView for Dynamo {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links,
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(Dynamo::PARAMS, words::param),
-            properties: words::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.client_ids().collect(),
             requests: words::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::dynamo::cluster(Dynamo::PARAMS)
         }
     }
 
@@ -105,24 +96,24 @@ impl ProtocolView for Dynamo {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -163,7 +154,7 @@ impl ProtocolView for Dynamo {
         Some(Holding::of_value(words::copies(copies, self.server_of(me)?), value))
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         words::note(note)
     }
 
@@ -175,18 +166,18 @@ impl ProtocolView for Dynamo {
         reactions::reaction(self, step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Forgotten) -> LocalizedText {
+    fn finding(&self, finding: &Forgotten, _: Naming) -> LocalizedText {
         let client = self.name(finding.0.client);
         let data = words::contents(finding.0.data).zh;
         let zh = format!("更新丢失：{client} 写入的 {data} 不见了，而后来的写入都没有读到过它");
         LocalizedText { en: finding.to_string(), zh }
     }
 
-    fn goal_text(&self, _: &dyn WorldView<Dynamo>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, _: &dyn WorldView<Dynamo>, goal: Goal, _: Naming) -> LocalizedText {
         clients::goal_text(goal)
     }
 
@@ -203,7 +194,7 @@ impl ClientView for Dynamo {
     fn replication_scheme(&self) -> Option<ReplicationScheme> {
         let order =
             StaticText::new("leaderless, any servers that respond", "无主，有响应的服务器即可");
-        Some(ReplicationScheme { name: words::PROTOCOL, order })
+        Some(ReplicationScheme { name: crate::facts::dynamo::PROTOCOL, order })
     }
 
     fn session<'a>(&self, state: &'a State) -> Option<&'a Session> {
@@ -216,18 +207,12 @@ impl ClientView for Dynamo {
 
 impl Dynamo {
     fn node(&self, id: NodeId) -> ClusterNode {
-        let (role, hue, place) = match self.server_of(id) {
-            None => (clients::CLIENT, Hue::Green, (0.05, along(id.0, self.clients))),
-            Some(ServerId(index)) if index < self.homes => {
-                let (x, y) = clients::server_place(index, self.homes);
-                // Further left, the homes leave room for the links to the spare servers.
-                (words::HOME, Hue::Blue, (x - 0.1, y))
-            }
-            Some(ServerId(index)) => {
-                (words::SPARE, Hue::Orange, (0.97, along(index - self.homes, self.spares.max(2))))
-            }
+        let (role, hue) = match self.server_of(id) {
+            None => return ClusterNode::client(id, self.name(id)),
+            Some(ServerId(index)) if index < self.homes => (words::HOME, Hue::Blue),
+            Some(_) => (words::SPARE, Hue::Orange),
         };
-        ClusterNode { id, name: self.name(id), role, hue, place }
+        ClusterNode::new(id, self.name(id), role, hue)
     }
 }
 

@@ -3,10 +3,10 @@
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
 use crate::dynamo::{Client, Copies, Data, ITEMS, Note, Request, ServerId, Siblings};
-pub use crate::facts::dynamo::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::dynamo::STATE_LABELS;
 use crate::register_clients::{key_name, view as clients};
 
 pub const HOME: StaticText = StaticText::new("home server", "归属服务器");
@@ -21,7 +21,8 @@ pub fn forms() -> Vec<RequestForm> {
     let item =
         RequestField { name: StaticText::new("Item", "商品"), entry: Entry::Choice(items) };
     let add = RequestForm {
-        sentence: StaticText::new("to {verb} the {0}", "{verb}{0}"),
+        requester: Requester::Client,
+        sentence: StaticText::new("{verb} the {0}", "{verb}{0}"),
         verb: StaticText::new("add", "加入"),
         text: "add{0}",
         fields: vec![item],
@@ -35,7 +36,8 @@ pub fn forms() -> Vec<RequestForm> {
         ..add.clone()
     };
     let look = RequestForm {
-        sentence: StaticText::new("to {verb}", "{verb}"),
+        requester: Requester::Client,
+        sentence: StaticText::new("{verb}", "{verb}"),
         verb: StaticText::new("view the cart", "查看购物车"),
         text: "look",
         fields: Vec::new(),

@@ -19,15 +19,15 @@ mod unavailable;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, dress};
@@ -42,8 +42,6 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, Sta
 use splitbrain_sim::request_text::RequestText;
 use splitbrain_sim::world_view::WorldView;
 
-use crate::hash_ring::arcs::ArcSet;
-use crate::hash_ring::key_set::KeySet;
 use crate::hash_ring::messages::names;
 use crate::hash_ring::observer::{
     BALANCE, DISTINCT, DURABILITY, FRESHNESS, LOST_WRITE, MONOTONE, STALE_READ,
@@ -53,7 +51,7 @@ use crate::hash_ring::{
     Finding, HashRing, Message, Note, OWNS_ROW, Observer, Record, Request, State, Timer, name,
     views_agree,
 };
-use crate::view::circle::{pairs, place};
+use crate::view::links::pairs;
 use crate::view::{state, unchecked};
 
 message_kinds! {
@@ -100,15 +98,6 @@ message_kinds! {
 }
 
 impl ProtocolView for HashRing {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::ring::FACTS)
-    }
-
-    /// The clock only tells a restart from the first start, and dates a change for the picture.
-    fn uses_clocks(&self) -> bool {
-        false
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
         let node = |id: NodeId| ClusterNode {
@@ -116,20 +105,19 @@ impl ProtocolView for HashRing {
             name: name(id),
             role: if id.0 < self.members { words::MEMBER } else { words::SPARE },
             hue: dress(id).hue,
-            place: place(id.0, self.nodes()),
+            is_client: false,
         };
         ClusterInfo {
             nodes: ids.clone().map(node).collect(),
             links: pairs(self.nodes()),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(HashRing::PARAMS, words::param),
-            properties: words::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: ids.collect(),
             requests: requests::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            // A node is probed in one period and suspected in the next.
+            detection_us: self.gossip_us * u64::from(self.suspicion + 2),
+            // The clock also dates a change, but only for the picture.
+            reads_clock_only_at_start: true,
+            ..crate::facts::ring::cluster(HashRing::PARAMS)
         }
     }
 
@@ -151,31 +139,29 @@ impl ProtocolView for HashRing {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
-    }
-
-    fn state_in_words(&self, part: StatePart<Self>, lang: Lang) -> Option<StateRows> {
-        let StatePart::Memory(me, state) = part else { return None };
-        let mut rows = match lang {
-            Lang::En => self.memory(me, state),
-            Lang::Zh => self.state_in_chinese(part)?,
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        let owned = match part {
+            StatePart::Memory(me, state) => Some(shown::owned_keys(self, me, state)),
+            _ => None,
         };
+        let mut rows = state::rows(self, part, lang, words::STATE_LABELS, timer_name);
         // Programs get only the keys that the node also holds. Readers get the number of its bar.
-        rows[OWNS_ROW].1 = shown::owned_keys(self, me, state).get(lang).to_string();
-        Some(rows)
+        if let Some(owned) = owned {
+            rows[OWNS_ROW].1 = owned.get(lang).to_string();
+        }
+        rows
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -220,14 +206,7 @@ impl ProtocolView for HashRing {
         unchecked::without_evidence(property, so_far, why)
     }
 
-    fn param_control(&self, key: &str) -> ParamControl {
-        match key {
-            "algo" | "hash" | "apart" => ParamControl::List,
-            _ => ParamControl::Usual,
-        }
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         let zh = match note {
             Note::Joins => String::from("加入哈希环"),
             Note::Leaves => String::from("离开哈希环"),
@@ -251,19 +230,16 @@ impl ProtocolView for HashRing {
         LocalizedText { en: note.to_string(), zh }
     }
 
-    fn plural(&self, note: &Note) -> Option<String> {
-        remarks::plural(note)
-    }
-
     fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
         refusals::refusal(self, step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
+        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         let zh = match finding {
             Finding::Ownerless { place } => format!("位置 {place:08x} 没有归属节点"),
             Finding::Moves { moved: 0, .. } => {
@@ -317,12 +293,7 @@ impl ProtocolView for HashRing {
         LocalizedText { en: finding.to_string(), zh }
     }
 
-    fn detection_us(&self) -> u64 {
-        // A node is probed in one period and suspected in the next.
-        self.gossip_us * u64::from(self.suspicion + 2)
-    }
-
-    fn goal_text(&self, world: &dyn WorldView<HashRing>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<HashRing>, goal: Goal, _: Naming) -> LocalizedText {
         if goal == Goal::Impossible
             && picture::viewer(self, world, None).is_some()
             && let Some(keys) = unavailable::keys(self, world)
@@ -456,15 +427,6 @@ impl RingView for HashRing {
             Message::Transfer { keys, written, .. } => *keys == 0 && written.is_empty(),
             _ => false,
         }
-    }
-
-    fn carried(&self, message: &Message) -> Vec<((u32, u32), u32)> {
-        let Message::Transfer { arcs, written, .. } = message else { return Vec::new() };
-        let keys = KeySet::with(self, written.iter().map(|(key, _)| *key));
-        let count = |arc| keys.count_in(self, &ArcSet::of(vec![arc]));
-
-        // Pictures have arcs without their first place.
-        arcs.arcs().iter().map(|&arc| ((arc.0.wrapping_sub(1), arc.1), count(arc))).collect()
     }
 }
 

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_presentation::ring_report::ToldRequest;
 use splitbrain_sim::protocol::NodeId;
 
@@ -10,7 +10,7 @@ use crate::hash_ring::table::slot_of;
 use crate::hash_ring::{Algorithm, HashRing, Request, State, name};
 
 /// Most requests are a verb and a field.
-const VERB_AND_FIELD: StaticText = StaticText::new("to {verb} {0}", "{verb} {0}");
+const VERB_AND_FIELD: StaticText = StaticText::new("{verb} {0}", "{verb} {0}");
 const JOIN: StaticText =
     StaticText::new("an operator adds {node} to the ring", "运维人员把 {node} 加入哈希环");
 const LEAVE: StaticText =
@@ -20,6 +20,7 @@ const KEY: StaticText = StaticText::new("Key", "键");
 pub fn forms() -> Vec<RequestForm> {
     let field = |name, entry| RequestField { name, entry };
     let form = |text, verb, sentence, fields, offers| RequestForm {
+        requester: Requester::Client,
         sentence,
         verb,
         text,
@@ -28,7 +29,7 @@ pub fn forms() -> Vec<RequestForm> {
         offers,
     };
     let text = StaticText::new;
-    vec![
+    let of_clients = [
         form(
             "p{0}",
             text("write", "写入"),
@@ -43,6 +44,8 @@ pub fn forms() -> Vec<RequestForm> {
             vec![field(KEY, Entry::Word)],
             vec!["gkey1"],
         ),
+    ];
+    let of_operators = [
         form("join", text("join the ring", "加入哈希环"), JOIN, vec![], vec!["join"]),
         form("leave", text("leave the ring", "离开哈希环"), LEAVE, vec![], vec!["leave"]),
         form(
@@ -65,7 +68,10 @@ pub fn forms() -> Vec<RequestForm> {
             ],
             vec!["m1x8000"],
         ),
-    ]
+    ];
+    let of_operators =
+        of_operators.map(|form| RequestForm { requester: Requester::Operator, ..form });
+    of_clients.into_iter().chain(of_operators).collect()
 }
 
 /// Words a request that the node ignores, or that has a position, which pictures give as a slot.

@@ -7,18 +7,18 @@ mod roles;
 mod shown;
 pub mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Completion, Edn, Operation, Outcome};
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, along, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
@@ -68,10 +68,6 @@ message_kinds! {
 }
 
 impl ProtocolView for DistributedLock {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::lock::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let lock_nodes = self.lock_node_ids().chain([self.storage_id()]);
         let others: Vec<NodeId> = lock_nodes.collect();
@@ -82,14 +78,9 @@ impl ProtocolView for DistributedLock {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links: links.collect(),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(DistributedLock::PARAMS, words::param),
-            properties: words::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.client_ids().collect(),
             requests: words::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::lock::cluster(DistributedLock::PARAMS)
         }
     }
 
@@ -108,24 +99,24 @@ impl ProtocolView for DistributedLock {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -181,7 +172,7 @@ impl ProtocolView for DistributedLock {
         }
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         if self.kind == super::Kind::Redlock {
             words::redlock_note(*note)
         } else {
@@ -193,15 +184,20 @@ impl ProtocolView for DistributedLock {
         refusals::refusal(self, step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         words::finding(finding, self.kind)
     }
 
-    fn goal_text(&self, world: &dyn WorldView<DistributedLock>, goal: Goal) -> LocalizedText {
+    fn goal_text(
+        &self,
+        world: &dyn WorldView<DistributedLock>,
+        goal: Goal,
+        _: Naming,
+    ) -> LocalizedText {
         let text = match goal {
             Goal::Idle => StaticText::new("no requests yet", "尚无请求"),
             Goal::Reached if is_held(self, world) => {
@@ -243,19 +239,14 @@ impl ClientView for DistributedLock {
 }
 
 impl DistributedLock {
-    /// Clients on the left, the lock service in the middle or at the top, the storage on the right.
     fn node(&self, id: NodeId) -> ClusterNode {
-        let (role, hue, place) = if self.is_client(id) {
-            (words::CLIENT, Hue::Green, (0.12, along(id.0, self.clients)))
-        } else if id == self.storage_id() {
-            (words::STORAGE, Hue::Orange, (0.88, 0.85))
-        } else if self.lock_nodes == 1 {
-            (words::LOCK_SERVICE, Hue::Blue, (0.88, 0.15))
-        } else {
-            let index = id.0 - self.clients;
-            (words::LOCK_NODE, Hue::Blue, (0.55, along(index, self.lock_nodes)))
+        let (role, hue) = match id {
+            _ if self.is_client(id) => return ClusterNode::client(id, self.name(id)),
+            _ if id == self.storage_id() => (words::STORAGE, Hue::Orange),
+            _ if self.lock_nodes == 1 => (words::LOCK_SERVICE, Hue::Blue),
+            _ => (words::LOCK_NODE, Hue::Blue),
         };
-        ClusterNode { id, name: self.name(id), role, hue, place }
+        ClusterNode::new(id, self.name(id), role, hue)
     }
 }
 

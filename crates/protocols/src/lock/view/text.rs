@@ -2,12 +2,11 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
-pub use crate::facts::lock::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::lock::{PROPERTIES, STATE_LABELS};
 use crate::lock::{Finding, Kind, Note, Owner};
 
-pub const CLIENT: StaticText = splitbrain_presentation::names::CLIENT;
 pub const LOCK_SERVICE: StaticText = StaticText::new("lock service", "锁服务");
 pub const LOCK_NODE: StaticText = StaticText::new("lock node", "锁节点");
 pub const STORAGE: StaticText = StaticText::new("storage", "存储");
@@ -19,7 +18,8 @@ pub fn forms() -> Vec<RequestForm> {
         entry: Entry::Word,
     };
     vec![RequestForm {
-        sentence: StaticText::new("to lock, write {0} and release", "加锁、写入 {0}、释放"),
+        requester: Requester::Client,
+        sentence: StaticText::new("lock, write {0} and release", "加锁、写入 {0}、释放"),
         verb: StaticText::new("lock and write", "加锁并写入"),
         text: "{0}",
         fields: vec![value],

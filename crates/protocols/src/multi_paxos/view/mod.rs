@@ -7,25 +7,25 @@ mod roles;
 mod shown;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::table::GAP;
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_sim::fingerprint;
-use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::multi_paxos::observer::INTEGRITY;
@@ -38,25 +38,23 @@ use crate::replicated_log::view::logs::{self, Row};
 use crate::view::measures::LeaderMeasures;
 use crate::view::{state, unchecked};
 
-const BALLOT: &StaticText = &StaticText::new("ballot", "编号");
-
 message_kinds! {
     /// The kinds of messages between servers.
     enum Kind {
-        Prepare = MessageKind::of_term("Prepare", BALLOT, Glyph::Square)
+        Prepare = MessageKind::of_term("Prepare", TermKind::Ballot, Glyph::Square)
             .saying("Phase 1a: asks for promises that cover all slots", "阶段 1a：请求覆盖所有槽位的承诺"),
-        Promise = MessageKind::of_term("Promise", BALLOT, Glyph::Triangle)
+        Promise = MessageKind::of_term("Promise", TermKind::Ballot, Glyph::Triangle)
             .saying(
                 "Phase 1b: promises to reject lower ballots, and reports accepted proposals",
                 "阶段 1b：承诺拒绝更低的编号，并报告已接受的提案",
             ),
-        Accept = MessageKind::of_term("Accept", BALLOT, Glyph::Square)
+        Accept = MessageKind::of_term("Accept", TermKind::Ballot, Glyph::Square)
             .saying("Phase 2a: proposes a value for one slot", "阶段 2a：为一个槽位提议值"),
-        Accepted = MessageKind::of_term("Accepted", BALLOT, Glyph::Diamond)
+        Accepted = MessageKind::of_term("Accepted", TermKind::Ballot, Glyph::Diamond)
             .saying("Phase 2b: the server accepted the value", "阶段 2b：服务器已接受这个值"),
-        Reject = MessageKind::of_term("Reject", BALLOT, Glyph::Diamond)
+        Reject = MessageKind::of_term("Reject", TermKind::Ballot, Glyph::Diamond)
             .saying("The server already promised a higher ballot", "服务器已承诺更高的编号"),
-        Alive = MessageKind::of_term("Alive", BALLOT, Glyph::Ring)
+        Alive = MessageKind::of_term("Alive", TermKind::Ballot, Glyph::Ring)
             .saying("The leader’s heartbeat, with how far the log is chosen", "领导者的心跳，附带日志已选定到的位置")
             .background(),
         Fetch = MessageKind::new("Fetch", Hue::Ink, Glyph::Ring)
@@ -67,12 +65,13 @@ message_kinds! {
 }
 
 impl ProtocolView for MultiPaxos {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::multipaxos::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
-        shared::cluster(self, shared::all_kinds(&Kind::ALL), &words::WORDS)
+        shared::cluster(
+            self,
+            shared::all_kinds(&Kind::ALL),
+            shared::SERVER,
+            crate::facts::multipaxos::cluster(MultiPaxos::PARAMS),
+        )
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
@@ -90,20 +89,20 @@ impl ProtocolView for MultiPaxos {
         shared::server_kind(kind as u8)
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::WORDS.state_labels, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, crate::facts::multipaxos::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -138,11 +137,6 @@ impl ProtocolView for MultiPaxos {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn holding_stamp(&self, state: &State) -> Option<u64> {
-        let server = state.server()?;
-        Some(fingerprint::of(&(server.promised, matches!(server.role, Role::Leader(_)))))
-    }
-
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
         let server = state?.server()?;
         let (leads, ballot) = (matches!(server.role, Role::Leader(_)), server.promised);
@@ -153,7 +147,7 @@ impl ProtocolView for MultiPaxos {
         Some(shared::holding(ballot.round, leads.then(text)))
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         words::note(*note)
     }
 
@@ -161,15 +155,15 @@ impl ProtocolView for MultiPaxos {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         words::finding(finding)
     }
 
-    fn goal_text(&self, _: &dyn WorldView<MultiPaxos>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, _: &dyn WorldView<MultiPaxos>, goal: Goal, _: Naming) -> LocalizedText {
         shared::goal_text(goal)
     }
 
@@ -235,6 +229,11 @@ impl LogView for MultiPaxos {
             | Message::Alive { ballot, .. } => LogMessage::OfTerm(ballot.round),
             Message::Fetch { .. } | Message::Learned { .. } => LogMessage::Other,
         }
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        Some(fingerprint::of(&(server.promised, matches!(server.role, Role::Leader(_)))))
     }
 }
 

@@ -1,10 +1,10 @@
 //! Multi-Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
 
 use crate::multi_paxos::{Message, MultiPaxos, Role, State};
 use crate::replicated_log::view as shared;
-use crate::view::roles::{CANDIDATE, CLIENT, FOLLOWER, LEADER, ROUND};
+use crate::view::roles::{CANDIDATE, CLIENT, FOLLOWER, LEADER};
 
 pub fn role(state: &State) -> NodeRole {
     let Some(server) = state.server() else { return CLIENT };
@@ -13,7 +13,7 @@ pub fn role(state: &State) -> NodeRole {
         Role::Candidate(_) => CANDIDATE,
         Role::Leader(_) => LEADER,
     };
-    role.in_term(ROUND, server.promised.round)
+    role.in_term(TermKind::Ballot, server.promised.round)
 }
 
 /// The quorums of phase 1 and phase 2.

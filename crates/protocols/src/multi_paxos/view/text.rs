@@ -2,19 +2,9 @@
 
 use splitbrain_base::lang::LocalizedText;
 
-use crate::facts::multipaxos::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::multi_paxos::{Finding, Note};
 use crate::register_clients::view as clients;
-use crate::replicated_log::view::{self as shared, Words};
-
-pub const WORDS: Words = Words {
-    protocol: PROTOCOL,
-    server: shared::SERVER,
-    properties: &PROPERTIES,
-    caveats: &CAVEATS,
-    param,
-    state_labels: STATE_LABELS,
-};
+use crate::replicated_log::view::{self as shared};
 
 pub(crate) fn note(note: Note) -> LocalizedText {
     let zh = match note {

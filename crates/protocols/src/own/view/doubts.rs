@@ -1,35 +1,45 @@
 //! Why a script's properties are unknown, why its goals are false, and what else it declares.
 
+use std::sync::Arc;
+
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
+use splitbrain_presentation::model_check::report::Warning;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
-use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RanPart, RecordedTransaction};
 use splitbrain_presentation::script::view::{
     Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
 use splitbrain_presentation::shown::ShownMark;
 use splitbrain_presentation::table::{Checks, Table};
+use splitbrain_script::coverage::Coverage;
 use splitbrain_script::declared::{
     is_lasting_goal, targeted_faults, tolerances, transactions_range,
 };
 use splitbrain_script::error::{TextRange, position};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
-use splitbrain_script::program::Role;
+use splitbrain_script::program::{PropertyKind, Role, Storage};
 use splitbrain_sim::fault::TimedFault;
-use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol};
+use splitbrain_sim::params::Params;
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
 use super::history::recorded;
 use super::warnings::quoted;
 use super::{fault_remarks, named_forms, shown, variables};
-use crate::own::history::Checker;
+use crate::own::formulas::View;
 use crate::own::history::observer::take_records;
+use crate::own::history::{Checker, levels};
 use crate::own::judgement::EVIDENCE_STEPS_MAX;
 use crate::own::meter::{Trouble, TroubleKind};
 use crate::own::program::ANSWERED;
-use crate::own::view::missed_goals;
-use crate::own::{Memory, Message, Note, OwnProtocol, Timer, goals};
+use crate::own::view::{label, missed_goals, variables_read, warnings};
+use crate::own::{Memory, Message, Note, OwnProtocol, TEXT, goals};
+
+/// Added to a script that does not say what it assumes, so that a counterexample's link has it too.
+const REORDERED_WRITES: &str =
+    "writes reordered  // added by the model checker: a forced write need not flush lazy ones";
 
 impl ScriptView for OwnProtocol {
     fn doubts(&self) -> Vec<Doubt> {
@@ -158,14 +168,6 @@ impl ScriptView for OwnProtocol {
         Some(if has_records { recorded(&Checker::new(&seen.history)) } else { Vec::new() })
     }
 
-    fn is_background(&self, node: NodeId, timer: &Timer) -> bool {
-        self.is_background_timer(node, timer)
-    }
-
-    fn keeps_messages_local(&self) -> bool {
-        self.has_local_messages
-    }
-
     fn restrictions(&self) -> Restrictions<'_> {
         let (script, queuing) = (&self.program.script, self.meter.queuing());
         let clients = (0..self.nodes()).filter(|id| script.role(*id).is_client());
@@ -208,6 +210,79 @@ impl ScriptView for OwnProtocol {
 
     fn ending(&self, world: &dyn WorldView<OwnProtocol>, goal: Goal) -> Option<LocalizedText> {
         shown::ending(self, world, goal)
+    }
+
+    fn variables_read(
+        &self,
+        property: Property,
+        seen: &Memory,
+        world: &dyn WorldView<OwnProtocol>,
+    ) -> Vec<(NodeId, &'static str)> {
+        let view = View::new(&self.program, world, seen);
+        variables_read::read_by(&self.program, &self.program.declarations_of(property), view)
+    }
+
+    fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
+        let ran = self.trace(react).into_iter();
+        let parts = ran.map(|part| RanPart {
+            range: (part.range.start, part.range.end),
+            value: part.value.map(label),
+        });
+        parts.collect()
+    }
+
+    fn examples(&self) -> Option<(OwnProtocol, Vec<Property>)> {
+        let program = Arc::new(self.program.examples()?);
+        let properties = program.properties.iter().map(|(property, _)| *property).collect();
+        Some((OwnProtocol { program, ..self.clone() }, properties))
+    }
+
+    fn uses_clocks(&self) -> bool {
+        self.program.script.uses_clocks()
+    }
+
+    fn weaken_disk(&self, params: &mut Params) {
+        let script = &self.program.script;
+        let mixes = |role: &Role| {
+            let has = |storage| role.variables.iter().any(|variable| variable.storage == storage);
+            has(Storage::Disk) && has(Storage::LazyDisk)
+        };
+        if script.assumptions.reordered_writes.is_none() && script.roles.iter().any(mixes) {
+            let text = format!("{}\n{REORDERED_WRITES}\n", script.text.trim_end());
+            // Any text is a valid value.
+            let _ = params.set(Self::PARAMS, TEXT, &text);
+        }
+    }
+
+    fn watch_coverage(&self) {
+        self.meter.watch(Coverage::new(&self.program.script));
+    }
+
+    fn warnings(&self) -> Vec<Warning> {
+        let script = &self.program.script;
+        let uncovered = self.meter.coverage().map(|coverage| coverage.uncovered(script));
+        warnings::warnings(script, uncovered.unwrap_or_default())
+    }
+
+    fn is_exercise(&self) -> bool {
+        self.program.script.exercise.is_some()
+    }
+
+    fn line_of(&self, property: &str) -> Option<u32> {
+        let script = &self.program.script;
+        let mut all = script.properties.iter().chain(&script.examples);
+        // All goals together have one name, and the line of the first.
+        let is_goal = property == self.program.goal.0.name;
+        let first_goal =
+            || script.properties.iter().find(|one| one.kind == PropertyKind::Eventually);
+        let found = all
+            .find(|one| one.name == property)
+            .or_else(|| if is_goal { first_goal() } else { None });
+        let level = self.program.levels.iter().find(|level| level.property.name == property);
+        let range = found.map(|one| one.range).or_else(|| levels::range(script, level?.property));
+        let awaited = if is_goal { self.program.awaited } else { None };
+        let range = range.or(awaited)?;
+        Some(position(&script.text, range.start).line)
     }
 }
 

@@ -1,9 +1,4 @@
-//! Scripts on the page. Places, colours and shapes come from what a script declares.
-
-#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
-
-use std::f32::consts::TAU;
-use std::sync::Arc;
+//! Scripts on the page. Colours and shapes come from what a script declares.
 
 mod colours;
 mod doubts;
@@ -26,35 +21,30 @@ use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_presentation::checks::{READS_BYZANTINE_STATE, SoFar, unless};
 use splitbrain_presentation::lanes::Holding;
-use splitbrain_presentation::model_check::report::Warning;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, PropertyText, RanPart, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, PropertyText,
 };
-use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ProtocolView, along};
+use splitbrain_presentation::protocol_view::{NODES_ONLY_STOP, ProtocolView};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::request_form::RequestForm;
+use splitbrain_presentation::request_form::{RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
 use splitbrain_presentation::script::view::{
-    HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED, ScriptView,
+    HISTORY_UNDECIDED, NEITHER_TRUE_NOR_FALSE, NODE_HALTED, SCRIPT_RUNS_ID, ScriptView,
 };
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
-use splitbrain_script::coverage::Coverage;
 use splitbrain_script::display::listed;
-use splitbrain_script::error::position;
 use splitbrain_script::interpreter;
-use splitbrain_script::program::{PropertyKind, REQUEST_WORD, Role, Storage};
+use splitbrain_script::program::{REQUEST_WORD, Role};
 use splitbrain_script::requests::handlers;
 use splitbrain_script::value::Value;
-use splitbrain_sim::params::Params;
-use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol};
+use splitbrain_sim::protocol::{Goal, NodeId, Property, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
-use crate::own::formulas::View;
-use crate::own::history::levels;
 use crate::own::history::observer::HAS_READ;
 use crate::own::values::{MESSAGE_BYTES_MAX, said};
-use crate::own::{Finding, Memory, Message, Note, OwnProtocol, SCRIPT_RUNS, State, TEXT, goals};
+use crate::own::{Finding, Memory, Message, Note, OwnProtocol, SCRIPT_RUNS, State, goals};
 use crate::register_clients::{PROGRESS, view as clients};
 use crate::view::unchecked;
 
@@ -67,16 +57,10 @@ const CLASSES: [(&str, MessageClass, Glyph); 4] = [
     ("vote", MessageClass::Vote, Glyph::Diamond),
     ("heartbeat", MessageClass::Heartbeat, Glyph::Disc),
 ];
-/// With more kinds of nodes than this, all stand in one circle.
-const COLUMNS_MAX: usize = 4;
 /// The most that is shown of a value in the picture, and beside a line of the script, in bytes.
 const LABEL_BYTES_MAX: usize = 100;
 /// A message in flight shows its values if they are this short, and otherwise its name.
 const PAYLOAD_BYTES_MAX: usize = 12;
-
-/// Added to a script that does not say what it assumes, so that a counterexample's link has it too.
-const REORDERED_WRITES: &str =
-    "writes reordered  // added by the model checker: a forced write need not flush lazy ones";
 
 /// The role of a node that leads the others of its type.
 const LEADER: StaticText = StaticText::new("Leader", "领导者");
@@ -100,12 +84,9 @@ impl ProtocolView for OwnProtocol {
         };
         let pairs = ids().flat_map(|a| ids().filter(move |b| a < *b).map(move |b| (a, b)));
         let own = program.properties.iter().chain([&program.goal]);
-        let own = own.map(|(property, text)| PropertyText {
-            property: *property,
-            text: program.fixed(text),
-        });
+        let own = own.map(|(property, text)| own_property(*property, program.fixed(text)));
         let mut properties: Vec<PropertyText> = own.collect();
-        let runs = PropertyText { property: SCRIPT_RUNS, text: RUNS_TEXT };
+        let runs = PropertyText { id: SCRIPT_RUNS_ID, ..PropertyText::new(SCRIPT_RUNS, RUNS_TEXT) };
         // The liveness goal is the last.
         properties.insert(program.properties.len(), runs);
         let is_judged = script.roles.iter().any(Role::is_client);
@@ -122,10 +103,9 @@ impl ProtocolView for OwnProtocol {
         });
         let title = program.title;
         ClusterInfo {
-            nodes: ids().map(|id| self.placed(id)).collect(),
+            nodes: ids().map(|id| self.cluster_node(id)).collect(),
             links: pairs.filter(|(a, b)| talk(*a, *b)).collect(),
             message_kinds: kinds.collect(),
-            params: Vec::new(),
             properties,
             protocol: if title.is_empty() { UNTITLED } else { program.fixed(title) },
             caveats: if is_judged {
@@ -135,8 +115,7 @@ impl ProtocolView for OwnProtocol {
             },
             askable: ids().filter(|id| script.takes_requests(id.0)).collect(),
             requests: self.forms(),
-            state_labels: &[],
-            unit: Unit::Ms,
+            ..ClusterInfo::default()
         }
     }
 
@@ -144,16 +123,16 @@ impl ProtocolView for OwnProtocol {
         message.kind as u8
     }
 
-    fn slots(&self, me: NodeId, _: &[&Self::Request]) -> Option<Slots> {
-        Some(items::slots(self, me))
+    fn slots(&self, me: NodeId, _: &[&Self::Request]) -> Slots {
+        items::slots(self, me)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Vec<Value>) -> Option<Shown> {
-        Some(items::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Vec<Value>) -> Shown {
+        items::node(self, me, state, disk)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(items::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        items::message(self, message)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -181,7 +160,7 @@ impl ProtocolView for OwnProtocol {
             RoleStyle::Leader if role.count > 1 => LEADER,
             _ => self.program.fixed(self.program.role(me.0).name),
         };
-        Some(NodeRole { style, name, term: None })
+        Some(NodeRole::named(style, name))
     }
 
     fn quorums(&self, _: &dyn WorldView<OwnProtocol>) -> Vec<Quorum> {
@@ -216,17 +195,7 @@ impl ProtocolView for OwnProtocol {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn variables_read(
-        &self,
-        property: Property,
-        seen: &Self::Observer,
-        world: &dyn WorldView<OwnProtocol>,
-    ) -> Vec<(NodeId, &'static str)> {
-        let view = View::new(&self.program, world, seen);
-        variables_read::read_by(&self.program, &self.program.declarations_of(property), view)
-    }
-
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         let zh = match note {
             Note::Said(value) => {
                 let text = listed(std::slice::from_ref(said(value)), MESSAGE_BYTES_MAX);
@@ -242,18 +211,23 @@ impl ProtocolView for OwnProtocol {
         LocalizedText { en: note.to_string(), zh }
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         if let Finding::Answer { client, broken } = finding {
             return clients::finding_of(client.name(), *broken);
         }
         LocalizedText { en: finding.to_string(), zh: finding.zh() }
     }
 
-    fn goal_text(&self, world: &dyn WorldView<OwnProtocol>, goal: Goal) -> LocalizedText {
+    fn goal_text(
+        &self,
+        world: &dyn WorldView<OwnProtocol>,
+        goal: Goal,
+        _: Naming,
+    ) -> LocalizedText {
         match goal {
             Goal::Idle if goals::is_idle(&self.program, &Memory::default(), world) => {
                 localized!("no goal yet", "尚无目标")
@@ -267,69 +241,6 @@ impl ProtocolView for OwnProtocol {
                 why.unwrap_or_else(|| localized!("the goal does not last", "目标无法保持"))
             }
         }
-    }
-
-    fn ran(&self, react: &mut dyn FnMut()) -> Vec<RanPart> {
-        let ran = self.trace(react).into_iter();
-        let parts = ran.map(|part| RanPart {
-            range: (part.range.start, part.range.end),
-            value: part.value.map(label),
-        });
-        parts.collect()
-    }
-
-    fn examples(&self) -> Option<(OwnProtocol, Vec<Property>)> {
-        let program = Arc::new(self.program.examples()?);
-        let properties = program.properties.iter().map(|(property, _)| *property).collect();
-        Some((OwnProtocol { program, ..self.clone() }, properties))
-    }
-
-    fn uses_clocks(&self) -> bool {
-        self.program.script.uses_clocks()
-    }
-
-    fn weaken_disk(&self, params: &mut Params) {
-        let script = &self.program.script;
-        let mixes = |role: &Role| {
-            let has = |storage| role.variables.iter().any(|variable| variable.storage == storage);
-            has(Storage::Disk) && has(Storage::LazyDisk)
-        };
-        if script.assumptions.reordered_writes.is_none() && script.roles.iter().any(mixes) {
-            let text = format!("{}\n{REORDERED_WRITES}\n", script.text.trim_end());
-            // Any text is a valid value.
-            let _ = params.set(Self::PARAMS, TEXT, &text);
-        }
-    }
-
-    fn watch_coverage(&self) {
-        self.meter.watch(Coverage::new(&self.program.script));
-    }
-
-    fn script_warnings(&self) -> Vec<Warning> {
-        let script = &self.program.script;
-        let uncovered = self.meter.coverage().map(|coverage| coverage.uncovered(script));
-        warnings::warnings(script, uncovered.unwrap_or_default())
-    }
-
-    fn is_exercise(&self) -> bool {
-        self.program.script.exercise.is_some()
-    }
-
-    fn line_of(&self, property: &str) -> Option<u32> {
-        let script = &self.program.script;
-        let mut all = script.properties.iter().chain(&script.examples);
-        // All goals together have one name, and the line of the first.
-        let is_goal = property == self.program.goal.0.name;
-        let first_goal =
-            || script.properties.iter().find(|one| one.kind == PropertyKind::Eventually);
-        let found = all
-            .find(|one| one.name == property)
-            .or_else(|| if is_goal { first_goal() } else { None });
-        let level = self.program.levels.iter().find(|level| level.property.name == property);
-        let range = found.map(|one| one.range).or_else(|| levels::range(script, level?.property));
-        let awaited = if is_goal { self.program.awaited } else { None };
-        let range = range.or(awaited)?;
-        Some(position(&script.text, range.start).line)
     }
 
     fn measure_view(&self) -> &dyn MeasureView<Self> {
@@ -349,10 +260,6 @@ impl ProtocolView for OwnProtocol {
     }
 }
 
-fn label(value: Value) -> String {
-    listed(&[value], LABEL_BYTES_MAX)
-}
-
 impl OwnProtocol {
     /// The class and glyph that the script declares for the message of this name.
     fn declared_class(&self, name: &str) -> Option<(MessageClass, Glyph)> {
@@ -361,26 +268,16 @@ impl OwnProtocol {
         Some((*class, *glyph))
     }
 
-    /// Each kind of node has a column, in the order of the script; one kind alone has a circle.
-    fn placed(&self, id: NodeId) -> ClusterNode {
-        let script = &self.program.script;
-        let (column, columns) = (usize::from(script.role_of[id.index()]), script.roles.len());
-        let role = &script.roles[column];
-        let place = if columns == 1 || columns > COLUMNS_MAX {
-            let turn = TAU * (f32::from(id.0) / script.nodes.len() as f32 - 0.25);
-            match script.nodes.len() {
-                1 => (0.5, 0.5),
-                _ => (0.5 + 0.38 * libm::cosf(turn), 0.5 + 0.38 * libm::sinf(turn)),
-            }
-        } else {
-            (along(column as u16, columns as u16), along(id.0 - role.first, role.count))
-        };
+    fn cluster_node(&self, id: NodeId) -> ClusterNode {
+        let index = usize::from(self.program.script.role_of[id.index()]);
+        let role = self.program.roles[index].name;
         ClusterNode {
             id,
             name: self.name(id),
-            role: self.program.fixed(self.program.roles[column].name),
-            hue: HUES[column % HUES.len()],
-            place,
+            role: self.program.fixed(role),
+            hue: HUES[index % HUES.len()],
+            // Only its type's identifier tells a client that neither reads nor writes.
+            is_client: role.eq_ignore_ascii_case("client"),
         }
     }
 
@@ -390,7 +287,8 @@ impl OwnProtocol {
         let mut forms = Vec::new();
         if roles.iter().any(Role::can_write) {
             forms.push(RequestForm {
-                sentence: StaticText::new("to {verb} {0}", "{verb} {0}"),
+                requester: Requester::Client,
+                sentence: StaticText::new("{verb} {0}", "{verb} {0}"),
                 verb: clients::WRITE,
                 text: "write{0}",
                 fields: vec![clients::WRITTEN],
@@ -400,7 +298,8 @@ impl OwnProtocol {
         }
         if roles.iter().any(Role::can_read) {
             forms.push(RequestForm {
-                sentence: StaticText::new("to {verb}", "{verb}"),
+                requester: Requester::Client,
+                sentence: StaticText::new("{verb}", "{verb}"),
                 verb: clients::READ,
                 text: "read",
                 fields: Vec::new(),
@@ -427,11 +326,28 @@ impl OwnProtocol {
             return RequestForm { offers: self.program.words.clone(), ..RequestForm::plain() };
         }
         RequestForm {
-            sentence: StaticText::new("to start", "开始"),
+            sentence: StaticText::new("start", "开始"),
             text: REQUEST_WORD,
             fields: Vec::new(),
             offers: vec![REQUEST_WORD],
             ..RequestForm::plain()
         }
+    }
+}
+
+fn label(value: Value) -> String {
+    listed(&[value], LABEL_BYTES_MAX)
+}
+
+/// A consistency level that the script promises has the id that built-in protocols give it.
+fn own_property(property: Property, text: StaticText) -> PropertyText {
+    let own = PropertyText::new(property, text);
+    let is_declared = text.en == property.name;
+    let level = clients::PROPERTIES
+        .into_iter()
+        .find(|it| it.property == property && it.property != PROGRESS);
+    match level {
+        Some(level) if !is_declared => PropertyText { id: level.id, ..own },
+        _ => own,
     }
 }

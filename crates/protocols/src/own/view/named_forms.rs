@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use splitbrain_base::lang::{Piece, StaticText, pieces};
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_script::interpreter::REACTION_STEPS_MAX;
 use splitbrain_script::program::Role;
@@ -52,7 +52,8 @@ fn form(program: &NamedProgram, role: &Role, handler: &RequestHandler) -> Option
     let mut offers: Vec<String> = (0..OFFERS).map(|nth| offer(handler, nth)).collect();
     offers.retain(|word| find(role, word).is_some_and(|(found, _)| found.range == handler.range));
     Some(RequestForm {
-        sentence: text(&format!("to {{verb}}{rest_en}"), &format!("{{verb}}{rest_zh}"))?,
+        requester: Requester::Client,
+        sentence: text(&format!("{{verb}}{rest_en}"), &format!("{{verb}}{rest_zh}"))?,
         verb: text(&verb_en, &verb_zh)?,
         text: lasting(&format!("{}{}", handler.name, fields.concat()))?,
         fields: parameters.iter().map(field).collect::<Option<_>>()?,

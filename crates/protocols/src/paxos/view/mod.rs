@@ -1,7 +1,5 @@
 //! Paxos on the page: where its nodes stand, how they look, and every word in both languages.
 
-#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
-
 pub(crate) mod events;
 mod reactions;
 mod refusals;
@@ -11,17 +9,17 @@ mod roles;
 mod shown;
 pub mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::{localized, text};
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::history::{Edn, Operation};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, along, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
@@ -64,10 +62,6 @@ message_kinds! {
 }
 
 impl ProtocolView for Paxos {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::paxos::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
         // The kinds from `Alive` on exist only with a distinguished proposer.
@@ -76,14 +70,9 @@ impl ProtocolView for Paxos {
             nodes: ids.map(|id| self.cast_node(id)).collect(),
             links: self.talking_pairs(),
             message_kinds: Kind::ALL[..kinds].to_vec(),
-            params: param_texts(Paxos::PARAMS, words::param),
-            properties: words::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.proposer_ids().collect(),
             requests: requests::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::paxos::cluster(Paxos::PARAMS)
         }
     }
 
@@ -101,24 +90,24 @@ impl ProtocolView for Paxos {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -150,7 +139,7 @@ impl ProtocolView for Paxos {
         unchecked::without_evidence(property, so_far, why)
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         match note {
             Note::Accepts(Proposal { value, .. }) => {
                 localized!("accepts “{value}”", "接受 “{value}”")
@@ -188,10 +177,6 @@ impl ProtocolView for Paxos {
         }
     }
 
-    fn plural(&self, note: &Note) -> Option<String> {
-        remarks::plural(note)
-    }
-
     fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
         reactions::reaction(step)
     }
@@ -204,11 +189,12 @@ impl ProtocolView for Paxos {
         refusals::refusal(self, step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
+        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         let zh = match finding {
             Finding::Chosen(Proposal { ballot, value }) => {
                 return localized!(
@@ -243,7 +229,7 @@ impl ProtocolView for Paxos {
         LocalizedText { en: finding.to_string(), zh }
     }
 
-    fn goal_text(&self, world: &dyn WorldView<Paxos>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<Paxos>, goal: Goal, _: Naming) -> LocalizedText {
         match goal {
             Goal::Idle => LocalizedText::new("no requests yet", "尚无请求"),
             Goal::Reached => LocalizedText::new("a value is chosen", "已选定一个值"),
@@ -287,30 +273,7 @@ impl Paxos {
             Role::Acceptor => (words::ACCEPTOR, Hue::Blue),
             Role::Learner => (words::LEARNER, Hue::Orange),
         };
-        ClusterNode { id, name: self.name(id), role, hue, place: self.place(id) }
-    }
-
-    /// Proposers on the left, acceptors on an arc to the right (in columns when there are many),
-    /// learners at the far right.
-    fn place(&self, id: NodeId) -> (f32, f32) {
-        let right = if self.learners > 0 { 0.78 } else { 0.94 };
-        match self.role(id) {
-            Role::Proposer => (0.06, along(id.0, self.proposers)),
-            Role::Learner => (0.97, along(id.0 - self.proposers - self.acceptors, self.learners)),
-            Role::Acceptor => {
-                let index = id.0 - self.proposers;
-                let columns = self.acceptors.div_ceil(9).max(1);
-                let rows = self.acceptors.div_ceil(columns);
-                let (column, row) = (index / rows, index % rows);
-                let in_column = rows.min(self.acceptors - column * rows);
-                let y = along(row, in_column);
-                let bulge = 1.0 - (2.0 * y - 1.0) * (2.0 * y - 1.0);
-                let left = if columns > 1 { 0.3 } else { right - 0.16 };
-                let step = if columns > 1 { (right - left) / (columns - 1) as f32 } else { 0.0 };
-                let arc = if columns > 1 { 0.0 } else { 0.16 * bulge };
-                (left + step * column as f32 + arc, y)
-            }
-        }
+        ClusterNode::new(id, self.name(id), role, hue)
     }
 
     /// The pairs that ever talk.
@@ -333,44 +296,5 @@ fn timer_name(timer: &Timer) -> String {
         Timer::Retry => String::from("重试"),
         Timer::Heartbeat => String::from("心跳"),
         Timer::Suspect => String::from("故障检测"),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use splitbrain_sim::params::Params;
-    use splitbrain_sim::protocol::Configured;
-
-    use super::*;
-
-    fn paxos(sizes: [(&str, u16); 3]) -> Paxos {
-        let mut params = Params::default();
-        for (key, count) in sizes {
-            params.set(Paxos::PARAMS, key, &count.to_string()).expect("a size in its range");
-        }
-        Paxos::from_params(&params).expect("sizes that go together")
-    }
-
-    /// In a picture of 16 : 9, in heights.
-    fn apart(a: (f32, f32), b: (f32, f32)) -> f32 {
-        ((a.0 - b.0) * 16.0 / 9.0).hypot(a.1 - b.1)
-    }
-
-    #[test]
-    fn nodes_keep_apart_in_clusters_of_every_size() {
-        for (p, l) in [(1, 0), (2, 1), (5, 0), (5, 5)] {
-            for n in 1..=99 {
-                let cluster = paxos([("p", p), ("n", n), ("l", l)]).cluster();
-                for (index, node) in cluster.nodes.iter().enumerate() {
-                    let inside = |x: f32| (0.0..=1.0).contains(&x);
-                    assert!(inside(node.place.0) && inside(node.place.1), "{}", node.name);
-                    for other in &cluster.nodes[..index] {
-                        let gap = apart(node.place, other.place);
-                        let pair = format!("{} and {}", node.name, other.name);
-                        assert!(gap > 0.08, "p={p} n={n} l={l}: {pair} are {gap} apart");
-                    }
-                }
-            }
-        }
     }
 }

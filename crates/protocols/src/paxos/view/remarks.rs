@@ -1,6 +1,7 @@
 //! What the narration tells of Paxos.
 
 use splitbrain_presentation::localized;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Answer, Outcome, Proposal, Step, Timeout};
@@ -8,30 +9,32 @@ use splitbrain_presentation::remark::{Remark, Remarked};
 
 use crate::paxos::{Adopt, Finding, Note, Paxos};
 
-pub fn remark(paxos: &Paxos, on: Remarked<Paxos>) -> Option<Remark> {
+pub fn remark(paxos: &Paxos, on: Remarked<Paxos>, naming: Naming) -> Option<Remark> {
     Some(match on {
-        Remarked::Note(note @ Note::Promises(_)) => Step.says(paxos.note(note)).because(
+        Remarked::Note(note @ Note::Promises(_)) => Step.says(paxos.note(note, naming)).because(
             "A promise reports what the acceptor has accepted, and rules out lower ballots",
             "承诺会报告接受者已接受的值，并排除更低的编号",
         ),
         // A proposer that ignores the reported values proposes its own in any case.
         Remarked::Note(note @ Note::Proposes(_)) if paxos.adopt == Adopt::Ignore => {
-            Proposal.says(paxos.note(note))
+            Proposal.says(paxos.note(note, naming))
         }
         Remarked::Note(note @ Note::Proposes(_)) => Proposal
-            .says(paxos.note(note))
+            .says(paxos.note(note, naming))
             .because("The promises reported no value", "这些承诺都没有报告已接受的值"),
-        Remarked::Note(note @ Note::Adopts(_)) => Proposal.says(paxos.note(note)).because(
+        Remarked::Note(note @ Note::Adopts(_)) => Proposal.says(paxos.note(note, naming)).because(
             "A promise reported it, so it may already be chosen",
             "有承诺报告了这个值，它可能已被选定",
         ),
-        Remarked::Note(note @ Note::Accepts(_)) => Step.says(paxos.note(note)).because(
+        Remarked::Note(note @ Note::Accepts(_)) => Step.says(paxos.note(note, naming)).because(
             "A value is chosen only once a quorum accepts it in one ballot",
             "达到法定人数的接受者以同一编号接受后，值才算选定",
         ),
-        Remarked::Note(note @ Note::ProposesMore(_)) => Proposal.says(paxos.note(note)),
-        Remarked::Note(note @ Note::TimesOut(_)) => Timeout.says(paxos.note(note)),
-        Remarked::Note(note @ (Note::GivesUp { .. } | Note::Leads)) => Step.says(paxos.note(note)),
+        Remarked::Note(note @ Note::ProposesMore(_)) => Proposal.says(paxos.note(note, naming)),
+        Remarked::Note(note @ Note::TimesOut(_)) => Timeout.says(paxos.note(note, naming)),
+        Remarked::Note(note @ (Note::GivesUp { .. } | Note::Leads)) => {
+            Step.says(paxos.note(note, naming))
+        }
         Remarked::Finding(Finding::Chosen(chosen)) => {
             let (value, ballot) = (chosen.value, chosen.ballot);
             Remark {

@@ -1,7 +1,7 @@
 //! What clients ask for: values.
 
 use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
 pub fn forms() -> Vec<RequestForm> {
     let value = RequestField {
@@ -9,7 +9,8 @@ pub fn forms() -> Vec<RequestForm> {
         entry: Entry::Word,
     };
     vec![RequestForm {
-        sentence: StaticText::new("to propose {0}", "提议 {0}"),
+        requester: Requester::Client,
+        sentence: StaticText::new("propose {0}", "提议 {0}"),
         verb: StaticText::default(),
         text: "{0}",
         fields: vec![value],

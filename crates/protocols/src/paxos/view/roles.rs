@@ -1,9 +1,9 @@
 //! Paxos: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
 
 use crate::paxos::{Message, Paxos, Phase, State};
-use crate::view::roles::{ACCEPTOR, LEARNER, ROUND};
+use crate::view::roles::{ACCEPTOR, LEARNER};
 
 const PROPOSER: NodeRole = NodeRole::new(RoleStyle::Member, "Proposer", "提议者");
 
@@ -11,17 +11,16 @@ pub fn role(state: &State) -> NodeRole {
     match state {
         State::Proposer(proposer) => match &proposer.phase {
             Phase::Idle | Phase::BackingOff => PROPOSER,
-            Phase::Preparing { ballot, .. } => {
-                NodeRole { style: RoleStyle::Candidate, ..PROPOSER }.in_term(ROUND, ballot.round)
-            }
+            Phase::Preparing { ballot, .. } => NodeRole { style: RoleStyle::Candidate, ..PROPOSER }
+                .in_term(TermKind::Ballot, ballot.round),
             Phase::Accepting { proposal } => {
                 let leading = NodeRole { style: RoleStyle::Leader, ..PROPOSER };
-                leading.in_term(ROUND, proposal.ballot.round)
+                leading.in_term(TermKind::Ballot, proposal.ballot.round)
             }
         },
-        State::Acceptor(acceptor) => {
-            acceptor.promised.map_or(ACCEPTOR, |ballot| ACCEPTOR.in_term(ROUND, ballot.round))
-        }
+        State::Acceptor(acceptor) => acceptor
+            .promised
+            .map_or(ACCEPTOR, |ballot| ACCEPTOR.in_term(TermKind::Ballot, ballot.round)),
         State::Learner(_) => LEARNER,
     }
 }

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::StaticText;
 
-pub use crate::facts::paxos::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::paxos::{PROPERTIES, STATE_LABELS};
 
 pub const PROPOSER: StaticText = StaticText::new("proposer", "提议者");
 pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");

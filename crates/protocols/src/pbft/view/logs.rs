@@ -8,6 +8,7 @@ use splitbrain_presentation::logs::table::GAP;
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::views::LogView;
+use splitbrain_sim::fingerprint;
 use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world_view::WorldView;
 
@@ -66,6 +67,11 @@ impl LogView for Pbft {
             Message::NewView(signed) => LogMessage::OfTerm(signed.body.view),
             Message::Status { view, .. } => LogMessage::OfTerm(*view),
         }
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let replica = state.replica()?;
+        Some(fingerprint::of(&(replica.view(), replica.is_primary(self))))
     }
 }
 

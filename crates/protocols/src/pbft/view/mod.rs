@@ -7,24 +7,23 @@ mod remarks;
 mod shown;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::measures::Measure;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
-use splitbrain_presentation::{localized, message_kinds, names};
-use splitbrain_sim::fingerprint;
-use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
+use splitbrain_presentation::{localized, message_kinds};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::pbft::observer::has_too_many_byzantine;
@@ -33,7 +32,6 @@ use crate::replicated_log::view as shared;
 use crate::view::roles::{BACKUP, CLIENT, PRIMARY};
 use crate::view::{state, unchecked};
 
-const VIEW: &StaticText = &names::VIEW;
 const VIEW_CHANGE: NodeRole = NodeRole::new(RoleStyle::Candidate, "View change", "视图变更");
 
 message_kinds! {
@@ -48,28 +46,31 @@ message_kinds! {
             .saying("The sender has seen a quorum accept the request", "发送者已看到 Quorum 接受该请求"),
         Reply = MessageKind::new("Reply", Hue::Ink, Glyph::Ring)
             .saying("One replica’s result", "某个副本的执行结果"),
-        ViewChange = MessageKind::of_term("ViewChange", VIEW, Glyph::Ring)
+        ViewChange = MessageKind::of_term("ViewChange", TermKind::View, Glyph::Ring)
             .saying(
                 "A replica asks for a new primary, and proves what it has prepared",
                 "副本请求更换主节点，并出示自己的准备证书",
             ),
-        NewView = MessageKind::of_term("NewView", VIEW, Glyph::Square)
+        NewView = MessageKind::of_term("NewView", TermKind::View, Glyph::Square)
             .saying(
                 "The new primary’s proposals, with the evidence for them",
                 "新主节点的提议及其依据",
             ),
-        Status = MessageKind::of_term("Status", VIEW, Glyph::Ring)
+        Status = MessageKind::of_term("Status", TermKind::View, Glyph::Ring)
             .saying("A replica asks for the votes that it has missed", "副本请求重传自己错过的投票"),
     }
 }
 
 impl ProtocolView for Pbft {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::pbft::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
-        shared::cluster_with(self, self.clients, Kind::ALL.to_vec(), &text::WORDS)
+        let cluster = shared::cluster_with(
+            self,
+            self.clients,
+            Kind::ALL.to_vec(),
+            StaticText::new("replica", "副本"),
+            crate::facts::pbft::cluster(Pbft::PARAMS),
+        );
+        ClusterInfo { has_byzantine_quorums: true, ..cluster }
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
@@ -86,20 +87,20 @@ impl ProtocolView for Pbft {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, text::WORDS.state_labels, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, crate::facts::pbft::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -118,7 +119,7 @@ impl ProtocolView for Pbft {
             true => BACKUP,
             false => VIEW_CHANGE,
         };
-        Some(role.in_term(VIEW, replica.view()))
+        Some(role.in_term(TermKind::View, replica.view()))
     }
 
     fn quorums(&self, _: &dyn WorldView<Pbft>) -> Vec<Quorum> {
@@ -140,11 +141,6 @@ impl ProtocolView for Pbft {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn holding_stamp(&self, state: &State) -> Option<u64> {
-        let replica = state.replica()?;
-        Some(fingerprint::of(&(replica.view(), replica.is_primary(self))))
-    }
-
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
         let replica = state?.replica()?;
         let view = replica.view();
@@ -152,27 +148,24 @@ impl ProtocolView for Pbft {
         Some(shared::holding(view, replica.is_primary(self).then(leads)))
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         text::note(*note)
-    }
-
-    fn plural(&self, note: &Note) -> Option<String> {
-        remarks::plural(note)
     }
 
     fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
+        Some(Remark { plural, ..remarks::remark(self, on, naming)? })
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         text::finding(finding)
     }
 
-    fn goal_text(&self, world: &dyn WorldView<Pbft>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<Pbft>, goal: Goal, _: Naming) -> LocalizedText {
         let (f, q) = (self.tolerated(), self.quorum());
         match goal {
             Goal::Idle | Goal::Reached => shared::goal_text(goal),

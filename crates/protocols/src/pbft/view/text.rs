@@ -1,20 +1,10 @@
 //! Texts of PBFT.
 
-use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::lang::LocalizedText;
 
-use crate::facts::pbft::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::pbft::{Digest, Finding, Note};
 use crate::register_clients::view as clients;
-use crate::replicated_log::view::{self as shared, Words};
-
-pub const WORDS: Words = Words {
-    protocol: PROTOCOL,
-    server: StaticText::new("replica", "副本"),
-    properties: &PROPERTIES,
-    caveats: &CAVEATS,
-    param,
-    state_labels: STATE_LABELS,
-};
+use crate::replicated_log::view::{self as shared};
 
 pub(crate) fn note(note: Note) -> LocalizedText {
     let zh = match note {

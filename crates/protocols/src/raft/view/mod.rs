@@ -7,83 +7,80 @@ mod refusals;
 mod remarks;
 mod requests;
 mod roles;
-pub mod rules;
 mod shown;
 pub mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::description::appearance;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogMessage, Logs, Origin};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, LocalizedText, MessageKind};
-use splitbrain_presentation::protocol_view::{NodeAppearance, ProtocolView};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
 use splitbrain_sim::fingerprint;
-use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::raft::observer::{COMPLETENESS, HONEST};
 use crate::raft::view::text as words;
 use crate::raft::{
     AppendResult, Campaign, Entries, Finding, LOG_MATCHING, Message, Note, ONE_LEADER, Raft,
-    Record, ReplicatedLog, Role, State, Timer,
+    Record, Role, State, Timer,
 };
 use crate::replicated_log::view as shared;
 use crate::view::measures::LeaderMeasures;
-use crate::view::roles::TERM;
 use crate::view::{state, unchecked};
 
 message_kinds! {
     /// The kinds of messages between servers.
     enum Kind {
-        PreVote = MessageKind::of_term("PreVote", TERM, Glyph::Ring)
+        PreVote = MessageKind::of_term("PreVote", TermKind::Term, Glyph::Ring)
             .saying("Checks whether an election is winnable", "试探自己能否当选"),
-        WouldVote = MessageKind::of_term("Would vote", TERM, Glyph::Disc)
+        WouldVote = MessageKind::of_term("Would vote", TermKind::Term, Glyph::Disc)
             .saying("A non-binding yes or no", "同意或拒绝，没有约束力"),
-        RequestVote = MessageKind::of_term("RequestVote", TERM, Glyph::Square)
+        RequestVote = MessageKind::of_term("RequestVote", TermKind::Term, Glyph::Square)
             .saying("A candidate requests a vote for its term", "候选人为自己的任期请求选票"),
-        Vote = MessageKind::of_term("Vote", TERM, Glyph::Triangle)
+        Vote = MessageKind::of_term("Vote", TermKind::Term, Glyph::Triangle)
             .saying("Granted or denied; one vote per term", "同意或拒绝；每个任期只投一票"),
-        AppendEntries = MessageKind::of_term("AppendEntries", TERM, Glyph::Square)
+        AppendEntries = MessageKind::of_term("AppendEntries", TermKind::Term, Glyph::Square)
             .saying("New entries for a follower’s log", "要追加到跟随者日志的条目"),
-        Heartbeat = MessageKind::of_term("Heartbeat", TERM, Glyph::Ring)
+        Heartbeat = MessageKind::of_term("Heartbeat", TermKind::Term, Glyph::Ring)
             .saying(
                 "An empty AppendEntries that keeps followers from timing out",
                 "不带条目的 AppendEntries，防止跟随者超时",
             )
             .background(),
-        Appended = MessageKind::of_term("Appended", TERM, Glyph::Diamond)
+        Appended = MessageKind::of_term("Appended", TermKind::Term, Glyph::Diamond)
             .saying(
                 "The follower’s log matches the leader’s up to this index",
                 "跟随者的日志到该索引为止与领导者匹配",
             )
             .background(),
-        Refused = MessageKind::of_term("Refused", TERM, Glyph::Square)
+        Refused = MessageKind::of_term("Refused", TermKind::Term, Glyph::Square)
             .saying(
                 "The term is stale, or the consistency check failed",
                 "任期已过期，或一致性检查失败",
             ),
-        InstallSnapshot = MessageKind::of_term("InstallSnapshot", TERM, Glyph::Diamond)
+        InstallSnapshot = MessageKind::of_term("InstallSnapshot", TermKind::Term, Glyph::Diamond)
             .saying(
                 "The leader’s snapshot, for a follower that needs compacted entries",
                 "领导者的快照；跟随者需要的条目已被压缩",
             ),
-        TimeoutNow = MessageKind::of_term("TimeoutNow", TERM, Glyph::Diamond)
+        TimeoutNow = MessageKind::of_term("TimeoutNow", TermKind::Term, Glyph::Diamond)
             .saying("Tells the successor to start an election", "通知继任者立即发起选举"),
-        Fetch = MessageKind::of_term("Fetch", TERM, Glyph::Triangle)
+        Fetch = MessageKind::of_term("Fetch", TermKind::Term, Glyph::Triangle)
             .saying("Requests an entry that is corrupt locally", "请求一个在本地已损坏的条目"),
-        Fetched = MessageKind::of_term("Fetched", TERM, Glyph::Diamond)
+        Fetched = MessageKind::of_term("Fetched", TermKind::Term, Glyph::Diamond)
             .saying(
                 "The requested entry, or the news that it is missing or corrupt here too",
                 "所请求的条目，或者说明本地没有它、或它同样已损坏",
@@ -92,13 +89,10 @@ message_kinds! {
 }
 
 impl ProtocolView for Raft {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::raft::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let kinds = shared::all_kinds(&Kind::ALL);
-        let cluster = shared::cluster(self, kinds, &words::WORDS);
+        let cluster =
+            shared::cluster(self, kinds, shared::SERVER, crate::facts::raft::cluster(Raft::PARAMS));
         ClusterInfo { requests: requests::forms(self), ..cluster }
     }
 
@@ -121,31 +115,20 @@ impl ProtocolView for Raft {
         shared::server_kind(kind as u8)
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
-    fn look(&self, me: NodeId, state: Option<&State>, disk: &Record) -> NodeAppearance {
-        let role = state.and_then(|state| self.node_role(me, state));
-        let mut look = appearance(shown::node(self, me, state, disk), role);
-        // A vote is part of the released badge, but no item of the voter.
-        if let (Some(badge), Some(server)) = (&mut look.badge, state.and_then(State::server)) {
-            let candidate = server.voted_for.map(|id| self.node_of(id));
-            badge.voted_for = candidate.filter(|node| *node != me);
-        }
-        look
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
-    }
-
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -184,11 +167,6 @@ impl ProtocolView for Raft {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn holding_stamp(&self, state: &State) -> Option<u64> {
-        let server = state.server()?;
-        Some(fingerprint::of(&(server.term, matches!(server.role, Role::Leader(_)))))
-    }
-
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
         let server = state?.server()?;
         let (leads, term) = (matches!(server.role, Role::Leader(_)), server.term);
@@ -196,7 +174,7 @@ impl ProtocolView for Raft {
         Some(shared::holding(term, leads.then(text)))
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         words::note(*note)
     }
 
@@ -208,15 +186,15 @@ impl ProtocolView for Raft {
         reactions::reaction(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         words::finding(finding)
     }
 
-    fn goal_text(&self, _: &dyn WorldView<Raft>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, _: &dyn WorldView<Raft>, goal: Goal, _: Naming) -> LocalizedText {
         shared::goal_text(goal)
     }
 
@@ -280,6 +258,11 @@ impl LogView for Raft {
             | Message::Fetched { term, .. }
             | Message::TimeoutNow { term } => LogMessage::OfTerm(*term),
         }
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let server = state.server()?;
+        Some(fingerprint::of(&(server.term, matches!(server.role, Role::Leader(_)))))
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the narration tells of Raft.
 
 use splitbrain_presentation::localized;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Campaign, Loss, Outcome, Step};
 use splitbrain_presentation::remark::{Remark, Remarked};
@@ -8,18 +9,19 @@ use splitbrain_presentation::remark::{Remark, Remarked};
 use crate::raft::{Content, Finding, Note, Position, Raft};
 use crate::replicated_log::ClientNote;
 
-pub fn remark(raft: &Raft, on: Remarked<Raft>) -> Option<Remark> {
+pub fn remark(raft: &Raft, on: Remarked<Raft>, naming: Naming) -> Option<Remark> {
     match on {
-        Remarked::Note(note) => of_note(raft, note),
+        Remarked::Note(note) => of_note(raft, note, naming),
         Remarked::Finding(finding @ Finding::Committed(entries)) => {
             // A no-op follows every election, and would replace the note about that.
-            (entries.last()?.content != Content::Noop).then(|| Outcome.says(raft.finding(finding)))
+            (entries.last()?.content != Content::Noop)
+                .then(|| Outcome.says(raft.finding(finding, naming)))
         }
         Remarked::Finding(_) | Remarked::Response(_) => None,
     }
 }
 
-fn of_note(raft: &Raft, note: &Note) -> Option<Remark> {
+fn of_note(raft: &Raft, note: &Note, naming: Naming) -> Option<Remark> {
     Some(match *note {
         Note::AsksFirst { term } => Campaign
             .says(localized!("starts a PreVote for term {term}", "为任期 {term} 发起预投票")),
@@ -55,7 +57,7 @@ fn of_note(raft: &Raft, note: &Note) -> Option<Remark> {
             "answers the read alone, because its clock shows that its lease is valid",
             "按自己的时钟租约仍然有效，于是直接响应读取"
         )),
-        Note::Teaches(_) | Note::TakesNoWrites(_) => Step.says(raft.note(note)),
+        Note::Teaches(_) | Note::TakesNoWrites(_) => Step.says(raft.note(note, naming)),
         _ => return of_recovery(note),
     })
 }

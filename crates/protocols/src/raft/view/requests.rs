@@ -1,7 +1,7 @@
 //! What servers are asked for, as sentences.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 
 use crate::raft::{Raft, ReplicatedLog};
 use crate::replicated_log::view as shared;
@@ -15,6 +15,7 @@ pub fn forms(raft: &Raft) -> Vec<RequestForm> {
         entry: Entry::Choice(servers.collect()),
     };
     let form = |sentence, verb, text| RequestForm {
+        requester: Requester::Operator,
         sentence,
         verb,
         text,

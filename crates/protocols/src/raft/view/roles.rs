@@ -1,7 +1,6 @@
 //! Raft: the roles of nodes and the classes of messages.
 
-use splitbrain_base::lang::StaticText;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, RoleStyle, TermKind};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
 
@@ -11,15 +10,13 @@ use crate::raft::{
     AppendResult, Campaign, Members, Message, Raft, ReplicatedLog, Role, Servers, State,
 };
 use crate::replicated_log::view as shared;
-use crate::view::roles::{CANDIDATE, CLIENT, FOLLOWER, LEADER, LEARNER, NON_MEMBER, TERM};
+use crate::view::roles::{CANDIDATE, CLIENT, FOLLOWER, LEADER, LEARNER, NON_MEMBER};
 
 /// The most entries that an arrow names without their positions.
 const ENTRIES_NAMED_MAX: usize = 3;
 
 const PRE_CANDIDATE: NodeRole = NodeRole::new(RoleStyle::Candidate, "Pre-candidate", "预候选人");
 const HALTED: NodeRole = NodeRole::new(NON_MEMBER.style, "Halted", "已停机");
-/// A pre-candidate has not entered the term whose colour it has.
-const SEEKS_TERM: &StaticText = &StaticText::new("seeks term", "争取任期");
 
 pub fn role(raft: &Raft, me: NodeId, state: &State) -> NodeRole {
     let Some(server) = state.server() else { return CLIENT };
@@ -27,14 +24,14 @@ pub fn role(raft: &Raft, me: NodeId, state: &State) -> NodeRole {
         _ if server.is_halted(raft) => HALTED,
         Role::Leader(_) => LEADER,
         Role::Candidate(_) => CANDIDATE,
-        Role::PreCandidate(_) => return PRE_CANDIDATE.in_term(SEEKS_TERM, server.term + 1),
+        Role::PreCandidate(_) => return PRE_CANDIDATE.in_term(TermKind::Sought, server.term + 1),
         Role::Follower => match (server.members(raft), raft.server_of(me)) {
             (members, id) if members.voting().contains(id) => FOLLOWER,
             (members, id) if members.learners.contains(id) => LEARNER,
             _ => NON_MEMBER,
         },
     };
-    role.in_term(TERM, server.term)
+    role.in_term(TermKind::Term, server.term)
 }
 
 /// The quorums of the configuration in force, under the rules of the scenario.

@@ -2,21 +2,11 @@
 
 use splitbrain_base::lang::LocalizedText;
 
-pub use crate::facts::raft::{CAVEATS, PROPERTIES, STATE_LABELS};
-use crate::facts::raft::{PROTOCOL, param};
+pub use crate::facts::raft::{PROPERTIES, STATE_LABELS};
 use crate::raft::{Entries, Finding, Members, Note, Position, Refusal, Servers};
 use crate::register_clients::view as clients;
-use crate::replicated_log::view::{self as shared, Words};
+use crate::replicated_log::view::{self as shared};
 use crate::view::phrases::Phrases;
-
-pub const WORDS: Words = Words {
-    protocol: PROTOCOL,
-    server: shared::SERVER,
-    properties: &PROPERTIES,
-    caveats: &CAVEATS,
-    param,
-    state_labels: STATE_LABELS,
-};
 
 pub(crate) fn note(note: Note) -> LocalizedText {
     let en = match note {

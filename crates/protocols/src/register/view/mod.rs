@@ -7,17 +7,17 @@ mod roles;
 mod shown;
 pub mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, along, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
@@ -53,10 +53,6 @@ message_kinds! {
 }
 
 impl ProtocolView for QuorumRegister {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::register::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let replicas: Vec<NodeId> = self.replica_ids().collect();
         let links = self.client_ids().flat_map(|client| {
@@ -66,14 +62,10 @@ impl ProtocolView for QuorumRegister {
             nodes: (0..self.nodes()).map(|id| self.node(NodeId(id))).collect(),
             links: links.collect(),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(QuorumRegister::PARAMS, words::param),
             properties: clients::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.client_ids().collect(),
             requests: clients::forms(),
-            state_labels: words::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::register::cluster(QuorumRegister::PARAMS)
         }
     }
 
@@ -87,24 +79,24 @@ impl ProtocolView for QuorumRegister {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, words::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -137,7 +129,7 @@ impl ProtocolView for QuorumRegister {
         is_replica.then(|| clients::held(copies.iter().map(|(key, copy)| (*key, copy.value))))?
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         let zh = match note {
             Note::Keeps(value) => format!("保存 {}", value_word(*value).zh),
             Note::KeepsNewer(value) => format!("保留版本更高的 {}", value_word(*value).zh),
@@ -148,23 +140,20 @@ impl ProtocolView for QuorumRegister {
         LocalizedText { en: note.to_string(), zh }
     }
 
-    fn plural(&self, note: &Note) -> Option<String> {
-        remarks::plural(note)
-    }
-
     fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        remarks::remark(on)
+    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
+        let plural = if let Remarked::Note(note) = on { remarks::plural(note) } else { None };
+        Some(Remark { plural, ..remarks::remark(on)? })
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         clients::finding(finding.0)
     }
 
-    fn goal_text(&self, _: &dyn WorldView<QuorumRegister>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, _: &dyn WorldView<QuorumRegister>, goal: Goal, _: Naming) -> LocalizedText {
         let text = match goal {
             Goal::Idle => StaticText::new("no requests yet", "尚无请求"),
             Goal::Reached => StaticText::new("every operation has completed", "所有操作都已完成"),
@@ -208,11 +197,10 @@ impl ClientView for QuorumRegister {
 
 impl QuorumRegister {
     fn node(&self, id: NodeId) -> ClusterNode {
-        let (role, hue, place) = match self.is_client(id) {
-            true => (clients::CLIENT, Hue::Green, (0.18, along(id.0, self.clients))),
-            false => (words::REPLICA, Hue::Blue, (0.8, along(id.0 - self.clients, self.replicas))),
-        };
-        ClusterNode { id, name: self.name(id), role, hue, place }
+        if self.is_client(id) {
+            return ClusterNode::client(id, self.name(id));
+        }
+        ClusterNode::new(id, self.name(id), words::REPLICA, Hue::Blue)
     }
 }
 

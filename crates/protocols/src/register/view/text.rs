@@ -2,6 +2,6 @@
 
 use splitbrain_base::lang::StaticText;
 
-pub use crate::facts::register::{CAVEATS, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::register::STATE_LABELS;
 
 pub const REPLICA: StaticText = StaticText::new("replica", "副本");

@@ -1,8 +1,6 @@
 //! Clients of registers on the page: forms for their requests, and the texts that all protocols
 //! with such clients share.
 
-#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
-
 pub(crate) mod shown;
 
 use splitbrain_base::lang::StaticText;
@@ -13,8 +11,7 @@ use splitbrain_judge::session::{Access, Session};
 use splitbrain_judge::untimed::Contradiction;
 use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::player::{ClusterNode, Hue, LocalizedText, PropertyText};
-use splitbrain_presentation::protocol_view::along;
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_sim::protocol::{Goal, NodeId};
 
 pub use crate::facts::register_clients::PROPERTIES;
@@ -22,8 +19,6 @@ pub use crate::facts::register_clients::caveats::{DISKS_AND_LEASES, LIMITS_OF_JU
 pub use crate::facts::register_clients::properties::PROGRESS as PROGRESS_TEXT;
 use crate::register_clients::roles::{Role, Roles};
 use crate::register_clients::{broken_answer_of, key_name, value_text};
-
-pub const CLIENT: StaticText = splitbrain_presentation::names::CLIENT;
 
 /// The safety properties of clients, then the protocol's `own`, then the liveness goal.
 pub(crate) fn properties_with(own: &[PropertyText]) -> Vec<PropertyText> {
@@ -53,7 +48,8 @@ pub fn key() -> RequestField {
 pub fn forms() -> Vec<RequestForm> {
     vec![
         RequestForm {
-            sentence: StaticText::new("to {verb} {0} = {1}", "{verb} {0} = {1}"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb} {0} = {1}", "{verb} {0} = {1}"),
             verb: WRITE,
             text: "w{0}{1}",
             fields: vec![key(), WRITTEN],
@@ -61,7 +57,8 @@ pub fn forms() -> Vec<RequestForm> {
             offers: vec!["wx1", "wx2", "wx3", "wx4", "wx5", "wx6", "wx7", "wx8", "wx9"],
         },
         RequestForm {
-            sentence: StaticText::new("to {verb} {0}", "{verb} {0}"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb} {0}", "{verb} {0}"),
             verb: READ,
             text: "r{0}",
             fields: vec![key()],
@@ -132,15 +129,11 @@ pub fn held(copies: impl Iterator<Item = (u8, Value)>) -> Option<Holding> {
     }
 }
 
-/// Clients on the left, servers in the middle, the monitor on the right.
 pub(crate) fn nodes(roles: Roles, server: StaticText, monitor: StaticText) -> Vec<ClusterNode> {
-    let node = |id: NodeId| {
-        let (role, hue, place) = match roles.of(id) {
-            Role::Client => (CLIENT, Hue::Green, (0.1, along(id.0, roles.clients))),
-            Role::Server(index) => (server, Hue::Blue, server_place(index.0, roles.servers)),
-            Role::Monitor => (monitor, Hue::Orange, OVERSEER_PLACE),
-        };
-        ClusterNode { id, name: roles.name(id), role, hue, place }
+    let node = |id: NodeId| match roles.of(id) {
+        Role::Client => ClusterNode::client(id, roles.name(id)),
+        Role::Server(_) => ClusterNode::new(id, roles.name(id), server, Hue::Blue),
+        Role::Monitor => ClusterNode::new(id, roles.name(id), monitor, Hue::Orange),
     };
     (0..roles.count()).map(NodeId).map(node).collect()
 }
@@ -154,16 +147,6 @@ pub(crate) fn links(roles: Roles) -> Vec<(NodeId, NodeId)> {
     }
     links
 }
-
-/// The place of a server among others. An arc keeps the links between them apart.
-pub fn server_place(index: u16, count: u16) -> (f32, f32) {
-    let y = along(index, count);
-    let from_middle = 2.0 * y - 1.0;
-    (0.64 - 0.16 * from_middle * from_middle, y)
-}
-
-/// The place of the node that says which servers take part.
-pub const OVERSEER_PLACE: (f32, f32) = (0.93, 0.5);
 
 /// A register's value in a sentence.
 pub(crate) fn value_word(value: Value) -> LocalizedText {

@@ -1,8 +1,6 @@
 //! Replicated logs on the page: where clients and servers stand, and the texts that the protocols
 //! share.
 
-#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
-
 pub mod logs;
 pub(crate) mod refusals;
 pub(crate) mod shown;
@@ -14,36 +12,22 @@ use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::logs::{LogMessage, Origin};
 use splitbrain_presentation::message_kinds;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, PropertyText, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ParamWords, along, param_texts};
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, Quorum};
-use splitbrain_sim::protocol::{Configured, Goal, NodeId};
+use splitbrain_sim::protocol::{Goal, NodeId, Protocol};
 
 pub use crate::facts::replicated_log::properties::{
     EXACTLY_ONCE as EXACTLY_ONCE_TEXT, STATE_MACHINES as STATE_MACHINES_TEXT,
 };
-use crate::register_clients::key_name;
-use crate::register_clients::view as clients;
+use crate::register_clients::{key_name, view as clients};
 use crate::replicated_log::{ClientMessage, ClientNote, Command, LogEntry, Node, ReplicatedLog};
 
 pub const SERVER: StaticText = StaticText::new("server", "服务器");
 
 /// The request with which a story makes a server time out.
 pub(crate) const TIME_OUT: &str = "timeout";
-
-/// The texts of a protocol with a replicated log.
-pub struct Words {
-    pub protocol: StaticText,
-    /// What a server is called.
-    pub server: StaticText,
-    /// What the servers promise, besides what clients are promised.
-    pub properties: &'static [PropertyText],
-    pub caveats: &'static [StaticText],
-    pub param: fn(&str) -> Option<ParamWords>,
-    pub state_labels: &'static [StaticText],
-}
 
 message_kinds! {
     pub(crate) enum ClientKind {
@@ -115,50 +99,38 @@ pub fn origin(entry: &impl LogEntry) -> Origin {
     })
 }
 
-/// The fixed part of every run.
-pub fn cluster<P: ReplicatedLog + Configured>(
-    protocol: &P,
+/// The fixed part of every run. `server` is what a server is called, and `file` is what the
+/// protocol's `protocol.toml` says.
+pub fn cluster(
+    protocol: &impl ReplicatedLog,
     message_kinds: Vec<MessageKind>,
-    words: &Words,
+    server: StaticText,
+    file: ClusterInfo,
 ) -> ClusterInfo {
-    cluster_with(protocol, protocol.clients(), message_kinds, words)
+    cluster_with(protocol, protocol.clients(), message_kinds, server, file)
 }
 
 /// The same for any protocol whose first nodes are so many clients, and whose others are servers.
-pub(crate) fn cluster_with<P: Configured>(
-    protocol: &P,
+pub(crate) fn cluster_with(
+    protocol: &impl Protocol,
     clients: u16,
     message_kinds: Vec<MessageKind>,
-    words: &Words,
+    server: StaticText,
+    file: ClusterInfo,
 ) -> ClusterInfo {
+    let node = |id: NodeId| match protocol.name(id) {
+        name if id.0 < clients => ClusterNode::client(id, name),
+        name => ClusterNode::new(id, name, server, Hue::Blue),
+    };
     ClusterInfo {
-        nodes: nodes(protocol, clients, words.server),
+        nodes: (0..protocol.nodes()).map(NodeId).map(node).collect(),
         links: links(clients, protocol.nodes()),
         message_kinds,
-        params: param_texts(P::PARAMS, words.param),
-        properties: clients::properties_with(words.properties),
-        protocol: words.protocol,
-        caveats: words.caveats.to_vec(),
+        properties: clients::properties_with(&file.properties),
         askable: (0..clients).map(NodeId).collect(),
         requests: forms(),
-        state_labels: words.state_labels,
-        unit: Unit::Ms,
+        ..file
     }
-}
-
-/// Clients stand in a column, servers in a circle, S1 at its top.
-fn nodes<P: Configured>(protocol: &P, clients: u16, server: StaticText) -> Vec<ClusterNode> {
-    let node = |id: NodeId| {
-        let (role, hue, place) = if id.0 < clients {
-            (clients::CLIENT, Hue::Green, (0.08, along(id.0, clients)))
-        } else {
-            let turn = f32::from(id.0 - clients) / f32::from(protocol.nodes() - clients);
-            let (sin, cos) = libm::sincosf(turn * std::f32::consts::TAU);
-            (server, Hue::Blue, (0.62 + 0.3 * sin, 0.5 - 0.42 * cos))
-        };
-        ClusterNode { id, name: protocol.name(id), role, hue, place }
-    };
-    (0..protocol.nodes()).map(NodeId).map(node).collect()
 }
 
 /// Clients talk to servers, and servers to each other.
@@ -177,7 +149,8 @@ fn links(clients: u16, nodes: u16) -> Vec<(NodeId, NodeId)> {
 pub fn forms() -> Vec<RequestForm> {
     let number = |name| RequestField { name, entry: Entry::Number };
     let add = RequestForm {
-        sentence: StaticText::new("to {verb} {1} to {0}", "给 {0} {verb} {1}"),
+        requester: Requester::Client,
+        sentence: StaticText::new("{verb} {1} to {0}", "给 {0} {verb} {1}"),
         verb: StaticText::new("add", "加"),
         text: "a{0}{1}",
         fields: vec![clients::key(), number(StaticText::new("Amount", "增量"))],
@@ -185,7 +158,8 @@ pub fn forms() -> Vec<RequestForm> {
         offers: vec!["ax1", "ay1"],
     };
     let swap = RequestForm {
-        sentence: StaticText::new("to {verb} {0} from {1} to {2}", "{verb} {0}：把 {1} 换成 {2}"),
+        requester: Requester::Client,
+        sentence: StaticText::new("{verb} {0} from {1} to {2}", "{verb} {0}：把 {1} 换成 {2}"),
         verb: StaticText::new("compare and swap", "比较并交换"),
         text: "c{0}{1}to{2}",
         fields: vec![
@@ -200,6 +174,7 @@ pub fn forms() -> Vec<RequestForm> {
         offers: vec!["cx1to2", "cx0to1"],
     };
     let time_out = RequestForm {
+        requester: Requester::Timer,
         sentence: StaticText::new("{node} {verb}", "{node} {verb}"),
         verb: StaticText::new("times out", "超时"),
         text: TIME_OUT,

@@ -7,19 +7,19 @@ mod remarks;
 mod shown;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::{SoFar, unless};
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::membership::{Belief, Health};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{
-    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind, ParamControl, Unit,
+    ClusterInfo, ClusterNode, Glyph, Hue, LocalizedText, MessageKind,
 };
-use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::request_form::RequestForm;
+use splitbrain_presentation::request_form::{RequestForm, Requester};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::shown::{Observed, Shown, ShownMark, ShownMessage, Slots};
 use splitbrain_presentation::views::{MeasureView, MembershipView};
@@ -29,7 +29,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::swim::{
     ACCURATE, Body, Entry, Finding, Message, Name, Note, Observer, State, Status, Swim, Timer,
 };
-use crate::view::circle::{pairs, place};
+use crate::view::links::pairs;
 use crate::view::roles::MEMBER;
 use crate::view::state;
 
@@ -68,10 +68,6 @@ fn kind(message: &Message) -> Kind {
 }
 
 impl ProtocolView for Swim {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::swim::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.count).map(NodeId);
         let node = |id: NodeId| ClusterNode {
@@ -79,10 +75,11 @@ impl ProtocolView for Swim {
             name: Name(id).to_string(),
             role: text::MEMBER,
             hue: Hue::Blue,
-            place: place(id.0, self.count),
+            is_client: false,
         };
         let list_members = RequestForm {
-            sentence: StaticText::new("to {verb}", "{verb}"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb}", "{verb}"),
             verb: StaticText::new("list the members", "列出成员"),
             text: "members",
             fields: Vec::new(),
@@ -93,14 +90,10 @@ impl ProtocolView for Swim {
             nodes: ids.clone().map(node).collect(),
             links: pairs(self.count),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(Swim::PARAMS, text::param),
-            properties: text::PROPERTIES.to_vec(),
-            protocol: text::PROTOCOL,
-            caveats: text::CAVEATS.to_vec(),
             askable: ids.collect(),
             requests: vec![list_members],
-            state_labels: text::STATE_LABELS,
-            unit: Unit::Ms,
+            detection_us: self.suspicion_us[0].max(2 * self.period_us),
+            ..crate::facts::swim::cluster(Swim::PARAMS)
         }
     }
 
@@ -108,24 +101,24 @@ impl ProtocolView for Swim {
         kind(message) as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Option<u32>) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Option<u32>) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, text::STATE_LABELS, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, text::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -142,11 +135,11 @@ impl ProtocolView for Swim {
         Some(MEMBER)
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         text::note(*note)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         text::finding(*finding)
     }
 
@@ -154,8 +147,8 @@ impl ProtocolView for Swim {
         refusals::refusal(self, step)
     }
 
-    fn remark(&self, on: Remarked<Swim>) -> Option<Remark> {
-        remarks::remark(self, on)
+    fn remark(&self, on: Remarked<Swim>, naming: Naming) -> Option<Remark> {
+        remarks::remark(self, on, naming)
     }
 
     fn why_unchecked(
@@ -171,19 +164,8 @@ impl ProtocolView for Swim {
         }
     }
 
-    fn param_control(&self, key: &str) -> ParamControl {
-        match key {
-            "relays" => ParamControl::List,
-            _ => ParamControl::Usual,
-        }
-    }
-
-    fn goal_text(&self, world: &dyn WorldView<Swim>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, world: &dyn WorldView<Swim>, goal: Goal, _: Naming) -> LocalizedText {
         remarks::goal_text(world, goal)
-    }
-
-    fn detection_us(&self) -> u64 {
-        self.suspicion_us[0].max(2 * self.period_us)
     }
 
     fn measure_view(&self) -> &dyn MeasureView<Swim> {

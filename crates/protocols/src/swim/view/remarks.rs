@@ -1,6 +1,7 @@
 //! What the narration tells of SWIM, and how it states the liveness goal.
 
 use splitbrain_presentation::localized;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::remark::RemarkKind::{Answer, Outcome, Step, Timeout};
@@ -13,17 +14,17 @@ use crate::swim::{Census, Finding, Members, Note, Spread, Status, Swim};
 /// In a larger cluster, the steps of single nodes are too many to tell.
 pub const STEPS_TOLD_NODES_MAX: u16 = 25;
 
-pub fn remark(swim: &Swim, on: Remarked<Swim>) -> Option<Remark> {
+pub fn remark(swim: &Swim, on: Remarked<Swim>, naming: Naming) -> Option<Remark> {
     Some(match on {
         Remarked::Note(_) if swim.count > STEPS_TOLD_NODES_MAX => return None,
-        Remarked::Note(note @ Note::Refutes(_)) => Outcome.says(swim.note(note)),
-        Remarked::Note(note @ Note::ProbesIndirectly(_)) => Step.says(swim.note(note)),
+        Remarked::Note(note @ Note::Refutes(_)) => Outcome.says(swim.note(note, naming)),
+        Remarked::Note(note @ Note::ProbesIndirectly(_)) => Step.says(swim.note(note, naming)),
         Remarked::Note(_) => return None,
         Remarked::Finding(
             finding @ (Finding::FalseSuspicion { .. }
             | Finding::Crash { spread: Spread::OneSuspects, .. }),
-        ) => Timeout.says(swim.finding(finding)),
-        Remarked::Finding(finding) => Outcome.says(swim.finding(finding)),
+        ) => Timeout.says(swim.finding(finding, naming)),
+        Remarked::Finding(finding) => Outcome.says(swim.finding(finding, naming)),
         Remarked::Response(Census { alive, suspect, dead }) => Answer.says(localized!(
             "reports {alive} alive, {suspect} suspect and {dead} dead",
             "报告 {alive} 个存活、{suspect} 个可疑、{dead} 个死亡"

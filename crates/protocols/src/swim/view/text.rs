@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 
-pub use crate::facts::swim::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
+pub use crate::facts::swim::STATE_LABELS;
 use crate::swim::{Finding, Name, Note, Spread, Status};
 
 pub const MEMBER: StaticText = StaticText::new("member", "成员");

@@ -7,24 +7,24 @@ mod roles;
 mod shown;
 mod text;
 
-use splitbrain_base::lang::StaticText;
+use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_judge::session::Session;
 use splitbrain_presentation::checks::SoFar;
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::{Clients, Holding};
 use splitbrain_presentation::logs::{LogEntry, LogMessage, Logs, Origin, ServerLog};
+use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
 use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::replication_scheme::ReplicationScheme;
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
 use splitbrain_presentation::shown::{Shown, ShownMessage, Slots};
 use splitbrain_presentation::views::{ClientView, LogView, MeasureView};
-use splitbrain_presentation::{message_kinds, names};
 use splitbrain_sim::fingerprint;
-use splitbrain_sim::protocol::{Goal, NodeId, Property, StateRows};
+use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, StateRows};
 use splitbrain_sim::world_view::WorldView;
 
 use crate::replicated_log::view as shared;
@@ -37,37 +37,35 @@ use crate::viewstamped::{
     Command, Finding, Log, Message, Node, Note, Record, State, Timer, Viewstamped,
 };
 
-const VIEW: &StaticText = &names::VIEW;
-
 message_kinds! {
     /// The kinds of messages between replicas.
     enum Kind {
-        Prepare = MessageKind::of_term("Prepare", VIEW, Glyph::Square)
+        Prepare = MessageKind::of_term("Prepare", TermKind::View, Glyph::Square)
             .saying("The primary replicates an operation, with its op-number", "主节点复制一个操作，附带操作编号"),
-        PrepareOk = MessageKind::of_term("PrepareOk", VIEW, Glyph::Diamond)
+        PrepareOk = MessageKind::of_term("PrepareOk", TermKind::View, Glyph::Diamond)
             .saying(
                 "The backup has every operation up to this one",
                 "备份已拥有截至此处的所有操作",
             ),
-        Commit = MessageKind::of_term("Commit", VIEW, Glyph::Ring)
+        Commit = MessageKind::of_term("Commit", TermKind::View, Glyph::Ring)
             .saying("The primary’s heartbeat, with its commit-number", "主节点的心跳，附带提交编号")
             .background(),
-        StartViewChange = MessageKind::of_term("StartViewChange", VIEW, Glyph::Ring)
+        StartViewChange = MessageKind::of_term("StartViewChange", TermKind::View, Glyph::Ring)
             .saying("A replica announces a view change", "副本宣布发起视图变更"),
-        DoViewChange = MessageKind::of_term("DoViewChange", VIEW, Glyph::Square)
+        DoViewChange = MessageKind::of_term("DoViewChange", TermKind::View, Glyph::Square)
             .saying(
                 "A replica sends its log to the new primary",
                 "副本把日志发给新的主节点",
             ),
-        StartView = MessageKind::of_term("StartView", VIEW, Glyph::Square)
+        StartView = MessageKind::of_term("StartView", TermKind::View, Glyph::Square)
             .saying("The new primary starts its view with this log", "新的主节点以这份日志启动视图"),
-        GetState = MessageKind::of_term("GetState", VIEW, Glyph::Ring)
+        GetState = MessageKind::of_term("GetState", TermKind::View, Glyph::Ring)
             .saying("A lagging replica requests a state transfer", "落后的副本请求状态传输"),
-        NewState = MessageKind::of_term("NewState", VIEW, Glyph::Square)
+        NewState = MessageKind::of_term("NewState", TermKind::View, Glyph::Square)
             .saying("The operations that the replica is missing", "该副本缺少的操作"),
         Recovery = MessageKind::new("Recovery", Hue::Ink, Glyph::Ring)
             .saying("A restarted replica requests the current state", "重启的副本请求当前状态"),
-        RecoveryResponse = MessageKind::of_term("RecoveryResponse", VIEW, Glyph::Square)
+        RecoveryResponse = MessageKind::of_term("RecoveryResponse", TermKind::View, Glyph::Square)
             .saying("The current view; the primary adds its log", "当前视图；主节点还会附上日志"),
     }
 }
@@ -79,14 +77,15 @@ const NOT_PRIMARY: MessageKind = MessageKind::new("NotPrimary", Hue::Ink, Glyph:
 );
 
 impl ProtocolView for Viewstamped {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::vr::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let mut kinds = shared::all_kinds(&Kind::ALL);
         kinds[shared::ClientKind::NotLeader as usize] = NOT_PRIMARY;
-        shared::cluster(self, kinds, &words::WORDS)
+        shared::cluster(
+            self,
+            kinds,
+            StaticText::new("replica", "副本"),
+            crate::facts::vr::cluster(Viewstamped::PARAMS),
+        )
     }
 
     fn message_kind(&self, message: &Message) -> u8 {
@@ -107,20 +106,20 @@ impl ProtocolView for Viewstamped {
         shared::server_kind(kind as u8)
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Record) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(self, message))
+    fn show_message(&self, message: &Message, _: Naming) -> ShownMessage {
+        shown::message(self, message)
     }
 
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, words::WORDS.state_labels, timer_name)
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        state::rows(self, part, lang, crate::facts::vr::STATE_LABELS, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -153,11 +152,6 @@ impl ProtocolView for Viewstamped {
         unchecked::of_clients(property, so_far, seen.map(|seen| &seen.clients), own)
     }
 
-    fn holding_stamp(&self, state: &State) -> Option<u64> {
-        let replica = state.server()?;
-        Some(fingerprint::of(&(replica.view, replica.is_primary(self))))
-    }
-
     fn holding(&self, _: NodeId, state: Option<&State>, _: &Record) -> Option<Holding> {
         let replica = state?.server()?;
         let view = replica.view;
@@ -168,7 +162,7 @@ impl ProtocolView for Viewstamped {
         Some(shared::holding(view, replica.is_primary(self).then(text)))
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
+    fn note(&self, note: &Note, _: Naming) -> LocalizedText {
         words::note(*note)
     }
 
@@ -176,15 +170,15 @@ impl ProtocolView for Viewstamped {
         refusals::refusal(step)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
+    fn remark(&self, on: Remarked<Self>, _: Naming) -> Option<Remark> {
         remarks::remark(on)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
+    fn finding(&self, finding: &Finding, _: Naming) -> LocalizedText {
         words::finding(finding)
     }
 
-    fn goal_text(&self, _: &dyn WorldView<Viewstamped>, goal: Goal) -> LocalizedText {
+    fn goal_text(&self, _: &dyn WorldView<Viewstamped>, goal: Goal, _: Naming) -> LocalizedText {
         match goal {
             Goal::Impossible => LocalizedText::new(
                 "a request is pending, but its client can’t reach a majority of replicas that are up and not recovering",
@@ -268,6 +262,11 @@ impl LogView for Viewstamped {
             | Message::RecoveryResponse { view, .. } => LogMessage::OfTerm(*view),
             Message::Recovery { .. } => LogMessage::Other,
         }
+    }
+
+    fn holding_stamp(&self, state: &State) -> Option<u64> {
+        let replica = state.server()?;
+        Some(fingerprint::of(&(replica.view, replica.is_primary(self))))
     }
 }
 

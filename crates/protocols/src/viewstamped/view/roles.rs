@@ -1,10 +1,9 @@
 //! Viewstamped Replication: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, RoleStyle, TermKind};
 
 use crate::replicated_log::view as shared;
 use crate::view::roles::{BACKUP, CLIENT, PRIMARY, RECOVERING};
-use crate::viewstamped::view::VIEW;
 use crate::viewstamped::{Message, State, Status, Viewstamped};
 
 const VIEW_CHANGE: NodeRole = NodeRole::new(RoleStyle::Candidate, "View change", "视图变更");
@@ -17,7 +16,7 @@ pub fn role(vr: &Viewstamped, state: &State) -> NodeRole {
         Status::ViewChange(_) => VIEW_CHANGE,
         Status::Recovering { .. } => return RECOVERING,
     };
-    role.in_term(VIEW, replica.view)
+    role.in_term(TermKind::View, replica.view)
 }
 
 pub fn class(message: &Message) -> MessageClass {

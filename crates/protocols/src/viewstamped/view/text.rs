@@ -1,20 +1,10 @@
 //! Texts of Viewstamped Replication.
 
-use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_base::lang::LocalizedText;
 
-use crate::facts::vr::{CAVEATS, PROPERTIES, PROTOCOL, STATE_LABELS, param};
 use crate::register_clients::view as clients;
-use crate::replicated_log::view::{self as shared, Words};
+use crate::replicated_log::view::{self as shared};
 use crate::viewstamped::{ClientNote, Finding, Note};
-
-pub const WORDS: Words = Words {
-    protocol: PROTOCOL,
-    server: StaticText::new("replica", "副本"),
-    properties: &PROPERTIES,
-    caveats: &CAVEATS,
-    param,
-    state_labels: STATE_LABELS,
-};
 
 pub(crate) fn note(note: Note) -> LocalizedText {
     let zh = match note {

@@ -97,7 +97,7 @@ async fn first_reaction(player: &SharedPlayer, other: &SharedPlayer, fault: u32)
 fn is_reaction(player: &dyn Player, other: &dyn Player, event: u32) -> Option<bool> {
     let outline = player.outline(event)?;
     let acts = matches!(outline.kind, EventCategory::Timer | EventCategory::Deliver)
-        && !player.remarks(event).is_empty();
+        && !player.words().remarks(event).is_empty();
     let earlier = other.events_until(Time(outline.time.us().saturating_sub(1)));
     let mut at_that_time = earlier..other.events_until(outline.time);
     let is_same = |theirs: u32| {

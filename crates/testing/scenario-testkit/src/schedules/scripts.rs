@@ -100,7 +100,7 @@ impl Script {
         let form = chance.pick(forms);
         let entries = form.fields.iter().map(|field| match &field.entry {
             Entry::Word => format!("w{serial}"),
-            Entry::Number => serial.to_string(),
+            Entry::Number | Entry::Dollars => serial.to_string(),
             Entry::Choice(choices) => chance.pick(choices).0.clone(),
         });
         let drawn = form.write(&entries.collect::<Vec<_>>());
@@ -164,7 +164,7 @@ impl Script {
             let by_us = chance.between(1, most_us) as i64 * chance.pick(&[-1, 1]);
             let fault = Fault::JumpClock { node: chance.node(nodes), by_us };
             let at = Time::from_ms(chance.between(1, healed_ms - 1));
-            if self.protocol.uses_clocks() {
+            if self.protocol.script().is_some_and(|script| script.uses_clocks()) {
                 self.add_tolerated(scenario, &[TimedFault { at, fault }]);
             }
         }

@@ -10,13 +10,12 @@ use crate::trace::read::{Origin, Trace};
 use crate::trace::view::node;
 
 pub fn cluster(trace: &Trace) -> ClusterInfo {
-    let count = trace.hosts.len();
     let nodes = trace.hosts.iter().enumerate().map(|(index, name)| ClusterNode {
         id: NodeId(index as u16),
         name: name.replace(char::is_control, " "),
         role: role(trace.origin),
         hue: Hue::Blue,
-        place: place(index, count),
+        is_client: false,
     });
     ClusterInfo {
         nodes: nodes.collect(),
@@ -26,14 +25,9 @@ pub fn cluster(trace: &Trace) -> ClusterInfo {
         } else {
             vec![MessageKind::new("message", Hue::Blue, Glyph::Disc)]
         },
-        params: Vec::new(),
-        properties: Vec::new(),
         protocol: protocol(trace.origin),
-        caveats: Vec::new(),
-        askable: Vec::new(),
-        requests: Vec::new(),
-        state_labels: &[],
         unit: unit(trace.axis),
+        ..ClusterInfo::default()
     }
 }
 
@@ -84,13 +78,4 @@ fn protocol(origin: Origin) -> StaticText {
         Origin::Itf => StaticText::new("ITF trace", "ITF 轨迹"),
         Origin::Tlc => StaticText::new("TLC counterexample", "TLC 反例"),
     }
-}
-
-/// Positions on an ellipse, beginning at the top; two hosts stand side by side.
-fn place(index: usize, count: usize) -> (f32, f32) {
-    if count < 3 {
-        return (if count < 2 { 0.5 } else { index as f32 }, 0.5);
-    }
-    let angle = std::f32::consts::TAU * index as f32 / count as f32;
-    (0.5 + 0.5 * angle.sin(), 0.5 - 0.5 * angle.cos())
 }

@@ -199,7 +199,7 @@ impl Player for ImportedTracePlayer {
 
     fn progress(&self) -> Progress {
         let last = self.trace.events.len().saturating_sub(1) as u32;
-        Progress { simulated: self.time(last), finished: true, quiet: true }
+        Progress { simulated: self.time(last), finished: true, quiet: true, is_full: false }
     }
 
     fn cluster(&self) -> &ClusterInfo {
@@ -245,20 +245,12 @@ impl Player for ImportedTracePlayer {
     }
 
     fn picture(&self, at: Moment) -> Picture {
-        let look = |host: usize| NodeLook {
-            status: Status::Up,
-            ring: Outline::Plain,
-            badge: None,
-            badge_fresh: false,
-            caption: self.latest(host, at.applied).map(|event| {
-                let text = short(&self.gist(event), NOTE_CHARS);
-                Caption { text: LocalizedText { en: text.clone(), zh: text }, chip: false }
-            }),
-            timer: None,
-            slow: false,
-            clock_off: false,
-            locks: Vec::new(),
-            blocked: None,
+        let look = |host: usize| {
+            let latest = self.latest(host, at.applied);
+            NodeLook::plain(
+                Status::Up,
+                latest.map(|it| LocalizedText::same(short(&self.gist(it), NOTE_CHARS))),
+            )
         };
         Picture {
             nodes: (0..self.trace.hosts.len()).map(look).collect(),
@@ -286,7 +278,13 @@ impl Player for ImportedTracePlayer {
         Vec::new()
     }
 
-    fn window(&self, from: Time, to: Time, marks_max: usize) -> Window {
+    fn filtered_window(
+        &self,
+        (from, to): (Time, Time),
+        marks_max: usize,
+        _: &dyn Fn(u32) -> bool,
+        _: &dyn Fn(u32) -> bool,
+    ) -> Window {
         let first = self.trace.events.partition_point(|event| when(event) < from) as u32;
         let last = self.events_until(to);
         let marks: Vec<Mark> =

@@ -1,7 +1,7 @@
 //! The steps at which the rules of Paxos Commit make a node refuse.
 
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::refusal::{NodeStep, Refusal, Rule};
 
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit};

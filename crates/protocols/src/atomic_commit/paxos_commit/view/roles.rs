@@ -1,12 +1,12 @@
 //! Paxos Commit: the roles of nodes and the classes of messages.
 
-use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum};
+use splitbrain_presentation::roles::{MessageClass, NodeRole, Quorum, TermKind};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::atomic_commit::paxos_commit::acceptor::Leadership;
 use crate::atomic_commit::paxos_commit::{Message, PaxosCommit, State};
 use crate::atomic_commit::shared::view::roles::{COORDINATOR, participant};
-use crate::view::roles::{ACCEPTOR, CANDIDATE, LEADER, ROUND};
+use crate::view::roles::{ACCEPTOR, CANDIDATE, LEADER};
 
 pub fn role(protocol: &PaxosCommit, me: NodeId, state: &State) -> NodeRole {
     let acceptor = match state {
@@ -15,8 +15,10 @@ pub fn role(protocol: &PaxosCommit, me: NodeId, state: &State) -> NodeRole {
     };
     let undecided = acceptor.cases.values().next_back().filter(|case| case.outcome.is_none());
     match undecided.map(|case| &case.lead) {
-        Some(Leadership::Asks { ballot, .. }) => CANDIDATE.in_term(ROUND, ballot.round),
-        Some(Leadership::Proposes { proposal, .. }) => LEADER.in_term(ROUND, proposal.ballot.round),
+        Some(Leadership::Asks { ballot, .. }) => CANDIDATE.in_term(TermKind::Ballot, ballot.round),
+        Some(Leadership::Proposes { proposal, .. }) => {
+            LEADER.in_term(TermKind::Ballot, proposal.ballot.round)
+        }
         _ if protocol.is_own_acceptor(me) => ACCEPTOR,
         _ => COORDINATOR,
     }

@@ -2,6 +2,4 @@
 
 use splitbrain_base::lang::StaticText;
 
-pub use crate::facts::paxoscommit::{CAVEATS, PROTOCOL, param};
-
 pub const ACCEPTOR: StaticText = StaticText::new("acceptor", "接受者");

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 
 use crate::atomic_commit::shared::transaction::{Account, Id, Members};
 use crate::atomic_commit::shared::view::listed;
@@ -49,7 +49,7 @@ pub fn transaction(id: Id) -> String {
 
 /// A transaction's name in a picture or sentence; `None` if it is the run's only one.
 pub fn name(id: Id, naming: Naming) -> Option<String> {
-    (naming == Naming::WithId).then(|| transaction(id))
+    (naming != Naming::WithoutId).then(|| transaction(id))
 }
 
 /// The name of a message or record, followed by that of its transaction if there is one.

@@ -1,14 +1,11 @@
 //! The common part of the views of all commit protocols: their nodes, and a bank's locks and
 //! writes.
 
-#![expect(clippy::disallowed_types, reason = "positions in a picture are no part of a run")]
-
 pub mod client_history;
 pub(crate) mod events;
 pub(crate) mod labels;
-mod outcomes;
+pub(crate) mod outcomes;
 pub(crate) mod reactions;
-pub(crate) mod reader;
 pub(crate) mod refusals;
 pub(crate) mod remarks;
 pub mod requests;
@@ -16,16 +13,14 @@ pub(crate) mod roles;
 pub(crate) mod shown;
 pub(crate) mod state;
 pub mod text;
-mod without_id;
 
 use splitbrain_base::lang::StaticText;
 use splitbrain_base::localized;
 use splitbrain_base::prose::joined;
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::{ClusterNode, Hue, LocalizedText};
-use splitbrain_presentation::protocol_view::along;
-use splitbrain_presentation::reader_view::Naming;
 use splitbrain_sim::protocol::{Goal, NodeId, Property};
 use splitbrain_sim::world_view::{WorldView, is_running};
 
@@ -37,6 +32,7 @@ use crate::atomic_commit::shared::view::text as words;
 use crate::atomic_commit::shared::{
     ATOMICITY, Answer, Blocked, CommitProtocol, DURABILITY, Note, Roles,
 };
+use crate::view::phrases::Phrases;
 use crate::view::unchecked;
 
 /// The commit protocols, whose notes and cards tell of different phases.
@@ -53,22 +49,7 @@ pub fn cast_node(roles: Roles, id: NodeId) -> ClusterNode {
     } else {
         (words::PARTICIPANT, Hue::Blue)
     };
-    ClusterNode { id, name: roles.who(id).to_string(), role, hue, place: place(roles, id) }
-}
-
-/// Coordinators on the left, participants on an arc to the right, in two when there are many.
-fn place(roles: Roles, id: NodeId) -> (f32, f32) {
-    if roles.is_coordinator(id) {
-        return (0.1, along(id.0, roles.coordinators));
-    }
-    let columns = roles.participants.div_ceil(5);
-    let rows = roles.participants.div_ceil(columns);
-    let index = roles.index(id);
-    let (column, row) = (index / rows, index % rows);
-    let y = along(row, rows.min(roles.participants - column * rows));
-    let bulge = 1.0 - (2.0 * y - 1.0) * (2.0 * y - 1.0);
-    let left = if columns > 1 { 0.42 + 0.32 * column as f32 } else { 0.68 };
-    (left + 0.16 * bulge, y)
+    ClusterNode::new(id, roles.who(id).to_string(), role, hue)
 }
 
 /// Each coordinator with each participant, and the participants among each other.
@@ -96,11 +77,20 @@ pub(crate) fn work<P: CommitProtocol<Response = Answer>>(
 }
 
 /// The count of starts is in no transaction's cost.
-pub fn written(before: &Log, after: &Log) -> Option<Written> {
+pub fn written(before: &Log, after: &Log, naming: Naming) -> Option<Written> {
     let record = after.records.get(before.records.len())?;
-    let id = record.transaction.id;
-    let name = format!("{} {}", record.kind.name(), labels::exported(id));
-    Some(Written { name, work: Some(id.to_string()) })
+    let (kind, id) = (record.kind.name(), record.transaction.id);
+    let (chinese, name) =
+        (Phrases::chinese(words::STATE_LABELS).word(kind), labels::name(id, naming));
+    let [en, zh] = [kind, &chinese].map(|kind| labels::tagged(kind, name.as_deref()));
+    Some(Written { name: LocalizedText { en, zh }, work: Some(id.to_string()) })
+}
+
+pub fn response_text(Answer { id, outcome }: &Answer, naming: Naming) -> String {
+    match labels::name(*id, naming) {
+        Some(id) => format!("{id} {outcome}"),
+        None => outcome.to_string(),
+    }
 }
 
 /// Of a participant that is down, what it will find locked in its log.
@@ -204,6 +194,7 @@ pub fn blocks(list: Vec<Blocked>, waits_for: impl Fn(&Blocked) -> LocalizedText)
     let block = |one: Blocked| Block {
         node: one.node,
         work: one.id.to_string(),
+        work_name: labels::transaction(one.id),
         state: in_doubt_word(one.phase),
         waits_for: waits_for(&one),
         keys: one.keys,

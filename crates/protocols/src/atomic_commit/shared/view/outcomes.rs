@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::shown::Observed;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::{WorldView, is_running};
 
 use crate::atomic_commit::shared::bank::{Bank, Phase};
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::view::{labels, listed};
+use crate::atomic_commit::shared::view::{listed, text};
 use crate::atomic_commit::shared::{CommitProtocol, Finding, Outcome};
 
 /// Of more transactions, the latest are named.
@@ -43,10 +43,8 @@ pub(crate) fn outcomes<P: CommitProtocol>(
         let in_doubt =
             participants.filter(|(_, bank)| bank.phase(*id).is_some_and(Phase::is_in_doubt));
         let in_doubt: Vec<String> = in_doubt.map(|(node, _)| config.name(node)).collect();
-        let ended = match labels::name(*id, naming) {
-            Some(id) => localized!("{id} is {}", "{id} {}", outcome),
-            None => localized!("the transaction is {}", "事务{}", outcome),
-        };
+        let ended = localized!("[@|the transaction] is {}", "[@ |事务]{}", outcome);
+        let ended = text::about(*id, naming, ended);
         if in_doubt.is_empty() {
             return Some(ended);
         }
@@ -58,7 +56,7 @@ pub(crate) fn outcomes<P: CommitProtocol>(
 
 /// The decision on each transaction, whether or not a participant knows it yet, and who is in doubt
 /// and not running. That a running one waits is for the liveness goal to say.
-pub(super) fn decisions<P: CommitProtocol<Finding = Finding>>(
+pub(crate) fn decisions<P: CommitProtocol<Finding = Finding>>(
     config: &P,
     observed: &Observed<P>,
     naming: Naming,
@@ -92,22 +90,24 @@ pub(super) fn decisions<P: CommitProtocol<Finding = Finding>>(
             "{total} 个事务中，{committed} 个已提交，{aborted} 个已中止"
         ));
     }
-    let texts = all
-        .into_iter()
-        .map(|(id, (outcome, in_doubt))| decision(labels::name(id, naming), outcome, &in_doubt));
+    let texts =
+        all.into_iter().map(|(id, (outcome, in_doubt))| decision(id, naming, outcome, &in_doubt));
     texts.reduce(|first, next| localized!("{}; {}", "{}；{}", first, next))
 }
 
-fn decision(name: Option<String>, outcome: Option<Outcome>, in_doubt: &[String]) -> LocalizedText {
+fn decision(
+    id: Id,
+    naming: Naming,
+    outcome: Option<Outcome>,
+    in_doubt: &[String],
+) -> LocalizedText {
     let (state, but) = match outcome {
         Some(Outcome::Commit) => (localized!("committed", "已提交"), localized!("but", "但")),
         Some(Outcome::Abort) => (localized!("aborted", "已中止"), localized!("but", "但")),
         None => (localized!("undecided", "尚未决定"), localized!("and", "而且")),
     };
-    let decided = match name {
-        Some(id) => localized!("{id} is {}", "{id} {}", state),
-        None => localized!("the transaction is {}", "事务{}", state),
-    };
+    let decided =
+        text::about(id, naming, localized!("[@|the transaction] is {}", "[@ |事务]{}", state));
     let is = match in_doubt {
         [] => return decided,
         [_] => "is",

@@ -3,16 +3,15 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::refusal::NodeStep;
 use splitbrain_presentation::remark::{Remark, RemarkKind};
 use splitbrain_sim::protocol::NodeId;
 
 use crate::atomic_commit::shared::bank::{Part, Phase};
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::view::reader::CommitView;
-use crate::atomic_commit::shared::view::{Variant, labels};
-use crate::atomic_commit::shared::{Note, Outcome};
+use crate::atomic_commit::shared::view::{Variant, labels, text};
+use crate::atomic_commit::shared::{CommitProtocol, Note, Outcome};
 
 /// The part of a message that a reaction depends on.
 #[derive(Clone, Copy)]
@@ -23,12 +22,14 @@ pub(crate) enum Content {
     Other,
 }
 
-pub(crate) fn reaction<P: CommitView>(
+pub(crate) fn reaction<P: CommitProtocol>(
     protocol: &P,
     step: &NodeStep<P>,
-    naming: Naming,
+    variant: Variant,
+    content: fn(&P::Message) -> Content,
 ) -> Option<Remark> {
-    let content = |message: Option<&P::Message>| message.map_or(Content::Other, P::content);
+    let naming = step.naming;
+    let content = |message: Option<&P::Message>| message.map_or(Content::Other, content);
     let part_before = |id: Id| P::bank(&(step.earlier_state)()?)?.parts.get(&id).cloned();
 
     match (step.note, content(step.received), content(step.sent)) {
@@ -43,7 +44,7 @@ pub(crate) fn reaction<P: CommitView>(
                     repeated(&decision, outcome, sent)
                 }
                 Phase::Aborted if outcome == Outcome::Abort => repeated(&decision, outcome, sent),
-                _ if is_news(protocol, &part, step.from) => {
+                _ if is_news(protocol, variant, &part, step.from) => {
                     let from = step.from;
                     localized!("receives {decision} from {from}", "收到 {from} 的 {decision}")
                 }
@@ -52,10 +53,8 @@ pub(crate) fn reaction<P: CommitView>(
             Some(RemarkKind::Outcome.says(text))
         }
         (_, _, Content::YesVote(id)) => {
-            Some(RemarkKind::Step.says(match labels::name(id, naming) {
-                Some(id) => localized!("votes yes on {id}", "对 {id} 投赞成票"),
-                None => localized!("votes yes", "投赞成票"),
-            }))
+            let vote = localized!("votes yes[ on @]", "[对 @ ]投赞成票");
+            Some(RemarkKind::Step.says(text::about(id, naming, vote)))
         }
         _ => None,
     }
@@ -63,9 +62,9 @@ pub(crate) fn reaction<P: CommitView>(
 
 /// Whether it matters from whom a participant learns the outcome: it has asked, or another node
 /// than its coordinator tells it. Only two-phase commit counts how often a participant asks.
-fn is_news<P: CommitView>(protocol: &P, part: &Part, sender: &str) -> bool {
+fn is_news<P: CommitProtocol>(protocol: &P, variant: Variant, part: &Part, sender: &str) -> bool {
     let coordinator = protocol.name(NodeId(part.transaction.id.coordinator));
-    let may_have_asked = part.asked > 0 || !matches!(protocol.variant(), Variant::TwoPhase { .. });
+    let may_have_asked = part.asked > 0 || !matches!(variant, Variant::TwoPhase { .. });
     part.phase.is_in_doubt() && (may_have_asked || sender != coordinator)
 }
 

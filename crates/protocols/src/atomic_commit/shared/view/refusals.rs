@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::refusal::{Refusal, Rule};
 
 use crate::atomic_commit::shared::transaction::{Id, Members};

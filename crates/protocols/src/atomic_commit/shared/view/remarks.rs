@@ -1,12 +1,13 @@
 //! What the narration tells of a transaction, in every commit protocol.
 
 use splitbrain_presentation::localized;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::reader_view::Naming;
 use splitbrain_presentation::remark::RemarkKind::{self, Loss, Step, Timeout};
 use splitbrain_presentation::remark::{Remark, Remarked};
 
-use crate::atomic_commit::shared::transaction::{Id, Members};
+use crate::atomic_commit::shared::sentence::Terms;
+use crate::atomic_commit::shared::transaction::Id;
 use crate::atomic_commit::shared::view::{Variant, labels, text};
 use crate::atomic_commit::shared::{Answer, Finding, Note, Outcome, Who};
 use splitbrain_sim::protocol::Protocol;
@@ -16,7 +17,10 @@ where
     P: Protocol<Note = Note, Response = Answer, Finding = Finding>,
 {
     match on {
-        Remarked::Note(note) => of_phase(note, naming).or_else(|| of_note(note, naming)),
+        Remarked::Note(note) => {
+            let remark = of_phase(note, naming).or_else(|| of_note(note, naming))?;
+            Some(Remark { plural: plural(note, naming), ..remark })
+        }
         Remarked::Response(answer) => Some(of_answer(answer, naming)),
         Remarked::Finding(Finding::Ends { who, id, outcome }) if who.letter != 'R' => {
             Some(of_decision(variant, *who, *id, *outcome, naming))
@@ -27,60 +31,24 @@ where
 }
 
 /// The remark on a note for several nodes, for what participants do together.
-pub fn plural(note: &Note, naming: Naming) -> Option<String> {
-    let name = labels::name(note.transaction(), naming);
-    let with_object = |verb: &str| labels::tagged(verb, name.as_deref());
-    Some(match (note, &name) {
-        (Note::Prepares(_), _) => format!("{} and take their locks", with_object("prepare")),
-        (Note::Precommits(_), _) => with_object("precommit"),
-        (Note::Ends(_, outcome), _) => with_object(&outcome.to_string()),
-        (Note::DecidesAlone(_, outcome), _) => {
-            with_object(&format!("unilaterally decide to {outcome}"))
-        }
-        (Note::Accepts(id, ballot), _) => {
-            let accept = format!("accept ballot {}", ballot.number(*id));
-            name.as_ref().map_or(accept.clone(), |id| format!("{accept} of {id}"))
-        }
-        (Note::InDoubt(_), Some(id)) => format!("remain in doubt about {id}"),
-        (Note::InDoubt(_), None) => "remain in doubt".into(),
-        (Note::Polls(_), Some(id)) => {
-            format!("time out on {id} and start the termination protocol")
-        }
-        (Note::Polls(_), None) => "time out and start the termination protocol".into(),
+fn plural(note: &Note, naming: Naming) -> Option<String> {
+    let template = match note {
+        Note::Prepares(_) => "prepare[ @] and take their locks".into(),
+        Note::Precommits(_) => "precommit[ @]".into(),
+        Note::Ends(_, outcome) => format!("{outcome}[ @]"),
+        Note::DecidesAlone(_, outcome) => format!("unilaterally decide to {outcome}[ @]"),
+        Note::Accepts(id, ballot) => format!("accept ballot {}[ of @]", ballot.number(*id)),
+        Note::InDoubt(_) => "remain in doubt[ about @]".into(),
+        Note::Polls(_) => "time out[ on @] and start the termination protocol".into(),
         _ => return None,
-    })
-}
-
-/// The remark on a timeout at which the votes of some participants are missing.
-fn votes_timeout(id: Id, missing: Members, naming: Naming) -> Remark {
-    let missing = labels::members(missing);
-    Timeout.says(match labels::name(id, naming) {
-        Some(id) => localized!(
-            "times out with no vote on {id} from {}",
-            "等待 {} 对 {id} 的投票超时",
-            missing
-        ),
-        None => localized!("times out with no vote from {}", "等待 {} 的投票超时", missing),
-    })
-}
-
-/// The same for acknowledgments.
-fn acks_timeout(id: Id, missing: Members, naming: Naming) -> Remark {
-    let missing = labels::members(missing);
-    Timeout.says(match labels::name(id, naming) {
-        Some(id) => localized!(
-            "times out with no ack for {id} from {}",
-            "等待 {} 对 {id} 的确认超时",
-            missing
-        ),
-        None => localized!("times out with no ack from {}", "等待 {} 的确认超时", missing),
-    })
+    };
+    Some(text::terms(naming).fill(&template, note.transaction()))
 }
 
 /// A leader's own note comes before its forced write, which a crash may undo. The observer reports
 /// the decision once the write is complete.
 fn of_decision(variant: Variant, who: Who, id: Id, outcome: Outcome, naming: Naming) -> Remark {
-    let decides = text::note_for_readers(&Note::Decides(id, outcome), naming);
+    let decides = text::note(&Note::Decides(id, outcome), naming);
     let remark = RemarkKind::Outcome.says(localized!("{who} {}", "{who} {}", decides));
     match (variant, outcome) {
         (Variant::TwoPhase { forces_decision: true } | Variant::ThreePhase, Outcome::Commit) => {
@@ -92,7 +60,7 @@ fn of_decision(variant: Variant, who: Who, id: Id, outcome: Outcome, naming: Nam
 
 /// The steps that make up the phases of a protocol.
 fn of_phase(note: &Note, naming: Naming) -> Option<Remark> {
-    let step = || Step.says(text::note_for_readers(note, naming));
+    let step = || Step.says(text::note(note, naming));
     Some(match note {
         Note::Begins(_) => step()
             .because("Each participant is asked to prepare and vote", "每个参与者都要准备并投票"),
@@ -117,16 +85,16 @@ fn of_answer(Answer { id, outcome, .. }: &Answer, naming: Naming) -> Remark {
         Outcome::Commit => LocalizedText::new("committed", "已提交"),
         Outcome::Abort => LocalizedText::new("aborted", "已中止"),
     };
-    RemarkKind::Answer.says(match labels::name(*id, naming) {
-        Some(id) => localized!("tells the client that {id} is {}", "告诉客户端 {id} {}", outcome),
-        None => {
-            localized!("tells the client that the transaction is {}", "告诉客户端事务{}", outcome)
-        }
-    })
+    let told = localized!(
+        "tells the client that [@|the transaction] is {}",
+        "告诉客户端[ @ |事务]{}",
+        outcome
+    );
+    RemarkKind::Answer.says(text::about(*id, naming, told))
 }
 
 fn of_note(note: &Note, naming: Naming) -> Option<Remark> {
-    let plain = |kind: RemarkKind| kind.says(text::note_for_readers(note, naming));
+    let plain = |kind: RemarkKind| kind.says(text::note(note, naming));
     Some(match note {
         Note::Ends(..)
         | Note::Presumes(..)
@@ -138,24 +106,22 @@ fn of_note(note: &Note, naming: Naming) -> Option<Remark> {
         | Note::LacksFunds { .. }
         | Note::WaitedTooLong(_)
         | Note::Dies { .. } => plain(Loss),
-        Note::VotesMissing(id, missing) => votes_timeout(*id, *missing, naming),
-        Note::AcksMissing(id, missing) => acks_timeout(*id, *missing, naming),
+        Note::VotesMissing(..) | Note::AcksMissing(..) => {
+            let listed = text::terms(Naming::WithoutId).listed;
+            Timeout.says(text::note_in(note, &Terms { listed, ..text::terms(naming) }))
+        }
         Note::QuorumMissing(_) | Note::Polls(_) => plain(Timeout),
         Note::InDoubt(id) => {
-            let text = match labels::name(*id, naming) {
-                Some(id) => localized!("remains in doubt about {id}", "对 {id} 仍是结果未知"),
-                None => localized!("remains in doubt", "仍处于结果未知状态"),
-            };
-            Timeout.says(text).because(
+            let doubt =
+                localized!("remains in doubt[ about @]", "[对 @ 仍是结果未知|仍处于结果未知状态]");
+            Timeout.says(text::about(*id, naming, doubt)).because(
                 "It voted yes, so it has to ask for the outcome",
                 "它已投赞成票，只能询问结果",
             )
         }
         Note::Proposes(id, values) if values.aborted.iter().next().is_some() => {
-            let proposes = match labels::name(*id, naming) {
-                Some(id) => localized!("proposes to abort {id}", "提议中止 {id}"),
-                None => localized!("proposes to abort", "提议中止"),
-            };
+            let proposes =
+                text::about(*id, naming, localized!("proposes to abort[ @]", "提议中止[ @]"));
             Loss.says(localized!(
                 "{}, because no yes vote from {} has reached a majority",
                 "{}，因为 {} 的赞成票没有到达多数派",

@@ -1,7 +1,7 @@
 //! What clients ask for: transfers between accounts, and reads.
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
-use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm};
+use splitbrain_presentation::request_form::{Entry, RequestField, RequestForm, Requester};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;
 
@@ -21,10 +21,11 @@ const FUNDS: StaticText = StaticText::new(
 /// The forms for which the bank has enough accounts.
 pub fn forms(roles: Roles) -> Vec<RequestForm> {
     let account = |name| RequestField { name, entry: Entry::Choice(accounts(roles)) };
-    let amount = || RequestField { name: AMOUNT, entry: Entry::Number };
+    let amount = || RequestField { name: AMOUNT, entry: Entry::Dollars };
     let mut forms = vec![
         RequestForm {
-            sentence: StaticText::new("to {verb} ${2} from {0} to {1}", "从{0}向{1}{verb} {2} 元"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb} ${2} from {0} to {1}", "从{0}向{1}{verb} {2} 元"),
             verb: StaticText::new("transfer", "转账"),
             text: "t{0}{1}{2}",
             fields: vec![account(FROM), account(TO), amount()],
@@ -32,8 +33,9 @@ pub fn forms(roles: Roles) -> Vec<RequestForm> {
             offers: vec!["t1a2b30", "t2b1a30", "t1a2a150", "t1a1b30"],
         },
         RequestForm {
+            requester: Requester::Client,
             sentence: StaticText::new(
-                "to {verb} ${3} each to {1} and {2} from {0}",
+                "{verb} ${3} each to {1} and {2} from {0}",
                 "从{0}{verb}{1}和{2}各 {3} 元",
             ),
             verb: StaticText::new("pay", "付给"),
@@ -43,7 +45,8 @@ pub fn forms(roles: Roles) -> Vec<RequestForm> {
             offers: vec!["t1a2b3a20", "t1a2a2b20"],
         },
         RequestForm {
-            sentence: StaticText::new("to {verb} {0}", "{verb} {0}"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb} {0}", "{verb} {0}"),
             verb: StaticText::new("read", "读取"),
             text: "r{0}",
             fields: vec![account(ACCOUNT)],
@@ -51,7 +54,8 @@ pub fn forms(roles: Roles) -> Vec<RequestForm> {
             offers: vec!["r1a"],
         },
         RequestForm {
-            sentence: StaticText::new("to {verb} {0} and {1}", "{verb} {0} 和 {1}"),
+            requester: Requester::Client,
+            sentence: StaticText::new("{verb} {0} and {1}", "{verb} {0} 和 {1}"),
             verb: StaticText::new("read both", "同时读取"),
             text: "r{0}{1}",
             fields: vec![account(ACCOUNT), account(ACCOUNT)],

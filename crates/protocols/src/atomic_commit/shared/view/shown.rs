@@ -7,7 +7,7 @@
 use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::{localized, words};
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::shown::{
     Cell, ChipStyle, Count, Item, Observed, Place, Report, Shown, ShownMark, Slot, Slots, Tint,
     Tone,

@@ -11,16 +11,28 @@ use crate::atomic_commit::shared::transaction::Account;
 use crate::atomic_commit::shared::view::labels;
 use crate::atomic_commit::shared::view::text::STATE_LABELS;
 use crate::view::phrases::{PhrasedState, Phrases};
+use crate::view::state;
 
-/// Implements `ProtocolView::state_in_words`.
-pub fn in_words<P: CommitProtocol + PhrasedState>(
+/// Implements `ProtocolView::rows`.
+pub fn rows<P: CommitProtocol + PhrasedState>(
     protocol: &P,
     part: StatePart<P>,
+    lang: Lang,
+    timer_name: fn(&P::Timer) -> String,
+) -> StateRows {
+    in_words(protocol, &part, lang)
+        .unwrap_or_else(|| state::rows(protocol, part, lang, STATE_LABELS, timer_name))
+}
+
+/// The rows of a bank or a log.
+fn in_words<P: CommitProtocol + PhrasedState>(
+    protocol: &P,
+    part: &StatePart<P>,
     lang: Lang,
 ) -> Option<StateRows> {
     let phrases = if lang == Lang::Zh { Phrases::chinese(STATE_LABELS) } else { Phrases::ENGLISH };
     let record = |record: &Record, phrases| record.phrased_with(phrases, &record.transaction.id);
-    match part {
+    match *part {
         StatePart::Memory(me, state) => {
             let bank = P::bank(state)?;
             let mut rows = protocol.memory_in(me, state, phrases);
@@ -28,7 +40,7 @@ pub fn in_words<P: CommitProtocol + PhrasedState>(
             Some(rows)
         }
         StatePart::Disk(_, log) => Some(log.rows_with(phrases, record)),
-        StatePart::Write { before, after } => {
+        StatePart::Write { before, after, .. } => {
             let records = after.records.get(before.records.len()..)?.to_vec();
             Some(Log { records, ..after.clone() }.rows_with(phrases, record))
         }

@@ -9,14 +9,13 @@ pub mod text;
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_presentation::checks::SoFar;
 use splitbrain_presentation::costs::{Attribution, Block, Lock, Written};
-use splitbrain_presentation::facts::Facts;
 use splitbrain_presentation::lanes::Clients;
 use splitbrain_presentation::lanes::requests::{Reaction, RequestStep};
 use splitbrain_presentation::message_kinds;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::notation::StatePart;
-use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind, Unit};
-use splitbrain_presentation::protocol_view::{ProtocolView, param_texts};
-use splitbrain_presentation::reader_view::{Naming, ReaderView};
+use splitbrain_presentation::player::{ClusterInfo, Glyph, Hue, LocalizedText, MessageKind};
+use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
@@ -26,14 +25,10 @@ use splitbrain_sim::protocol::{Configured, Goal, NodeId, Property, Protocol, Sta
 use splitbrain_sim::world_view::WorldView;
 
 use crate::atomic_commit::shared::log::Log;
-use crate::atomic_commit::shared::transaction::Transaction;
 use crate::atomic_commit::shared::view::reactions::Content;
-use crate::atomic_commit::shared::view::reader::{CommitView, Words};
 use crate::atomic_commit::shared::view::{client_history as clients, requests, text as shared};
-use crate::atomic_commit::shared::{Blocked, Finding, Note, Outcome, Vote, view as bank};
-use crate::atomic_commit::three_phase::view::text as words;
+use crate::atomic_commit::shared::{Answer, Finding, Note, Outcome, Vote, view as bank};
 use crate::atomic_commit::three_phase::{Message, State, ThreePhase, Timer, blocked};
-use crate::view::state;
 
 message_kinds! {
     enum Kind {
@@ -75,24 +70,17 @@ message_kinds! {
 }
 
 impl ProtocolView for ThreePhase {
-    fn facts(&self) -> Option<&'static Facts> {
-        Some(&crate::facts::threephase::FACTS)
-    }
-
     fn cluster(&self) -> ClusterInfo {
         let ids = (0..self.nodes()).map(NodeId);
         ClusterInfo {
             nodes: ids.map(|id| bank::cast_node(self.roles, id)).collect(),
             links: bank::all_pairs(self.roles),
             message_kinds: Kind::ALL.to_vec(),
-            params: param_texts(ThreePhase::PARAMS, words::param),
             properties: shared::PROPERTIES.to_vec(),
-            protocol: words::PROTOCOL,
-            caveats: words::CAVEATS.to_vec(),
             askable: self.roles.coordinator_ids().collect(),
             requests: requests::forms(self.roles),
             state_labels: shared::STATE_LABELS,
-            unit: Unit::Ms,
+            ..crate::facts::threephase::cluster(ThreePhase::PARAMS)
         }
     }
 
@@ -114,32 +102,24 @@ impl ProtocolView for ThreePhase {
         kind as u8
     }
 
-    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Option<Slots> {
-        Some(shown::slots(self, me, requests))
+    fn slots(&self, me: NodeId, requests: &[&Self::Request]) -> Slots {
+        shown::slots(self, me, requests)
     }
 
-    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Option<Shown> {
-        Some(shown::node(self, me, state, disk))
+    fn show_node(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Shown {
+        shown::node(self, me, state, disk)
     }
 
     fn show_marks(&self, observed: &Observed<Self>) -> Vec<ShownMark> {
         shown::marks(self, observed)
     }
 
-    fn show_message(&self, message: &Message) -> Option<ShownMessage> {
-        Some(shown::message(message, Naming::WithId))
+    fn show_message(&self, message: &Message, naming: Naming) -> ShownMessage {
+        shown::message(message, naming)
     }
 
-    fn state_in_words(&self, part: StatePart<Self>, lang: Lang) -> Option<StateRows> {
-        bank::state::in_words(self, part, lang)
-    }
-
-    fn state_in_chinese(&self, part: StatePart<Self>) -> Option<StateRows> {
-        state::in_chinese(self, part, shared::STATE_LABELS, timer_name)
-    }
-
-    fn message_label(&self, message: &Message) -> String {
-        message.label(Some(&bank::labels::exported(message.id())))
+    fn rows(&self, part: StatePart<Self>, lang: Lang) -> StateRows {
+        bank::state::rows(self, part, lang, timer_name)
     }
 
     fn message_class(&self, message: &Message) -> Option<MessageClass> {
@@ -163,28 +143,37 @@ impl ProtocolView for ThreePhase {
         bank::why_unchecked(property, so_far)
     }
 
-    fn note(&self, note: &Note) -> LocalizedText {
-        shared::note(note)
-    }
-
-    fn reader_view(&self, naming: Naming) -> Option<Box<dyn ReaderView<Self> + '_>> {
-        Some(Box::new(Words { protocol: self, naming }))
+    fn note(&self, note: &Note, naming: Naming) -> LocalizedText {
+        shared::note(note, naming)
     }
 
     fn refusal_in(&self, step: &NodeStep<Self>) -> Option<Refusal> {
-        self.refusal_with(step, Naming::WithId)
+        refusals::refusal(self, step, step.naming)
     }
 
-    fn remark(&self, on: Remarked<Self>) -> Option<Remark> {
-        bank::remarks::remark(self.variant(), on, Naming::WithId)
+    fn reaction_in(&self, step: &NodeStep<Self>) -> Option<Remark> {
+        bank::reactions::reaction(self, step, bank::Variant::ThreePhase, content)
     }
 
-    fn finding(&self, finding: &Finding) -> LocalizedText {
-        shared::finding(finding)
+    fn outcome_text(&self, observed: &Observed<Self>) -> Option<LocalizedText> {
+        bank::outcomes::decisions(self, observed, observed.naming)
     }
 
-    fn goal_text(&self, world: &dyn WorldView<ThreePhase>, goal: Goal) -> LocalizedText {
-        bank::progress_text(self, world, goal, &blocked(self, world), Naming::WithId)
+    fn remark(&self, on: Remarked<Self>, naming: Naming) -> Option<Remark> {
+        bank::remarks::remark(bank::Variant::ThreePhase, on, naming)
+    }
+
+    fn finding(&self, finding: &Finding, naming: Naming) -> LocalizedText {
+        shared::finding(finding, naming)
+    }
+
+    fn goal_text(
+        &self,
+        world: &dyn WorldView<ThreePhase>,
+        goal: Goal,
+        naming: Naming,
+    ) -> LocalizedText {
+        bank::progress_text(self, world, goal, &blocked(self, world), naming)
     }
 
     fn cost_view(&self) -> &dyn CostView<Self> {
@@ -196,43 +185,27 @@ impl ProtocolView for ThreePhase {
     }
 }
 
-impl CommitView for ThreePhase {
-    fn variant(&self) -> bank::Variant {
-        bank::Variant::ThreePhase
-    }
-
-    fn refusal_with(&self, step: &NodeStep<Self>, naming: Naming) -> Option<Refusal> {
-        refusals::refusal(self, step, naming)
-    }
-
-    fn message_with(message: &Message, naming: Naming) -> ShownMessage {
-        shown::message(message, naming)
-    }
-
-    fn to_prepare(message: &Message) -> Option<&Transaction> {
-        if let Message::Prepare(transaction) = message { Some(transaction) } else { None }
-    }
-
-    fn content(message: &Message) -> Content {
-        match *message {
-            Message::Vote(transaction, Vote::Yes) => Content::YesVote(transaction.id),
-            Message::Decision(transaction, outcome) => Content::Decision(transaction.id, outcome),
-            _ => Content::Other,
-        }
-    }
-
-    fn blocked_in(&self, world: &dyn WorldView<Self>) -> Vec<Blocked> {
-        blocked(self, world)
-    }
-}
-
 impl CostView for ThreePhase {
     fn work(&self, of: Attribution<ThreePhase>) -> Option<String> {
         bank::work(of, Message::id)
     }
 
-    fn written(&self, before: &Log, after: &Log) -> Option<Written> {
-        bank::written(before, after)
+    fn written(&self, before: &Log, after: &Log, naming: Naming) -> Option<Written> {
+        bank::written(before, after, naming)
+    }
+
+    fn message_text(&self, message: &Message, naming: Naming, lang: Lang) -> Option<String> {
+        Some(match message {
+            _ if naming == Naming::ForPrograms => {
+                message.label(Some(&bank::labels::exported(message.id())))
+            }
+            Message::Prepare(it) => bank::shown::prepare_in_words(it, naming, lang),
+            _ => shown::message(message, naming).label(Lang::En),
+        })
+    }
+
+    fn response_text(&self, answer: &Answer, naming: Naming) -> String {
+        bank::response_text(answer, naming)
     }
 
     fn locks(&self, me: NodeId, state: Option<&State>, disk: &Log) -> Vec<Lock> {
@@ -266,5 +239,13 @@ fn timer_name(timer: &Timer) -> String {
         Timer::Acks(id) => format!("等待确认 {id}"),
         Timer::Silence(id) => format!("等待协调者 {id}"),
         Timer::Poll(id) => format!("询问 {id}"),
+    }
+}
+
+fn content(message: &Message) -> Content {
+    match *message {
+        Message::Vote(transaction, Vote::Yes) => Content::YesVote(transaction.id),
+        Message::Decision(transaction, outcome) => Content::Decision(transaction.id, outcome),
+        _ => Content::Other,
     }
 }

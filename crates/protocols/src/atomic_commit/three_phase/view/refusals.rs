@@ -1,14 +1,14 @@
 //! The steps at which the rules of three-phase commit make a node refuse.
 
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::refusal::{NodeStep, Refusal, Rule};
 
 use crate::atomic_commit::shared::transaction::Id;
-use crate::atomic_commit::shared::view::labels;
 use crate::atomic_commit::shared::view::refusals::{
     LOCKING, NOT_ALONE, late_prepare, missing_votes, of_note, restart_in_doubt, veto,
 };
+use crate::atomic_commit::shared::view::text;
 use crate::atomic_commit::shared::{Note, Outcome, Vote};
 use crate::atomic_commit::three_phase::{Message, ThreePhase};
 
@@ -56,9 +56,6 @@ fn termination(id: Id, outcome: Outcome, naming: Naming) -> Refusal {
             localized!("it has not precommitted", "它尚未预提交"),
         ),
     };
-    let must = match labels::name(id, naming) {
-        Some(id) => localized!("{} {id}", "{} {id}", must),
-        None => must,
-    };
+    let must = text::about(id, naming, localized!("{}[ @]", "{}[ @]", must));
     Rule::fixed("Termination rule", "终止规则").major(must, why)
 }

@@ -2,7 +2,7 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::shown::{Observed, Report, Shown, ShownMark, ShownMessage, Slots};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;

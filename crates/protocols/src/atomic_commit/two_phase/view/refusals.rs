@@ -1,6 +1,6 @@
 //! The steps at which the rules of two-phase commit make a node refuse.
 
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::refusal::{NodeStep, Refusal, Rule};
 
 use crate::atomic_commit::shared::view::refusals::{late_prepare, missing_votes, of_note, veto};

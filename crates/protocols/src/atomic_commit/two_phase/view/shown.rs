@@ -1,7 +1,7 @@
 //! What the nodes and messages of two-phase commit show.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::reader_view::Naming;
+use splitbrain_presentation::naming::Naming;
 use splitbrain_presentation::shown::{Observed, Report, Shown, ShownMark, ShownMessage, Slots};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::request_text::RequestText;

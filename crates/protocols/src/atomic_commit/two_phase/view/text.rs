@@ -1,3 +1,1 @@
 //! Texts of two-phase commit.
-
-pub use crate::facts::commit::{CAVEATS, PROTOCOL, param};

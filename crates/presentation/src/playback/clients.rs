@@ -1,0 +1,69 @@
+//! The clients of a playback.
+
+use splitbrain_sim::request_text::RequestText;
+
+use crate::history::ClientAct;
+use crate::lanes::{Clients, Lanes};
+use crate::ledger::Ledger;
+use crate::notation::ShortHolding;
+use crate::playback::Playback;
+use crate::player::*;
+use crate::protocol_view::ProtocolView;
+use crate::replication_scheme::ReplicationScheme;
+use crate::run_views::ClientRun;
+
+impl<P: ProtocolView> ClientRun for Playback<P> {
+    fn kind(&self) -> Clients {
+        if self.has_tainted_history() {
+            Clients::Others
+        } else {
+            self.protocol().client_view().clients()
+        }
+    }
+
+    fn replication_scheme(&self) -> Option<ReplicationScheme> {
+        self.protocol().client_view().replication_scheme()
+    }
+
+    fn lanes(&self) -> &Lanes {
+        static NOTHING: Lanes = Lanes::NOTHING;
+        if self.has_tainted_history() { &NOTHING } else { &self.cost_tracker.lanes.lanes }
+    }
+
+    fn ledger(&self) -> Option<&Ledger> {
+        Some(&self.cost_tracker.ledger)
+    }
+
+    fn request_word(&self, event: u32) -> Option<RequestText> {
+        (self.inspection()?.request_word)(self, event)
+    }
+
+    fn acts(&self, event: u32) -> Vec<ClientAct> {
+        self.inspection().map_or_else(Vec::new, |table| (table.client_acts)(self, event))
+    }
+
+    fn responses_and_write(&self, event: u32) -> (Vec<String>, bool) {
+        self.inspection()
+            .map_or_else(Default::default, |table| (table.responses_and_write)(self, event))
+    }
+
+    fn short_holding(&self) -> ShortHolding {
+        if self.protocol().script().is_some() {
+            ShortHolding::LastField
+        } else {
+            ShortHolding::Value
+        }
+    }
+}
+
+impl<P: ProtocolView> Playback<P> {
+    pub(super) fn request_word_at(&self, event: u32) -> Option<RequestText> {
+        let asked = &self.cost_tracker.asked;
+        let nth = asked.binary_search_by_key(&event, |(at, _)| *at).ok()?;
+        let all = &self.run.setup().requests;
+        // Requests are mostly taken in their order, so the search begins where it will end.
+        let mut indices = (0..all.len()).map(|step| (nth + step) % all.len());
+        let index = indices.find(|index| all[*index].2 == asked[nth].1)?;
+        Some(self.requests.get(index)?.word)
+    }
+}

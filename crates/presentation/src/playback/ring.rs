@@ -1,0 +1,62 @@
+//! The hash ring of a playback.
+
+use std::rc::Rc;
+
+use splitbrain_sim::protocol::NodeId;
+
+use crate::playback::Playback;
+use crate::player::*;
+use crate::protocol_view::ProtocolView;
+use crate::ring_data::{Comparing, KeyPath, RingPicture};
+use crate::ring_details::RingDetails;
+use crate::ring_report::{Report, ToldRequest};
+use crate::run_views::RingRun;
+use crate::unavailable_keys::UnavailableKeys;
+
+impl<P: ProtocolView> RingRun for Playback<P> {
+    fn picture(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {
+        self.with_recorded_world(at, |world| {
+            let viewer = viewer.map(|node| self.original(node));
+            let stamp = self.protocol().ring_view().ring_stamp(world, viewer)?;
+            let mut known = self.ring.borrow_mut();
+            if let Some((_, picture)) = known.as_ref().filter(|(of, _)| *of == stamp) {
+                return Some(picture.clone());
+            }
+            let picture = Rc::new(self.protocol().ring_view().ring(world, viewer)?);
+            *known = Some((stamp, picture.clone()));
+            Some(picture)
+        })
+    }
+
+    fn details(&self, viewer: Option<NodeId>, at: Moment) -> Option<RingDetails> {
+        let (view, viewer) = (self.protocol().ring_view(), viewer.map(|node| self.original(node)));
+        let details = self.with_recorded_world(at, |world| view.ring_details(world, viewer))?;
+        let requests = self.run.setup().requests.iter().map(|(_, _, request)| request);
+        Some(RingDetails { bars: view.bars(&Vec::from_iter(requests)), ..details })
+    }
+
+    fn unavailable_keys(&self, at: Moment) -> Option<UnavailableKeys> {
+        let view = self.protocol().ring_view();
+        self.run.with_state_at(at.applied, |sim, _| view.unavailable_keys(sim.world()))
+    }
+
+    fn reports(&self, event: u32) -> Vec<Report> {
+        self.protocol().ring_view().reports(self.run.observer(), event)
+    }
+
+    fn told_request(&self, event: u32) -> Option<ToldRequest> {
+        self.analysis().and_then(|table| (table.told_request)(self, event))
+    }
+
+    fn key_path(&self, name: &str, viewer: Option<NodeId>, at: Moment) -> Option<KeyPath> {
+        let viewer = viewer.map(|node| self.original(node));
+        self.with_recorded_world(at, |world| {
+            self.protocol().ring_view().ring_key(world, viewer, name)
+        })
+    }
+
+    fn comparison(&self, viewer: Option<NodeId>, at: Moment) -> Option<Box<dyn Comparing>> {
+        let viewer = viewer.map(|node| self.original(node));
+        self.with_recorded_world(at, |world| self.protocol().ring_view().comparison(world, viewer))
+    }
+}

@@ -1,3 +1,0 @@
-//! Texts of the parameters.
-
-pub use crate::facts::raft::param;
