@@ -78,9 +78,14 @@ apt_install() {
     apt_get install --no-install-recommends "$@"
 }
 
+# Only .ci/run sets this. Anywhere else, the system's packages and the toolchains are the user's to repair.
+may_repair() { [ -n "${SPLITBRAIN_REPAIR_MACHINE:-}" ]; }
+
 # After an interruption, dpkg refuses to work until its packages are configured.
 repair_dpkg() {
     if ! have dpkg || [ -z "$(dpkg --audit)" ]; then return; fi
+    may_repair || fail "an apt-get was interrupted. To finish it, run as root:
+    dpkg --configure --pending; apt-get install --fix-broken"
     say "finishing an interrupted apt-get"
     # This fails for packages whose dependencies are missing, which the next command adds.
     as_root env DEBIAN_FRONTEND=noninteractive dpkg --configure --pending || true
@@ -175,9 +180,14 @@ install_toolchain() { locked rustup runs_rustc; }
 runs_rustc() { rustc --version >/dev/null 2>&1; }
 
 # rustup records the components last, so a toolchain without any is incomplete.
+is_incomplete_toolchain() {
+    has_toolchain "$1" && [ -z "$(cd / && rustup component list --installed --toolchain "$1" 2>/dev/null)" ]
+}
+
 clean_toolchain() {
-    if ! has_toolchain "$1"; then return; fi
-    if [ -n "$(cd / && rustup component list --installed --toolchain "$1" 2>/dev/null)" ]; then return; fi
+    if ! is_incomplete_toolchain "$1"; then return; fi
+    # This ends only the subshell of `ensure`.
+    may_repair || exit 1
     (cd / && locked rustup rustup toolchain uninstall "$1")
 }
 
@@ -186,6 +196,10 @@ need_toolchain() {
     local version default
     version=$(awk -F'"' '/^channel = / { print $2 }' rust-toolchain.toml)
     if ensure "Rust $version" has_toolchain install_toolchain clean_toolchain "$version"; then return; fi
+    if is_incomplete_toolchain "$version"; then
+        fail "the installation of Rust $version is incomplete. To remove it, run:
+    rustup toolchain uninstall $version"
+    fi
     if default=$(rustup default 2>/dev/null); then export RUSTUP_TOOLCHAIN=${default%% *}; fi
 }
 

@@ -111,6 +111,7 @@ const INSTALLATIONS = {
     call: "add rustc",
     folder: "toolchain/lib/rustlib/host",
     name: /Rust 1\.2\.3/,
+    asRunner: "SPLITBRAIN_REPAIR_MACHINE=1",
   },
   "a target": {
     files: INSTALLED,
@@ -135,7 +136,7 @@ const INSTALLATIONS = {
   },
 };
 
-for (const [what, { files, command, call, folder, name }] of Object.entries(INSTALLATIONS)) {
+for (const [what, { files, command, call, folder, name, asRunner = "" }] of Object.entries(INSTALLATIONS)) {
   test(`a second command waits for ${what}, says so, and installs nothing`, LIMIT, async (t) => {
     const home = machine(t, { files });
     const first = await held(t, home, command, call);
@@ -154,11 +155,44 @@ for (const [what, { files, command, call, folder, name }] of Object.entries(INST
       first.signal(signal);
       await first.ended;
       release(home);
-      await finishes(start(t, home, command));
+      await finishes(start(t, home, `${asRunner} ${command}`));
       assert.ok(existsSync(join(home, folder, "whole")));
     });
   }
 }
+
+test("an incomplete toolchain is the user's to uninstall", LIMIT, async (t) => {
+  const home = machine(t);
+  const first = await held(t, home, "tools/install.sh rust", "add rustc");
+  first.signal("SIGKILL");
+  await first.ended;
+  release(home);
+
+  const second = start(t, home, "tools/install.sh rust");
+  assert.equal((await second.ended)[0], 1);
+  assert.match(second.output, /rustup toolchain uninstall 1\.2\.3\n/);
+  assert.ok(existsSync(join(home, "toolchain")));
+  await finishes(start(t, home, "rustup toolchain uninstall 1.2.3 && tools/install.sh rust"));
+});
+
+test("an interrupted apt-get is the user's to finish", LIMIT, async (t) => {
+  const files = {
+    ...INSTALLED,
+    "bin/dpkg": '#!/bin/sh\nif [ "$1" = --audit ]; then echo unconfigured; else work dpkg "$@"; fi',
+    "bin/apt-get": "#!/bin/sh\nwork apt-get",
+    "bin/id": "#!/bin/sh\necho 0",
+  };
+  const home = machine(t, { files, programs: `${PROGRAMS} env` });
+  const install = (succeeds) => `. tools/env.sh; ensure_with_apt false ${succeeds}`;
+  await start(t, home, install(false)).ended;
+
+  const second = start(t, home, install(true));
+  assert.equal((await second.ended)[0], 1);
+  assert.match(second.output, /dpkg --configure --pending/);
+  assert.deepEqual(calls(home), []);
+  await finishes(start(t, home, `export SPLITBRAIN_REPAIR_MACHINE=1; ${install(true)}`));
+  assert.deepEqual(calls(home), ["dpkg --configure --pending", "apt-get"]);
+});
 
 test("rustup adds one target at a time, also with this machine's own flock", LIMIT, async (t) => {
   const flock = process.platform === "linux" ? " flock" : "";
