@@ -29,7 +29,12 @@ function withPlugin(config) {
     ];
     // The address is part of the key under which the bundler caches a page. With a `test`, Docusaurus would take the rule for a content plugin's.
     const rule = { resource: /\.mdx?$/, enforce: "pre", use: `${LOADER}?site=${site}` };
-    return { name: "splitbrain", injectHtmlTags: () => ({ headTags }), configureWebpack: () => ({ module: { rules: [rule] } }) };
+    // A page of the site at the same address would be written over Splitbrain's.
+    const postBuild = ({ routesPaths, siteConfig }) => {
+      const route = routesPaths.find((path) => path.replace(/\/?$/, "/") === site);
+      if (route && siteConfig.trailingSlash !== false) throw new Error(`Splitbrain's page goes to ${FOLDER}/index.html, where the site has its own page ${route}; rename or move that page`);
+    };
+    return { name: "splitbrain", postBuild, injectHtmlTags: () => ({ headTags }), configureWebpack: () => ({ module: { rules: [rule] } }) };
   }
   const staticDirectories = [...(config.staticDirectories ?? ["static"]), STATIC];
   if (hasRenderer) {

@@ -176,10 +176,43 @@ def write_if_changed(file: Path, content: bytes) -> None:
         file.write_bytes(content)
 
 
+class ReplacedFileError(Exception):
+    """A site has a file of its own where Splitbrain's page goes."""
+
+    def __init__(self, source: object) -> None:
+        super().__init__(f"Splitbrain's page goes to {FOLDER}, and would replace {source}; rename or move that file")
+
+
+def page_files() -> list[str]:
+    """The files that readers need of the page, relative to its folder."""
+    files = (file for file in PAGE.rglob("*") if file.is_file())
+    needed = (file for file in files if file.name != "renderer.wasm" and file.suffix != ".pyc")
+    return [file.relative_to(PAGE).as_posix() for file in needed]
+
+
+def is_copy_of_page(folder: Path) -> bool:
+    """Whether a folder has the page, of any version."""
+    return (folder / "plugins/options.json").is_file()
+
+
+def check_outputs(sources: dict[str, str]) -> None:
+    """Fails if the page would replace one of these files of a site. Each comes with the name of its source."""
+    for name in page_files():
+        if FOLDER + name in sources:
+            raise ReplacedFileError(sources[FOLDER + name])
+
+
+def check_folder(folder: Path) -> None:
+    """Fails if copying the page into a folder would replace a file of the site."""
+    for name in [] if is_copy_of_page(folder) else page_files():
+        file = folder / name
+        if file.is_file() and file.read_bytes() != (PAGE / name).read_bytes():
+            raise ReplacedFileError(file)
+
+
 def copy_page(folder: Path) -> None:
     """Copies what readers need of the page, unless this is its own folder."""
     if folder.resolve() == PAGE.resolve():
         return
-    for file in PAGE.rglob("*"):
-        if file.is_file() and file.name != "renderer.wasm" and file.suffix != ".pyc":
-            write_if_changed(folder / file.relative_to(PAGE), file.read_bytes())
+    for name in page_files():
+        write_if_changed(folder / name, (PAGE / name).read_bytes())

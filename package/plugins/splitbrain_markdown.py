@@ -13,7 +13,7 @@ from markdown.extensions import Extension
 from markdown.postprocessors import Postprocessor
 from markdown.preprocessors import Preprocessor
 from markdown.util import ETX, STX
-from splitbrain_figure import FOLDER, copy_page, escaped, with_figures, write_if_changed
+from splitbrain_figure import FOLDER, check_folder, check_outputs, copy_page, escaped, with_figures, write_if_changed
 from splitbrain_images import Page, figure_of, places_of, with_images
 from splitbrain_steps import Step
 
@@ -143,6 +143,7 @@ class SplitbrainExtension(Figures):
             return html
         place = self.place(md)
         for directory in [] if self.is_copied else place.directories:
+            check_folder(directory)
             copy_page(directory)
         self.is_copied = True
         site = escaped(place.site)
@@ -157,6 +158,10 @@ def place_in_zensical(context: Any) -> Place:
     """
     config, file = context.config, PurePath(context.page.path)
     docs, built = (Path(config["root_dir"], config[key]) for key in ("docs_dir", "site_dir"))
+    sources = [f"{FOLDER}index.md", f"{FOLDER}README.md"]
+    if config.get("use_directory_urls", True):
+        sources.append(f"{FOLDER.rstrip('/')}.md")
+    check_outputs({f"{FOLDER}index.html": source for source in sources if (docs / source).is_file()})
     site = "../" * (len(file.parts) - 1) + FOLDER
     lang = config["theme"].get("language") or "en"
     return Place(site, lang, file.as_posix(), docs / file.parent, [docs / FOLDER, built / FOLDER])

@@ -8,6 +8,7 @@ import sys
 from pathlib import Path
 
 from splitbrain_figure import FOLDER, IN_WHEEL, begins_line, copy_page, with_figures, write_if_changed
+from splitbrain_figure import ReplacedFileError, check_folder, check_outputs
 from splitbrain_images import Page, figure_of, places_of, with_images
 
 LOADER = (
@@ -32,6 +33,7 @@ class Book:
         self.folder = self.root / self.source / FOLDER
         self.images = set()
         self.problems = {}
+        self.outputs = {}
 
     def draw(self, items):
         for chapter in (item["Chapter"] for item in items if "Chapter" in item):
@@ -39,6 +41,9 @@ class Book:
             self.draw(chapter["sub_items"])
 
     def draw_chapter(self, chapter):
+        if chapter["path"]:
+            output = Path(chapter["path"].replace("\\", "/")).with_suffix(".html").as_posix()
+            self.outputs[output] = self.file_of(chapter).as_posix()
         # On Windows, a path may have either separator.
         site = "../" * (chapter["path"] or "").replace("\\", "/").count("/") + FOLDER
         page = Page(
@@ -72,6 +77,12 @@ class Book:
 
     def finish(self):
         """Returns whether the build may go on. mdBook itself reports a missing file, and goes on."""
+        try:
+            check_outputs(self.outputs)
+            check_folder(self.folder)
+        except ReplacedFileError as error:
+            print("ERROR", error, file=sys.stderr)
+            return False
         if IN_WHEEL.is_dir():
             copy_page(self.folder)
         if self.images:

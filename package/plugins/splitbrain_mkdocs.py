@@ -10,13 +10,14 @@ import tempfile
 from html import unescape
 from pathlib import Path
 
+from mkdocs.exceptions import PluginError
 from mkdocs.plugins import BasePlugin
 from mkdocs.structure.files import File
 from mkdocs.utils import get_relative_url
 
 # Before version 1.6, MkDocs does not let a hook import the files beside it.
 sys.path.append(str(Path(__file__).parent))
-from splitbrain_figure import FOLDER, PAGE, copy_page, write_if_changed
+from splitbrain_figure import FOLDER, PAGE, ReplacedFileError, check_outputs, copy_page, is_copy_of_page, write_if_changed
 from splitbrain_images import Page, places_of
 from splitbrain_markdown import Figures
 
@@ -42,6 +43,15 @@ class SplitbrainPlugin(BasePlugin):
         renderer = files.get_file_from_path(f"{FOLDER}plugins/renderer.wasm")
         if renderer:
             files.remove(renderer)
+
+    def on_nav(self, nav, config, files, **_):
+        """By now, other plugins have added their files."""
+        has_copy = is_copy_of_page(Path(config.docs_dir, FOLDER))
+        own = (file for file in files if file.is_documentation_page() or not has_copy)
+        try:
+            check_outputs({file.dest_uri: file.src_uri for file in own})
+        except ReplacedFileError as error:
+            raise PluginError(str(error)) from error
 
     def on_page_markdown(self, markdown, page, files, **_):
         self.file, self.files = page.file, files
@@ -111,6 +121,7 @@ class SplitbrainPlugin(BasePlugin):
 hook = SplitbrainPlugin()
 on_config = hook.on_config
 on_files = hook.on_files
+on_nav = hook.on_nav
 on_page_markdown = hook.on_page_markdown
 on_page_content = hook.on_page_content
 on_post_build = hook.on_post_build

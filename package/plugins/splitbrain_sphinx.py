@@ -1,5 +1,6 @@
 """Figures in a site of Sphinx: conf.py has `splitbrain_sphinx` among its extensions."""
 
+import os
 import posixpath
 import re
 from collections import defaultdict
@@ -9,12 +10,13 @@ from docutils import nodes
 from docutils.parsers.rst import directives
 from docutils.statemachine import StringList
 from sphinx.directives import patches
+from sphinx.errors import SphinxError
 from sphinx.transforms import SphinxTransform
 from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective
 from sphinx.util.osutil import relative_uri
 from splitbrain_figure import FOLDER, OPTIONS, anchor, copy_page, element, label_of, link_parts, named_file, parts
-from splitbrain_figure import hides_title, marked, options_of, write_if_changed
+from splitbrain_figure import ReplacedFileError, check_folder, check_outputs, hides_title, marked, options_of, write_if_changed
 from splitbrain_images import ON_PAPER, Page, render, with_images, with_link
 from splitbrain_renderer import has_renderer
 from splitbrain_steps import Step, lines_with, script_of
@@ -244,6 +246,18 @@ def png_of(svg):
     return bytes(resvg_py.svg_to_bytes(svg, zoom=PIXELS_PER_PX, sans_serif_family="DejaVu Sans"))
 
 
+def check_site(app, env):
+    if not runs_scripts(app.builder):
+        return
+    outputs = {os.path.relpath(app.builder.get_outfilename(name), app.outdir): name for name in env.found_docs}
+    try:
+        check_outputs({Path(output).as_posix(): str(env.doc2path(name)) for output, name in outputs.items()})
+        for extra in app.config.html_extra_path:
+            check_folder(Path(app.confdir, extra, FOLDER))
+    except ReplacedFileError as error:
+        raise SphinxError(str(error)) from error
+
+
 def add_page(app, error):
     if not error and runs_scripts(app.builder):
         copy_page(Path(app.outdir, FOLDER))
@@ -254,6 +268,7 @@ def setup(app):
     app.add_transform(AsFigures)
     app.add_node(Picture, html=(write_picture, None))
     app.connect("config-inited", read_fences_as_directives)
+    app.connect("env-updated", check_site)
     app.connect("doctree-resolved", draw_figures)
     app.connect("build-finished", add_page)
     return {"env_version": 3, "parallel_read_safe": True, "parallel_write_safe": True}

@@ -1,5 +1,5 @@
 // Figures in a site of VitePress: in .vitepress/config.mjs, `export default withSplitbrain({ … })`.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync, statSync } from "node:fs";
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -98,11 +98,23 @@ function withPlugin(configs, options) {
       if (problems.broken.size) throw new Error(`${problems.broken.size} broken figure(s) found.\n${[...problems.broken].join("\n")}`);
       await nearest(({ buildEnd }) => buildEnd)?.(built);
       const out = join(built.outDir, FOLDER);
+      // A copy of the page in public/ may be of another version.
+      if (!options.site && !existsSync(join(out, "plugins/options.json"))) checkFolder(out);
       if (!options.site) await cp(PAGE, out, { recursive: true, filter: (file) => basename(file) !== "renderer.wasm" });
       await mkdir(join(out, "figures"), { recursive: true });
       for (const [name, svg] of images) await writeFile(join(out, "figures", name), svg);
     },
   };
+}
+
+/** Throws if a folder of a built site has a file of its own in the place of one of the page. */
+function checkFolder(folder) {
+  const differs = (name) => {
+    const [own, ours] = [join(folder, name), join(PAGE, name)];
+    return statSync(ours).isFile() && existsSync(own) && !readFileSync(own).equals(readFileSync(ours));
+  };
+  const name = readdirSync(PAGE, { recursive: true }).find(differs);
+  if (name) throw new Error(`Splitbrain's page goes to ${FOLDER}/, where the site has its own ${FOLDER}/${name}; rename or move its source`);
 }
 
 /** Makes markdown-it draw fenced blocks as figures, and put an image into every figure. */

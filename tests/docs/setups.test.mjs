@@ -83,6 +83,26 @@ test("MkDocs and Zensical draw with the mkdocs.yml of the documentation, also fr
   }
 });
 
+test("a site's own page in the place of Splitbrain's fails the build, and is named", (t) => {
+  const cwd = folderWith(t, {
+    "mkdocs.yml": "site_name: Test\nplugins: [splitbrain]\nmarkdown_extensions: [splitbrain]\n",
+    "docs/index.md": DUEL,
+    "docs/splitbrain.md": "# My own page\n",
+    "sphinx/conf.py": "extensions = ['splitbrain_sphinx']\n",
+    "sphinx/index.rst": "Test\n====\n",
+    "sphinx/splitbrain/index.rst": "My own page\n===========\n",
+  });
+  for (const [program, args, source] of [
+    ["mkdocs", ["build"], /replace splitbrain\.md/],
+    ["zensical", ["build"], /replace splitbrain\.md/],
+    ["sphinx-build", ["sphinx", "built"], /replace .*splitbrain.index\.rst/],
+  ]) {
+    const { status, output } = run(program, args, { cwd, env });
+    assert.notEqual(status, 0, output);
+    assert.match(output, source);
+  }
+});
+
 test("MkDocs: an error in a file names the line of the block and that of the file", (t) => {
   const cwd = folderWith(t, {
     "mkdocs.yml": "site_name: Test\nplugins: [splitbrain]\n",
