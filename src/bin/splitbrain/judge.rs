@@ -104,6 +104,9 @@ pub struct JudgeArgs {
     #[arg(long, value_name = "FIELD=NAME", help_heading = OVERRIDES)]
     #[arg(value_parser = Field::parse_renamed, value_delimiter = ',')]
     field: Vec<(Field, String)>,
+    /// A field of writes that is not read, and does not change what they do; may be repeated
+    #[arg(long, value_name = "NAME", value_delimiter = ',', help_heading = OVERRIDES)]
+    ignore_field: Vec<String>,
     /// What a function of the file is, such as store=write; NAME=none leaves it out
     #[arg(long, value_name = "NAME=FUNCTION", help_heading = OVERRIDES)]
     #[arg(value_parser = parse_function, value_delimiter = ',')]
@@ -163,6 +166,7 @@ impl JudgeArgs {
             order: self.order,
             keys: self.keys,
             fields: self.field.clone(),
+            ignored_fields: self.ignore_field.clone(),
             functions: self.function.clone(),
             empty: value("--empty", self.empty.as_deref())?,
             ignore_responses: self.ignore_responses,

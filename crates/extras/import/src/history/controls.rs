@@ -8,6 +8,7 @@ pub const FORMAT: Control = Control::new("format", "Format", "格式");
 pub const KEYS: Control = Control::new("keys", "Keys", "键");
 pub const ORDER: Control = Control::new("order", "Order", "顺序");
 pub const FIELD: Control = Control::new("field", "Field names", "字段名");
+pub const IGNORE_FIELD: Control = Control::new("ignore-field", "Ignored fields", "忽略的字段");
 pub const FUNCTION: Control = Control::new("function", "Functions", "函数");
 pub const OUTCOME: Control = Control::new("outcome", "Meanings of errors", "错误的含义");
 pub const EMPTY: Control = Control::new("empty", "Empty result", "空结果");

@@ -59,6 +59,7 @@ impl Opened {
                     let fields: Result<_, String> = pairs().map(Field::parse_renamed).collect();
                     options.fields = fields.map_err(|error| invalid(controls::FIELD, &error))?;
                 }
+                "ignore-field" => options.ignored_fields = pairs().map(String::from).collect(),
                 "function" => {
                     let functions: Result<_, String> = pairs().map(parse_function).collect();
                     options.functions =
@@ -131,6 +132,7 @@ pub fn fields(ui: &UiContext, opened: &Opened, is_refused: bool) -> Html {
                 { fields.choice(controls::KEYS, &Keys::ALL.map(Keys::name)) }
                 { fields.choice(controls::ORDER, &Order::ALL.map(Order::name)) }
                 { fields.text(controls::FIELD, "value=val") }
+                { fields.text(controls::IGNORE_FIELD, "region") }
                 { fields.text(controls::FUNCTION, "store=write") }
                 { fields.text(controls::OUTCOME, "no leader=fail") }
                 { fields.text(controls::EMPTY, ":empty") }

@@ -14,10 +14,14 @@ use crate::history::read::options::Field;
 use crate::history::read::reader::{EventFields, event_field};
 use crate::history::read::source::Source;
 use crate::history::read::time::{Clock, Time};
+use crate::history::read::unread::is_same_name;
 use crate::history::read::{functions, number};
 
 /// The field that marks a final read.
 pub const FINAL: &str = "final?";
+
+/// Fields that belong to a response, even where one map has the input too.
+const OF_RESPONSE: [&str; 6] = ["error", "err", "exception", "status", "result", FINAL];
 
 /// The map of one entry. Fields are removed as they are read, so that the rest can be reported.
 pub struct Fields<'a> {
@@ -86,9 +90,18 @@ impl Fields<'_> {
     /// reports a failure or a timeout.
     pub fn leave_out_unread(&mut self, may_succeed: bool) {
         for (name, value) in std::mem::take(&mut self.map.fields) {
-            let name = name.word().map_or_else(|| name.to_string(), String::from);
+            let name = field_name(&name);
             let may_be_data = may_succeed && value != Form::Nil && name != FINAL;
             self.source.leave_out_field(name, may_be_data, self.location.line);
+        }
+    }
+
+    /// Records the fields that are left as unread parts of a function's input.
+    pub fn note_unread_input(&mut self, function: &str) {
+        for name in self.map.fields.iter().map(|(name, _)| field_name(name)) {
+            if !OF_RESPONSE.iter().any(|known| is_same_name(known, &name)) {
+                self.source.note_unread_input(function, &name, self.location.line);
+            }
         }
     }
 
@@ -149,6 +162,9 @@ impl Fields<'_> {
         let is_nemesis = process.as_deref() == Some(NEMESIS);
         let is_final = self.map.get(FINAL) == Some(&Form::Bool(true));
         if !is_nemesis {
+            if kind == Some(Kind::Invoke) {
+                self.note_unread_input(function.as_deref().unwrap_or("txn"));
+            }
             self.leave_out_unread(matches!(kind, Some(Kind::Invoke | Kind::Ok)));
         }
         let Some(kind) = kind.or(is_nemesis.then_some(Kind::Info)) else {
@@ -211,6 +227,7 @@ impl Fields<'_> {
             (Some("unknown" | "info"), _) => Some(Ending::Unknown),
             _ => None,
         };
+        self.note_unread_input(function.as_deref().unwrap_or("txn"));
         self.leave_out_unread(matches!(ending, Some(Ending::Ok(_))));
         let (Some(call), Some(ending)) = (call, ending) else {
             return Err(localized!(
@@ -241,6 +258,10 @@ impl Fields<'_> {
             location: self.location,
         })
     }
+}
+
+pub fn field_name(name: &Form) -> String {
+    name.word().map_or_else(|| name.to_string(), String::from)
 }
 
 /// Returns a process's canonical name, which is the same for `0`, `0.0` and `"0"`, and for `:a` and

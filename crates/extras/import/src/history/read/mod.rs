@@ -30,6 +30,7 @@ mod recorded;
 mod source;
 mod ties;
 mod time;
+pub(crate) mod unread;
 
 pub use crate::history::read::error::HistoryError;
 pub(crate) use crate::history::read::fields::FINAL;

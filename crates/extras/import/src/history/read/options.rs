@@ -16,6 +16,8 @@ pub struct Options {
     pub keys: Option<Keys>,
     /// Fields that the file has under other names.
     pub fields: Vec<(Field, String)>,
+    /// Fields of writes that are not read, and do not change what a write does.
+    pub ignored_fields: Vec<String>,
     /// Renamed functions: each name in the file with the function that it means, or
     /// [`NO_FUNCTION`].
     pub functions: Vec<(String, String)>,

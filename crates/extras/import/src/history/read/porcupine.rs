@@ -7,7 +7,7 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::localized;
 
 use crate::history::controls;
-use crate::history::read::fields::{Fields, no_argument, no_result, process_name};
+use crate::history::read::fields::{Fields, field_name, no_argument, no_result, process_name};
 use crate::history::read::form::{Form, Map};
 use crate::history::read::functions;
 use crate::history::read::operations::{CompleteOperation, Ending};
@@ -15,6 +15,7 @@ use crate::history::read::options::Field;
 use crate::history::read::outcomes::{Meaning, Outcomes};
 use crate::history::read::source::{Omitted, Source};
 use crate::history::read::time::Time;
+use crate::history::read::unread::is_harmless;
 use crate::interface::Interface;
 
 const FUNCTION: [&str; 7] = ["op", "operation", "optype", "f", "type", "kind", "method"];
@@ -102,7 +103,11 @@ impl Calls {
         }
         result = fields.take_as(Field::Result, &["value", "val", "result"])?.or(result);
         statuses.extend(errors(fields)?);
-        if flag(&mut fields.map, &["exists", "found"]) == Some(false) {
+        let is_found = flag(&mut fields.map, &["exists", "found"]);
+        if is_found.is_some() && function == "delete" {
+            fields.source.leave_out(Omitted::Responses(function.clone()), fields.location.line);
+            result = None;
+        } else if is_found == Some(false) {
             result = Some(Form::Nil);
         }
         let is_unknown = flag(&mut fields.map, &["unknown", "timeout"]) == Some(true);
@@ -240,25 +245,25 @@ fn read_input(fields: &mut Fields) -> Result<(String, Option<Form>, Form), Local
     let op = fields.take_as(Field::Function, &FUNCTION)?;
     let key = fields.take_as(Field::Key, &["key"])?;
     let value = fields.take_as(Field::Value, &VALUE)?;
-    let from = fields.map.remove(&FROM);
-    let to = fields.map.remove(&TO);
-    let is_condition = |(name, value): &&(Form, Form)| {
-        let name = name.to_string().to_lowercase();
-        !is_zero(value) && CONDITIONS.iter().any(|word| name.contains(word))
-    };
-    let condition = fields.map.fields.iter().find(is_condition).cloned();
-    fields.leave_out_unread(true);
     let Some(op) = op else {
+        fields.leave_out_unread(true);
         let hint = fields.source.field_hint("f");
         return Err(localized!("the Input has no Op{}", "Input 没有 Op 字段{}", hint));
     };
-    if let Some((name, _)) = condition {
-        return Err(localized!(
-            "the field {name} seems to make the operation conditional; a compare-and-set is read from From and To, which hold values",
-            "字段 {name} 似乎给操作附加了条件；比较并交换应使用存放值的 From 和 To 字段"
-        ));
-    }
-    let function = function(&op, from.is_some() || to.is_some(), fields);
+    let can_compare = FROM.iter().chain(&TO).any(|name| fields.map.position(name).is_some());
+    let function = function(&op, can_compare, fields);
+
+    // One struct serves all functions, so the others have the fields of a cas too, but unset.
+    let [from, to] = [&FROM[..], &TO].map(|names| {
+        let at = names.iter().find_map(|name| fields.map.position(name))?;
+        let may_matter = function != "cas" && !functions::is_read(&function);
+        let is_taken = !may_matter || is_zero(&fields.map.fields[at].1);
+        is_taken.then(|| fields.map.fields.remove(at).1)
+    });
+    refuse_condition(fields)?;
+    fields.note_unread_input(&function);
+    fields.leave_out_unread(true);
+
     let argument = match (function.as_str(), value) {
         ("cas", value) => match (from, to, value) {
             (Some(from), Some(to), _)
@@ -280,6 +285,24 @@ fn read_input(fields: &mut Fields) -> Result<(String, Option<Form>, Form), Local
     };
     let argument = argument.ok_or_else(|| no_argument(&function, fields.source))?;
     Ok((function, key, argument))
+}
+
+/// Fails if a field that is left is set, and named like a condition.
+fn refuse_condition(fields: &Fields) -> Result<(), LocalizedText> {
+    let is_condition = |name: &String| {
+        let lower = name.to_lowercase();
+        CONDITIONS.iter().any(|word| lower.contains(word))
+            && !is_harmless(name, &fields.source.options)
+    };
+    let set = fields.map.fields.iter().filter(|(_, value)| !is_zero(value));
+    let Some(name) = set.map(|(name, _)| field_name(name)).find(is_condition) else {
+        return Ok(());
+    };
+    Err(localized!(
+        "the field \"{name}\" seems to make the operation conditional; a compare-and-set is read from From and To, which hold values; if it is no condition, {}",
+        "字段 \"{name}\" 似乎给操作附加了条件；比较并交换应使用存放值的 From 和 To 字段；如果它不是条件，请{}",
+        fields.source.interface().set(controls::IGNORE_FIELD, &name)
+    ))
 }
 
 /// Returns the function for an `Op`. Numeric and boolean codes are those of the models in

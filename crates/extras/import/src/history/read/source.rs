@@ -10,6 +10,7 @@ use crate::history::read::files::Places;
 use crate::history::read::functions;
 use crate::history::read::options::{Format, Options, Order};
 use crate::history::read::recorded::History;
+use crate::history::read::unread::UnreadFields;
 use crate::interface::Interface;
 
 /// A history with the account of how it was read.
@@ -42,6 +43,7 @@ pub struct Source {
     pub(crate) has_overlapping_sessions: bool,
     /// The unread fields that have a value elsewhere than in the report of a failure or a timeout.
     pub(crate) data_fields: BTreeSet<String>,
+    pub(crate) unread: UnreadFields,
     /// The indices of the renamings in `options.functions` that have applied.
     pub(crate) renamed: BTreeSet<usize>,
     /// Some value was the one that stands for nothing.

@@ -110,7 +110,7 @@ impl Check<'_> {
     fn decide_across_keys(&self, running: &Running, budget: &Budget) {
         let holds = running.verdicts.borrow().keys.iter().all(|key| match key.status {
             Status::Holds => true,
-            Status::NotDecided => self.setup.evidence.missing.is_some(),
+            Status::NotDecided => self.lack_of_evidence().is_some(),
             Status::Broken(_) => false,
         });
         if !holds || self.keys.len() < 2 || !self.setup.source.has_overlapping_sessions {
@@ -182,8 +182,7 @@ impl Check<'_> {
     }
 
     /// Turns a verdict into undecided if it lacks evidence: a violation that a skipped operation
-    /// could explain, or a vacuous pass because no read or no write succeeded. `is_local` is as in
-    /// [`Level::is_local`].
+    /// could explain, or a pass. `is_local` is as in [`Level::is_local`].
     fn with_evidence(&self, checked: Checked, is_local: bool) -> Checked {
         if let Some(proof) = checked.status.proof() {
             let culprit = &self.history.operations[proof.operation];
@@ -193,12 +192,16 @@ impl Check<'_> {
             };
             return Checked::undecided(Cause::Skipped { line: skipped.asked.line });
         }
-        let cause = match self.setup.evidence.missing {
-            None => return checked,
-            Some(Missing::Operation | Missing::Read) => Cause::NeverRead,
-            Some(Missing::Write) => Cause::NeverWritten,
-        };
-        Checked::undecided(cause)
+        self.lack_of_evidence().map_or(checked, Checked::undecided)
+    }
+
+    /// Why no level can pass: no read or no write succeeded, or a write was read only in part.
+    fn lack_of_evidence(&self) -> Option<Cause> {
+        match self.setup.evidence.missing {
+            Some(Missing::Operation | Missing::Read) => Some(Cause::NeverRead),
+            Some(Missing::Write) => Some(Cause::NeverWritten),
+            None => self.setup.source.unread.line.map(|line| Cause::UnreadField { line }),
+        }
     }
 
     fn requires_weaker(&self) -> bool {

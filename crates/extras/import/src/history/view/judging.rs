@@ -164,11 +164,14 @@ impl ImportedHistory {
     /// Explains why a check is undecided, and up to where the history is known to be legal.
     pub fn why(&self, open: Open) -> LocalizedText {
         let places = &self.source().places;
-        let Cause::Skipped { line } = open.cause else {
-            return open.describe(&self.history.operations, places);
-        };
-        let operation = self.setup.skipped.iter().find(|it| it.asked.line == line);
-        skipped::in_words(operation.map(|it| &*it.function), line, places)
+        match open.cause {
+            Cause::Skipped { line } => {
+                let operation = self.setup.skipped.iter().find(|it| it.asked.line == line);
+                skipped::in_words(operation.map(|it| &*it.function), line, places)
+            }
+            Cause::UnreadField { line } => self.source().unread_in_words(line),
+            _ => open.describe(&self.history.operations, places),
+        }
     }
 
     /// The verdict on a level, and what its check left open. `None` if the level does not apply or

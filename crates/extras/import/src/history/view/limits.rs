@@ -64,6 +64,10 @@ pub enum Cause {
     Skipped {
         line: u32,
     },
+    /// The write on this line has a field that was not read, and could be a condition.
+    UnreadField {
+        line: u32,
+    },
 }
 
 impl Cause {
@@ -80,6 +84,7 @@ impl Cause {
             Cause::NeverRead | Cause::NoFinalRead => "never-read",
             Cause::NeverWritten => "never-written",
             Cause::Skipped { .. } => "skipped-function",
+            Cause::UnreadField { .. } => "unread-field",
         }
     }
 }
@@ -182,6 +187,11 @@ impl Open {
             }
             Cause::NoFinalRead => localized!("no final read succeeded.", "没有任何最终读取成功。"),
             Cause::Skipped { line } => skipped::in_words(None, line, places),
+            Cause::UnreadField { line } => localized!(
+                "the write on {} has a field that was not read.",
+                "{}的写入中有未读取的字段。",
+                places.line(line)
+            ),
         }
     }
 }

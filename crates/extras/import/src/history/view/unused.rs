@@ -1,5 +1,6 @@
 //! The options that a history was checked with in vain.
 
+use crate::history::read::unread::is_same_name;
 use crate::history::read::{Form, Omitted, Operation};
 use crate::history::view::ImportedHistory;
 use crate::history::view::model::Model;
@@ -42,6 +43,15 @@ pub fn unused_options(judged: &ImportedHistory) -> Vec<(String, &'static str)> {
     for (index, (own, function)) in options.functions.iter().enumerate() {
         if !source.renamed.contains(&index) {
             unused.push((format!("--function {own}={function}"), "without such a function"));
+        }
+    }
+    for name in &options.ignored_fields {
+        let mut fields = source.left_out.iter().filter_map(|it| match &it.what {
+            Omitted::Field(field) => Some(field),
+            _ => None,
+        });
+        if !fields.any(|field| is_same_name(field, name)) {
+            unused.push((format!("--ignore-field {name}"), "without such an unread field"));
         }
     }
     unused
