@@ -1,4 +1,4 @@
-// What browsers have stored in the format of released pages (commits 7313a8df, 3761911c and aa2ad7f9) still opens whole.
+// What browsers have stored in the format of released pages (commits 7313a8df, 3761911c, aa2ad7f9 and 73304a52) still opens whole.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { button, open, state } from "../acts.mjs";
@@ -68,6 +68,15 @@ export default [
       await tab.find('a[href$="#raft.normal"]');
       const isSeen = (id) => tab.evaluate((id) => /Seen/.test(document.querySelector(`a[href$="#${id}"]`).textContent), id);
       assert.deepEqual(await Promise.all(["raft.normal", "ring.skew", "raft.failover"].map(isSeen)), [true, true, false]);
+    },
+  },
+  {
+    name: "storage: the course goes on where it was in 73304a52",
+    async run(tab) {
+      await restore(tab, read("73304a52/storage.json"));
+      await tab.goto(`${BASE}?lang=en`);
+      await tab.until("the score", () => document.body.textContent.includes("Right predictions: 1 of 2."));
+      await tab.find(`.pitch a.primary[href="#ring.eight"]`);
     },
   },
 ];

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use serde_json::{Value, json};
 use splitbrain_catalog::PROTOCOLS;
 use splitbrain_code::link::decode;
+use splitbrain_import::trace::read as imported_trace;
 use splitbrain_presentation::comparison;
 use splitbrain_scenario::link::{self, Comparison};
 use splitbrain_scenario::text::text_of_link;
@@ -26,6 +27,7 @@ const STORED_EPOCH_8: &str = "tests/compat/f178bcb7";
 const STORED_0_5: &str = "tests/compat/4e9d69f7";
 const STORED_0_6: &str = "tests/compat/fce9bb62";
 const STORED_0_7: &str = "tests/compat/aa2ad7f9";
+const STORED_0_8: &str = "tests/compat/73304a52";
 
 /// The links in `links.tsv` of 0.6 whose runs a later engine epoch has changed on purpose.
 const CHANGED_SINCE_0_6: &[&str] = &[
@@ -48,6 +50,7 @@ fn cases(kind: &str, count: usize) -> Vec<PathBuf> {
         STORED_0_5,
         STORED_0_6,
         STORED_0_7,
+        STORED_0_8,
     ];
     // A release that kept the test epoch has no tests of its own.
     let entries = releases.iter().flat_map(|it| fs::read_dir(Path::new(it).join(kind))).flatten();
@@ -135,7 +138,9 @@ fn assert_text_of_link(text: &str, resolved: &str, stored: &str) {
     assert_eq!(text_of_link(stored).as_deref(), Some(text));
     let decoded = link::decode(stored, PROTOCOLS).expect(text);
     assert_same_run(&decoded, text);
-    let [now, released] = [link::decode(resolved, PROTOCOLS).expect(text), decoded].map(|opened| {
+    let resolved = link::decode(resolved, PROTOCOLS).expect(text);
+    assert_eq!(resolved.scenario.names(), decoded.scenario.names(), "{text}");
+    let [now, released] = [resolved, decoded].map(|opened| {
         let mut scenario = (*opened.scenario).clone();
         // Generated notes may be reworded.
         scenario.story.notes.retain(|note| text.contains(&note.text.en));
@@ -180,7 +185,7 @@ fn shared_code_of_0_6_opens_the_run_of_its_link() {
 /// Checks Share's code for the text of one link, in each form that a page can hold.
 fn assert_shared_code_opens(release: &str, link: &str, count: usize) {
     let expected = printed_of_text(&["run", &read(Path::new(release), link)], "");
-    let mut files = cases("share", 22);
+    let mut files = cases("share", 32);
     files.retain(|file| file.starts_with(release));
     assert_eq!(files.len(), count);
 
@@ -194,10 +199,31 @@ fn assert_shared_code_opens(release: &str, link: &str, count: usize) {
 
 #[test]
 fn images_of_0_6_open_the_runs_whose_hashes_they_carry() {
-    for file in cases("images", 3) {
+    for file in cases("images", 8).into_iter().filter(|file| file.starts_with(STORED_0_6)) {
         let payload = image_metadata::payload(&fs::read(file).expect("an image")).expect("a link");
         assert_same_run(&link::decode(&payload, PROTOCOLS).expect(&payload), &payload);
     }
+}
+
+/// The page has saved all but `rendered.svg`, which holds the link without its text.
+#[test]
+fn images_of_0_8_hold_their_scenario_or_their_trace() {
+    let stored = Path::new(STORED_0_8);
+    let held = |name: &str| {
+        let bytes = fs::read(stored.join("images").join(name)).expect(name);
+        image_metadata::payload(&bytes).expect(name)
+    };
+
+    let link = read(stored, "texts/names.link");
+    assert_eq!([held("scenario.svg"), held("scenario.png")], [link.as_str(); 2]);
+    assert_eq!(link::decode(&held("rendered.svg"), PROTOCOLS), link::decode(&link, PROTOCOLS));
+
+    for payload in [held("trace.svg"), held("trace.png"), read(stored, "trace.link")] {
+        let source = imported_trace::decode(&payload).expect("a trace").source;
+        assert_eq!(source.text.trim_end(), read(stored, "trace.log"));
+    }
+    let events = |name| splitbrain(&["export", "events", &path(stored, name)], "").stdout;
+    assert!(!events("trace.log").is_empty() && events("images/trace.svg") == events("trace.log"));
 }
 
 /// The link in each image names only a story, which declares the timeline or a key moment.
@@ -257,9 +283,9 @@ mod thorough {
     /// Beside each text is the link that the page made of it.
     #[test]
     fn a_text_gives_the_scenario_of_its_link_which_keeps_the_text() {
-        let mut texts = cases("texts", 52);
+        let mut texts = cases("texts", 58);
         texts.retain(|file| file.extension().is_some_and(|it| it == "scenario"));
-        assert_eq!(texts.len(), 25);
+        assert_eq!(texts.len(), 28);
         for file in texts {
             let name = file.to_string_lossy();
             let stored = fs::read_to_string(file.with_extension("link")).expect(&name);
@@ -284,6 +310,11 @@ mod thorough {
     #[test]
     fn shared_code_of_0_7_opens_the_run_of_its_link() {
         assert_shared_code_opens(STORED_0_7, "texts/commit-by-title.link", 14);
+    }
+
+    #[test]
+    fn shared_code_of_0_8_opens_the_run_of_its_link() {
+        assert_shared_code_opens(STORED_0_8, "texts/names.link", 10);
     }
 
     /// The links in a release's `links.tsv` whose runs have changed. Each must say so when it opens.

@@ -248,6 +248,18 @@ mod thorough {
         assert_drafts_open("aa2ad7f9/storage.json", &latest_first);
     }
 
+    /// With a run that was kept automatically, and a text with names, `hide` and a prediction.
+    #[test]
+    fn drafts_of_version_0_8_open_whole() {
+        let latest_first = [
+            &["Crash"][..],
+            &["Crash", "Restart"],
+            &["name R2 Shop", "hide timers acks", "note [x] Shop commits", "# my request"],
+            &["// 我的 <b>script"],
+        ];
+        assert_drafts_open("73304a52/storage.json", &latest_first);
+    }
+
     #[test]
     fn every_kind_of_work_survives_every_departure() {
         for (kind, (start, make)) in WORKS.into_iter().enumerate() {

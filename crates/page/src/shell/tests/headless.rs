@@ -68,6 +68,14 @@ impl Page {
         Page::load(Rc::new(platform))
     }
 
+    /// Opens an entry of the history, with its state, in a browser that has stored these items.
+    pub fn open_stored(items: BTreeMap<String, String>, payload: &str, state: &str) -> Page {
+        let platform = Headless::default();
+        platform.profile.items.replace(items);
+        platform.history.borrow_mut().push((payload.into(), state.into()));
+        Page::load(Rc::new(platform))
+    }
+
     pub fn reload(self) -> Page {
         visits::write_entry(&*self.store.0);
         Page::load(self.platform)

@@ -37,6 +37,7 @@ mod servers;
 mod sharing;
 mod sides;
 mod stand_in;
+mod stored_data;
 mod story;
 mod text_scenario;
 mod timeline;
