@@ -29,28 +29,10 @@ pub fn similar<'b>(name: &str, known: &[&'b str]) -> Option<&'b str> {
     near.filter(|(letters, _)| *letters <= letters_max).min().map(|(_, known)| known)
 }
 
-/// The number of letters to change, insert, remove or exchange with their neighbour, whatever their
-/// case.
+/// The number of letters to change, insert, remove or exchange with their neighbour. Names that
+/// differ only by case have none.
 fn distance(a: &str, b: &str) -> usize {
-    if a.eq_ignore_ascii_case(b) {
-        return 0;
-    }
-    let [a, b] = [a, b].map(|word| word.chars().collect::<Vec<char>>());
-    let mut earlier: Vec<usize> = Vec::new();
-    let mut last: Vec<usize> = (0..=b.len()).collect();
-    for (i, letter) in a.iter().enumerate() {
-        let mut row = vec![i + 1];
-        for (j, other) in b.iter().enumerate() {
-            let changed = last[j] + usize::from(letter != other);
-            let mut least = changed.min(last[j + 1] + 1).min(row[j] + 1);
-            if i > 0 && j > 0 && *letter == b[j - 1] && a[i - 1] == *other {
-                least = least.min(earlier[j - 1] + 1);
-            }
-            row.push(least);
-        }
-        earlier = std::mem::replace(&mut last, row);
-    }
-    last[b.len()]
+    if a.eq_ignore_ascii_case(b) { 0 } else { strsim::osa_distance(a, b) }
 }
 
 #[cfg(test)]
