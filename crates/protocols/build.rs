@@ -17,7 +17,7 @@ fn build() -> Result<()> {
     let folder = |name| env::var_os(name).map(PathBuf::from).ok_or(format!("{name} is not set"));
     let out = folder("OUT_DIR")?;
     let files = Files::read_and_watch(&folder("CARGO_MANIFEST_DIR")?.join("src"))?;
-    let Files { facts, folders, .. } = &files;
+    let Files { facts, folders, searches } = &files;
     for stories in folders {
         write(&out.join(&stories.protocol), &stories.compile()?)?;
     }
@@ -26,7 +26,9 @@ fn build() -> Result<()> {
     write(&out.join("note-cues"), &format!("{cues:?}"))?;
     write(&out.join("all-facts"), &facts::modules(facts, folders)?)?;
     write(&out.join("all-lessons"), &lessons::compile(facts, folders)?)?;
-    write(&out.join("all-listing"), &(facts::listing(facts, folders)? + &gallery::tables(&files)?))
+    let searches = format!("pub const RULE_SEARCHES: &str = {searches:?};\n");
+    let listing = facts::listing(facts, folders)? + &gallery::tables(&files)? + &searches;
+    write(&out.join("all-listing"), &listing)
 }
 
 fn write(stem: &Path, code: &str) -> Result<()> {

@@ -14,6 +14,7 @@ pub mod experiments;
 pub mod growth;
 pub mod hints;
 pub mod lessons;
+mod rule_searches;
 pub mod sandboxes;
 pub mod scripts;
 pub mod snapshots;
@@ -74,6 +75,7 @@ pub use self::experiments::{
     ExperimentDecoding, decode_experiment, experiment_of, measure_batch, measurement,
     read_experiment, run_batch, validate_experiment, variables,
 };
+pub use self::rule_searches::rule_search;
 
 /// A visitor that [`for_each_protocol`] calls with each protocol's concrete type, for instance to
 /// run a generic test.

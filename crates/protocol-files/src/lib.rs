@@ -8,6 +8,7 @@
 pub mod facts;
 pub mod gallery;
 pub mod search;
+mod searches;
 mod sections;
 pub mod stories;
 
@@ -23,6 +24,8 @@ pub struct Files {
     pub facts: Vec<Facts>,
     /// The contents of each folder of stories.
     pub folders: Vec<Folder>,
+    /// The searches of all `searches.txt`, a line each.
+    pub searches: String,
 }
 
 impl Files {
@@ -34,14 +37,18 @@ impl Files {
         // Not all of `src`, or an edit of a protocol's code would rebuild the search. A new
         // protocol comes with a change to the catalog.
         watch(&src.join("../../catalog/src/lib.rs"));
-        let is_read = |path: &&PathBuf| path.ends_with("stories") || facts::is_file(path);
+        let is_read = |path: &&PathBuf| {
+            path.ends_with("stories") || path.ends_with(searches::FILE) || facts::is_file(path)
+        };
         paths.iter().filter(is_read).for_each(|path| watch(path));
-        let mut files = Files { facts: Vec::new(), folders: Vec::new() };
+        let mut files = Files { facts: Vec::new(), folders: Vec::new(), searches: String::new() };
         for path in paths {
             if path.ends_with(stories::INDEX) {
                 files.folders.push(Folder::read(&path)?);
             } else if facts::is_file(&path) {
                 files.facts.push(Facts::read(&path)?);
+            } else if path.ends_with(searches::FILE) {
+                files.searches += &searches::read(&path)?;
             }
         }
         Ok(files)

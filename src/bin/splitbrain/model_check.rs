@@ -11,7 +11,8 @@ use splitbrain::presentation::model_check::assumptions::typed_budget;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
 use splitbrain::presentation::model_check::details::{Caution, Details, Explanation};
 use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, Extent, Method, PropertyResult, Unchecked, Verdict,
+    CheckReport, Expectation, Extent, Method, PropertyResult, RuleOff, RuleSearch, Unchecked,
+    Verdict,
 };
 use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain::presentation::model_check::{Activity, ModelCheck, words};
@@ -25,6 +26,7 @@ use splitbrain::script::survey::repeated_keys;
 use crate::error::{CliError, invalid};
 use crate::progress::Progress;
 use crate::sweep::threads::all_cores;
+use crate::warnings::warning;
 
 const SLICE: Duration = Duration::from_millis(20);
 /// The share of a limit of time after which random runs take over.
@@ -96,7 +98,7 @@ pub struct Findings {
 
 impl Findings {
     /// Each run gets a link without its story, to which programs can add keys.
-    pub fn of(check: &dyn ModelCheck) -> Findings {
+    pub fn of(check: &dyn ModelCheck, scenario: &ValidScenario) -> Findings {
         let mut report = check.report().clone();
         let mut told_links = Vec::new();
         for (position, scenario) in check.runs().iter().chain(check.longest_miss()) {
@@ -109,13 +111,8 @@ impl Findings {
                 );
             }
         }
-        Findings {
-            report,
-            details: check.details(),
-            extent: check.extent(),
-            caveats: Vec::new(),
-            told_links,
-        }
+        let caveats = report.unshown_rules().iter().map(|it| unshown(it, scenario)).collect();
+        Findings { report, details: check.details(), extent: check.extent(), caveats, told_links }
     }
 
     /// The command that replays the run of a result, with its notes if a link can hold them.
@@ -142,6 +139,23 @@ impl Findings {
         let selection = selection.map(|option| format!(", for {option}")).unwrap_or_default();
         self.details.verdict_line(overall, &self.report, typed_budget, Lang::En) + &selection
     }
+}
+
+/// The warning about a rule that is off in a search without a violation.
+fn unshown(rule: &RuleOff, scenario: &ValidScenario) -> Caution {
+    let RuleOff { key, value, title } = rule;
+    let mut text = format!(
+        "{key}={value} turns off “{}”, but these requests and faults show no violation",
+        title.en
+    );
+    if let Some(RuleSearch { link, budget, from_ms, .. }) =
+        catalog::rule_search(scenario.info(), rule)
+    {
+        text += &format!("; this search does: splitbrain explore '{link}'");
+        text.extend((!budget.is_empty()).then(|| format!(" --budget {budget}")));
+        text.extend(from_ms.map(|ms| format!(" --from {ms}")));
+    }
+    warning("rule-off", text)
 }
 
 /// The link of a scenario without its story; `None` if it is too long.

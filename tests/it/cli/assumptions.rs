@@ -39,7 +39,8 @@ fn verdict(script: &str, options: &[&str]) -> Value {
 fn a_queue_of_requests_is_named_and_lifting_it_finds_the_overdraft() {
     let queued = design("two-withdrawals");
     let (status, told) = on_script("check", &queued, &[]);
-    let head = "holds with no faults\n  assumed: requests to Api are served one at a time (for a";
+    let head = "holds with no faults, for 2 requests (A: withdraw; A: withdraw)\n  assumed: \
+                requests to Api are served one at a time (for a";
     assert!(status == 0 && told.contains(head), "{told}");
     assert!(
         lift(&explored(&queued, &[]), "request-queue").unwrap().contains("concurrent requests")
@@ -195,10 +196,18 @@ mod thorough {
     #[test]
     fn check_and_explore_begin_with_the_same_verdict_line() {
         for (name, options, expected) in [
-            ("refund", &[][..], "holds with no faults, for requests in the given order"),
-            ("retry-limit", &[], "holds with timer=5, within its limit"),
-            ("deposit", &["--set", "dup=1"], "violated with duplicate=1"),
-            ("deposit", &["--property", "once"], "holds with no faults, for --property"),
+            (
+                "refund",
+                &[][..],
+                "holds with no faults, for 2 requests in the given order (S: paid; S: refunded)",
+            ),
+            ("retry-limit", &[], "holds with timer=5, within its limit, for 1 request (S: go)"),
+            ("deposit", &["--set", "dup=1"], "violated with duplicate=1, for 1 request (A: go)"),
+            (
+                "deposit",
+                &["--property", "once"],
+                "holds with no faults, for 1 request (A: go), for --property",
+            ),
         ] {
             for command in ["check", "explore"] {
                 let (_, told) = on_script(command, &design(name), options);

@@ -297,7 +297,10 @@ fn the_command_line_prints_the_link_of_a_counterexample() {
         printed(&["explore", "commit?n=2&alone=abort", "--budget", "timer=1", "--first"], "");
     let budget = "budget lose=0,duplicate=0,crash=0,torn=0,restart=0,disk=0,pause=0,cut=0,timer=1";
     let mut lines = text.lines();
-    assert_eq!(lines.next(), Some("commit: violated with timer=1"));
+    assert_eq!(
+        lines.next(),
+        Some("commit: violated with timer=1, for 1 request (C1: transfer $30)")
+    );
     assert_eq!(lines.next(), Some("scenario commit?n=2&alone=abort"));
     assert!(lines.next().is_some_and(|line| line.starts_with("searching the code of")), "{text}");
     assert_eq!(lines.next(), Some(budget));
@@ -308,6 +311,45 @@ fn the_command_line_prints_the_link_of_a_counterexample() {
         text.contains("violated Atomicity in 11 steps\nviolated Conservation in 11 steps"),
         "{text}"
     );
+}
+
+#[test]
+fn a_pass_with_a_rule_off_names_its_requests_and_the_search_that_fails() {
+    let text = printed(&["explore", "paxos?store=none", "--safety"], "");
+    let verdict = "paxos: holds with no faults, for 1 request (P1: blue); a rule is off";
+    assert!(text.starts_with(verdict), "{text}");
+
+    let command = text.lines().find_map(|line| line.split_once("this search does: splitbrain "));
+    let words = shlex::split(command.expect(&text).1).expect("a command");
+    let words = Vec::from_iter(words.iter().map(String::as_str).chain(["--first"]));
+    let text = printed(&words, "");
+    assert!(
+        text.starts_with("paxos: violated with crash=1") && !text.contains("warning"),
+        "{text}"
+    );
+}
+
+/// A rule that only shortens the search for another one is not blamed for its violation.
+#[test]
+fn each_row_is_offered_for_its_own_rule() {
+    let offered = |link: &str| {
+        let scenario = valid(&open(link));
+        let scope = SearchScope { events: 0, budget: Budget::default(), wanted: None };
+        let check = catalog::model_check(&scenario, scope, Settings::default()).expect(link);
+        let rules = check.report().rules_off.iter();
+        Vec::from_iter(
+            rules.filter_map(|it| catalog::rule_search(scenario.info(), it)).map(|it| it.link),
+        )
+    };
+    for link in ["paxos?promise=break", "paxos?adopt=ignore", "raft?vote=forget", "lock?clock=wall"]
+    {
+        let (_, pair) = link.split_once('?').expect("a pair");
+        assert!(matches!(&offered(link)[..], [search] if search.contains(pair)), "{link}");
+    }
+    assert!(offered("paxos?n=5&q1=2")[0].contains("q1=1"));
+    for link in ["raft", "raft?prevote=off", "raft?sticky=off", "raft?vote=members"] {
+        assert_eq!(offered(link), [""; 0], "{link}");
+    }
 }
 
 #[test]

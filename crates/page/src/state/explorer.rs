@@ -19,6 +19,10 @@ pub enum ExplorerMsg {
     Started {
         draft: Box<Draft>,
     },
+    /// Start the search at this position among the report's `rule_searches`.
+    RuleSearched {
+        position: usize,
+    },
     FuturesAsked,
     Paused {
         paused: bool,
@@ -67,6 +71,8 @@ pub struct Draft {
     pub wanted: Option<usize>,
     pub budget: SearchBudget,
     pub limits: Limits,
+    /// Whether it searches a scenario that shows a rule's effect, in place of the open one.
+    pub is_of_rule: bool,
 }
 
 impl Draft {
@@ -91,6 +97,7 @@ impl Default for Draft {
             wanted: None,
             budget: SearchBudget::default(),
             limits: Limits { states: 1_000_000, megabytes: 512, seconds: 60 },
+            is_of_rule: false,
         }
     }
 }

@@ -152,7 +152,13 @@ impl Details {
             };
             Some(Caution { id, line: Some(doubt.line), text: doubt.text.clone() })
         });
-        let warnings = report.warnings.iter().map(|warning| {
+        // With a counterexample in hand, nobody needs advice on a wider search.
+        let warnings = report.warnings.iter().filter(|warning| {
+            let is_advice =
+                matches!(warning.kind, WarningKind::NoSearch | WarningKind::TimerBudget);
+            !is_advice || !report.has_counterexample()
+        });
+        let warnings = warnings.map(|warning| {
             let id = match warning.kind {
                 WarningKind::NeverRan => "never-ran",
                 WarningKind::UnusedFault => "unused-fault",

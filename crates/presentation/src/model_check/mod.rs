@@ -10,6 +10,7 @@ pub mod counterexample;
 mod decided;
 pub mod details;
 mod explain;
+mod inputs;
 mod invariants;
 mod properties;
 pub mod report;

@@ -15,6 +15,9 @@ pub use splitbrain_sim::world::action::ArbitraryBudget;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct CheckReport {
     pub bounds: Bounds,
+    pub requests: Requests,
+    /// The built-in rules that the scenario turns off.
+    pub rules_off: Vec<RuleOff>,
     /// Invariants, then the liveness property, then a script's `sometimes`.
     pub properties: Vec<PropertyResult>,
     pub warnings: Vec<Warning>,
@@ -33,6 +36,38 @@ pub struct Bounds {
     pub ordered: bool,
     #[serde(with = "crate::model_check::wire::ArbitraryBudgetDef")]
     pub arbitrary: ArbitraryBudget,
+    /// The search starts after so many events of the scenario's own run, with its faults.
+    pub prefix_events: u32,
+}
+
+/// The requests of the searched scenario. A search makes no others.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Requests {
+    pub count: usize,
+    /// The first few, each with its node: `C1: transfer $30`.
+    #[serde(with = "crate::model_check::wire::TextDef")]
+    pub listed: LocalizedText,
+}
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct RuleOff {
+    pub key: String,
+    pub value: String,
+    #[serde(with = "crate::model_check::wire::TextDef")]
+    pub title: LocalizedText,
+}
+
+/// A search that is known to find a violation when a rule is off.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RuleSearch {
+    /// The key of the rule.
+    pub key: String,
+    /// The link of a scenario with the settings and requests that the violation needs.
+    pub link: String,
+    /// As it is typed, such as `crash=1,timer=2`.
+    pub budget: String,
+    /// The search starts after so much of the scenario's own run.
+    pub from_ms: Option<u32>,
 }
 
 /// The bounds and the size of a check's searches, which its report does not hold.
@@ -126,6 +161,18 @@ pub enum WarningKind {
 impl CheckReport {
     pub fn is_violated(&self) -> bool {
         self.properties.iter().any(|result| result.verdict == Verdict::Violated)
+    }
+
+    /// Whether some run violates an invariant or misses a goal.
+    pub fn has_counterexample(&self) -> bool {
+        let mut claims =
+            self.properties.iter().filter(|it| it.expectation != Expectation::Sometimes);
+        claims.any(|result| result.verdict == Verdict::Violated)
+    }
+
+    /// The rules that are off although nothing is violated. Other requests or faults may need them.
+    pub fn unshown_rules(&self) -> &[RuleOff] {
+        if self.is_violated() { &[] } else { &self.rules_off }
     }
 
     /// Whether every property that the user asked for holds, and there is one.

@@ -26,7 +26,7 @@ use crate::model_check::report::{
     PropertyResult, SearchBounds, Unchecked, Verdict,
 };
 use crate::model_check::sampling::{self, HEAD_START_STATES, Probe, Sampling};
-use crate::model_check::{Activity, FirstSearch, ModelCheck, warnings};
+use crate::model_check::{Activity, FirstSearch, ModelCheck, inputs, warnings};
 use crate::narration::dead_end::mark_loop;
 use crate::protocol_view::ProtocolView;
 use crate::violation_search::counterexample_story::{IN_EVERY_SCHEDULE, WITH_CLOCKS};
@@ -133,8 +133,15 @@ impl<P: ProtocolView> Stages<P> {
         let ordered = network.default.fifo || network.links.values().any(|link| link.fifo);
         let assumptions = protocol.assumptions();
         let arbitrary = ArbitraryBudget::default();
-        let bounds = Bounds { budget: scope.budget, assumptions, ordered, arbitrary };
-        let report = CheckReport { bounds, properties: results, ..CheckReport::default() };
+        let SearchScope { budget, events: prefix_events, .. } = scope;
+        let cluster = protocol.cluster();
+        let report = CheckReport {
+            bounds: Bounds { budget, assumptions, ordered, arbitrary, prefix_events },
+            requests: inputs::requests(scenario, &cluster),
+            rules_off: inputs::rules_off(scenario, &cluster),
+            properties: results,
+            ..CheckReport::default()
+        };
         let counts = Counts::default();
         let reductions = Reductions::default();
         let first = FirstSearch { status: SearchStatus::Running, counts, reductions };

@@ -34,8 +34,8 @@ impl Overall {
 }
 
 impl Details {
-    /// The verdict with its scope, in lower case: `holds with crash=1, within its limit`. `spell`
-    /// writes the budget.
+    /// The verdict with its scope, in lower case: `holds with crash=1, for 1 request (A: go)`.
+    /// `spell` writes the budget.
     pub fn verdict_line(
         &self,
         overall: Overall,
@@ -47,6 +47,11 @@ impl Details {
         match overall {
             Overall::Violated => text!(lang, "violated with {scope}", "被违反：{scope}"),
             Overall::NotChecked => text!(lang, "not checked with {scope}", "未检查完：{scope}"),
+            Overall::Holds if !report.unshown_rules().is_empty() => text!(
+                lang,
+                "holds with {scope}; a rule is off, and this search does not show its effect",
+                "成立：{scope}；有规则被关闭，而这次搜索没有显示它的影响"
+            ),
             Overall::Holds if report.properties.iter().any(|it| it.verdict == LEFT_OPEN) => text!(
                 lang,
                 "holds with {scope}; liveness is not checked",
@@ -56,7 +61,7 @@ impl Details {
         }
     }
 
-    /// The budget, and whether a `limit` or the order of requests has removed runs.
+    /// What was tried: the budget, whether a `limit` has removed runs, and the requests.
     pub fn scope(&self, report: &CheckReport, spell: Spell, lang: Lang) -> String {
         let mut scope = if self.budget.stated_items().is_empty() {
             text!(lang, "no faults", "没有故障")
@@ -66,11 +71,30 @@ impl Details {
         if self.pruned > 0 {
             scope += &text!(lang, ", within its limit", "，在 limit 之内");
         }
+        if let events @ 1.. = report.bounds.prefix_events {
+            scope +=
+                &text!(lang, ", from event {events} of its run", "，从第 {events} 个事件之后开始");
+        }
+        scope + &self.requests_tried(report, lang)
+    }
+
+    fn requests_tried(&self, report: &CheckReport, lang: Lang) -> String {
         // A counterexample stands whatever other orders would do.
         let mut violated = report.properties.iter().filter(|it| it.verdict == Verdict::Violated);
-        if self.implied.orders_requests && violated.all(|result| result.run.is_none()) {
-            scope += &text!(lang, ", for requests in the given order", "，请求按给定顺序到达");
+        let is_ordered = self.implied.orders_requests && violated.all(|it| it.run.is_none());
+
+        let listed = report.requests.listed.get(lang);
+        match report.requests.count {
+            0 => text!(lang, ", without requests", "，没有请求"),
+            1 => text!(lang, ", for 1 request ({listed})", "，1 个请求（{listed}）"),
+            count if is_ordered => text!(
+                lang,
+                ", for {count} requests in the given order ({listed})",
+                "，{count} 个请求按给定顺序到达（{listed}）"
+            ),
+            count => {
+                text!(lang, ", for {count} requests ({listed})", "，{count} 个请求（{listed}）")
+            }
         }
-        scope
     }
 }

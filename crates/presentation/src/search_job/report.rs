@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use splitbrain_explorer::protocol_search::escape::Escape;
 use splitbrain_explorer::settings::{Counts, Reductions};
 
-use crate::model_check::report::CheckReport;
+use crate::model_check::report::{CheckReport, RuleSearch};
 use crate::worker_message;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -27,6 +27,8 @@ pub struct Report {
     pub shares: Vec<Share>,
     /// The verdict on each property so far. The fields above describe the first violation.
     pub check: CheckReport,
+    /// The searches to offer for [`CheckReport::unshown_rules`]. The job's owner looks them up.
+    pub rule_searches: Vec<RuleSearch>,
 }
 
 /// A sample of random futures after an event: `broken` out of `of` violate a property.

@@ -40,7 +40,7 @@ impl Search {
         check.select_liveness(self.liveness);
         let time = self.seconds.map(Duration::from_secs);
         model_check::finish(&mut *check, &Pace { time, ..Pace::default() });
-        Ok(Findings::of(&*check))
+        Ok(Findings::of(&*check, scenario))
     }
 }
 

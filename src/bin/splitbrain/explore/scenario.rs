@@ -61,7 +61,8 @@ pub fn explore(
     let is_resized = args.params.iter().any(|setting| setting.starts_with("n="));
     let caveat = if is_resized { None } else { small.and_then(|small| small.caveat) };
     caveats.extend(caveat.map(|text| warning("small-scenario", text.into())));
-    let findings = Findings { caveats, ..Findings::of(&*check) };
+    let mut findings = Findings::of(&*check, &scenario);
+    findings.caveats.extend(caveats);
     let overall = Overall::of(&findings.report);
     if args.json {
         print_json(&searched, &findings, check.first_search().counts, out)?;

@@ -16,6 +16,7 @@ use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
 use yew::functional::Hook;
 use yew::prelude::*;
 
+use crate::features::edits::rule_runs;
 use crate::features::explorer::strings as words;
 use crate::features::explorer::verdicts::{class_of, verdicts};
 use crate::state::editor::EditorMsg;
@@ -66,9 +67,12 @@ fn use_explore(props: &ExploreProps) -> Html {
             }
         })
     };
+    let search = props.task.as_ref().filter(|task| !words::tries_futures(task));
+    // After a violation, the way to its run is the one thing to do.
+    let has_found = search.is_some_and(Task::has_found);
     html! {
         <div class="explore">
-            if let Some(task) = props.task.as_ref().filter(|task| !words::tries_futures(task)) {
+            if let Some(task) = search {
                 { card(props, task) }
             } else {
                 <p>{ ui.t(words::HOW) }</p>
@@ -77,8 +81,10 @@ fn use_explore(props: &ExploreProps) -> Html {
                     <p><a href="#own">{ ui.t(words::OWN_DESIGN) }</a></p>
                 }
             }
-            { buttons(props) }
-            <details open={!has_rules(props)}>
+            if !has_found {
+                { buttons(props) }
+            }
+            <details open={!has_rules(props) && !has_found}>
                 <summary>{ ui.t(words::EFFORT) }</summary>
                 <form ref={form} onsubmit={submit}>
                     { fields(props) }
@@ -90,7 +96,7 @@ fn use_explore(props: &ExploreProps) -> Html {
                     </button>
                 </form>
             </details>
-            if props.is_broken {
+            if props.is_broken && !has_found {
                 { futures(props) }
             }
         </div>
@@ -115,6 +121,7 @@ fn read(ui: &UiContext, form: &NodeRef) -> Result<Draft, String> {
             megabytes: number("megabytes")?.min(1 << 20),
             seconds: number("seconds")?.min(1 << 20),
         },
+        is_of_rule: false,
     })
 }
 
@@ -304,23 +311,19 @@ fn card(props: &ExploreProps, task: &Task) -> Html {
     let ui = &props.ui;
     let report = &task.report;
     let class = if task.has_failed() { "reason" } else { class_of(task) };
-    let property = report.property.and_then(|index| props.cluster.properties.get(index));
+    let rows = verdicts(ui, task, &Codes::of(&props.scenario, &props.cluster, ui.lang), false);
     html! {
         <section class={classes!("result", class)} aria-label={ui.t(words::TITLE)}>
-            <p class="verdict" role="status">
-                if report.outcome.is_over() && !task.has_failed() {
-                    { words::summary(task, ui.lang) }{ " " }
+            <p class="verdict" role="status">{ verdict(ui, task) }</p>
+            if task.has_found() {
+                { found(props, task, rows) }
+            } else {
+                if report.outcome.is_over() {
+                    { unshown_rules(props, report) }
                 }
-                if let Some(property) = property {
-                    <b>{ ui.t(property.text) }</b>{ " " }
-                }
-                { words::status(task, ui.lang) }
-            </p>
-            if task.has_found() && report.payload.is_some() {
-                { found(ui) }
+                { rows }
             }
-            { verdicts(ui, task, &Codes::of(&props.scenario, &props.cluster, ui.lang), false) }
-            if report.timed_runs > 0 && !report.is_timed_find() {
+            if report.timed_runs > 0 && !task.has_found() {
                 <p class="hint">{ words::timed_runs(report.timed_runs, ui.lang) }</p>
             }
             if report.outcome == Outcome::Exhausted {
@@ -337,15 +340,77 @@ fn card(props: &ExploreProps, task: &Task) -> Html {
     }
 }
 
-/// Draws the button that opens the run that the search found.
-fn found(ui: &UiContext) -> Html {
+/// The violated property and how it was found, or else the verdict on all.
+fn verdict(ui: &UiContext, task: &Task) -> Html {
+    let report = &task.report;
+    let mut results = report.check.properties.iter();
+    let violated = results.find(|it| it.index.is_some() && it.index == report.property);
     html! {
-        <div class="buttons">
-            <button type="button" class="primary" onclick={ui.on_click(ExplorerMsg::Opened)}>
-                { ui.t(words::OPEN) }
-            </button>
-        </div>
+        <>
+            if task.has_found() {
+                { "✗ " }
+            } else if report.outcome.is_over() && !task.has_failed() {
+                { words::summary(task, ui.lang) }{ " " }
+            }
+            if let Some(result) = violated {
+                <b>{ ui.localized(&result.title) }</b>{ " " }
+            }
+            { words::status(task, ui.lang) }
+        </>
     }
+}
+
+/// Draws what the search has tried, the button that opens its run, and the folded `rows`.
+fn found(props: &ExploreProps, task: &Task, rows: Html) -> Html {
+    let ui = &props.ui;
+    let has_run = task.report.payload.is_some();
+    let onclick = ui.on_click(ExplorerMsg::Opened);
+    html! {
+        <>
+            <p class="hint">
+                { words::found_with(task, ui.lang) }
+                if props.draft.is_of_rule {
+                    { " " }{ ui.t(words::OF_RULE) }
+                }
+            </p>
+            if has_run {
+                <div class="buttons">
+                    <button type="button" class="primary" {onclick}>{ ui.t(words::OPEN) }</button>
+                </div>
+            }
+            <details open={!has_run}>
+                <summary>{ ui.t(words::ALL_PROPERTIES) }</summary>
+                { rows }
+            </details>
+        </>
+    }
+}
+
+/// Offers for each rule that is off the search that shows its effect, or else such a run.
+fn unshown_rules(props: &ExploreProps, report: &SearchReport) -> Html {
+    let ui = &props.ui;
+    let rules = report.check.unshown_rules().iter().map(|rule| {
+        let search = report.rule_searches.iter().position(|search| search.key == rule.key);
+        let run = rule_runs::of(props.scenario.protocol, &rule.key);
+        html! {
+            <div class="broken-rules">
+                <p>{ words::unshown(rule, ui.lang) }</p>
+                <div class="buttons">
+                    if let Some(position) = search {
+                        <button
+                            type="button" class={classes!((position == 0).then_some("primary"))}
+                            onclick={ui.on_click(ExplorerMsg::RuleSearched { position })}
+                        >
+                            { ui.t(words::SEARCH_RULE) }
+                        </button>
+                    } else if let Some((link, _)) = run {
+                        <a href={format!("#{link}")}>{ ui.t(words::OPEN_RULE_RUN) }</a>
+                    }
+                </div>
+            </div>
+        }
+    });
+    rules.collect()
 }
 
 fn counts(ui: &UiContext, report: &SearchReport) -> Html {

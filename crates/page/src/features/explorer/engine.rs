@@ -27,16 +27,24 @@ pub struct ScenarioLinks {
 }
 
 pub fn begin(request: SearchRequest, links: &'static ScenarioLinks) -> Work {
-    match job(request, links) {
-        Ok(mut job) => Box::new(move |now_ms, for_ms| job.work_in_detail(now_ms, for_ms)),
-        Err(why) => Box::new(move |_, _| SearchReport::failed(why.clone())),
-    }
-}
-
-fn job(request: SearchRequest, links: &ScenarioLinks) -> Result<Job, String> {
-    let scenario = (links.read)(&request.payload)?;
+    let scenario = match (links.read)(&request.payload) {
+        Ok(scenario) => scenario,
+        Err(why) => return Box::new(move |_, _| SearchReport::failed(why.clone())),
+    };
+    let protocol = *scenario.info();
     let begin = move |scope, settings| {
         catalog::search_violation(&scenario, scope, settings).map_err(|error| error.to_string())
     };
-    Ok(Job::of_search(request, Box::new(begin), links.write))
+    let mut job = Job::of_search(request, Box::new(begin), links.write);
+
+    Box::new(move |now_ms, for_ms| {
+        let mut progress = job.work_in_detail(now_ms, for_ms);
+        let report = &mut progress.report;
+        if report.outcome.is_over() {
+            let rules = report.check.unshown_rules().iter();
+            report.rule_searches =
+                rules.filter_map(|it| catalog::rule_search(&protocol, it)).collect();
+        }
+        progress
+    })
 }

@@ -7,7 +7,7 @@ use splitbrain_draw::ring_labels::grouped;
 use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::model_check::details::{Caution, Explanation};
 use splitbrain_presentation::model_check::report::{
-    Expectation, PropertyResult, Unchecked, Verdict,
+    Expectation, PropertyResult, RuleOff, Unchecked, Verdict,
 };
 use splitbrain_presentation::model_check::verdict_line::Overall;
 use splitbrain_presentation::model_check::words as check_words;
@@ -58,6 +58,12 @@ words! {
         "Violated in a random run with running clocks. A shorter counterexample may exist.",
         "在一次时钟正常走动的随机运行中被违反。可能还有更短的反例。";
     ALLOW_MORE: "Check again with one more", "再多允许一次，重新检查：";
+    SEARCH_RULE: "Search a scenario that needs this rule", "搜索一个需要这条规则的场景";
+    OPEN_RULE_RUN: "Open a run that needs this rule", "打开一次需要这条规则的运行";
+    OF_RULE: "This search has its own scenario, with the settings that the violation needs.",
+        "这次搜索使用另一个场景，其中有违反所需的设置。";
+    NO_VIOLATION: "no violation with these requests and faults", "在这些请求和故障下没有违反";
+    ALL_PROPERTIES: "All properties and steps", "全部性质与步骤";
     ONLY_IN_RUN: "checked only in the exercise’s own run", "只在练习自带的运行中检查";
     NO_FAULTS: "no faults were injected; allow some under “Bounds and limits”",
         "没有注入故障；可在“界限与上限”中允许故障";
@@ -256,7 +262,29 @@ pub fn result(task: &Task, result: &PropertyResult, why: &Explanation, lang: Lan
     if result.verdict == NOT_SELECTED && task.request.wanted.is_none() {
         return ONLY_IN_RUN.get(lang).to_string();
     }
-    format!("{} · {}", check_words::verdict(result).get(lang), why.evidence(result, lang))
+    let verdict =
+        if is_inconclusive(task, result) { NO_VIOLATION } else { check_words::verdict(result) };
+    format!("{} · {}", verdict.get(lang), why.evidence(result, lang))
+}
+
+/// Whether a property holds in a search that has not shown the effect of a rule that is off.
+pub fn is_inconclusive(task: &Task, result: &PropertyResult) -> bool {
+    result.verdict == Verdict::Holds && !task.report.check.unshown_rules().is_empty()
+}
+
+/// What a search has tried, as the sentence below its violation.
+pub fn found_with(task: &Task, lang: Lang) -> String {
+    let scope = task.report.details.scope(&task.report.check, budget, lang);
+    text!(lang, "Found with {scope}.", "搜索范围：{scope}。")
+}
+
+pub fn unshown(rule: &RuleOff, lang: Lang) -> String {
+    let title = rule.title.get(lang);
+    text!(
+        lang,
+        "“{title}” is off. It may take other requests or faults to show what that breaks.",
+        "“{title}”已关闭。可能需要其他请求或故障，才能看出这会破坏什么。"
+    )
 }
 
 /// A warning as a sentence. Those about the budget are worded for the page's fields.
@@ -285,7 +313,7 @@ pub fn summary(task: &Task, lang: Lang) -> String {
             let overall = Overall::of(check);
             let sign = match overall {
                 Overall::Violated => "✗ ",
-                _ if check.holds() => "✓ ",
+                _ if check.holds() && check.unshown_rules().is_empty() => "✓ ",
                 _ => "",
             };
             let mut line = report.details.verdict_line(overall, check, budget, lang);

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
+use splitbrain_catalog as catalog;
 use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::model_check::report::Verdict;
 use splitbrain_presentation::search_job::SearchTask;
@@ -22,6 +23,7 @@ use crate::state::msg::Cmd;
 pub fn update(model: &mut Model, msg: ExplorerMsg) -> Vec<Cmd> {
     match msg {
         ExplorerMsg::Started { draft } => start(model, *draft),
+        ExplorerMsg::RuleSearched { position } => search_rule(model, position).unwrap_or_default(),
         ExplorerMsg::FuturesAsked => try_futures(model),
         ExplorerMsg::Paused { paused } => {
             let Some(task) = &mut model.explorer.task else { return Vec::new() };
@@ -61,12 +63,29 @@ fn search(model: &mut Model, draft: Draft, events: u32) -> Vec<Cmd> {
     let script = editor::update::searched_scenario(model);
     let link = match (script, model.explorer.search()) {
         (Some(script), _) if !draft.here => import_export::link_to(&script),
-        (None, Some(task)) if !draft.here && !task.has_failed() => {
+        (None, Some(task))
+            if !draft.here && !task.has_failed() && !model.explorer.draft.is_of_rule =>
+        {
             Some(task.request.payload.clone())
         }
         _ => import_export::link_to(&run.scenario),
     };
-    search_link(model, draft, events, link)
+    search_link(model, Draft { is_of_rule: false, ..draft }, events, link)
+}
+
+/// Starts a search that the latest report offers for a rule that is off.
+fn search_rule(model: &mut Model, position: usize) -> Option<Vec<Cmd>> {
+    let search = model.explorer.task.as_ref()?.report.rule_searches.get(position)?.clone();
+    let mut events = 0;
+    if let Some(ms) = search.from_ms {
+        let scenario = import_export::scenario(&search.link).ok()?;
+        let mut player = catalog::open(&scenario).ok()?;
+        player.advance(u32::MAX);
+        events = player.events_until(Time::from_ms(ms.into()));
+    }
+
+    let draft = Draft { budget: search.budget.parse().ok()?, is_of_rule: true, ..Draft::default() };
+    Some(search_link(model, draft, events, Some(search.link)))
 }
 
 /// The settings that the dialog offers: the latest ones, or at first a script's own budget.
@@ -224,7 +243,7 @@ fn open(model: &mut Model, payload: String, property: Option<usize>) -> Vec<Cmd>
     let is_script = model.run().and_then(Run::script).is_some();
     let last_note = found.story.notes.last().map_or(Time::ZERO, |note| note.at);
     let names = model.run().map(|run| run.player.borrow().names().clone()).unwrap_or_default();
-    let found = found.with_names(&names, &splitbrain_catalog::protocols());
+    let found = found.with_names(&names, &catalog::protocols());
     let mut cmds = edits::update::commit(model, found);
     if cmds == [Cmd::ShowLink] {
         cmds.insert(0, Cmd::ShowPayload { payload, push: true });

@@ -36,12 +36,14 @@ fn draw_below_script((ui, task): &(UiContext, Task)) -> Html {
     }
 }
 
-/// The CSS class of a whole search. It is green only if every property was checked.
+/// The CSS class of a whole search. It is green only if every property was checked, with all
+/// rules on.
 pub fn class_of(task: &Task) -> &'static str {
     let report = &task.report;
     if report.check.is_violated() || task.has_failed() {
         "bad"
-    } else if report.outcome.is_over() && report.check.holds() {
+    } else if report.outcome.is_over() && report.check.holds() && report.check.rules_off.is_empty()
+    {
         "ok"
     } else {
         ""
@@ -87,9 +89,9 @@ fn row(
 ) -> Html {
     let explanation = task.report.details.explanation(position);
     let check = match result.verdict {
-        Verdict::Holds => Check::Holds,
+        Verdict::Holds if !words::is_inconclusive(task, result) => Check::Holds,
         Verdict::Violated => Check::Violated,
-        Verdict::NotChecked(_) => Check::NotChecked(StaticText::default()),
+        Verdict::Holds | Verdict::NotChecked(_) => Check::NotChecked(StaticText::default()),
     };
     let title = result.title.get(ui.lang);
     let (name, _) = name_and_meaning(title);

@@ -35,7 +35,7 @@ fn a_check_in_which_no_timer_fired_says_so() {
 }
 
 #[test]
-fn a_missed_goal_agrees_with_its_warning_and_its_picture() {
+fn a_missed_goal_agrees_with_its_picture_and_advises_no_faults() {
     let page = Page::open("own");
     check_script(
         &page,
@@ -45,7 +45,7 @@ fn a_missed_goal_agrees_with_its_warning_and_its_picture() {
     );
     let document = page.document();
     document.assert_says(".search-box", "Violated with no faults");
-    document.assert_says(".search-box", "No faults were injected; allow some");
+    assert!(!document.text(".search-box").contains("No faults were injected"));
     assert!(page.html().contains("no message is in flight"));
     assert_eq!(document.count(".stage .message"), 0);
 }
@@ -64,13 +64,64 @@ fn a_budget_is_told_in_words() {
 fn a_counterexample_has_its_requests_in_words() {
     let document = checked("commit?alone=abort&q=5-0-t1a2b30").document();
     document.assert_says("dialog .timed-steps", r"transfer \$30");
-    document.assert_says("dialog .verdict", "Violated with at most 1 timeout");
+    document.assert_says("dialog .result", r"Found with at most 1 timeout, for 1 request \(C1: ");
     assert!(!document.text("dialog .timed-steps").contains("t1a2b30"));
     let page = Page::visit("?ui=full#commit");
     page.seek(50);
     page.send(PanelMsg::EventsListed { all: true });
     let events = page.details(Tab::Events);
     events.assert_says(".log", r"Prepare T1 · transfer \$30");
+}
+
+#[test]
+fn a_violation_has_one_verdict_and_one_button() {
+    let document = checked("commit?n=2&alone=commit").document();
+    assert_eq!(document.text("dialog .verdict").matches("iolated").count(), 1);
+    assert_eq!(document.count("dialog details .property-verdicts"), 1);
+    assert_eq!(document.count("dialog details[open]"), 0);
+    let unfolded =
+        document.count("dialog .explore button") - document.count("dialog details button");
+    assert_eq!(
+        (unfolded, document.texts("dialog .primary")),
+        (1, vec!["Open counterexample".into()])
+    );
+}
+
+/// Checks a link without faults.
+fn checked_once(link: &str) -> Page {
+    let page = Page::open(link);
+    page.send(ExplorerMsg::Started { draft: Box::default() });
+    page.finish_check();
+    page
+}
+
+#[test]
+fn a_rule_that_is_off_gets_no_tick_but_the_search_that_shows_it() {
+    for (link, violated) in [
+        ("paxos?store=none", "Stability"),
+        ("raft?clients=1&reads=follower&q=none", "Lineariz"),
+        ("register?n=3&r=1&q=none", "Lineariz"),
+    ] {
+        let page = checked_once(link);
+        let document = page.document();
+        document.assert_says("dialog .verdict", "^[^✓]*request.*a rule is off");
+        assert_eq!(document.count("dialog .ok"), 0, "{link}");
+        document.assert_says("dialog .primary", "Search a scenario that needs this rule");
+
+        page.send(ExplorerMsg::RuleSearched { position: 0 });
+        page.finish_check();
+        page.document().assert_says("dialog .verdict", &format!("{violated}.*Violated"));
+        page.document().assert_says("dialog .result", "its own scenario");
+    }
+}
+
+#[test]
+fn a_rule_without_a_search_offers_its_run_and_all_rules_get_a_tick() {
+    let document = checked_once("paxos?backoff=fixed").document();
+    assert_eq!(document.texts("dialog .result a"), ["Open a run that needs this rule"]);
+
+    let document = checked_once("commit?n=2").document();
+    document.assert_says("dialog .verdict", "^✓ Holds with no faults, for 1 request");
 }
 
 mod thorough {
