@@ -47,6 +47,8 @@ pub struct Reading {
     pub errors: Vec<Error>,
     /// What places the keys after the change.
     pub method: Method,
+    /// Neither a configuration nor the user has chosen `method`, so the client may use another.
+    pub is_method_open: bool,
     /// The payload of the link, unless there are errors or it would be too long.
     pub link: Option<String>,
     /// Whether both lists are surely servers. Any word, even a password, can name a host.
@@ -58,6 +60,24 @@ impl Form {
     pub fn example() -> Form {
         let list = |count| (1..=count).map(|host| format!("10.0.1.{host}:11211\n")).collect();
         Form { texts: [list(4), list(5)], ..Form::default() }
+    }
+
+    /// Sets one of the texts. If that is the user's own list and the other is our example, the
+    /// other is emptied, because comparing them would mean nothing. Returns whether it was.
+    pub fn set_text(&mut self, at: usize, text: &str) -> bool {
+        self.texts[at] = text.to_string();
+        let other = &mut self.texts[1 - at];
+        let is_mixed = is_example(other) && is_own_list(text);
+        if is_mixed {
+            other.clear();
+        }
+        is_mixed
+    }
+
+    /// The text that is blank while the other is not.
+    pub fn missing_text(&self) -> Option<usize> {
+        let blank = self.texts.each_ref().map(|text| text.trim().is_empty());
+        (0..2).find(|at| blank[*at] && !blank[1 - at])
     }
 
     /// Reads the form for this many keys. There is a change unless the reading has errors.
@@ -138,9 +158,26 @@ impl Form {
         let algorithm = Algorithm::usual(name, membership.nodes_max(), keys)
             .ok_or_else(|| localized!("unknown algorithm {name}", "未知的算法 {name}"))?;
         reading.method = Method::Algorithm(name);
+        reading.is_method_open = self.method == Method::Automatic;
         reading.warning = ignored_weights(&algorithm, &membership.members);
         Change::of_algorithm(algorithm, membership)
     }
+}
+
+/// Whether a text has some of the example's servers, and nothing else.
+pub fn is_example(text: &str) -> bool {
+    let [_, example] = Form::example().texts;
+    let mut words = text.split_whitespace().peekable();
+    words.peek().is_some() && words.all(|word| example.lines().any(|server| server == word))
+}
+
+/// Whether a text is a list of the user's, and not the example with a few edits.
+fn is_own_list(text: &str) -> bool {
+    let [_, example] = Form::example().texts;
+    let kept = example.lines().filter(|server| text.contains(server)).count();
+    // Part of an address is left while its line is being deleted.
+    let has_others = text.split_whitespace().any(|word| !example.contains(word));
+    has_others && 2 * kept < example.lines().count()
 }
 
 /// Refuses a text of servers that is too long for the page.

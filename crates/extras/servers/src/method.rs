@@ -12,7 +12,7 @@ use crate::file::ServerFile;
 /// A choice of software or algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Method {
-    /// What the files configure, or else the algorithm `ring`.
+    /// What the files configure, or else `ring` beside `modulo`.
     #[default]
     Automatic,
     Software(Software),

@@ -44,7 +44,7 @@ pub struct MovedArgs {
     #[arg(long, value_name = "FILE")]
     keys: Option<String>,
     /// Print each moved key with the addresses of its old and new node, separated by tabs, and the
-    /// counts on standard error. The default algorithm is ring
+    /// counts on standard error. By default the keys are those of ring, and modulo is counted too
     #[arg(long)]
     list: bool,
     #[command(flatten)]
@@ -63,14 +63,14 @@ pub fn moved(args: &MovedArgs, out: &mut impl Write) -> Result<(), CliError> {
         if total.is_multiple_of(KEYS_AT_ONCE) {
             progress.set(|| HumanCount(total).to_string());
         }
-        for (change, moved) in changes.iter_mut().zip(&mut moved) {
+        for (index, (change, moved)) in changes.iter_mut().zip(&mut moved).enumerate() {
             let owners = match key {
                 Key::Bytes(key) => change.place(key),
                 Key::Hash(hash) => change.place_hash(hash),
             };
             unplaced += u64::from(owners.is_round_robin());
             *moved += u128::from(owners.moves());
-            if args.list && owners.moves() {
+            if args.list && index == 0 && owners.moves() {
                 print_moved(written, owners, &change.membership, out)?;
             }
         }
@@ -83,9 +83,11 @@ pub fn moved(args: &MovedArgs, out: &mut impl Write) -> Result<(), CliError> {
     drop(progress);
     round_robin_note(unplaced).into_iter().for_each(|text| note(text.en));
     if args.list {
-        let (name, share) = (changes[0].name(), percent(moved[0], total.into()));
         out.flush()?;
-        note(format!("{name} moves {} of {total} keys ({share})", moved[0]));
+        for (change, moved) in changes.iter().zip(moved) {
+            let share = percent(moved, total.into());
+            note(format!("{} moves {moved} of {total} keys ({share})", change.name()));
+        }
         return Ok(());
     }
     for (change, moved) in changes.iter().zip(moved) {
@@ -114,7 +116,9 @@ fn changes(args: &MovedArgs) -> Result<Vec<Change>, CliError> {
         return Ok(vec![Change::of_software(contents(files), routings).map_err(in_files(files))?]);
     }
     let only = algorithm.as_deref().or(list.then_some("ring"));
-    let names = only.map_or(Algorithm::NAMES.to_vec(), |name| vec![name]);
+    let mut names = only.map_or(Algorithm::NAMES.to_vec(), |name| vec![name]);
+    // Nobody has said that the client uses a ring, so the counts have both.
+    names.extend((*list && algorithm.is_none()).then_some("modulo"));
     let membership = options.membership(files)?;
     let key_count = match keys {
         Some(keys) if names.contains(&"bounded") => keys::count(keys)?,
@@ -122,7 +126,7 @@ fn changes(args: &MovedArgs) -> Result<Vec<Change>, CliError> {
     };
     let change = |name| {
         let algorithm =
-            options.algorithm(name, membership.nodes_max(), key_count, only.is_some())?;
+            options.algorithm(name, membership.nodes_max(), key_count, only == Some(name))?;
         ignored_weights(&algorithm, &membership.members).into_iter().for_each(|it| note(it.en));
         Change::of_algorithm(algorithm, membership.clone()).map_err(in_files(files))
     };

@@ -6,6 +6,7 @@ use splitbrain_draw::ring_labels::ppm;
 use splitbrain_draw::ring_shares::Share;
 use splitbrain_layout::ring::Arc;
 use splitbrain_servers::change::{Change, Division, Membership, Owners};
+use splitbrain_servers::form::Reading;
 use splitbrain_servers::tally::Tally;
 use splitbrain_sim::protocol::NodeId;
 
@@ -18,7 +19,9 @@ pub struct Answer {
     pub keys: u64,
     pub moved: u64,
     pub least_ppm: u32,
-    pub modulo_ppm: u32,
+    pub moved_by_modulo: u64,
+    /// Nobody has chosen the ring that the other numbers are for.
+    pub is_method_open: bool,
     /// Whether `arcs` are those of a ring. Otherwise they are the servers' shares of the keys.
     pub has_arcs: bool,
     pub arcs: Vec<Arc>,
@@ -38,7 +41,7 @@ pub struct Found {
 }
 
 impl Answer {
-    pub fn of(tally: &mut Tally, is_sample: bool) -> Answer {
+    pub fn of(tally: &mut Tally, is_sample: bool, reading: &Reading) -> Answer {
         let membership = tally.change.membership.clone();
         let (keys, (least, of)) = (tally.keys(), membership.least_moved());
         let (mut shares, has_arcs) = (shares(tally), tally.change.has_arcs());
@@ -52,7 +55,8 @@ impl Answer {
             keys,
             moved: tally.flows.values().sum(),
             least_ppm: (least * 1_000_000 / of) as u32,
-            modulo_ppm: ppm(tally.moved_by_modulo, keys),
+            moved_by_modulo: tally.moved_by_modulo,
+            is_method_open: reading.is_method_open,
             has_arcs,
             arcs,
             shares,

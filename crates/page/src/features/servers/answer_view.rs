@@ -41,6 +41,7 @@ pub fn answer(ui: &UiContext, servers: &Servers) -> Html {
     let (warning, aside) = if reading.is_asked { (None, unchanged) } else { (unchanged, None) };
     let is_warning = is_refused || warning.is_some();
     let status = warning.unwrap_or_else(|| match &servers.answer {
+        _ if is_refused && awaits_list(servers) => ui.t(words::ONE_LIST).to_string(),
         _ if is_refused => ui.t(words::REFUSED).to_string(),
         Some(answer) => headline(ui.lang, answer),
         None => ui.t(words::PLACING).to_string(),
@@ -66,9 +67,18 @@ pub fn answer(ui: &UiContext, servers: &Servers) -> Html {
             if let Some(note) = note {
                 <p class="reason">{ note }</p>
             }
+            if servers.answer.as_ref().is_some_and(|answer| answer.is_method_open) {
+                <p class="hint">{ ui.t(words::FOR_A_RING) }</p>
+            }
             { parts }
         </div>
     }
+}
+
+/// Whether all that is wrong is that one list has not been entered yet.
+fn awaits_list(servers: &Servers) -> bool {
+    let missing = servers.form.missing_text();
+    missing.is_some() && servers.reading.errors.iter().all(|error| error.file == missing)
 }
 
 /// Says that the texts differ only outside of the list that was read, and what to do about it.
@@ -84,11 +94,23 @@ fn unchanged(reading: &Reading, lang: Lang) -> Option<String> {
 
 fn headline(lang: Lang, answer: &Answer) -> String {
     let (moved, keys) = (grouped(answer.moved), grouped(answer.keys));
-    if answer.is_sample {
+    let counted = if answer.is_sample {
         text!(lang, "{moved} of {keys} sample keys move", "{keys} 个示例键中有 {moved} 个迁移")
     } else {
         text!(lang, "{moved} of your {keys} keys move", "你的 {keys} 个键中有 {moved} 个迁移")
+    };
+    if !answer.is_method_open {
+        return counted;
     }
+
+    let by_modulo = grouped(answer.moved_by_modulo);
+    let [ring, modulo] =
+        [answer.moved, answer.moved_by_modulo].map(|it| percent(ppm(it, answer.keys)));
+    text!(
+        lang,
+        "{counted} on a ring ({ring}), or {by_modulo} with h(x) mod n ({modulo})",
+        "使用哈希环时，{counted}（{ring}）；使用 h(x) mod n 时有 {by_modulo} 个（{modulo}）"
+    )
 }
 
 /// The short name of a server on the ring and in its row: `A` to `Z`, and then its number.
@@ -136,13 +158,14 @@ fn figures(ui: &UiContext, servers: &Servers, answer: &Answer) -> Html {
     let is_same = servers.form.texts[0] == servers.form.texts[1];
     let note = round_robin_note(round_robin.map(|(_, keys)| keys).sum())
         .or(is_same.then(|| words::UNCHANGED.into()));
+    let method = if answer.is_method_open { words::RING } else { words::THIS_CHANGE };
     let can_save = matches!(servers.stage, Stage::Answered(_)) && answer.moved > 0;
     html! {
         <div class="servers-figures">
             <ul>
-                { row(ui.t(words::THIS_CHANGE), ppm(answer.moved, answer.keys)) }
+                { row(ui.t(method), ppm(answer.moved, answer.keys)) }
                 { row(ui.t(words::LEAST), answer.least_ppm) }
-                { row("h(x) mod n", answer.modulo_ppm) }
+                { row("h(x) mod n", ppm(answer.moved_by_modulo, answer.keys)) }
             </ul>
             if let Some(note) = note {
                 <p>{ ui.localized(&note).to_string() }</p>

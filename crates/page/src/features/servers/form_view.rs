@@ -35,10 +35,15 @@ fn list(ui: &UiContext, servers: &Servers, at: usize) -> Html {
     let (id, label) = [("servers-before", words::BEFORE), ("servers-after", words::AFTER)][at];
     let error = servers.reading.errors.iter().find(|error| error.file == Some(at));
     let field = Field::Servers(at);
+    let is_missing = servers.form.missing_text() == Some(at);
+    let error = if is_missing { None } else { error };
+    let copy = || ServersMsg::Edited { field, text: servers.form.texts[1 - at].clone() };
     html! {
         <div class="servers-field">
             <label for={id}>{ ui.t(label) }</label>
-            if at == 1 {
+            if is_missing {
+                { button(ui, words::COPY_OTHER, label, copy()) }
+            } else if at == 1 {
                 { button(ui, words::SWAP, label, ServersMsg::Swapped) }
             }
             { button(ui, words::OPEN, label, ServersMsg::FileAsked { field }) }
@@ -83,14 +88,15 @@ fn method(ui: &UiContext, servers: &Servers) -> Html {
     let option = |method: Method| {
         let automatic = ui.t(words::AUTOMATIC);
         let label = match (method, implied) {
+            (Method::Automatic, _) if reading.is_method_open => ui.t(words::NOT_CHOSEN).to_string(),
             (Method::Automatic, None | Some(Method::Automatic)) => automatic.to_string(),
             (Method::Automatic, Some(used)) => sentences::act_on(automatic, used.name(), ui.lang),
             _ => method.name().to_string(),
         };
         choice(method.name(), &label, form.method == method)
     };
-    let is_generic = matches!(implied, Some(Method::Algorithm(_)));
-    let note = reading.warning.clone().or(is_generic.then(|| words::CHOOSE_SOFTWARE.into()));
+    let note =
+        reading.warning.clone().or(reading.is_method_open.then(|| words::CHOOSE_SOFTWARE.into()));
     let error = reading.errors.iter().find(|error| error.file.is_none());
     html! {
         <div class="servers-field">

@@ -11,7 +11,7 @@ use splitbrain_render::input::{InputKind, is_surely_trace};
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::link::repair::sealed_link_in;
 use splitbrain_servers::detect::is_servers;
-use splitbrain_servers::form::{Form, check_length};
+use splitbrain_servers::form::{Form, check_length, is_example};
 use splitbrain_servers::link::{ADDRESS, decode};
 
 use crate::features::imported_history::open::File;
@@ -104,20 +104,17 @@ pub fn link(model: &mut Model, text: &str, is_pasted: bool) -> Vec<Cmd> {
 }
 
 /// Two lists are the servers before and after. One list is both, unless the view already shows the
-/// user's servers before the change.
+/// user's other list.
 pub fn files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
     let chosen = if let [(name, _)] = files { chosen_field(model, name) } else { None };
     let (lists, keys) = match lists_and_keys(files, chosen) {
         Ok(texts) => texts,
         Err(why) => return fail(model, sentence(&why), None, ""),
     };
-    let has_before = shown(model).is_some_and(|servers| {
-        servers.form.texts[0] != Form::example().texts[0]
-            && servers.reading.errors.iter().all(|error| error.file != Some(0))
-    });
+    let awaited = shown(model).and_then(awaited_list);
     show(model, !lists.is_empty(), |servers| {
         keys.iter().for_each(|text| edit(servers, Field::Keys, text));
-        match (&lists[..], chosen.or(has_before.then_some(Field::Servers(1)))) {
+        match (&lists[..], chosen.or(awaited)) {
             ([], _) => return,
             ([list], Some(field)) => edit(servers, field, list),
             ([first, rest @ ..], _) => {
@@ -128,6 +125,13 @@ pub fn files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
         (servers.link, servers.visit) = (ADDRESS.to_string(), Visit::Pasted);
         servers.edits += 1;
     })
+}
+
+/// The field for a single list, if the other field has the user's own servers.
+fn awaited_list(servers: &Servers) -> Option<Field> {
+    let has_before = !is_example(&servers.form.texts[0])
+        && servers.reading.errors.iter().all(|error| error.file != Some(0));
+    servers.form.missing_text().or(has_before.then_some(1)).map(Field::Servers)
 }
 
 fn lists_and_keys(

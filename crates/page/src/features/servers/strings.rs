@@ -15,11 +15,20 @@ words! {
     CLEAR: "Clear", "清除";
     METHOD: "Software or algorithm", "软件或算法";
     AUTOMATIC: "Automatic", "自动";
+    NOT_CHOSEN: "Unknown: ring or h(x) mod n", "未知：哈希环或 h(x) mod n";
     SOFTWARE: "Software", "软件";
     ALGORITHMS: "Algorithms", "算法";
     CHOOSE_SOFTWARE:
-        "Choose your software to get its exact placement.",
-        "选择你使用的软件，才能得到与它完全一致的结果。";
+        "A list doesn’t say how your client places keys. Many, like python-memcached, use modulo.",
+        "列表本身不能说明客户端如何放置键。许多客户端（如 python-memcached）使用取模（modulo）。";
+    FOR_A_RING:
+        "The details below are for a ring. Choose your software or algorithm to see its own.",
+        "以下细节针对哈希环。选择你使用的软件或算法，可以查看它的结果。";
+    ONE_LIST:
+        "Paste the other list too, or copy this one and edit it.",
+        "请再粘贴另一个列表，或复制这个列表后修改。";
+    COPY_OTHER: "Copy other list", "复制另一列表";
+    RING: "Ring", "哈希环";
     POOL: "Upstream or pool", "upstream 或 pool";
     KEYS: "Keys (optional)", "键（可选）";
     KEYS_HINT: "One per line. Default: key-0 to key-99999", "每行一个。默认为 key-0 到 key-99999";

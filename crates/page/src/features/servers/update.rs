@@ -75,7 +75,12 @@ pub fn edit(servers: &mut Servers, field: Field, text: &str) {
         servers.unsaved.push(field);
     }
     match field {
-        Field::Servers(at) => servers.form.texts[at] = text.to_string(),
+        Field::Servers(at) => {
+            if servers.form.set_text(at, text) {
+                servers.unsaved.push(Field::Servers(1 - at));
+                (servers.answer, servers.found) = (None, None);
+            }
+        }
         Field::Method => servers.form.method = Method::named(text).unwrap_or_default(),
         Field::Pool => servers.form.pool = Some(text.to_string()),
         Field::Keys => {
@@ -121,7 +126,8 @@ fn work(servers: &mut Servers) {
                 servers.stage = Stage::Placing(tally);
                 return;
             }
-            servers.answer = Some(Rc::new(Answer::of(&mut tally, servers.keys.is_sample())));
+            let answer = Answer::of(&mut tally, servers.keys.is_sample(), &servers.reading);
+            servers.answer = Some(Rc::new(answer));
             servers.stage = Stage::Answered(tally);
             look_up(servers);
         }

@@ -3,6 +3,7 @@
 use std::fs;
 
 use serde_json::{Value, json};
+use splitbrain_servers::form::Form;
 use splitbrain_servers::link::decode;
 use splitbrain_testkit::repo_path;
 
@@ -61,6 +62,53 @@ fn servers_that_are_pasted_on_the_ring_get_the_answer_of_moved() {
     assert_says(&html, &["3799564087501773398 mod 3 = 2", "3799564087501773398 mod 4 = 2"]);
 }
 
+#[test]
+fn a_bare_list_gets_both_answers_until_a_method_is_chosen() {
+    let page = Page::open("servers");
+    let clients = |count| {
+        let hosts = Vec::from_iter((1..=count).map(|host| format!("\"10.0.0.{host}:11211\"")));
+        format!("mc = memcache.Client([{}])", hosts.join(", "))
+    };
+    let headline = |msg| {
+        answer(&page, msg);
+        page.document().text(".servers-headline").replace('\u{202f}', "")
+    };
+    page.send(edit(Field::Servers(0), &clients(3)));
+    let both =
+        "21643 of 100000 sample keys move on a ring (21.6 %), or 75244 with h(x) mod n (75.2 %)";
+    assert_eq!(headline(edit(AFTER, &clients(4))), both);
+
+    page.send(edit(Field::Keys, "a\nb"));
+    assert!(headline(edit(Field::Method, "ring")).ends_with("of your 2 keys move"));
+    page.send(edit(Field::Method, "automatic"));
+    assert!(headline(edit(AFTER, &sample("upstream.conf"))).ends_with("of your 2 keys move"));
+}
+
+#[test]
+fn a_list_of_the_user_is_not_compared_with_the_example() {
+    for at in [0, 1] {
+        let page = Page::open("servers");
+        page.send(edit(Field::Keys, "k"));
+        let html = answer(&page, edit(Field::Servers(at), "a:1\n10.0.1.1:11211"));
+        assert_says(&html, &["Paste the other list too", "Copy other list"]);
+        assert!(!html.contains("of the keys move"));
+        assert_eq!(texts(&page)[1 - at], "");
+
+        // A list that is pasted next goes to the empty field.
+        let page = page.reload();
+        answer(&page, paste("10.0.0.1:80\n10.0.0.2:80"));
+        assert_eq!(texts(&page)[at], "a:1\n10.0.1.1:11211");
+    }
+
+    // The example can still be edited.
+    let [before, after] = Form::example().texts;
+    for edited in [&format!("{after}cache:1"), "10.0.1.1:11211\n10.0.1.2:112"] {
+        let page = Page::open("servers");
+        page.send(edit(AFTER, edited));
+        assert_eq!(texts(&page)[0], before);
+    }
+}
+
 /// The numbers are those of the real proxies.
 #[test]
 fn dropped_configurations_and_their_links_move_the_same_keys() {
@@ -100,6 +148,7 @@ fn a_link_has_only_servers_and_settings_and_back_restores_the_rest() {
 #[test]
 fn a_refusal_has_its_line_and_cause_and_keeps_the_text() {
     let page = Page::open("servers");
+    page.send(edit(Field::Servers(0), "a:1"));
     let many: String = (0..1_001).map(|host| format!("h{host}\n")).collect();
     for (text, cause) in [
         ("a:1\nb:x", "line 2: \"x\" is not a port"),
@@ -201,6 +250,7 @@ fn forms_of_version_0_5_come_back_after_a_reload_and_at_the_bare_address() {
 fn the_form_survives_a_reload_and_the_address_waits_for_a_pause() {
     let page = Page::open("servers");
     page.send(edit(Field::Keys, "k1\nk2"));
+    page.send(edit(AFTER, "10.0.0.2:80"));
     answer(&page, edit(Field::Servers(0), "10.0.0.1:80 # old"));
     assert_eq!(page.fragment(), "servers");
     page.rest();
