@@ -15,7 +15,7 @@ use splitbrain_scenario::link::{self, Decoded};
 use splitbrain_scenario::text::EXTENSION;
 use splitbrain_scenario::typed;
 use splitbrain_scenario::validate::ValidScenario;
-use splitbrain_steps::{Example, Source};
+use splitbrain_steps::{Example, Repetition, Source, asks_for_experiment, repeat};
 
 use crate::destination::{Destination, MODEL_CHECK, example_name, gallery_section};
 use crate::input::{InputKind, classify};
@@ -106,6 +106,10 @@ pub fn has_run_extension(name: &str) -> bool {
 /// with `FILE:LINE: `.
 pub fn open_steps(file: &str, source: Source) -> Result<(Opened, Vec<String>), String> {
     let placed = |diagnostic| format!("{file}:{diagnostic}");
+    if asks_for_experiment(source.keys) {
+        let Repetition { link, notes } = repeat(source).map_err(placed)?;
+        return Ok((read_link(&link)?, notes.into_iter().map(placed).collect()));
+    }
     let resolved = splitbrain_steps::resolve(source).map_err(|failure| placed(failure.error))?;
     Ok((run(resolved.scenario), resolved.warnings.into_iter().map(placed).collect()))
 }
@@ -115,6 +119,11 @@ pub fn open_steps(file: &str, source: Source) -> Result<(Opened, Vec<String>), S
 pub fn open_file(name: &str, bytes: &[u8]) -> Result<Opened, String> {
     let (file, keys) = name.split_once('?').unwrap_or((name, ""));
     let kind = classify(file, bytes);
+    if let InputKind::Steps(text) = &kind
+        && asks_for_experiment(keys)
+    {
+        return Ok(open_steps(file, Source { text, keys, script: None })?.0);
+    }
     let is_fixed = fixes_length(&kind, keys);
     let opened = match read_file(file, kind)? {
         opened if file == name => opened,

@@ -110,7 +110,10 @@ pub(crate) fn draw(
         width: options.width.into(),
         lang: options.lang,
         theme: options.theme,
-        title: experiment.scenario.story.title.get(options.lang),
+        title: match &*experiment.title {
+            "" => experiment.scenario.story.title.get(options.lang),
+            written => written,
+        },
         payload: experiment.link(),
     };
     if !options.is_player() {

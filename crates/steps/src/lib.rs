@@ -4,12 +4,14 @@
 //! Start with [`resolve`], which simulates the steps once to turn them into the timed requests and
 //! faults of an ordinary scenario. [`print()`] does the reverse. [`amend()`] updates a text after
 //! its run was edited, and [`vocabulary()`] lists the names that steps can use.
+//! [`repeat`] carries the steps over to runs with other seeds.
 
 #![warn(clippy::disallowed_macros, clippy::disallowed_types)]
 
 mod amend;
 mod base;
 mod examples;
+mod experiment;
 mod input;
 mod leading;
 mod names;
@@ -27,6 +29,7 @@ mod writer_names;
 pub use crate::amend::amend;
 pub use crate::base::{Source, absent, base};
 pub use crate::examples::{EXAMPLES, Example};
+pub use crate::experiment::{Repetition, asks_for_experiment, repeat};
 pub use crate::print::print;
 pub use crate::resolved::{Failure, Resolved, TimedStep, resolve};
 pub use crate::vocabulary::{Request, Setting, Term, Vocabulary, vocabulary};

@@ -47,6 +47,20 @@ pub fn invalid(place: Word) -> impl Fn(ScenarioError) -> Diagnostic {
 /// A node, or any.
 pub type NodePattern = Option<NodeId>;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    Leader,
+    Follower,
+}
+
+/// The node that a role in a line has stood for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Casting {
+    pub line: u32,
+    pub role: Role,
+    pub node: NodeId,
+}
+
 /// The nodes at a moment of a run.
 #[derive(Clone, Copy)]
 pub struct Nodes<'a> {
@@ -99,6 +113,22 @@ impl Nodes<'_> {
             None => Err(unknown_node(word, &ids, &given)),
         };
         list.iter().zip(named).map(find).collect()
+    }
+
+    /// The roles among some words, given the nodes that were found for them.
+    pub fn castings(&self, list: &[Word], found: &[NodeId]) -> Vec<Casting> {
+        let mut castings = Vec::new();
+        for (word, &node) in list.iter().zip(found) {
+            let role = match word {
+                // A script may give a node such a name.
+                _ if word.text.eq_ignore_ascii_case(&self.name(node)) => continue,
+                _ if word.is("leader") => Role::Leader,
+                _ if word.is("follower") => Role::Follower,
+                _ => continue,
+            };
+            castings.push(Casting { line: word.line, role, node });
+        }
+        castings
     }
 
     /// Each node of one list with each of the other. A list that is empty or `any` matches all.

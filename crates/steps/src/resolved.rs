@@ -19,7 +19,7 @@ use splitbrain_sim::time::Time;
 
 use crate::base::{Source, base};
 use crate::input::Input;
-use crate::names::invalid;
+use crate::names::{Casting, invalid};
 use crate::resolver::Resolver;
 use crate::writer_names::declared;
 use crate::{leading, predictions};
@@ -42,6 +42,7 @@ pub struct Resolved {
     pub expects_predictions: Vec<u32>,
     /// Each input with the line of its step, or 0 if it is from the first line.
     pub(crate) origins: Vec<(Input, u32)>,
+    pub(crate) castings: Vec<Casting>,
 }
 
 impl Resolved {
@@ -202,6 +203,7 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
         predictions: predictions.len(),
         expects_predictions: claims.iter().map(|claim| claim.line).collect(),
         origins,
+        castings: resolver.castings,
     })
 }
 

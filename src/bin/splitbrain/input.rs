@@ -24,6 +24,7 @@ use splitbrain_render::display::without_query;
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{fixes_length, has_run_extension};
 use splitbrain_servers::link as servers_link;
+use splitbrain_steps::asks_for_experiment;
 
 use crate::constants::Constants;
 use crate::error::{CliError, file_error, invalid};
@@ -71,6 +72,12 @@ impl Input {
         let (source, added) = split_file(argument).unwrap_or((argument, ""));
         let raw = RawInput::read(source, TRACE_BYTES_MAX)?;
         let mut kind = raw.classify();
+        if let InputKind::Steps(text) = &kind
+            && asks_for_experiment(added)
+        {
+            let link = TextScenario { path: raw.path(), text, keys: added }.experiment_link()?;
+            return Ok((raw.parse_link(&link)?, Vec::new()));
+        }
         if let InputKind::Steps(text) = kind {
             let until = until.map(|until| format!("&until={}", print_time(until)));
             let keys = &format!("{added}{}", until.unwrap_or_default());

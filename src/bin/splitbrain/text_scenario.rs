@@ -9,10 +9,11 @@ use splitbrain::scenario::link::{self, Decoded};
 use splitbrain::scenario::settings::settings_between;
 use splitbrain::scenario::text;
 use splitbrain::scenario::text::{BYTES_MAX, Diagnostic};
-use splitbrain_steps::{Resolved, Source};
+use splitbrain_steps::{Resolved, Source, asks_for_experiment};
 
 use crate::error::{CliError, invalid};
 use crate::input::{label, read_text};
+use crate::output::note;
 use crate::warnings::{self, warning};
 
 /// Applies a command's options to a scenario.
@@ -31,16 +32,28 @@ impl TextScenario<'_> {
     pub fn resolve(&self, change: Change) -> Result<Resolved, Diagnostic> {
         let name = text::header(self.text)?.name;
         let in_header = |error: CliError| name.error(LocalizedText::same(error));
-        let script = text::script_file(self.text).map(|file| {
-            read_text(&Path::new(self.path).with_file_name(file).to_string_lossy(), BYTES_MAX)
-        });
-        let script = script.transpose().map_err(in_header)?;
+        let script = self.script().map_err(in_header)?;
         let source = Source { text: self.text, script: script.as_deref(), keys: self.keys };
         let base = splitbrain_steps::base(source)?;
         let changed = change(Decoded { scenario: base.clone(), provenance: None });
         let changes = settings_between(&base, &changed.map_err(in_header)?.scenario, PROTOCOLS);
         let keys = format!("{}&{}", self.keys, changes.join("&"));
         splitbrain_steps::resolve(Source { keys: &keys, ..source }).map_err(|failure| failure.error)
+    }
+
+    /// The script that the first line names, if any.
+    fn script(&self) -> Result<Option<String>, CliError> {
+        let script = text::script_file(self.text).map(|file| {
+            read_text(&Path::new(self.path).with_file_name(file).to_string_lossy(), BYTES_MAX)
+        });
+        script.transpose()
+    }
+
+    /// The link of the experiment that repeats the steps.
+    pub fn experiment_link(&self) -> Result<String, CliError> {
+        let script = self.script()?;
+        let source = Source { text: self.text, script: script.as_deref(), keys: self.keys };
+        repeat(label(self.path), source)
     }
 
     /// Like [`TextScenario::resolve`], but a step after the end of the run is an error.
@@ -60,12 +73,24 @@ impl TextScenario<'_> {
         Ok((Decoded { scenario: resolved.scenario, provenance: None }, warnings.collect()))
     }
 
-    /// The payload of the run's link. It prints the warnings.
+    /// The payload of the link of the run, or of the experiment that the keys ask for. It prints
+    /// the warnings.
     pub fn link(&self) -> Result<String, CliError> {
+        if asks_for_experiment(self.keys) {
+            return self.experiment_link();
+        }
         let (run, cautions) = self.read(&Ok)?;
         warnings::print(&cautions);
         link::encode(&run.scenario, None, PROTOCOLS).map_err(invalid)
     }
+}
+
+/// Returns the link of the experiment that repeats the text in `file`, and prints its notes.
+pub fn repeat(file: &str, source: Source) -> Result<String, CliError> {
+    let placed = |diagnostic| format!("{file}:{diagnostic}");
+    let repetition = splitbrain_steps::repeat(source).map_err(|error| invalid(placed(error)))?;
+    repetition.notes.into_iter().map(placed).for_each(note);
+    Ok(repetition.link)
 }
 
 /// The id of a warning about a step.

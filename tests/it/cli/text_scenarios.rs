@@ -48,8 +48,14 @@ fn check_tests_steps_and_expectations() {
 }
 
 #[test]
-fn sweep_does_not_reuse_the_times_of_one_seed() {
-    assert!(refused(&["sweep", "--", "-?runs=5"], TEXT).contains("belong to one seed"));
+fn sweep_keeps_the_roles_of_a_text_and_refuses_the_times_of_one_seed() {
+    let text = "scenario raft until=2000\nwait 1s\ncrash leader\nwait 1ms\nC1: write x 1";
+    let report = printed(&["sweep", "--json", "--", "-?runs=4"], text);
+    assert!(report.contains("cL&") && report.contains("measure=failover"), "{report}");
+    assert!(status_and_output(&["render", "--", "-?runs=4"], text).1.contains("cL&amp;"));
+
+    let error = refused(&["sweep", "--", "-?runs=4"], &text.replace("1s", "until any sends"));
+    assert!(error.contains(":2: An experiment can’t repeat “wait until any sends”"), "{error}");
 }
 
 #[test]

@@ -1,13 +1,20 @@
 //! An experiment as plain data: a scenario, and the values of the six keys of its link.
 
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::measures::Measure;
+use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::frozen::corrected_in;
 use splitbrain_scenario::link::Provenance;
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::registry::ProtocolInfo;
+use splitbrain_scenario::scenario::{Scenario, Story};
+use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
+use splitbrain_scenario::writer_names::WriterNames;
 
 use crate::chaos::Chaos;
 use crate::goal::Goal;
 use crate::load::Load;
+use crate::template::without_own_story;
 
 /// The number of runs of each setting, unless the link has `runs`.
 pub const RUNS_DEFAULT: u32 = 1_000;
@@ -28,6 +35,9 @@ pub struct Experiment {
     pub chaos: Vec<Chaos>,
     /// What the tuner optimizes.
     pub goal: Option<Goal>,
+    /// The writer's title, or nothing. It and the names stay in the links of all runs.
+    pub title: String,
+    pub names: WriterNames,
 }
 
 /// A parameter and the values to try, both as a link spells them.
@@ -51,7 +61,42 @@ impl Experiment {
             load: None,
             chaos: Vec::new(),
             goal: None,
+            title: String::new(),
+            names: WriterNames::NONE,
         }
+    }
+
+    /// Takes over the title and the names that a writer has given to a scenario.
+    pub fn written_like(self, scenario: &ValidScenario, infos: &[ProtocolInfo]) -> Experiment {
+        let title = &scenario.story.title;
+        let built_in = without_own_story(scenario.to_scenario(), infos).story.title;
+        let is_own = is_annotation(title) && *title != built_in;
+        let title = if is_own { title.en.clone() } else { String::new() };
+        Experiment { title, names: scenario.names().clone(), ..self }
+    }
+
+    /// Returns one of its scenarios with the writer's title and names. Any other story of its own
+    /// is left out, because that was written for one run.
+    pub fn named(
+        &self,
+        scenario: Scenario,
+        infos: &[ProtocolInfo],
+    ) -> Result<ValidScenario, ScenarioError> {
+        let mut scenario = without_own_story(scenario, infos);
+        if !self.title.is_empty() {
+            scenario.story = Story { title: LocalizedText::same(&self.title), ..Story::default() };
+        }
+        Ok(ValidScenario::new(scenario, infos)?.with_names(&self.names, infos))
+    }
+
+    /// Returns a cluster with the writer's names in place of ids.
+    pub fn named_cluster(&self, mut cluster: ClusterInfo) -> ClusterInfo {
+        for node in &mut cluster.nodes {
+            if let Some(name) = self.names.of_node(&node.name) {
+                node.name = name;
+            }
+        }
+        cluster
     }
 
     /// The oldest engine epoch that gives the same results in all settings.

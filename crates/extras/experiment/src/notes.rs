@@ -42,7 +42,7 @@ pub(crate) fn of_settings(
     let mut notes = Vec::from_iter(templates.iter().find_map(Template::load_note));
     notes.extend(of_chaos(experiment, extras));
     notes.extend(of_requests(experiment));
-    notes.extend(of_scenario(grid, templates, protocols));
+    notes.extend(of_scenario(experiment, grid, templates, protocols));
     notes.extend(of_params(grid, templates, protocols));
     notes.extend(of_durability(experiment, grid, templates));
     notes.extend(tied::keys_note(experiment, protocols.infos()));
@@ -51,6 +51,7 @@ pub(crate) fn of_settings(
 
 /// What the scenario brings into every run: its own requests and faults, and its regions.
 fn of_scenario(
+    experiment: &Experiment,
     grid: &Grid,
     templates: &[Template],
     protocols: &dyn Protocols,
@@ -60,6 +61,7 @@ fn of_scenario(
         let Ok(cluster) = protocols.make(scenario).map(|protocol| protocol.cluster()) else {
             continue;
         };
+        let cluster = experiment.named_cluster(cluster);
         let texts = [
             enumerated(&scenario.requests, |request| scripted::request(&cluster, request)),
             enumerated(&scenario.faults, |fault| scripted::fault(&cluster, fault)),

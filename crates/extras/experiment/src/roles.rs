@@ -27,7 +27,7 @@ fn is_node(value: Value) -> bool {
 }
 
 /// Returns the fault with other nodes.
-pub(crate) fn map_nodes<E>(
+pub fn map_nodes<E>(
     fault: &Fault,
     mut new: impl FnMut(NodeId) -> Result<NodeId, E>,
 ) -> Result<Fault, E> {

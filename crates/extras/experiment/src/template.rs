@@ -7,7 +7,7 @@ use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_scenario::link;
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_scenario::validate::{self, ValidScenario};
+use splitbrain_scenario::validate;
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::params::{ParamKind, ParamSpec};
 use splitbrain_sim::world::network::Network;
@@ -181,7 +181,8 @@ impl Template {
         infos: &[ProtocolInfo],
     ) -> Result<(), ExperimentError> {
         let Scenario { until, requests, faults, .. } = &self.scenario;
-        let mut bytes = payload(self.scenario.clone(), infos)?.len() as u64 + SEED_BYTES;
+        let mut bytes =
+            payload(experiment, self.scenario.clone(), infos)?.len() as u64 + SEED_BYTES;
         Limit::SCENARIO_BYTES.check(bytes)?;
         if let (Some(load), Some(clients)) = (experiment.load, &self.clients) {
             let size = clients.size(load, *until, requests.len());
@@ -247,14 +248,13 @@ fn list_bytes(items: impl Iterator<Item = String>) -> u64 {
     items.map(|item| item.len() as u64 + 1).sum::<u64>() + "&q=".len() as u64
 }
 
-/// Returns the readable link of a scenario. A story of its own is left out, because it was written
-/// for one run.
+/// Returns the readable link of one of an experiment's scenarios.
 pub(crate) fn payload(
+    experiment: &Experiment,
     scenario: Scenario,
     infos: &[ProtocolInfo],
 ) -> Result<String, ExperimentError> {
-    let scenario = ValidScenario::new(without_own_story(scenario, infos), infos)?;
-    link::encode(&scenario, None, infos)
+    link::encode(&experiment.named(scenario, infos)?, None, infos)
         .map_err(|error| ExperimentError::of("runs", error.message()))
 }
 

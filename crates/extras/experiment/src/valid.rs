@@ -105,7 +105,7 @@ impl ValidExperiment {
         let link = link::sealed(
             &experiment,
             &extras,
-            &template::payload(experiment.scenario.clone(), infos)?,
+            &template::payload(&experiment, experiment.scenario.clone(), infos)?,
         );
         Limit::SCENARIO_BYTES.check(link.len() as u64)?;
         let own_requests = own_requests(&experiment, &parts, infos)?;
@@ -220,7 +220,7 @@ impl ValidExperiment {
 
     /// Returns the payload of one run's link, an ordinary one.
     pub fn run_link(&self, setting: usize, seed: u64) -> Result<String, ExperimentError> {
-        template::payload(self.scenario(setting, seed), &self.0.infos)
+        template::payload(self, self.scenario(setting, seed), &self.0.infos)
     }
 
     /// Returns the experiment with the values of one setting, and nothing left to vary or tune.

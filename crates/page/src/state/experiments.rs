@@ -5,6 +5,13 @@ use std::any::Any;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_experiment::plot::{Mark, PlotKind};
 use splitbrain_experiment::statistics::Statistic;
+use splitbrain_scenario::text::Diagnostic;
+use splitbrain_steps::Repetition;
+
+use crate::state::model::Model;
+
+/// Returns the experiment that repeats the open run's text, or the step that it can't repeat.
+pub type RepeatText = fn(&Model) -> Option<Result<Repetition, Diagnostic>>;
 
 #[derive(Default)]
 pub struct Experiments {

@@ -45,6 +45,7 @@ impl<'a> Resolver<'a> {
         let index = all.partition_point(|it| it.at <= at);
         all.insert(index, TimedRequest { at, node, word });
         self.request_lines.insert(index, self.source.line);
+        self.castings.extend(self.nodes().castings(&[name], &[named]));
         Ok(())
     }
 
@@ -75,6 +76,7 @@ impl<'a> Resolver<'a> {
     ) -> Result<(), Diagnostic> {
         self.run_requests()?;
         let nodes = self.nodes().find(names)?;
+        self.castings.extend(self.nodes().castings(names, &nodes));
         if kind == FaultKind::Crash {
             self.await_preloading(&nodes)?;
         }

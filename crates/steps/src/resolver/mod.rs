@@ -45,7 +45,7 @@ use self::inputs::Asked;
 pub use self::states::state_named;
 pub use self::unsent::just_sent;
 use crate::input::Input;
-use crate::names::{Nodes, invalid};
+use crate::names::{Casting, Nodes, invalid};
 
 /// The most steps of a script's interpreter that resolving may take.
 const SCRIPT_STEPS_MAX: u64 = 200_000_000;
@@ -70,6 +70,8 @@ pub struct Resolver<'a> {
     fault_lines: Vec<u32>,
     request_lines: Vec<u32>,
     note_lines: Vec<u32>,
+    /// The roles in requests and faults.
+    pub castings: Vec<Casting>,
     /// The requests at `now`, which their nodes have yet to see.
     asked: Vec<Asked<'a>>,
     /// The nodes that may still be writing the data that they begin with.
@@ -116,6 +118,7 @@ impl<'a> Resolver<'a> {
             fault_lines: vec![0; base.faults.len()],
             request_lines: vec![0; base.requests.len()],
             note_lines: Vec::new(),
+            castings: Vec::new(),
             asked: Vec::new(),
             preloading,
             history: History::new(base.protocol, &setup),

@@ -3,6 +3,7 @@
 mod amending;
 mod errors;
 mod examples;
+mod experiments;
 mod predictions;
 mod printing;
 mod steps;

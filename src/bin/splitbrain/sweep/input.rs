@@ -2,21 +2,25 @@
 
 use std::path::Path;
 
-use splitbrain::catalog::{self, ExperimentDecoding, PROTOCOLS};
+use splitbrain::catalog::{self, ExperimentDecoding, PROTOCOLS, own_scripts};
 use splitbrain::experiment::error::ExperimentError;
 use splitbrain::experiment::experiment::Experiment;
 use splitbrain::experiment::link;
 use splitbrain::experiment::valid::ValidExperiment;
 use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
+use splitbrain::scenario::link::decode;
+use splitbrain::scenario::text::{LINK_KEY, text_of_link};
 use splitbrain::scenario::typed;
 use splitbrain_render::input::InputKind;
 use splitbrain_render::open::has_run_extension;
+use splitbrain_steps::Source;
 
 use crate::constants::Constants;
 use crate::error::{CliError, invalid};
 use crate::input::{Input, RawInput};
 use crate::sweep::roles;
+use crate::text_scenario::{TextScenario, repeat};
 use crate::warnings;
 
 /// Splits `lease.sb?runs=100` into the file and the pairs; `None` if the argument is not like that.
@@ -31,15 +35,25 @@ fn link_of(argument: &str) -> Result<(String, bool), CliError> {
     let (source, pairs) = split_file(argument).unwrap_or((argument, ""));
     let raw = RawInput::read(source, TRACE_BYTES_MAX)?;
     let kind = raw.classify();
-    if matches!(kind, InputKind::Steps(_)) {
-        return Err(invalid(format!(
-            "an experiment can't repeat the steps in {}, because their times belong to one seed; \
-             try seeds one by one with splitbrain check '{}?seed=2'",
-            raw.label(),
-            raw.path()
-        )));
+    match &kind {
+        InputKind::Steps(text) => {
+            Ok((TextScenario { path: raw.path(), text, keys: pairs }.experiment_link()?, false))
+        }
+        InputKind::Link(shared) => match text_of_link(shared) {
+            Some(text) => Ok((link_of_shared_text(shared, &text, pairs)?, false)),
+            None => link_with(&raw, kind, pairs),
+        },
+        _ => link_with(&raw, kind, pairs),
     }
-    link_with(&raw, kind, pairs)
+}
+
+/// The experiment for a link that carries the text of its run, which alone has the roles.
+fn link_of_shared_text(shared: &str, text: &str, pairs: &str) -> Result<String, CliError> {
+    let run = decode(shared, PROTOCOLS).map_err(invalid)?.scenario;
+    let (_, appended) = shared.rsplit_once(LINK_KEY).unwrap_or_default();
+    let keys = Vec::from_iter(appended.trim().split('&').skip(1).chain([pairs])).join("&");
+    let source = Source { text, script: own_scripts::script_of(&run), keys: &keys };
+    repeat("the link's text", source)
 }
 
 /// Like `link_of`, for an input that has been read and the pairs after its name.

@@ -8,13 +8,15 @@
 pub(crate) mod reader;
 pub mod values;
 
-use splitbrain_presentation::measures::DEADLINE_MS_DEFAULT;
+use splitbrain_presentation::measures::{DEADLINE_MS_DEFAULT, Measure};
 use splitbrain_scenario::address::{payload_of, without_appended};
 use splitbrain_scenario::link::repair::is_of_links;
 use splitbrain_scenario::link::syntax::print_time;
 use splitbrain_scenario::link::{checksum, compressed};
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_sim::fault::TimedFault;
 
 pub use self::reader::{UNTIL_DEFAULT, read, with_defaults};
 use crate::error::ExperimentError;
@@ -45,7 +47,8 @@ pub(crate) fn has_pair(text: &str, is_it: fn(&str) -> bool) -> bool {
     payload(text).split(['?', '&']).skip(1).any(is_it)
 }
 
-fn is_own_pair(pair: &str) -> bool {
+/// Whether a pair such as `runs=100` belongs to an experiment, and not to its scenario.
+pub fn is_own_pair(pair: &str) -> bool {
     let key = key_of(pair);
     KEYS.contains(&key) || FURTHER_KEYS.contains(&key) || pair == SPREAD_PAIR
 }
@@ -80,7 +83,24 @@ pub fn with_pairs(
     pairs: &str,
     infos: &[ProtocolInfo],
 ) -> Result<String, ExperimentError> {
-    Ok(replace_pairs(&template::payload(scenario.clone(), infos)?, pairs))
+    let untitled = Experiment::new(scenario.clone(), Measure::Broken);
+    Ok(replace_pairs(&template::payload(&untitled, scenario.clone(), infos)?, pairs))
+}
+
+/// Returns the link of a writer's scenario, with its title, its names and its length. `aimed` are
+/// further faults, which name roles.
+pub fn with_aims(
+    scenario: &ValidScenario,
+    aimed: &[TimedFault],
+    infos: &[ProtocolInfo],
+) -> Result<String, ExperimentError> {
+    let written =
+        Experiment::new(scenario.to_scenario(), Measure::Broken).written_like(scenario, infos);
+    let mut pairs = format!("until={}", print_time(scenario.until));
+    if !aimed.is_empty() {
+        pairs += &format!("&{}", roles::pair(&scenario.faults, aimed));
+    }
+    Ok(replace_pairs(&template::payload(&written, scenario.to_scenario(), infos)?, &pairs))
 }
 
 /// Returns a readable link with further pairs, which replace its own.

@@ -54,14 +54,14 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         keeps_majority: is_shared,
     };
     let experiment = Experiment {
-        scenario: scenario.to_scenario(),
         runs: pairs.parsed("runs", values::parse_runs)?.unwrap_or(RUNS_DEFAULT),
         vary,
-        measure: measure.unwrap_or(Measure::Broken),
         load: pairs.parsed("load", values::parse_load)?.flatten(),
         chaos,
         goal: pairs.parsed("goal", values::parse_goal)?.flatten(),
+        ..Experiment::new(scenario.to_scenario(), measure.unwrap_or(Measure::Broken))
     };
+    let experiment = experiment.written_like(&scenario, protocols.infos());
     let given = Given {
         measure: measure.is_some(),
         until: pairs.value("until").is_some(),

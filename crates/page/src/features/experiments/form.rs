@@ -111,13 +111,14 @@ impl Form {
         let other_sides = sides.skip(1).map(|(side, fixed)| {
             format!("{side}: {}", Vec::from_iter(fixed.iter().map(Fixed::label)).join(", "))
         });
+        let cluster = player.as_ref().map(|it| experiment.named_cluster(it.cluster().clone()));
         Form {
             fixed: experiment.fixed()[0].clone(),
             other_sides: other_sides.collect(),
             draft: experiment.to_experiment(),
             extras: experiment.extras().clone(),
             own_requests: experiment.own_requests().to_vec(),
-            cluster: player.as_ref().map(|player| Rc::new(player.cluster().clone())),
+            cluster: cluster.map(Rc::new),
             protocol: player.map_or(id, |player| player.cluster().protocol),
             measures: experiment.measures().to_vec(),
             variables,

@@ -1,6 +1,7 @@
 //! The form that sets up an experiment. Every change runs it again.
 
 use splitbrain_base::lang::{StaticText, grouped_by};
+use splitbrain_base::text;
 use splitbrain_experiment::chaos::{Chaos, Outage};
 use splitbrain_experiment::experiment::Vary;
 use splitbrain_experiment::goal::Bound;
@@ -10,8 +11,11 @@ use splitbrain_experiment::regions::Regions;
 use splitbrain_experiment::statistics::Statistic;
 use splitbrain_experiment::vary::VariableKind;
 use splitbrain_experiment::{regions, roles};
+use splitbrain_presentation::cluster_info::ClusterNode;
+use splitbrain_presentation::fault_words::describe;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::scripted;
+use splitbrain_scenario::fault_table::FaultParts;
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 use yew::prelude::*;
@@ -157,7 +161,7 @@ fn fault(fields: &Fields, row: usize) -> Html {
         let known =
             of_leader.iter().find(|(.., fault)| *fault == timed.fault).map(|(key, ..)| *key);
         // A link can hold an aimed fault that the form does not offer.
-        offers.extend(known.is_none().then(|| ("linked".to_string(), roles::print(timed))));
+        offers.extend(known.is_none().then(|| ("linked".to_string(), aimed_fault(fields, timed))));
         (known.unwrap_or("linked"), fields.labeled(Field::FaultTime(row), words::AT, ms(timed.at)))
     } else {
         let chosen = draft.chaos.get(row - extras.aimed.len());
@@ -168,6 +172,22 @@ fn fault(fields: &Fields, row: usize) -> Html {
     let offers = fields.or_none(none, offers.into_iter());
     let label = format!("{} {}", ui.t(words::FAULT), row + 1);
     html! { <>{ fields.select(Field::Fault(row), &label, offers, key) }{ details }</> }
+}
+
+/// Says what a fault does that names roles: `restart the same node`.
+fn aimed_fault(fields: &Fields, timed: &TimedFault) -> String {
+    let lang = fields.ui.lang;
+    let mut cluster = fields.form.cluster.as_deref().cloned().unwrap_or_default();
+    let Some(any) = cluster.nodes.first().cloned() else { return roles::print(timed) };
+    for id in FaultParts::of(&timed.fault).nodes().filter(|id| *id >= roles::TARGET) {
+        let name = match id.0.checked_sub(roles::LEADER.0) {
+            None => text!(lang, "the same node", "同一节点"),
+            Some(0) => text!(lang, "the leader", "领导者"),
+            Some(nth) => text!(lang, "follower {nth}", "跟随者 {nth}"),
+        };
+        cluster.nodes.push(ClusterNode { id, name, ..any.clone() });
+    }
+    capitalized(&describe(&cluster, &timed.fault, None, lang))
 }
 
 fn random_fault(fields: &Fields, row: usize, fault: Chaos) -> Html {

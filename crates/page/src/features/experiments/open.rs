@@ -2,6 +2,7 @@
 //! plot's points.
 
 use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::Experiment;
@@ -13,9 +14,11 @@ use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_experiment::{one_run, tied};
 use splitbrain_scenario::link;
 use splitbrain_scenario::scenario::Scenario;
+use splitbrain_scenario::text::Diagnostic;
 use splitbrain_scenario::typed::link_fixes_length;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
+use splitbrain_steps::Repetition;
 
 use crate::features::edits::run_length;
 use crate::features::experiments::state::State;
@@ -41,7 +44,7 @@ pub fn link(model: &mut Model, payload: &str) -> Outcome {
         Err(error) => return Ok(fail(model, problems::sentence(&error.message()), None, payload)),
     };
     if let Some(state) = State::of_mut(model).filter(|state| state.experiment() != experiment) {
-        state.origin = None;
+        (state.origin, state.written) = (None, None);
     }
     Ok(show(model, experiment))
 }
@@ -96,12 +99,14 @@ pub fn visit(model: &mut Model, experiment: ValidExperiment) -> Vec<Cmd> {
 }
 
 /// Goes from the open run to the experiment that it came from, the one that its story leads to, or
-/// a new one.
-pub fn enter(model: &mut Model) -> Vec<Cmd> {
+/// a new one. `written` is the link that repeats the run's text, if somebody wrote one.
+pub fn enter(model: &mut Model, written: Option<String>) -> Vec<Cmd> {
     let Some(whole) = model.run().and_then(|run| run.whole.clone()) else { return Vec::new() };
     let state = State::of(model);
     let is_unchanged = |state: &&State| {
+        // “crash leader” and “crash S3” may give the same run, but not the same experiment.
         [&state.point, &state.left_for].into_iter().flatten().any(|known| *known == whole)
+            && (written.is_none() || written == state.written)
     };
     if let Some(state) = state.filter(is_unchanged) {
         if state.point.as_ref() == Some(&whole) || state.story().is_some() && model.is_authors_run()
@@ -114,16 +119,38 @@ pub fn enter(model: &mut Model) -> Vec<Cmd> {
     let story = story.filter(|story| catalog::built_in(story.story).as_ref() == Some(&whole));
     let edited =
         state.filter(|state| state.left_for.is_some() && state.left_for == model.story.opened);
-    let experiment = match (story, edited.and_then(|state| carried_over(state, &whole))) {
+    let experiment = match (story, &written) {
         (Some(story), _) => catalog::read_experiment(&story.link()),
-        (None, Some(experiment)) => Ok(experiment),
-        (None, None) => first_experiment(&whole),
+        (None, Some(link)) => written_experiment(link),
+        (None, None) => edited
+            .and_then(|state| carried_over(state, &whole))
+            .map_or_else(|| first_experiment(&whole), Ok),
     };
     let experiment = match experiment {
         Ok(experiment) => experiment,
         Err(error) => return refuse(model, &error.message()),
     };
-    visit_from(model, experiment, if story.is_none() { model.document() } else { None })
+    let cmds = visit_from(model, experiment, if story.is_none() { model.document() } else { None });
+    if let Some(state) = State::of_mut(model) {
+        state.written = written;
+    }
+    cmds
+}
+
+/// Goes from a written scenario to its experiment, or names the step that stands in the way.
+pub fn enter_written(model: &mut Model, repetition: Result<Repetition, Diagnostic>) -> Vec<Cmd> {
+    let Repetition { link, notes } = match repetition {
+        Ok(repetition) => repetition,
+        Err(Diagnostic { line, message, .. }) => {
+            return show_problem(model, localized!("Line {line}: {}", "第 {line} 行：{}", message));
+        }
+    };
+    let cmds = enter(model, Some(link));
+    if model.place == Place::Experiment {
+        model.notices.banner =
+            notes.into_iter().reduce(|all, note| all.and(note.message)).map(|it| it.message);
+    }
+    cmds
 }
 
 /// Shows an experiment, from which leaving returns to `document`.
@@ -142,11 +169,11 @@ fn visit_from(
 
 /// Returns the last experiment with `scenario` as its scenario, unless that is invalid or has
 /// faults or requests after the experiment's end.
-fn carried_over(state: &State, scenario: &Scenario) -> Option<ValidExperiment> {
-    let before = state.experiment().to_experiment();
+fn carried_over(state: &State, scenario: &ValidScenario) -> Option<ValidExperiment> {
+    let before = state.experiment().to_experiment().written_like(scenario, &catalog::protocols());
     // Keep the experiment's duration. The edited run ended when it settled, which says nothing
     // about other seeds.
-    let mut scenario = Scenario { until: before.scenario.until, ..scenario.clone() };
+    let mut scenario = Scenario { until: before.scenario.until, ..scenario.to_scenario() };
     // Omit the timeout that was scripted only for the sandbox.
     let left = &state.left_for.as_ref()?.requests;
     scenario.requests.retain(|request| {
@@ -166,14 +193,25 @@ fn carried_over(state: &State, scenario: &Scenario) -> Option<ValidExperiment> {
     checked(Experiment { scenario, ..before }, extras)
 }
 
-fn first_experiment(scenario: &Scenario) -> Result<ValidExperiment, ExperimentError> {
+fn first_experiment(scenario: &ValidScenario) -> Result<ValidExperiment, ExperimentError> {
     let experiment = catalog::experiment_of(scenario)?;
-    let runs = if experiment.batch_runs() == 1 { SLOW_RUNS } else { experiment.runs };
     let mut extras = Extras::default();
     extras.ties_spread = scenario.base.is_none()
         && scenario.params.changed().any(|(key, _)| key == tied::ELECTION)
         && tied::has_usual_spread(scenario, &catalog::protocols());
-    Ok(checked(Experiment { runs, ..experiment.to_experiment() }, extras).unwrap_or(experiment))
+    let draft = with_first_runs(&experiment).written_like(scenario, &catalog::protocols());
+    Ok(checked(draft, extras).unwrap_or(experiment))
+}
+
+fn written_experiment(link: &str) -> Result<ValidExperiment, ExperimentError> {
+    let experiment = catalog::read_experiment(link)?;
+    Ok(checked(with_first_runs(&experiment), experiment.extras().clone()).unwrap_or(experiment))
+}
+
+/// Returns a new experiment with fewer runs if they are slow.
+fn with_first_runs(experiment: &ValidExperiment) -> Experiment {
+    let runs = if experiment.batch_runs() == 1 { SLOW_RUNS } else { experiment.runs };
+    Experiment { runs, ..experiment.to_experiment() }
 }
 
 fn checked(experiment: Experiment, extras: Extras) -> Option<ValidExperiment> {
@@ -190,11 +228,12 @@ pub fn leave(model: &mut Model, to: Exit) -> Vec<Cmd> {
     let story_run = story.and_then(|story| catalog::built_in(story.texts.story));
     let origin = state.origin.take();
     let known = story_run.or(origin.as_ref().map(|(document, _)| document.scenario.clone()));
-    let scenario =
-        match known.map_or_else(|| catalog::validate(state.experiment().scenario.clone()), Ok) {
-            Ok(scenario) => scenario,
-            Err(error) => return refuse(model, &error.message()),
-        };
+    let experiment = state.experiment();
+    let own = || experiment.named(experiment.scenario.clone(), &catalog::protocols());
+    let scenario = match known.map_or_else(own, Ok) {
+        Ok(scenario) => scenario,
+        Err(error) => return refuse(model, &error.message()),
+    };
     state.left_for = Some(scenario.clone());
     state.point = None;
     let draft = model.drafts.open.take();
@@ -213,7 +252,9 @@ pub fn leave(model: &mut Model, to: Exit) -> Vec<Cmd> {
 /// Opens the run behind a point of a plot.
 pub fn point(model: &mut Model, mark: Mark) -> Vec<Cmd> {
     let Some(state) = State::of_mut(model) else { return Vec::new() };
-    let scenario = match catalog::validate(state.experiment().scenario(mark.setting, mark.seed)) {
+    let experiment = state.experiment();
+    let run = experiment.scenario(mark.setting, mark.seed);
+    let scenario = match experiment.named(run, &catalog::protocols()) {
         Ok(scenario) => scenario,
         Err(error) => return refuse(model, &error.message()),
     };
@@ -236,8 +277,10 @@ fn open_run(model: &mut Model, scenario: ValidScenario) -> Vec<Cmd> {
 }
 
 fn refuse(model: &mut Model, why: &LocalizedText) -> Vec<Cmd> {
-    let title = problems::not_possible();
-    let text = problems::sentence(why);
-    model.notices.problem = Some(Problem::of_edit(title, text));
+    show_problem(model, problems::sentence(why))
+}
+
+fn show_problem(model: &mut Model, text: LocalizedText) -> Vec<Cmd> {
+    model.notices.problem = Some(Problem::of_edit(problems::not_possible(), text));
     Vec::new()
 }

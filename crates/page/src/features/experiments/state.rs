@@ -71,6 +71,8 @@ pub(super) struct State {
     /// The run from which the user entered the experiment, with its undo history, to restore on
     /// leaving.
     pub origin: Option<(Document, EditHistory)>,
+    /// The link that the text of that run has given, before any edit in the form.
+    pub written: Option<String>,
     /// The scenario that was opened on leaving the experiment. Edits to it carry over on return.
     pub left_for: Option<ValidScenario>,
     /// The run that was last opened from a plot.
@@ -96,6 +98,7 @@ impl State {
             is_seen,
             saves_table: false,
             origin: None,
+            written: None,
             left_for: None,
             point: None,
         }
@@ -179,6 +182,7 @@ impl State {
         let progress = job.sweep.progress();
         let measure = job.experiment.measure.title();
         let title = match self.story() {
+            _ if !job.experiment.title.is_empty() => LocalizedText::same(&job.experiment.title),
             Some(story) => LocalizedText::new(story.texts.title.en, story.texts.title.zh),
             None => LocalizedText::new(capitalized(measure.en), measure.zh),
         };

@@ -20,6 +20,7 @@ use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::options::{Options, Theme};
 use crate::state::settings::System;
+use crate::state::text_scenario::TextMsg;
 
 const ELECTIONS: &str = "raft?n=3&q=none&until=600&runs=6&vary=spread-50-150&measure=leader";
 
@@ -155,6 +156,45 @@ fn edits_of_the_scenario_carry_over_and_keep_their_undo_history() {
     assert_eq!((experiment.scenario.faults.len(), experiment.settings().len()), (1, 2));
     send(&mut model, ExperimentMsg::Left { to: Exit::Scenario });
     assert_eq!((model.place, model.edits.undo.len()), (Place::Run, 1));
+}
+
+fn write(model: &mut Model, steps: &str) {
+    let text = format!("scenario raft until=3000\ntitle Outage\nname C1 Shop\n{steps}");
+    send(model, TextMsg::Written { text });
+    send(model, TextMsg::Due);
+}
+
+#[test]
+fn a_written_scenario_keeps_its_roles_names_and_title() {
+    let mut model = opened("raft", Options::default());
+    write(&mut model, "wait until any leads\nC1: write x 1\ncrash leader");
+    send(&mut model, ExperimentMsg::Entered);
+    assert!(model.notices.banner.as_ref().is_some_and(|it| it.en.contains("waits 1000 ms")));
+    edit(&mut model, Field::Runs, "6");
+    assert_eq!((finish(&mut model), state(&model).plot.samples[0].finished().len()), (6, 6));
+    assert_eq!(model.experiments.shown.title.en, "Outage");
+    assert!(state(&model).notes.iter().any(|note| note.en.contains("Shop")));
+
+    send(&mut model, ExperimentMsg::RunOpened { mark: Mark { setting: 0, seed: 3 } });
+    let run = model.run().and_then(|run| run.whole.clone()).expect("a run");
+    assert_eq!((&*run.story.title.en, run.names().get("C1")), ("Outage", Some("Shop")));
+}
+
+#[test]
+fn another_text_of_the_same_run_gets_its_own_experiment_or_a_refusal() {
+    let mut model = opened("raft", Options::default());
+    for (crashed, aimed) in [("S1", 0), ("leader", 1)] {
+        write(&mut model, &format!("S1: timeout\nwait 1s\ncrash {crashed}"));
+        send(&mut model, ExperimentMsg::Entered);
+        assert_eq!(state(&model).experiment().extras().aimed.len(), aimed);
+        send(&mut model, ExperimentMsg::Left { to: Exit::Write });
+    }
+
+    write(&mut model, "wait until S1 receives PreVote\ncrash S1");
+    send(&mut model, ExperimentMsg::Entered);
+    let problem = format!("{:?}", model.notices.problem);
+    assert!(problem.contains("Line 4: An experiment can’t repeat “wait until S1"), "{problem}");
+    assert_eq!(model.place, Place::Run);
 }
 
 #[test]

@@ -2,17 +2,28 @@
 
 use std::rc::Rc;
 
+use splitbrain_base::chunk::File;
+
 use crate::features::experiments::form::{Checked, Form};
 use crate::features::experiments::job::Status;
 use crate::features::experiments::state::{Same, State};
 use crate::features::experiments::{open, save, strings as words};
-use crate::state::experiments::{ExperimentMsg, Field};
+use crate::state::experiments::{ExperimentMsg, Field, RepeatText};
 use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, Outcome};
 
-pub fn update(model: &mut Model, msg: ExperimentMsg) -> Outcome {
+/// `repeat_text` comes with another chunk, which only a written scenario needs.
+pub fn update(
+    model: &mut Model,
+    msg: ExperimentMsg,
+    repeat_text: Result<RepeatText, &'static File>,
+) -> Outcome {
     if msg == ExperimentMsg::Entered {
-        return Ok(open::enter(model));
+        let written = if model.text.is_written() { repeat_text?(model) } else { None };
+        return Ok(match written {
+            Some(repetition) => open::enter_written(model, repetition),
+            None => open::enter(model, None),
+        });
     }
     let is_shown = model.place == Place::Experiment;
     let Some(state) = State::of_mut(model) else { return Ok(Vec::new()) };

@@ -7,10 +7,10 @@ use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_catalog as catalog;
 use splitbrain_render::story::subject::has_story_of_gallery;
-use splitbrain_scenario::text::{LINK_KEY, link_with_text, text_of_link};
+use splitbrain_scenario::text::{Diagnostic, LINK_KEY, link_with_text, text_of_link};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
-use splitbrain_steps::{Source, absent, amend, print};
+use splitbrain_steps::{Repetition, Source, absent, amend, print, repeat};
 
 use crate::features::editor::update::DEBOUNCE_MS;
 use crate::features::notices::problems;
@@ -141,6 +141,12 @@ fn written_source(model: &Model, before: &ValidScenario) -> Option<(String, Opti
     };
     let running = || Some(Script::of(before)?.source()?.1.to_string());
     Some((text, read.and_then(|reading| reading.script.clone()).or_else(running)))
+}
+
+/// The experiment that repeats the written text; `None` if its link has lost it.
+pub fn experiment(model: &Model) -> Option<Result<Repetition, Diagnostic>> {
+    let (text, script) = written_source(model, model.run()?.whole.as_ref()?)?;
+    Some(repeat(Source { text: &text, script: script.as_deref(), keys: "" }))
 }
 
 /// Shows how the run ends, as soon as it is narrated.

@@ -247,7 +247,9 @@ chunk! {
             way_back: experiments::way_back::way_back,
         },
         open_link: experiments::open::link,
-        update: experiments::update::update,
+        update: |model, msg| {
+            experiments::update::update(model, msg, loaded(&TEXT).map(|chunk| chunk.experiment))
+        },
     };
 
     /// The keys that move among the user's own servers.
@@ -284,6 +286,7 @@ chunk! {
         load: features::text_scenario::open::for_reading,
         open_example: features::text_scenario::open::example,
         update: features::text_scenario::update::update,
+        experiment: features::text_scenario::update::experiment,
     };
 
     /// What judges and draws the operations of clients, of a run or an imported history.

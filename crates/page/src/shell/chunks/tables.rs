@@ -172,6 +172,7 @@ pub struct Text {
     pub load: fn(&mut Model, &str) -> Outcome,
     pub open_example: fn(&mut Model, &str) -> Outcome,
     pub update: fn(&mut Model, &TextMsg) -> Outcome,
+    pub experiment: experiments::RepeatText,
 }
 
 pub struct Lanes {
