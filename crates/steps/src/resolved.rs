@@ -35,6 +35,8 @@ pub struct Resolved {
     pub late_step: Option<Diagnostic>,
     /// The expectations that the run does not meet.
     pub unmet: Vec<Diagnostic>,
+    /// The first of them that fails only because the run puts no property to the test.
+    pub untested: Option<Diagnostic>,
     /// Each with its line.
     pub expectations: Vec<(u32, Expectation)>,
     /// The number of its predictions, and the lines that say `expect predictions`.
@@ -172,13 +174,17 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
     warnings.extend(late_step.clone());
     warnings.extend(of_comparison(&scenario, steps));
     let (mut expectations, mut unmet) = (Vec::new(), Vec::new());
+    let mut untested = None;
     let verdict = LazyCell::new(|| RunVerdict::of(&sides));
     for ParsedStep { source, kind } in steps {
         let StepKind::Expect(expected) = kind else { continue };
         let why = contradiction(*source, expected, &verdict, &sides)?;
         if is_whole {
-            unmet.extend(why.clone().map(|why| source.error(why)));
-            warnings.extend(why.or_else(|| verdict.nothing_checked()).map(|why| source.error(why)));
+            let lack = if why.is_none() { verdict.nothing_checked() } else { None };
+            let [why, lack] = [why, lack].map(|text| text.map(|text| source.error(text)));
+            untested = untested.or(lack.clone());
+            unmet.extend(why.clone().or(lack.clone()));
+            warnings.extend(why.or(lack));
         }
         expectations.push((source.line, expected.clone()));
     }
@@ -199,6 +205,7 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
         warnings,
         late_step,
         unmet,
+        untested,
         expectations,
         predictions: predictions.len(),
         expects_predictions: claims.iter().map(|claim| claim.line).collect(),

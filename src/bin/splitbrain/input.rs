@@ -29,6 +29,7 @@ use splitbrain_steps::asks_for_experiment;
 use crate::constants::Constants;
 use crate::error::{CliError, file_error, invalid};
 use crate::output::note;
+use crate::protected;
 use crate::sweep::input::{link_with, split_file};
 use crate::sweep::roles;
 use crate::test::links::{misplaced_file, misplaced_link};
@@ -322,6 +323,7 @@ pub fn read_bytes(path: &str, bytes_max: usize) -> Result<Vec<u8>, CliError> {
 
 /// Opens a file, or standard input for `-`.
 pub fn open(path: &str) -> Result<Box<dyn Read>, CliError> {
+    protected::add(path);
     if path == "-" {
         return Ok(Box::new(io::stdin().lock()));
     }

@@ -28,6 +28,7 @@ mod output;
 mod place;
 mod printable;
 mod progress;
+mod protected;
 mod render;
 mod repeats;
 mod run;

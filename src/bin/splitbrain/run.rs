@@ -7,6 +7,7 @@ use splitbrain::catalog;
 use splitbrain::experiment::findings::notes_of_run;
 use splitbrain::lang::Lang;
 use splitbrain::presentation::comparison::{self, Played};
+use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::presentation::player::Player;
 use splitbrain::presentation::run_verdict::{Gap, NotChecked, RunVerdict};
 use splitbrain::scenario::link::Decoded;
@@ -18,7 +19,7 @@ use crate::error::{CliError, Outcome, invalid};
 use crate::input::{self, Input};
 use crate::output::{note, warn};
 use crate::simulation::{Simulation, Snapshots};
-use crate::text_scenario::LATE_STEP;
+use crate::text_scenario::{LATE_STEP, NOTHING_CHECKED};
 use crate::trace::TraceInput;
 use crate::trace_args::TraceArgs;
 use crate::{costs, explain, json_lines, trace, warnings};
@@ -74,7 +75,8 @@ pub struct RunArgs {
 }
 
 pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
-    let decoded = match read(args)? {
+    let (input, warnings) = read(args)?;
+    let decoded = match input {
         Input::Scenario(decoded) => *decoded,
         Input::Experiment(_) => return Err(input::not_one_run()),
         Input::Trace(linked) => return print_trace(&linked, args, out).map(|()| Outcome::Success),
@@ -98,16 +100,21 @@ pub fn run(args: &RunArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     warn(warning, out)?;
     warnings::print(&warnings::unused_by_all(&sides));
     caveats(&sides).iter().for_each(note);
-    let outcome = if args.check { check(&sides) } else { Outcome::Success };
+    let mut outcome = if args.check { check(&sides) } else { Outcome::Success };
+    let expects_in_vain = warnings.iter().any(|warning| warning.id == NOTHING_CHECKED);
+    if args.check && expects_in_vain && outcome == Outcome::Success {
+        outcome = Outcome::Undecided;
+    }
     if args.explain {
         explain::print(&Run::new(scenario, sides).map_err(invalid)?, args.json, out)?;
     }
     Ok(outcome)
 }
 
-fn read(args: &RunArgs) -> Result<Input, CliError> {
+/// Reads the input, and returns it with its warnings, which it has printed.
+fn read(args: &RunArgs) -> Result<(Input, Vec<Caution>), CliError> {
     if args.trace.is_given() {
-        return args.trace.read(&args.scenario);
+        return Ok((args.trace.read(&args.scenario)?, Vec::new()));
     }
     let (input, warnings) =
         Input::read_with(&args.scenario, &args.constants, args.until, &|decoded| {
@@ -121,7 +128,7 @@ fn read(args: &RunArgs) -> Result<Input, CliError> {
         return Err(invalid(&late.text.en));
     }
     warnings::print(&warnings);
-    Ok(input)
+    Ok((input, warnings))
 }
 
 /// What decides the results of the runs without showing in their events.

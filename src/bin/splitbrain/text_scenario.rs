@@ -67,8 +67,14 @@ impl TextScenario<'_> {
         let placed = |diagnostic| format!("{}:{diagnostic}", label(self.path));
         let resolved = self.resolve(change).map_err(|error| invalid(placed(error)))?;
         let warnings = resolved.warnings.into_iter().map(|it| {
-            let is_late = resolved.late_step.as_ref() == Some(&it);
-            warning(if is_late { LATE_STEP } else { STEP_WARNING }, placed(it))
+            let id = if resolved.late_step.as_ref() == Some(&it) {
+                LATE_STEP
+            } else if resolved.untested.as_ref() == Some(&it) {
+                NOTHING_CHECKED
+            } else {
+                STEP_WARNING
+            };
+            warning(id, placed(it))
         });
         Ok((Decoded { scenario: resolved.scenario, provenance: None }, warnings.collect()))
     }
@@ -95,5 +101,7 @@ pub fn repeat(file: &str, source: Source) -> Result<String, CliError> {
 
 /// The id of a warning about a step.
 pub const STEP_WARNING: &str = "step";
+/// The id of the warning about a run that puts no property to the test.
+pub const NOTHING_CHECKED: &str = "nothing-checked";
 /// The id of the warning about a step after the end of the run, which fails a check.
 pub const LATE_STEP: &str = "late-step";

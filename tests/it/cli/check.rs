@@ -48,6 +48,19 @@ fn runs_that_once_had_a_wrong_verdict_have_the_right_one() {
     assert_eq!(output.status.code(), Some(0));
 }
 
+/// Without a majority no write can complete. Neither can the monitor promote a server when it hears
+/// too few. These runs test no property, so a list can't say that they hold.
+#[test]
+fn waiting_for_too_few_servers_is_no_stall() {
+    for run in [
+        "backup?ack=majority&until=700&q=100-0-wx1&f=50c3.50c4",
+        "backup?ack=1&until=900&q=100-0-wx1&f=50c2.50c3",
+    ] {
+        let output = isolated(PROGRAM).args(["run", run, "--check"]).output();
+        assert_eq!(output.expect("the program ends").status.code(), Some(0), "{run}");
+    }
+}
+
 const BAD: &str = "paxos.crash?adopt=ignore holds\n\
     paxos.crash breaks agreement\n\
     paxos.crash?adopt=ignore breaks agreement by 139ms\n\
@@ -160,6 +173,6 @@ fn the_properties_of_a_script_are_checked_in_every_schedule_that_it_allows() {
     let annotation = format!("::error file=lease.sb,line={line},title=writes come in the order");
     assert!(told.contains(&annotation), "{told}");
     assert!(told.contains("wrong.sb:3: the script\nwrong.sb:3:14: undefined variable"), "{told}");
-    assert!(told.ends_with("4 properties and 1 script error, 2 not as expected\n"), "{told}");
+    assert!(told.ends_with("4 properties and 1 script error, 3 not as expected\n"), "{told}");
     assert_eq!(output.status.code(), Some(1));
 }

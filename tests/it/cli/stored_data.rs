@@ -161,8 +161,12 @@ fn printed_of_text(arguments: &[&str], input: &str) -> String {
 #[test]
 fn blocks_with_texts_open() {
     let blocks = path(Path::new(STORED_EPOCH_8), "texts/blocks.md");
-    let report = printed_of_text(&["check-links", &blocks], "");
-    assert!(report.contains("5 links, 0 broken"), "{report}");
+    let report = splitbrain(&["check-links", &blocks], "").stdout;
+    let report = String::from_utf8_lossy(&report);
+
+    // One of them opens, but expects `holds` of a run in which no value is chosen.
+    assert!(report.contains(":11: expect holds\n    Nothing is checked"), "{report}");
+    assert!(report.contains("5 links, 1 broken"), "{report}");
 }
 
 /// The file is the embed code that Share gave for the text of that link.

@@ -264,8 +264,7 @@ mod thorough {
         let (status, xml) = junit("@small/last-write-wins.sb");
         assert!(status == 1 && xml.contains("<error") && !xml.contains("<system-out"), "{xml}");
         let (status, xml) = junit("@small/no-search.sb");
-        assert!(status == 0 && xml.matches("<skipped").count() == 2, "{xml}");
-        assert_eq!(junit("@small/no-search.sb --strict").0, 1);
+        assert!(status == 1 && xml.contains("<error") && xml.contains("<skipped"), "{xml}");
         assert!(junit("@small/no-search.sb --budget lose=0").1.contains("<failure"));
         assert_eq!(run("explore @small/last-write-wins.sb --check").0, 3);
         assert_eq!(run("explore @swim-restart.sb --set fixed=true --walks 3 --check").0, 3);

@@ -12,10 +12,21 @@ use splitbrain::scenario::text::Expectation;
 
 use super::report::Checked;
 use crate::run::caveats;
+use crate::text_scenario::NOTHING_CHECKED;
 use crate::warnings::warning;
+
+/// Whether a run that puts no property to the test fails `holds`.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Evidence {
+    /// The user has claimed that the properties hold.
+    Required,
+    /// The run only has to be without a violation.
+    Optional,
+}
 
 pub(super) fn check(
     expected: &Expectation,
+    evidence: Evidence,
     sides: &[Played],
     warn: &mut dyn FnMut(Caution),
 ) -> Checked {
@@ -23,7 +34,10 @@ pub(super) fn check(
     let unchecked = |gap| Vec::from_iter(verdict.with_gap(gap).map(|it| it.text().en));
     let Some(mismatch) = verdict.mismatch(expected) else {
         if let Some(text) = verdict.nothing_checked() {
-            warn(warning("nothing-checked", text.en));
+            if evidence == Evidence::Required {
+                return Checked { is_unconfirmed: true, text: text.en, ..Checked::default() };
+            }
+            warn(warning(NOTHING_CHECKED, text.en));
         }
         let open = if *expected == Expectation::Holds { unchecked(Gap::Open) } else { Vec::new() };
         return Checked {

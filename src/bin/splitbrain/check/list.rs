@@ -23,9 +23,10 @@ use splitbrain::scenario::validate::ValidScenario;
 use splitbrain_render::open::has_run_extension;
 
 use super::claim::Claim;
+use super::expectation::{self, Evidence};
 use super::report::{Checked, Scope, Suite};
 use super::search::{self, Search};
-use super::{CheckArgs, Used, expectation, experiment};
+use super::{CheckArgs, Used, experiment};
 use crate::error::{CliError, invalid};
 use crate::input::read_scenario;
 use crate::progress::Progress;
@@ -38,6 +39,7 @@ use crate::{model_check, sweep};
 pub(super) fn check(
     file: &str,
     text: &str,
+    evidence: Evidence,
     args: &CheckArgs,
     used: &mut Used,
 ) -> Result<Suite, CliError> {
@@ -45,7 +47,7 @@ pub(super) fn check(
     let mut warnings = Vec::new();
     let checks = listed(text).map(|(line, text)| {
         progress.set(|| format!("{file}:{line}"));
-        let judged = check_line(file, text, args, used, &mut |warning| {
+        let judged = check_line(file, text, evidence, args, used, &mut |warning| {
             warnings.push(Caution { line: Some(line as u32), ..warning });
         });
         let checked = judged
@@ -74,6 +76,7 @@ fn listed(text: &str) -> impl Iterator<Item = (usize, &str)> {
 fn check_line(
     file: &str,
     text: &str,
+    evidence: Evidence,
     args: &CheckArgs,
     used: &mut Used,
     warn: &mut dyn FnMut(Caution),
@@ -121,14 +124,17 @@ fn check_line(
         return Err(invalid(&late.text.en));
     }
     warnings.into_iter().for_each(&mut *warn);
-    used.script |= own_scripts::script_of(&scenario).is_some();
+    let has_script = own_scripts::script_of(&scenario).is_some();
+    used.script |= has_script;
     if claim.explores {
         unused_settings(&scenario).into_iter().for_each(&mut *warn);
         return explore(&scenario, &claim, args, warn);
     }
     let sides = simulate(&scenario, Snapshots::Many, &Progress::hidden())?;
     of_runs(&sides).into_iter().for_each(&mut *warn);
-    Ok(expectation::check(&claim.expected, &sides, warn))
+    // Of a script, a plain line may ask only that it runs.
+    let evidence = if has_script { Evidence::Optional } else { evidence };
+    Ok(expectation::check(&claim.expected, evidence, &sides, warn))
 }
 
 /// Judges a claim about every interleaving.

@@ -10,7 +10,6 @@ mod script;
 mod search;
 mod text;
 
-use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 
@@ -24,12 +23,14 @@ use splitbrain_import::SCRIPT_EXTENSION;
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, open_file};
 
+use self::expectation::Evidence;
 use self::report::{Suite, SuiteJson, annotation, junit, warning_line};
 use crate::constants::Constants;
-use crate::error::{CliError, Outcome, file_error, invalid};
+use crate::error::{CliError, Outcome, invalid};
 use crate::input::{not_one_run, read_text};
 use crate::model_check::PrintedRuns;
 use crate::output::{is_stdout, json_line};
+use crate::protected;
 use crate::repeats;
 use crate::sweep::input::split_file;
 use crate::text_scenario::TextScenario;
@@ -158,7 +159,7 @@ pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError
     }
     match &args.junit {
         Some(_) if prints_junit => out.write_all(junit(&suites).as_bytes())?,
-        Some(file) => fs::write(file, junit(&suites)).map_err(file_error(file))?,
+        Some(file) => protected::write(file, junit(&suites))?,
         None => {}
     }
     if !args.json && !prints_junit {
@@ -194,9 +195,12 @@ fn check_runs(
             Opened::Run(run) => link::encode(&run.scenario, None, PROTOCOLS).map_err(invalid)?,
             _ => return Err(not_one_run()),
         },
-        _ => return list::check(argument, text, args, used),
+        _ if text.trim_start().starts_with('{') => {
+            return list::check(argument, text, Evidence::Optional, args, used);
+        }
+        _ => return list::check(argument, text, Evidence::Required, args, used),
     };
-    list::check(argument, &format!("{run} holds"), args, used)
+    list::check(argument, &format!("{run} holds"), Evidence::Optional, args, used)
 }
 
 fn print_suite(suite: &Suite, args: &CheckArgs, out: &mut impl Write) -> Result<(), CliError> {

@@ -58,7 +58,9 @@ pub struct Checked {
     /// The verdict on the property or on the line's claim; `None` if its input is invalid, or if
     /// the claim is unconfirmed.
     pub verdict: Option<Verdict>,
-    /// An experiment's runs neither confirm nor refute the claim.
+    /// The script declares the property, so it needs a search.
+    pub is_declared: bool,
+    /// The runs neither confirm nor refute the claim.
     pub is_unconfirmed: bool,
     /// What the verdict rests on, or what is wrong.
     pub text: String,
@@ -136,9 +138,9 @@ impl Checked {
         [vec![self.text.clone()], self.details(&mut PrintedRuns::default())].concat().join("\n")
     }
 
-    /// Only the script's own run was asked for, so this is no failure, but it is no pass either.
+    /// Without a search, a property that the script does not declare neither fails nor passes.
     pub fn is_skipped(&self) -> bool {
-        self.verdict == Some(Verdict::NotChecked(Unchecked::NoSearch))
+        self.verdict == Some(Verdict::NotChecked(Unchecked::NoSearch)) && !self.is_declared
     }
 
     pub fn fails(&self) -> bool {

@@ -8,7 +8,7 @@ use splitbrain::presentation::checks::Check;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
 use splitbrain::presentation::model_check::details::Explanation;
 use splitbrain::presentation::model_check::report::{
-    CheckReport, PropertyResult, Unchecked, Verdict, Warning, WarningKind,
+    CheckReport, Expectation, PropertyResult, Unchecked, Verdict, Warning, WarningKind,
 };
 use splitbrain::presentation::model_check::words;
 use splitbrain::presentation::player::{self, Moment, Player, PropertyView};
@@ -119,6 +119,10 @@ fn check_properties(
                 };
                 checked = own_run.amend(checked, &lines)?;
             }
+            checked.is_declared = match result.expectation {
+                Expectation::Eventually => lines.declares_goal,
+                _ => result.line.is_some(),
+            };
             checked.error = runtime_error(&checked, &findings.details.doubts);
             suite.checks.push(checked);
         }

@@ -7,7 +7,7 @@ use splitbrain::scenario::link::Decoded;
 use splitbrain::scenario::text::{Diagnostic, Expectation};
 use splitbrain_steps::Resolved;
 
-use super::expectation;
+use super::expectation::{self, Evidence};
 use super::report::{Checked, Suite};
 use crate::constants::Constants;
 use crate::error::CliError;
@@ -38,6 +38,7 @@ pub(super) fn check(file: &TextScenario, set: &Constants) -> Result<Suite, CliEr
             suite.warnings.push(Caution { id: STEP_WARNING, line: Some(line), text: message });
         }
     }
+    let evidence = if expectations.is_empty() { Evidence::Optional } else { Evidence::Required };
     if expectations.is_empty() {
         expectations.push((1, Expectation::Holds));
     }
@@ -45,8 +46,9 @@ pub(super) fn check(file: &TextScenario, set: &Constants) -> Result<Suite, CliEr
     suite.warnings.extend(of_runs(&sides));
     for (line, expected) in expectations {
         let mut warn = |warning| suite.warnings.push(Caution { line: Some(line), ..warning });
-        let Checked { verdict, text, .. } = expectation::check(&expected, &sides, &mut warn);
-        suite.checks.push(Checked { verdict, text, ..at(line) });
+        let Checked { verdict, is_unconfirmed, text, .. } =
+            expectation::check(&expected, evidence, &sides, &mut warn);
+        suite.checks.push(Checked { verdict, is_unconfirmed, text, ..at(line) });
     }
 
     for line in resolved.expects_predictions {

@@ -10,6 +10,7 @@ use base64ct::{Base64, Encoding};
 use serde::Serialize;
 
 use crate::error::{CliError, invalid};
+use crate::protected;
 
 /// Empty unless the program was built with a page; see `build.rs`.
 const EMBEDDED: &str = include_str!(concat!(env!("OUT_DIR"), "/page.html"));
@@ -50,6 +51,7 @@ impl Content {
 pub fn load() -> Result<Option<Cow<'static, str>>, CliError> {
     match env::var_os("SPLITBRAIN_PAGE").filter(|path| !path.is_empty()) {
         Some(path) => fs::read_to_string(&path)
+            .inspect(|_| protected::add(&path))
             .map(|page| Some(Cow::Owned(page)))
             .map_err(|error| invalid(format!("SPLITBRAIN_PAGE: {}: {error}", path.display()))),
         None => Ok((!EMBEDDED.is_empty()).then_some(Cow::Borrowed(EMBEDDED))),

@@ -15,6 +15,7 @@ use super::{json, text, threads};
 use crate::error::{CliError, file_error, invalid};
 use crate::output::{is_stdout, json_report};
 use crate::progress::Progress;
+use crate::protected;
 
 #[derive(Args)]
 pub struct ReportArgs {
@@ -49,6 +50,7 @@ impl ReportArgs {
             Some(path)
                 if !self.prints_csv() && (path.is_dir() || path.is_file() || !path.exists()) =>
             {
+                protected::check(path)?;
                 File::options()
                     .append(true)
                     .create(true)

@@ -19,6 +19,7 @@ pub use self::args::TestArgs;
 use crate::error::{CliError, Outcome, invalid};
 use crate::output::json_line;
 use crate::progress::Progress;
+use crate::protected;
 use crate::sweep::threads::all_cores;
 
 const INTERPRETED: &str = "\
@@ -86,6 +87,8 @@ impl Test<'_> {
         args.check_dashes()?;
         let options = args.workload.options(args.max_events, args.epoch);
         options.validate().map_err(invalid)?;
+        // The program may be an interpreter, with its script among the arguments.
+        args.bin.iter().chain(&args.args).for_each(protected::add);
         args.record.as_deref().map(recordings::check).transpose()?;
         let _progress = Progress::start("Loading");
         let program = Program::load(Invocation {

@@ -10,10 +10,12 @@ use super::links;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{check_length, label, read_bytes};
 use crate::output::{note, write_temporary};
+use crate::protected;
 
 /// Fails before a long test if its recording could not be written. An existing file stays as it is
 /// for now.
 pub fn check(path: &Path) -> Result<(), CliError> {
+    protected::check(path)?;
     let existed = path.exists();
     File::options().append(true).create(true).open(path).map_err(file_error(path))?;
     if !existed {

@@ -144,6 +144,8 @@ pub struct PropertyLines {
     pub named: Vec<(String, u32)>,
     /// The same of every `eventually`.
     pub goals: Vec<(String, u32)>,
+    /// Whether it has an `eventually`, and not just the goal that every request is answered.
+    pub declares_goal: bool,
 }
 
 impl PropertyLines {
@@ -155,7 +157,7 @@ impl PropertyLines {
 }
 
 pub fn property_lines(text: &str) -> PropertyLines {
-    let mut lines = PropertyLines { named: Vec::new(), goals: Vec::new() };
+    let mut lines = PropertyLines { named: Vec::new(), goals: Vec::new(), declares_goal: false };
     let Ok(program) = read(text) else { return lines };
     let starts = LineStarts::of(text);
     for Property { kind, name, range, .. } in &program.script.properties {
@@ -163,7 +165,8 @@ pub fn property_lines(text: &str) -> PropertyLines {
             if *kind == PropertyKind::Eventually { &mut lines.goals } else { &mut lines.named };
         list.push((name.clone(), starts.index(range.start) + 1));
     }
-    if lines.goals.is_empty()
+    lines.declares_goal = !lines.goals.is_empty();
+    if !lines.declares_goal
         && let Some(range) = program.awaited
     {
         lines.goals.push((ANSWERED.to_string(), starts.index(range.start) + 1));
