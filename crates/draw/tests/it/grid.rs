@@ -76,7 +76,7 @@ fn the_cells_of_a_node_agree_with_its_caption() {
         for node in 0..NODES {
             let own = view(&*player, at, node, Direction::By);
             let caption = own.picture.nodes[usize::from(node)].shown.summary(Lang::En);
-            let text = caption.unwrap_or_default();
+            let text = caption.as_deref().unwrap_or_default();
             for (face, number) in own.faces.iter().zip(1..) {
                 let Face::Belief(belief) = face else { continue };
                 for (health, word) in [(Health::Dead, "dead"), (Health::Suspect, "suspect")] {

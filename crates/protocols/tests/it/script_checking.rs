@@ -8,7 +8,6 @@ use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{BLOCK, SearchStatus, Settings};
-use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::script::view::ScriptView;
 use splitbrain_protocols::own::OwnProtocol;
 use splitbrain_scenario::gallery::build::{add_fault, crash};

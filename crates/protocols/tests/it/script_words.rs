@@ -2,7 +2,6 @@
 
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::own_scripts;
-use splitbrain_presentation::cluster_view::ClusterView;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::table::Tone;
