@@ -23,7 +23,7 @@ fn build() -> Result<()> {
     }
     // No id has a hyphen.
     let cues: String = folders.iter().map(Folder::cues).collect::<Result<_>>()?;
-    write(&out.join("note-cues"), &format!("{cues:?}"))?;
+    write(&out.join("story-cues"), &format!("&[{cues}]"))?;
     write(&out.join("all-facts"), &facts::modules(facts, folders)?)?;
     write(&out.join("all-lessons"), &lessons::compile(facts, folders)?)?;
     let searches = format!("pub const RULE_SEARCHES: &str = {searches:?};\n");

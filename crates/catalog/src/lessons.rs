@@ -26,7 +26,8 @@ pub struct LessonStep {
 impl LessonStep {
     /// Whether this is the step's scenario, however long it has become.
     pub fn is(&self, scenario: &Scenario) -> bool {
-        self.scenario == Scenario { until: self.scenario.until, ..scenario.clone() }
+        self.scenario
+            .eq_ignoring_names(&Scenario { until: self.scenario.until, ..scenario.clone() })
     }
 }
 

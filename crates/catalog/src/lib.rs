@@ -65,7 +65,6 @@ use splitbrain_scenario::link::{self, Decoded};
 use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
-use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_scenario::{comparison, file, frozen, names, sandboxes as successors};
 use splitbrain_sim::params::{ParamError, Params};
 use splitbrain_sim::protocol::{Configured, StateValue};
@@ -415,14 +414,6 @@ pub fn validate(scenario: Scenario) -> Result<ValidScenario, ScenarioError> {
     ValidScenario::new(scenario, &protocols())
 }
 
-/// Validates an edited copy of `original`, which keeps the writer's names of its nodes.
-pub fn validate_edit(
-    edited: Scenario,
-    original: &ValidScenario,
-) -> Result<ValidScenario, ScenarioError> {
-    Ok(validate(edited)?.with_names(original.names(), &protocols()))
-}
-
 /// Makes a player for each side of a scenario: its own protocol, then each one that it is compared
 /// with. No event is simulated yet.
 pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError> {
@@ -431,7 +422,7 @@ pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError
     }
     let mut sides = Vec::new();
     for part in comparison::parts(scenario, &protocols())? {
-        let player = play_named(&part.scenario, scenario.names())?;
+        let player = play(&part.scenario)?;
         sides.push(Played { part, player });
     }
     Ok(sides)
@@ -440,7 +431,7 @@ pub fn open_sides(scenario: &ValidScenario) -> Result<Vec<Played>, ScenarioError
 /// Makes the player of a scenario that has no side-by-side comparison. No event is simulated yet.
 pub fn open_alone(scenario: &ValidScenario) -> Result<Played, ScenarioError> {
     let part = comparison::only_part(scenario);
-    let player = play_named(&part.scenario, scenario.names())?;
+    let player = play(&part.scenario)?;
     Ok(Played { part, player })
 }
 
@@ -452,7 +443,7 @@ pub fn open_deferring(
 ) -> Result<Played, ScenarioError> {
     let part = comparison::only_part(scenario);
     let player =
-        Playback::deferring(setup_of(&part.scenario)?, deferred).with_names(scenario.names());
+        Playback::deferring(setup_of(&part.scenario)?, deferred).with_names(&scenario.names);
     let player = Box::new(player.with_requests(part.scenario.requests.clone()));
     Ok(Played { part, player })
 }
@@ -475,11 +466,7 @@ pub fn continue_run(edited: &mut dyn Player, previous: &mut dyn Player) {
 /// Makes the player of a scenario, which must be valid. Any comparison is ignored. No event is
 /// simulated yet.
 pub fn play(scenario: &Scenario) -> Result<Box<dyn Player>, ScenarioError> {
-    play_named(scenario, &WriterNames::NONE)
-}
-
-fn play_named(scenario: &Scenario, names: &WriterNames) -> Result<Box<dyn Player>, ScenarioError> {
-    let player = Playback::new(setup_of(scenario)?).with_names(names);
+    let player = Playback::new(setup_of(scenario)?).with_names(&scenario.names);
     Ok(Box::new(player.with_requests(scenario.requests.clone())))
 }
 
@@ -531,7 +518,7 @@ fn search_start(scenario: &Scenario) -> Scenario {
     let entry = scenario.base.and_then(entry);
     let entry = entry.filter(|entry| entry.challenge.is_some() || entry.is_exercise);
     let base = entry.map(|entry| entry.id).or_else(|| sandboxes::bare_base(scenario));
-    Scenario { base, ..scenario.clone() }
+    Scenario { base, ..scenario.clone() }.unnamed()
 }
 
 /// Builds the protocol `P` and erases its type, so that the code which uses it is compiled once for

@@ -16,7 +16,7 @@ pub fn open_sides_with_few_snapshots(
     let open = |part: Part| {
         let player = playback_with_few_snapshots(crate::setup_of(&part.scenario)?);
         let player = Box::new(
-            player.with_requests(part.scenario.requests.clone()).with_names(scenario.names()),
+            player.with_requests(part.scenario.requests.clone()).with_names(&scenario.names),
         );
         Ok(Played { part, player })
     };

@@ -128,11 +128,33 @@ pub fn exploration(protocol: &str) -> Option<&'static Exploration> {
     EXPLORATIONS.iter().find(|exploration| exploration.protocol == protocol)
 }
 
-/// What the story files say about their notes besides the texts, for which the released `StoryNote`
-/// has no fields. A line has, with tabs between them: the story's id, the note's index, `broken` if
-/// it has `needs_broken_rule`, `recent` if it has `only_recent`, the index of its `side`, and its
-/// `messages`, if any, with commas. A story with a `view` has a line with its id and `timeline`,
-/// and one with a key moment a line with its id, `key` and that note's index. The table stands
-/// apart from the stories, so that the page fetches it with the narration and not before its first
-/// picture.
-pub static NOTE_CUES: &str = include!(concat!(env!("OUT_DIR"), "/note-cues.rs"));
+/// What the story files say about how they are shown. The table stands apart from the stories, so
+/// that the page fetches it with the narration and not before its first picture.
+pub static STORY_CUES: &[StoryCues] = include!(concat!(env!("OUT_DIR"), "/story-cues.rs"));
+
+pub struct StoryCues {
+    /// The story's id.
+    pub story: &'static str,
+    /// Whether its figure is the timeline.
+    pub is_told_by_timeline: bool,
+    /// The rules that it does without, as the protocol's paper does.
+    pub unmentioned: &'static [&'static str],
+    /// The index of the note at its key moment.
+    pub key_note: Option<u8>,
+    /// The notes that have a cue, by their indices.
+    pub notes: &'static [(u8, Cue)],
+}
+
+/// The keys of a built-in note besides its text.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Cue {
+    /// The names of the kinds of messages that stay drawn, and of the nodes that narrow them down.
+    /// An empty list says that the note is about no message, and `None` says nothing.
+    pub messages: Option<&'static [&'static str]>,
+    /// Whether messages from before the previous note are left out, even if there are no others.
+    pub only_recent: bool,
+    /// Whether the note is true only while the story's rule is broken.
+    pub needs_broken_rule: bool,
+    /// The side of a comparison that the note is about, from 0; `None` if it is about all.
+    pub side: Option<u8>,
+}

@@ -5,6 +5,8 @@ pub use splitbrain_base::lang::StaticText;
 pub use splitbrain_scenario::challenge::Challenge;
 use splitbrain_scenario::comparison::Variant;
 pub use splitbrain_scenario::gallery::{self, Entry, Gallery, Outcome, build};
+pub use splitbrain_scenario::hidden::Sign;
+use splitbrain_scenario::prediction::{Choice, Prediction};
 pub use splitbrain_scenario::scenario::Scenario;
 pub use splitbrain_sim::fault::Fault;
 use splitbrain_sim::fault::MessageName;
@@ -42,6 +44,22 @@ pub(crate) struct Texts {
 pub fn set_texts(scenario: &mut Scenario, texts: &'static Texts) {
     scenario.base = Some(texts.id);
     scenario.story = build::story(texts.title, texts.summary, texts.question, texts.notes);
+}
+
+/// Gives the note with this index its choices: whether each is right, and its two texts.
+pub fn set_choices(
+    scenario: &mut Scenario,
+    note: usize,
+    choices: &[(bool, &str, &str)],
+    shows: &str,
+) {
+    let choices = choices.iter().filter_map(|(is_right, en, zh)| Choice::new(*is_right, en, zh));
+    let prediction = Prediction { choices: choices.collect(), shows: shows.to_string() };
+    scenario.story.notes[note].prediction = Some(prediction);
+}
+
+pub fn hide(scenario: &mut Scenario, signs: &[Sign]) {
+    scenario.story.hidden_signs = signs.to_vec();
 }
 
 pub fn set_requests(scenario: &mut Scenario, list: &[(u64, u16, &str)]) {

@@ -8,7 +8,6 @@ use splitbrain_presentation::export::mermaid;
 use splitbrain_presentation::export::mermaid::Prose;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::Player;
-use splitbrain_scenario::note_marks::prose;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::story::cues::notes_on_side;
@@ -29,7 +28,7 @@ pub fn with_notes(
 ) -> String {
     let mut written = notes_on_side(narration, scenario, side, player);
     // The narration has the notes beyond the end of a shortened run at its last event.
-    written.truncate(prose(&scenario.story).partition_point(|note| note.at <= scenario.until));
+    written.truncate(scenario.story.notes.partition_point(|note| note.at <= scenario.until));
 
     // Mermaid's own wrapping breaks its entities apart, and hyphenates Chinese.
     let gaps = player.cluster().nodes.len().saturating_sub(1).clamp(1, GAPS_MAX);

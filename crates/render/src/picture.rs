@@ -106,7 +106,7 @@ impl Subject {
                 _ => moment_at(player, end),
             });
             let told = match self {
-                Subject::Run(run) if !run.scenario.story.notes.is_empty() => {
+                Subject::Run(run) if run.scenario.story.directs() => {
                     Some((&**run.scenario.shared(), run.narration()))
                 }
                 _ => None,

@@ -14,7 +14,6 @@ use splitbrain_presentation::narration::words::property_name;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::writer_names::named_note;
 use splitbrain_scenario::comparison::SIDES_MAX;
-use splitbrain_scenario::note_marks::{has_prose, hidden, predictions};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
@@ -158,7 +157,7 @@ impl<'a> Playing<'a> {
 
     /// The answer, if no note of an author says what the run shows.
     fn unwritten_answer(&self) -> Option<&'a Answer> {
-        let has_notes = self.sides[0].scenario.is_some_and(|it| has_prose(&it.story));
+        let has_notes = self.sides[0].scenario.is_some_and(|it| it.story.has_notes());
         if has_notes { None } else { self.answer }
     }
 
@@ -211,8 +210,9 @@ impl<'a> Playing<'a> {
         let has_title = !display.hides_title && !display.is_picture_alone;
         let title = if has_title { story.map_or("", |story| story.title.get(lang)) } else { "" };
         // An edit ends the author's notes, and then the band tells the run.
-        let has_notes_in_rows =
-            is_sequence && story.is_some_and(has_prose) && self.narration.difference.is_none();
+        let has_notes_in_rows = is_sequence
+            && story.is_some_and(|story| story.has_notes())
+            && self.narration.difference.is_none();
         PlayerFigure {
             sides: self.drawn_sides(),
             has_rows,
@@ -238,7 +238,7 @@ impl<'a> Playing<'a> {
     /// The signs that the story leaves out, as long as the run is its own.
     fn hidden(&self) -> Hidden {
         match self.sides[0].scenario {
-            Some(scenario) if self.narration.difference.is_none() => hidden(&scenario.story),
+            Some(scenario) if self.narration.difference.is_none() => scenario.story.hidden(),
             _ => Hidden::default(),
         }
     }
@@ -280,7 +280,7 @@ impl<'a> Playing<'a> {
         };
         let caption = self.unwritten_answer().map(|answer| self.caption(answer));
         let mut texts = Vec::from_iter(moments.map(|at| self.note(at)).chain(caption));
-        for prediction in first.scenario.map(|it| predictions(&it.story)).unwrap_or_default() {
+        for (_, prediction) in first.scenario.iter().flat_map(|it| it.story.predictions()) {
             texts.extend(prediction.choices.iter().map(|choice| choice.feedback(self.lang)));
         }
         Some(texts.into_iter().fold(self.summary().to_string(), wider))
@@ -295,7 +295,7 @@ impl<'a> Playing<'a> {
     pub fn note(&self, at: Moment) -> String {
         let Side { player, scenario } = self.sides[0];
         let note = match scenario {
-            Some(scenario) if !predictions(&scenario.story).is_empty() => figure_notes::note_at(
+            Some(scenario) if scenario.story.has_predictions() => figure_notes::note_at(
                 &with_answers(self.narration, scenario),
                 at,
                 self.lang,

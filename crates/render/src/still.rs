@@ -8,7 +8,6 @@ use splitbrain_presentation::grid::GridChoice;
 use splitbrain_presentation::narration::scene::Scene;
 use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::Moment;
-use splitbrain_scenario::note_marks::hidden;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::{Axis, LANES_MAX, lanes_fit};
@@ -76,7 +75,7 @@ impl Still<'_> {
                 axis: options.display.axis,
                 notes: &captions.notes,
                 scenes: &captions.scenes,
-                hidden: self.told.map(|(scenario, _)| hidden(&scenario.story)).unwrap_or_default(),
+                hidden: self.told.map(|(scenario, _)| scenario.story.hidden()).unwrap_or_default(),
                 is_compared: sides.len() > 1,
                 shown: options.show.iter().copied().collect(),
                 grid: self.grid.clone(),

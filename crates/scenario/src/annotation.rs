@@ -1,11 +1,10 @@
 //! Tells a story that annotates its run from one that narrates all of it.
 //!
-//! The released [`Story`] has no field for this. What a user writes in a scenario's text or in the
-//! page is stored the same for both languages, unlike the gallery's notes and generated ones.
+//! What a user writes in a scenario's text or in the page is the same for both languages, unlike
+//! the gallery's notes and generated ones.
 
 use splitbrain_base::lang::LocalizedText;
 
-use crate::note_marks::{predictions, prose};
 use crate::scenario::Story;
 
 /// Whether a text is the same in both languages.
@@ -16,11 +15,11 @@ pub fn is_annotation(text: &LocalizedText) -> bool {
 /// Whether the story's notes, if it has any, stand among generated ones and don't replace them. A
 /// generated note would give a prediction's answer away.
 pub fn is_annotated(story: &Story) -> bool {
-    is_in_one_language(story) && predictions(story).is_empty()
+    is_in_one_language(story) && !story.has_predictions()
 }
 
 /// Whether the story's texts are a user's, which are the same for both languages.
-pub(crate) fn is_in_one_language(story: &Story) -> bool {
+fn is_in_one_language(story: &Story) -> bool {
     story.try_this.is_empty()
         && is_annotation(&story.summary)
         && story.notes.iter().all(|note| is_annotation(&note.text))
@@ -30,5 +29,5 @@ pub(crate) fn is_in_one_language(story: &Story) -> bool {
 /// languages, around those of a text.
 pub fn is_written(note: &LocalizedText, story: &Story) -> bool {
     let is_translated = !note.en.is_empty() && !note.zh.is_empty() && !is_annotation(note);
-    !is_translated || !prose(story).iter().any(|other| is_annotation(&other.text))
+    !is_translated || !story.notes.iter().any(|other| is_annotation(&other.text))
 }

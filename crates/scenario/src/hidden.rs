@@ -22,7 +22,7 @@ pub enum Sign {
     Acks,
 }
 
-/// The signs with their names in the step `hide`, which are a stored format.
+/// The signs in order, with their names in the step `hide`, which are a stored format.
 pub const SIGNS: [(Sign, &str); 8] = [
     (Sign::Tools, "tools"),
     (Sign::Timeline, "timeline"),
@@ -34,6 +34,16 @@ pub const SIGNS: [(Sign, &str); 8] = [
     (Sign::Acks, "acks"),
 ];
 
+impl Sign {
+    pub fn named(name: &str) -> Option<Sign> {
+        SIGNS.iter().find(|(_, known)| known.eq_ignore_ascii_case(name)).map(|(sign, _)| *sign)
+    }
+
+    pub fn name(self) -> &'static str {
+        SIGNS[self as usize].1
+    }
+}
+
 /// A set of signs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Hidden(u8);
@@ -43,10 +53,17 @@ impl Hidden {
     pub fn parse(names: &str) -> Option<Hidden> {
         let mut hidden = Hidden::default();
         for name in names.split_whitespace() {
-            let (sign, _) = SIGNS.iter().find(|(_, known)| known.eq_ignore_ascii_case(name))?;
-            hidden.0 |= 1 << *sign as u8;
+            hidden.0 |= 1 << Sign::named(name)? as u8;
         }
         (!hidden.is_empty()).then_some(hidden)
+    }
+
+    pub fn of(signs: &[Sign]) -> Hidden {
+        Hidden(signs.iter().fold(0, |set, sign| set | 1 << *sign as u8))
+    }
+
+    pub fn signs(self) -> impl Iterator<Item = Sign> {
+        SIGNS.into_iter().map(|(sign, _)| sign).filter(move |sign| self.has(*sign))
     }
 
     pub fn has(self, sign: Sign) -> bool {
@@ -65,7 +82,6 @@ impl Hidden {
 /// Prints the names with spaces between them.
 impl fmt::Display for Hidden {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let names = SIGNS.iter().filter(|(sign, _)| self.has(*sign)).map(|(_, name)| *name);
-        f.write_str(&Vec::from_iter(names).join(" "))
+        f.write_str(&Vec::from_iter(self.signs().map(Sign::name)).join(" "))
     }
 }

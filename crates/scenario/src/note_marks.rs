@@ -1,164 +1,57 @@
-//! What a story keeps among its notes besides prose: the choices of its predictions, and what it
-//! hides. The released [`Story`] has no fields for these, so each is a note with a mark in
-//! brackets, which older versions show as it is.
+//! How links and files store a story: as plain notes. Choices follow their question, and marks in
+//! brackets stand for the rest. Older versions show these notes as they are.
 
-use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_base::localized;
+use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;
 
-use crate::hidden::Hidden;
+use crate::hidden::Sign;
+use crate::prediction::attach_choices;
 use crate::scenario::{Story, StoryNote};
+use crate::set_phrases::origin_of;
 
-const RIGHT: &str = "[x] ";
-const WRONG: &str = "[ ] ";
 /// It follows the last choice. Brackets without it are prose, as they are in older links.
 const UNTIL: &str = "[until] ";
+/// It counts only in a story's first note.
 const HIDE: &str = "[hide] ";
-/// The most choices of a prediction, which is what a phone has room for.
-pub const CHOICES_MAX: usize = 4;
 
-/// A question with choices, of which the run then shows one.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Prediction {
-    /// The index of the question among the story's [`prose`].
-    pub note: usize,
-    pub choices: Vec<Choice>,
-    /// The words after `wait until` that the right choice is part of.
-    pub shows: String,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Choice {
-    pub label: LocalizedText,
-    /// What a reader who picks it is told; may be empty.
-    pub reason: LocalizedText,
-    pub is_right: bool,
-}
-
-impl Prediction {
-    pub fn right(&self) -> Option<&Choice> {
-        self.choices.iter().find(|choice| choice.is_right)
-    }
-}
-
-impl Choice {
-    /// Reads a note such as `[ ] green: One report is no majority.`
-    pub fn read(text: &LocalizedText) -> Option<Choice> {
-        let (is_right, label, reason) = split_choice(text.get(Lang::En))?;
-        let (_, other_label, other_reason) = split_choice(text.get(Lang::Zh))?;
-        let label = LocalizedText::new(label, other_label);
-        Some(Choice { label, reason: LocalizedText::new(reason, other_reason), is_right })
+/// The notes that stand for a story's notes, choices and hidden signs.
+pub(crate) fn stored_notes(story: &Story) -> Vec<StoryNote> {
+    let mark = |at, mark, words| StoryNote::new(at, LocalizedText::same([mark, words].concat()));
+    let signs = Vec::from_iter(story.hidden_signs.iter().map(|sign| sign.name())).join(" ");
+    let mut stored = Vec::new();
+    if !signs.is_empty() {
+        stored.push(mark(Time::ZERO, HIDE, signs.as_str()));
     }
 
-    /// What a reader who picks it is told first. It leaves the right choice to the run.
-    pub fn verdict(&self) -> LocalizedText {
-        if self.is_right {
-            localized!("✓ Right.", "✓ 答对了。")
-        } else {
-            localized!("✕ Not “{}”.", "✕ 不是“{}”。", &self.label)
-        }
-    }
-
-    /// The verdict with the reason.
-    pub fn feedback(&self, lang: Lang) -> String {
-        format!("{} {}", self.verdict().get(lang), self.reason.get(lang)).trim_end().to_string()
-    }
-
-    /// The note of a text in a language. Its label stays English, as the step is that has it.
-    pub fn in_text(&self, lang: Lang) -> String {
-        let mark = if self.is_right { RIGHT } else { WRONG };
-        match self.reason.get(lang) {
-            "" => format!("{mark}{}", self.label.en),
-            reason => format!("{mark}{}: {reason}", self.label.en),
-        }
-    }
-}
-
-/// Whether a choice is the right one, its label, and its reason.
-pub fn split_choice(text: &str) -> Option<(bool, &str, &str)> {
-    // Text that is pasted from a page may have non-breaking spaces.
-    let (mark, rest) = text.strip_prefix('[')?.split_once(']')?;
-    let rest = rest.strip_prefix(char::is_whitespace)?;
-    let is_right = match mark {
-        "x" | "X" => true,
-        " " | "\u{a0}" => false,
-        _ => return None,
-    };
-
-    let (label, reason) = rest.split_once([':', '：']).unwrap_or((rest, ""));
-    (!label.trim().is_empty()).then(|| (is_right, label.trim(), reason.trim()))
-}
-
-/// The note that makes the brackets before it choices.
-pub fn until_note(at: Time, shows: &str) -> StoryNote {
-    StoryNote { at, text: LocalizedText::same(format!("{UNTIL}{shows}")) }
-}
-
-/// The note that hides these signs. It is a story's first.
-pub fn hide_note(hidden: Hidden) -> StoryNote {
-    StoryNote { at: Time::ZERO, text: LocalizedText::same(format!("{HIDE}{hidden}")) }
-}
-
-/// Whether a note is one that [`until_note`] or [`hide_note`] makes, which no `note` step gives.
-pub fn is_mark(text: &LocalizedText) -> bool {
-    text.en.starts_with(UNTIL) || hidden_by(text).is_some()
-}
-
-fn hidden_by(text: &LocalizedText) -> Option<Hidden> {
-    Hidden::parse(text.en.strip_prefix(HIDE)?)
-}
-
-/// The signs that a story leaves out of its drawings.
-pub fn hidden(story: &Story) -> Hidden {
-    story.notes.first().and_then(|note| hidden_by(&note.text)).unwrap_or_default()
-}
-
-/// The notes that are read one after the other: all but choices and marks.
-pub fn prose(story: &Story) -> Vec<&StoryNote> {
-    read(story).0
-}
-
-pub fn has_prose(story: &Story) -> bool {
-    story.notes.iter().any(|note| !is_mark(&note.text))
-}
-
-pub fn predictions(story: &Story) -> Vec<Prediction> {
-    read(story).1
-}
-
-fn read(story: &Story) -> (Vec<&StoryNote>, Vec<Prediction>) {
-    let mut prose: Vec<&StoryNote> = Vec::new();
-    let mut predictions = Vec::new();
     for note in &story.notes {
+        stored.extend(note.spelled_out());
+        stored.extend(note.prediction.iter().map(|it| mark(note.at, UNTIL, &it.shows)));
+    }
+    stored
+}
+
+/// Completes a story that has its title and summary with the notes that are stored for it.
+pub(crate) fn restore(story: &mut Story, stored: Vec<StoryNote>) {
+    let first = stored.iter().min_by_key(|note| note.at);
+    story.hidden_signs = first.and_then(|note| signs_in(&note.text)).unwrap_or_default();
+    story.origin = origin_of(story);
+
+    story.notes.clear();
+    for note in stored {
         if let Some(shows) = note.text.en.strip_prefix(UNTIL) {
-            predictions.extend(take_choices(&mut prose, shows));
-        } else if !is_mark(&note.text) {
-            prose.push(note);
+            attach_choices(&mut story.notes, shows);
+        } else if !is_reserved(&note.text) {
+            story.notes.push(note);
         }
     }
-    (prose, predictions)
 }
 
-/// Removes the choices at the end of `prose`, if they are those of a question.
-fn take_choices(prose: &mut Vec<&StoryNote>, shows: &str) -> Option<Prediction> {
-    let mut choices = Vec::new();
-    for note in prose.iter().rev() {
-        let Some(choice) = Choice::read(&note.text) else { break };
-        choices.insert(0, choice);
-    }
-
-    let note = prose.len().checked_sub(choices.len() + 1)?;
-    let right_count = choices.iter().filter(|choice| choice.is_right).count();
-    let is_whole = right_count == 1 && (2..=CHOICES_MAX).contains(&choices.len());
-    if !is_whole || !is_question(prose[note].text.get(Lang::En)) {
-        return None;
-    }
-
-    prose.truncate(note + 1);
-    Some(Prediction { note, choices, shows: shows.to_string() })
+/// Whether links and files have no room for a note with this text, which they take for a mark.
+pub fn is_reserved(text: &LocalizedText) -> bool {
+    text.en.starts_with(UNTIL) || signs_in(text).is_some()
 }
 
-/// Whether a story note ends with a question mark, which makes playback wait for the reader.
-pub fn is_question(note: &str) -> bool {
-    note.trim_end().ends_with(['?', '？'])
+fn signs_in(text: &LocalizedText) -> Option<Vec<Sign>> {
+    let names = text.en.strip_prefix(HIDE)?.split_whitespace();
+    names.map(Sign::named).collect::<Option<Vec<_>>>().filter(|signs| !signs.is_empty())
 }

@@ -10,6 +10,10 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::comparison::Variant;
+use crate::hidden::{Hidden, Sign};
+use crate::prediction::Prediction;
+use crate::set_phrases::{LOOP_BEGINS, says_here};
+use crate::writer_names::WriterNames;
 
 /// The version of the simulator's behaviour, which links and files record. It changes exactly when
 /// some scenario would produce a different run.
@@ -44,6 +48,20 @@ pub struct Scenario {
     /// Other protocols or parameters to run side by side with this one, under the same requests and
     /// faults.
     pub compared_with: Vec<Variant>,
+    /// The names that a writer has given to nodes and accounts. They don't change the run.
+    pub names: WriterNames,
+}
+
+impl Scenario {
+    /// Returns the scenario without a writer's names.
+    pub fn unnamed(self) -> Scenario {
+        Scenario { names: WriterNames::NONE, ..self }
+    }
+
+    /// Returns whether the two differ at most in a writer's names.
+    pub fn eq_ignoring_names(&self, other: &Scenario) -> bool {
+        self.clone().unnamed() == other.clone().unnamed()
+    }
 }
 
 /// A client's request, which reaches `node` at the time `at`. The protocol defines what `word`
@@ -65,12 +83,55 @@ pub struct Story {
     pub try_this: LocalizedText,
     /// The notes to show during playback, sorted by time.
     pub notes: Vec<StoryNote>,
+    /// The signs that it leaves out of its drawings, in the order in which they are stored.
+    pub hidden_signs: Vec<Sign>,
+    pub origin: Origin,
+}
+
+/// Who has written a story.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// A person.
+    #[default]
+    Written,
+    /// The model checker, for a run that reaches a state that a script asks for.
+    Example,
+    /// The model checker, for a run that violates the property with this English name.
+    Counterexample { property: String },
 }
 
 impl Story {
-    /// Returns whether the story has a summary or notes to show while the run plays.
+    /// Returns whether the story has a summary, or directs its run.
     pub fn tells(&self) -> bool {
-        !self.notes.is_empty() || !self.summary.is_empty()
+        self.directs() || !self.summary.is_empty()
+    }
+
+    /// Returns whether the story changes how its run is shown: it has notes, or hides signs.
+    pub fn directs(&self) -> bool {
+        self.has_notes() || !self.hidden_signs.is_empty()
+    }
+
+    pub fn has_notes(&self) -> bool {
+        !self.notes.is_empty()
+    }
+
+    pub fn has_predictions(&self) -> bool {
+        self.predictions().next().is_some()
+    }
+
+    /// Returns the predictions, each with the index of its question among the notes.
+    pub fn predictions(&self) -> impl Iterator<Item = (usize, &Prediction)> {
+        let notes = self.notes.iter().enumerate();
+        notes.filter_map(|(index, note)| Some((index, note.prediction.as_ref()?)))
+    }
+
+    pub fn hidden(&self) -> Hidden {
+        Hidden::of(&self.hidden_signs)
+    }
+
+    /// Returns whether the model checker has written the story.
+    pub fn is_found(&self) -> bool {
+        self.origin != Origin::Written
     }
 }
 
@@ -79,4 +140,25 @@ impl Story {
 pub struct StoryNote {
     pub at: Time,
     pub text: LocalizedText,
+    /// The choices, if the note is a question that has some.
+    pub prediction: Option<Prediction>,
+    /// Whether its words tie it to the story's broken rule, so that it is true only with that.
+    pub needs_broken_rule: bool,
+    /// Whether the steps of a counterexample repeat forever from this note on.
+    pub begins_loop: bool,
+}
+
+impl StoryNote {
+    /// Makes a note without choices.
+    pub fn new(at: Time, text: LocalizedText) -> StoryNote {
+        let (needs_broken_rule, begins_loop) = (says_here(&text), text.en == LOOP_BEGINS.en);
+        StoryNote { at, text, prediction: None, needs_broken_rule, begins_loop }
+    }
+
+    /// Returns the note as its writer lists it: by itself, then each choice as a note of its own.
+    pub fn spelled_out(&self) -> impl Iterator<Item = StoryNote> {
+        let choices = self.prediction.iter().flat_map(|prediction| &prediction.choices);
+        let texts = [&self.text].into_iter().chain(choices.map(|choice| &choice.spelling));
+        texts.map(|text| StoryNote::new(self.at, text.clone()))
+    }
 }

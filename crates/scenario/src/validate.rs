@@ -16,6 +16,7 @@ use splitbrain_sim::world::network::{DiskConfig, Latency, Link, LinkConfig};
 use crate::comparison;
 use crate::fault_table::FaultParts;
 use crate::fault_table::field::Value;
+use crate::note_marks::stored_notes;
 use crate::numbering::Numbering;
 use crate::problem::TwinProblem;
 pub use crate::problem::{Place, Problem, Quantity, ScenarioError};
@@ -46,18 +47,18 @@ pub const PPM_MAX: u32 = 1_000_000;
 pub struct ValidScenario {
     scenario: Rc<Scenario>,
     info: ProtocolInfo,
-    /// They are here because the released [`Scenario`] has no field for them.
-    names: WriterNames,
 }
 
 impl ValidScenario {
-    /// Checks everything, the order of the lists included.
+    /// Checks everything, the order of the lists included. The names of nodes that the scenario
+    /// does not have are dropped.
     pub fn new(
-        scenario: Scenario,
+        mut scenario: Scenario,
         protocols: &[ProtocolInfo],
     ) -> Result<ValidScenario, ScenarioError> {
         let info = *well_formed(&scenario, protocols)?;
-        Ok(ValidScenario { scenario: Rc::new(scenario), info, names: WriterNames::NONE })
+        drop_stray_names(&mut scenario, protocols);
+        Ok(ValidScenario { scenario: Rc::new(scenario), info })
     }
 
     /// Checks everything but the order of the lists, and sorts them.
@@ -67,7 +68,8 @@ impl ValidScenario {
     ) -> Result<ValidScenario, ScenarioError> {
         let info = *items(&scenario, protocols)?;
         normalize(&mut scenario);
-        Ok(ValidScenario { scenario: Rc::new(scenario), info, names: WriterNames::NONE })
+        drop_stray_names(&mut scenario, protocols);
+        Ok(ValidScenario { scenario: Rc::new(scenario), info })
     }
 
     /// The scenario of the gallery entry `id`, or the plain one of the protocol `id`. A test checks
@@ -78,7 +80,7 @@ impl ValidScenario {
             None => (registry::find(protocols, id)?.plain)(),
         };
         let info = *registry::find(protocols, scenario.protocol)?;
-        Some(ValidScenario { scenario: Rc::new(scenario), info, names: WriterNames::NONE })
+        Some(ValidScenario { scenario: Rc::new(scenario), info })
     }
 
     /// The same scenario with a later end, at most [`TIME_MAX`].
@@ -88,19 +90,11 @@ impl ValidScenario {
         ValidScenario { scenario, ..self.clone() }
     }
 
-    /// The names that a writer has given to nodes and accounts.
-    pub fn names(&self) -> &WriterNames {
-        &self.names
-    }
-
     /// The same scenario with these names, except those of nodes that it does not have.
     pub fn with_names(mut self, names: &WriterNames, protocols: &[ProtocolInfo]) -> ValidScenario {
-        self.names = WriterNames::NONE;
-        if !names.is_empty()
-            && let Ok(nodes) = comparison::names(&self, protocols)
-        {
-            self.names = names.among(&nodes);
-        }
+        let scenario = Rc::make_mut(&mut self.scenario);
+        scenario.names = names.clone();
+        drop_stray_names(scenario, protocols);
         self
     }
 
@@ -114,7 +108,7 @@ impl ValidScenario {
         &self.scenario
     }
 
-    /// A copy to change. It has to be checked again, and has none of a writer's names.
+    /// A copy to change. It has to be checked again.
     pub fn to_scenario(&self) -> Scenario {
         (*self.scenario).clone()
     }
@@ -131,7 +125,7 @@ impl Deref for ValidScenario {
 /// Equal scenarios have the same protocol.
 impl PartialEq for ValidScenario {
     fn eq(&self, other: &ValidScenario) -> bool {
-        self.scenario == other.scenario && self.names == other.names
+        self.scenario == other.scenario
     }
 }
 
@@ -167,6 +161,13 @@ pub fn well_formed<'a>(
         }
     }
     Ok(info)
+}
+
+fn drop_stray_names(scenario: &mut Scenario, protocols: &[ProtocolInfo]) {
+    if !scenario.names.is_empty() {
+        let nodes = comparison::names(scenario, protocols).unwrap_or_default();
+        scenario.names = scenario.names.among(&nodes);
+    }
 }
 
 /// Sorts the lists by time and the nodes of sides by number. Events at the same time keep
@@ -260,7 +261,7 @@ fn counts(scenario: &Scenario, nodes: usize, sides_max: usize) -> Result<(), Sce
         (Place::Links, scenario.network.links.len(), LINKS_MAX),
         (Place::Requests, scenario.requests.len(), REQUESTS_MAX),
         (Place::Faults, scenario.faults.len(), FAULTS_MAX),
-        (Place::Notes, scenario.story.notes.len(), NOTES_MAX),
+        (Place::Notes, stored_notes(&scenario.story).len(), NOTES_MAX),
         (Place::Sides, comparison::count(scenario), sides_max),
     ];
     match counts.into_iter().find(|(_, found, max)| found > max) {
@@ -399,7 +400,8 @@ fn story(scenario: &Scenario) -> Result<(), ScenarioError> {
     for prose in [&story.title, &story.summary, &story.try_this] {
         text(prose).map_err(|problem| at(Place::Story, problem))?;
     }
-    for (index, note) in story.notes.iter().enumerate() {
+    // The limits are those of links and files, and so are the places.
+    for (index, note) in stored_notes(story).iter().enumerate() {
         let checked = moment(note.at).and_then(|()| text(&note.text));
         checked.map_err(|problem| at(Place::Note(index), problem))?;
     }

@@ -131,7 +131,7 @@ pub(crate) fn bare(scenario: &Scenario) -> Scenario {
         faults: Vec::new(),
         story: Story::default(),
         compared_with: Vec::new(),
-        ..scenario.clone()
+        ..scenario.clone().unnamed()
     }
 }
 

@@ -67,8 +67,7 @@ pub fn repeat(source: Source) -> Result<Repetition, Diagnostic> {
     let mut scenario = Scenario { requests, faults, until, ..resolved.scenario.to_scenario() };
     normalize(&mut scenario);
 
-    let scenario =
-        catalog::validate_edit(scenario, &resolved.scenario).map_err(invalid(header.name))?;
+    let scenario = catalog::validate(scenario).map_err(invalid(header.name))?;
     let link = link::with_aims(&scenario, &aimed, &catalog::protocols())
         .map_err(|error| header.name.error(as_sentence(error.message())))?;
     Ok(Repetition { link: link::replace_pairs(&link, &own.join("&")), notes: timing.notes })

@@ -1,8 +1,7 @@
 //! The parts of a scenario that its steps give.
 
 use splitbrain_scenario::annotation::is_written;
-use splitbrain_scenario::note_marks::is_mark;
-use splitbrain_scenario::scenario::{Scenario, TimedRequest};
+use splitbrain_scenario::scenario::{Scenario, StoryNote, TimedRequest};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 
@@ -19,9 +18,9 @@ impl Input {
     pub fn all_of(scenario: &Scenario) -> Vec<Input> {
         let mut inputs = Vec::from_iter(scenario.faults.iter().cloned().map(Input::Fault));
         inputs.extend(scenario.requests.iter().cloned().map(Input::Request));
-        for note in &scenario.story.notes {
+        for note in scenario.story.notes.iter().flat_map(StoryNote::spelled_out) {
             let text = if note.text.en.is_empty() { &note.text.zh } else { &note.text.en };
-            if is_written(&note.text, &scenario.story) && !is_mark(&note.text) {
+            if is_written(&note.text, &scenario.story) {
                 inputs.push(Input::Note(note.at, text.trim().replace('\n', " ")));
             }
         }

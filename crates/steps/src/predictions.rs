@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_scenario::note_marks::{CHOICES_MAX, is_question, split_choice};
+use splitbrain_scenario::prediction::{CHOICES_MAX, is_question, split_choice};
 use splitbrain_scenario::text;
 use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, words};
 use splitbrain_scenario::validate::ValidScenario;

@@ -8,7 +8,6 @@ use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_scenario::annotation::is_written;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::link::syntax::{print_request, print_time};
-use splitbrain_scenario::note_marks::{hidden, predictions, prose};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::script::OWN;
 use splitbrain_scenario::settings::settings_between;
@@ -136,20 +135,19 @@ impl Printer<'_> {
         let story = &self.scenario.story;
         self.heading.extend(prose_step("title", &story.title, lang));
         self.heading.extend(prose_step("summary", &story.summary, lang));
-        for (id, name) in self.scenario.names().pairs() {
+        for (id, name) in self.scenario.names.pairs() {
             self.heading.push(name_step(id, name));
         }
-        if !hidden(story).is_empty() {
-            self.heading.push(format!("hide {}", hidden(story)));
+        if !story.hidden().is_empty() {
+            self.heading.push(format!("hide {}", story.hidden()));
         }
 
-        let predictions = predictions(story);
-        for (index, note) in prose(story).into_iter().enumerate() {
+        for note in &story.notes {
             let group = (note.at, Kind::Note);
             if is_written(&note.text, story) {
                 self.lines.extend(prose_step("note", &note.text, lang).map(|step| (group, step)));
             }
-            for prediction in predictions.iter().filter(|it| it.note == index) {
+            if let Some(prediction) = &note.prediction {
                 let choices = prediction.choices.iter();
                 self.lines.extend(choices.map(|it| (group, format!("note {}", it.in_text(lang)))));
             }
@@ -160,11 +158,10 @@ impl Printer<'_> {
     /// A prediction that has no such place is left as notes.
     fn with_answers(&self, mut text: String) -> String {
         let story = &self.scenario.story;
-        let times = |story| Vec::from_iter(prose(story).iter().map(|note| note.at));
-        for (count, prediction) in (1..).zip(predictions(story)) {
+        for (count, (question, prediction)) in (1..).zip(story.predictions()) {
             let lines = Vec::from_iter(text.lines());
             let step = format!("wait until {}", prediction.shows);
-            let asked = format!("at {}ms", times(story)[prediction.note]);
+            let asked = format!("at {}ms", story.notes[question].at);
             let first = lines.iter().position(|line| *line == asked).unwrap_or(0) + 1;
 
             let places = (first..=lines.len()).filter(|at| is_before_time(&lines, *at));

@@ -10,7 +10,7 @@ use splitbrain_catalog::snapshots::open_sides_with_few_snapshots;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::run_verdict::{Mismatch, RunVerdict};
 use splitbrain_scenario::annotation::is_written;
-use splitbrain_scenario::note_marks::{hidden, is_mark};
+use splitbrain_scenario::scenario::{Story, StoryNote};
 use splitbrain_scenario::text;
 use splitbrain_scenario::text::{Diagnostic, Expectation, ParsedStep, StepKind, Word};
 use splitbrain_scenario::validate::ValidScenario;
@@ -55,9 +55,9 @@ impl Resolved {
         written.story.notes.retain(|note| is_written(&note.text, &stored.story));
         // A link from before predictions has their choices as plain notes.
         let mut own = self.scenario.to_scenario();
-        let own_hides = !hidden(&own.story).is_empty();
-        if !stored.story.notes.iter().any(|note| is_mark(&note.text)) {
-            own.story.notes.retain(|note| !is_mark(&note.text) || own_hides);
+        let is_plain = |story: &Story| story.hidden_signs.is_empty() && !story.has_predictions();
+        if is_plain(&stored.story) && own.story.hidden_signs.is_empty() {
+            own.story.notes = own.story.notes.iter().flat_map(StoryNote::spelled_out).collect();
         }
         // An older link has a note before a recovery at the time of that, and not 1 µs earlier.
         for (stored, own) in written.story.notes.iter_mut().zip(&own.story.notes) {
@@ -65,7 +65,7 @@ impl Resolved {
                 stored.at = own.at;
             }
         }
-        written == own && stored.names() == self.scenario.names()
+        written == own
     }
 }
 
@@ -167,7 +167,6 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
     }
     let scenario = ValidScenario::sorted(scenario, &catalog::protocols());
     let scenario = scenario.map_err(invalid(start.name))?;
-    let scenario = scenario.with_names(start.scenario.names(), &catalog::protocols());
     let origins = resolver.origins();
     let mut warnings = resolver.warnings;
     let late_step = late_step(scenario.until, steps, &timed);

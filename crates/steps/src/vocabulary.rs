@@ -74,7 +74,7 @@ pub fn vocabulary(scenario: &ValidScenario) -> Result<Vocabulary, ScenarioError>
     let meaning = |text| name_and_meaning(text).1.unwrap_or_default();
     let explained = |text: StaticText| StaticText::new(meaning(text.en), meaning(text.zh));
     let mut nodes = Vec::from_iter(cluster.nodes.iter().map(|node| term(&node.name, node.role)));
-    add_names(scenario.names(), &mut nodes, &mut requests);
+    add_names(&scenario.names, &mut nodes, &mut requests);
     Ok(Vocabulary {
         nodes,
         settings: settings(scenario, &cluster.params),

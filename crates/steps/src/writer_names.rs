@@ -54,7 +54,7 @@ pub fn renamed(
     id: &str,
     name: &str,
 ) -> Result<ValidScenario, LocalizedText> {
-    let mut names = scenario.names().clone();
+    let mut names = scenario.names.clone();
     if name.trim().is_empty() || name.trim() == id {
         names.remove(id);
     } else {

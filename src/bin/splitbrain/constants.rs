@@ -59,8 +59,8 @@ impl Constants {
         if let Some(text) = own_scripts::script_of(&scenario) {
             settings.retain(|name, _| !is_for_script(name, text));
             let changed = own_scripts::with_text(&scenario, &self.in_script(text)?);
-            scenario = catalog::validate_edit(changed.map_err(|it| refused(&it.en))?, &scenario)
-                .map_err(invalid)?;
+            scenario =
+                catalog::validate(changed.map_err(|it| refused(&it.en))?).map_err(invalid)?;
         }
         let pairs = Vec::from_iter(settings.iter().map(|(key, value)| format!("{key}={value}")));
         with_settings(&scenario, &pairs.join("&"), PROTOCOLS)

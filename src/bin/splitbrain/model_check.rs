@@ -165,7 +165,7 @@ pub fn bare_link(scenario: &Scenario) -> Option<String> {
 
 fn link_with(scenario: &Scenario, story: Story) -> Option<String> {
     let base = catalog::sandboxes::bare_base(scenario);
-    let linked = Scenario { base, story, ..scenario.clone() };
+    let linked = Scenario { base, story, ..scenario.clone().unnamed() };
     link::encode(&catalog::validate(linked).ok()?, None, PROTOCOLS).ok()
 }
 

@@ -145,7 +145,7 @@ fn changed(decoded: Decoded, args: &RunArgs) -> Result<Decoded, CliError> {
     }
     let scenario = args.constants.in_scenario(decoded.scenario)?;
     let changed = Scenario { seed: args.seed.unwrap_or(scenario.seed), ..scenario.to_scenario() };
-    let scenario = catalog::validate_edit(changed, &scenario).map_err(invalid)?;
+    let scenario = catalog::validate(changed).map_err(invalid)?;
     Ok(Decoded { scenario, provenance: None })
 }
 

@@ -45,8 +45,7 @@ impl Simulation {
         let Decoded { mut scenario, mut provenance } = decoded;
         if let Some(until) = until {
             let changed = Scenario { until, ..scenario.to_scenario() };
-            (scenario, provenance) =
-                (catalog::validate_edit(changed, &scenario).map_err(invalid)?, None);
+            (scenario, provenance) = (catalog::validate(changed).map_err(invalid)?, None);
         }
         let sides = simulate(&scenario, snapshots, &Progress::start("Simulating"))?;
         warnings::print(&warnings::late_inputs(&sides));

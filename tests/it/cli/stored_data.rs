@@ -139,7 +139,6 @@ fn assert_text_of_link(text: &str, resolved: &str, stored: &str) {
     let decoded = link::decode(stored, PROTOCOLS).expect(text);
     assert_same_run(&decoded, text);
     let resolved = link::decode(resolved, PROTOCOLS).expect(text);
-    assert_eq!(resolved.scenario.names(), decoded.scenario.names(), "{text}");
     let [now, released] = [resolved, decoded].map(|opened| {
         let mut scenario = (*opened.scenario).clone();
         // Generated notes may be reworded.

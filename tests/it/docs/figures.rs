@@ -39,6 +39,6 @@ pub fn scenario(paragraph: &str, lang: Lang) -> Option<Scenario> {
     let source = Source { text: block, script: script.as_deref(), keys: "" };
     let resolved = resolve(source).unwrap_or_else(|failure| panic!("{block}{:?}", failure.error));
     assert_eq!(resolved.warnings, [], "{block}");
-    // Its title is in one language.
-    Some(Scenario { story: Story::default(), ..Scenario::clone(&resolved.scenario) })
+    // Its title and names are in one language.
+    Some(Scenario { story: Story::default(), ..resolved.scenario.to_scenario().unnamed() })
 }

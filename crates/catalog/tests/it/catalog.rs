@@ -24,7 +24,8 @@ fn entries_are_well_formed_and_told_in_both_languages() {
             entry.id
         );
         let story = &scenario.story;
-        let notes = story.notes.iter().map(|note| &note.text);
+        let notes = Vec::from_iter(story.notes.iter().flat_map(|note| note.spelled_out()));
+        let notes = notes.iter().map(|note| &note.text);
         // What to try in an exercise is its question, which stands in the script. A lesson of the
         // course has its prediction instead.
         let is_lesson = COURSE.iter().any(|part| part.lessons.contains(&entry.id));

@@ -15,7 +15,6 @@ use std::env;
 
 use splitbrain_catalog as catalog;
 use splitbrain_scenario::gallery::Entry;
-use splitbrain_scenario::note_marks::prose;
 use splitbrain_testkit::protocol_files;
 
 use crate::claims::{self, Statement};
@@ -24,7 +23,7 @@ use crate::claims::{self, Statement};
 fn conclusions(entry: &Entry) -> Vec<Statement> {
     let mut scenario = (entry.make)();
     let mut found = Vec::new();
-    if let Some(note) = prose(&scenario.story).last() {
+    if let Some(note) = scenario.story.notes.last() {
         let text = note.text.en.clone();
         found.push(Statement { key: entry.id.to_string(), text, scenario: scenario.clone() });
     }

@@ -7,7 +7,6 @@ use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::player::{Moment, Verdict};
 use splitbrain_scenario::gallery::build::{add_fault, crash};
 use splitbrain_scenario::gallery::{Entry, Outcome};
-use splitbrain_scenario::note_marks::predictions;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::{docs, runs};
 use splitbrain_sim::protocol::PropertyKind;
@@ -44,7 +43,7 @@ fn wrong_experiment(entry: &Entry) -> Option<String> {
     let Some(experiment) = entry.lesson.experiment else {
         let asks_for_more = entry.challenge.is_some()
             || entry.is_exercise
-            || !predictions(&(entry.make)().story).is_empty();
+            || (entry.make)().story.has_predictions();
         return (!asks_for_more).then(|| String::from("has no experiment: see `Entry::about`"));
     };
     let scenario = (entry.make)();

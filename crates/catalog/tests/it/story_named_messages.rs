@@ -6,7 +6,6 @@ use splitbrain_catalog as catalog;
 use splitbrain_presentation::narration::reading::{Named, spans};
 use splitbrain_presentation::narration::told::{Cast, keep_delivered, told_messages};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_scenario::note_marks::prose;
 use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario_testkit::runs;
 
@@ -29,7 +28,7 @@ fn kinds_in(text: &str, player: &dyn Player) -> Vec<u8> {
 }
 
 /// What does not light up in a run at a note that names it.
-fn dark(player: &dyn Player, notes: &[&StoryNote], lang: Lang) -> Vec<String> {
+fn dark(player: &dyn Player, notes: &[StoryNote], lang: Lang) -> Vec<String> {
     let (mut from, mut dark) = (Moment::default(), Vec::new());
     for note in notes {
         let (at, text) = (moment(player, note), note.text.get(lang));
@@ -63,7 +62,7 @@ mod thorough {
             let scenario = (entry.make)();
             for side in runs::finished_sides(&scenario) {
                 for lang in [Lang::En, Lang::Zh] {
-                    let dark = dark(&*side.player, &prose(&scenario.story), lang);
+                    let dark = dark(&*side.player, &scenario.story.notes, lang);
                     all.extend(dark.into_iter().map(|what| format!("{}: {what}", entry.id)));
                 }
             }

@@ -7,7 +7,6 @@ use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::comparison::Played;
 use splitbrain_scenario::gallery::build::story;
-use splitbrain_scenario::note_marks::{predictions, prose};
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
@@ -118,9 +117,9 @@ fn faults_of(story: &Story, sides: &[Played]) -> Vec<String> {
     let mut wrong = Vec::new();
     let (mut before, mut was_question) = (0, false);
     // A lesson also stops to explain a sign, and to ask before something happens.
-    let is_lesson = !predictions(story).is_empty();
+    let is_lesson = story.has_predictions();
     let words_max = if is_lesson { LESSON_WORDS_MAX } else { WORDS_MAX };
-    for note in prose(story) {
+    for note in &story.notes {
         let mut complain = |text: &str, what: String| wrong.push(format!("“{text}”: {what}"));
         let happened: u32 = sides.iter().map(|side| side.player.events_until(note.at)).sum();
         if happened == before && !was_question && !is_lesson {
@@ -224,7 +223,7 @@ mod thorough {
             (experiment.change)(&mut scenario);
             let sides = runs::finished_sides(&scenario);
             let StaticText { en, zh } = entry.answer;
-            let answer = StoryNote { at: scenario.until, text: LocalizedText::new(en, zh) };
+            let answer = StoryNote::new(scenario.until, LocalizedText::new(en, zh));
             let found = faults_of(&Story { notes: vec![answer], ..Story::default() }, &sides);
             wrong.extend(found.into_iter().map(|fault| format!("{}: {fault}", entry.id)));
             // Only its observer says what is chosen.

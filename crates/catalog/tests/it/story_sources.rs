@@ -11,7 +11,8 @@ const REAL_SYSTEMS: &str = "Amazon Cassandra CCF Chubby CockroachDB Consul Copyc
 fn named_system(entry: &Entry) -> Option<&'static str> {
     let story = (entry.make)().story;
     let texts = [story.title, story.summary, story.try_this].into_iter();
-    let texts = texts.chain(story.notes.into_iter().map(|note| note.text));
+    let texts =
+        texts.chain(story.notes.iter().flat_map(|note| note.spelled_out()).map(|note| note.text));
     let text = texts.map(|text| text.en).collect::<String>() + entry.answer.en;
     REAL_SYSTEMS.split_whitespace().find(|system| text.contains(system))
 }

@@ -72,7 +72,7 @@ impl Experiment {
         let built_in = without_own_story(scenario.to_scenario(), infos).story.title;
         let is_own = is_annotation(title) && *title != built_in;
         let title = if is_own { title.en.clone() } else { String::new() };
-        Experiment { title, names: scenario.names().clone(), ..self }
+        Experiment { title, names: scenario.names.clone(), ..self }
     }
 
     /// Returns one of its scenarios with the writer's title and names. Any other story of its own

@@ -52,7 +52,7 @@ pub fn resolve(
     };
     match aim::resolve(setup, &servers, schedule) {
         (faults, None) => {
-            Ok(ValidScenario::new(Scenario { faults, ..scenario }, protocols.infos())?)
+            Ok(ValidScenario::new(Scenario { faults, ..scenario.unnamed() }, protocols.infos())?)
         }
         (_, Some(missed)) => {
             let item = roles::print(&missed);

@@ -258,8 +258,9 @@ pub(crate) fn payload(
         .map_err(|error| ExperimentError::of("runs", error.message()))
 }
 
+/// Leaves out the writer's story and names. An experiment has its own title and names.
 pub(crate) fn without_own_story(scenario: Scenario, infos: &[ProtocolInfo]) -> Scenario {
     let entry = scenario.base.and_then(|id| registry::entry(infos, id)).map(|entry| entry.make);
     let make = entry.or(registry::find(infos, scenario.protocol).map(|info| info.plain));
-    Scenario { story: make.map(|make| make().story).unwrap_or_default(), ..scenario }
+    Scenario { story: make.map(|make| make().story).unwrap_or_default(), ..scenario.unnamed() }
 }

@@ -10,12 +10,10 @@ use splitbrain_presentation::comparison::Played;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
 use splitbrain_presentation::player::{LocalizedText, Moment, Player};
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_presentation::writer_names::named_cluster;
 pub use splitbrain_render::destination::{GALLERY, MODEL_CHECK};
 use splitbrain_render::display::Start;
 use splitbrain_scenario::link::Provenance;
-use splitbrain_scenario::note_marks::has_prose;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::time::Time;
@@ -71,7 +69,7 @@ pub fn name(model: &mut Model, payload: &str, deferred: Deferred<DynProtocol>) -
         |named: &ValidScenario| named.compared_with.is_empty() && !name.ends_with(".sandbox");
     let scenario = catalog::built_in(name).filter(is_plain)?;
     let side = catalog::open_deferring(&scenario, deferred).ok()?;
-    choose_pace(model, has_prose(&scenario.story));
+    choose_pace(model, scenario.story.has_notes());
     let cmds = show_fresh(model, &scenario, vec![side], None);
     if place == Place::Start {
         demo::start(model);
@@ -217,7 +215,7 @@ pub fn reset_session(model: &mut Model, made: Option<Provenance>) -> Vec<Cmd> {
         // An imported trace has no story.
         model.show_run(false);
     }
-    let found = opened.as_ref().map(|it| &it.story).filter(|story| is_found_run(story));
+    let found = opened.as_ref().map(|it| &it.story).filter(|story| story.is_found());
     if !model.story.waits_at_notes
         && !model.editor.shows_write
         && model.layer() == Layer::Full
@@ -278,7 +276,9 @@ pub fn show_runs(model: &mut Model, runs: Vec<Run>, time: Time) {
 /// story of its own.
 fn is_original(scenario: &Scenario) -> bool {
     let entry = scenario.base.and_then(catalog::entry).map(|entry| (entry.make)());
-    entry.is_none_or(|original| original == *scenario || original.story != scenario.story)
+    entry.is_none_or(|original| {
+        original.eq_ignoring_names(scenario) || original.story != scenario.story
+    })
 }
 
 fn start(whole: &ValidScenario, Played { part, mut player }: Played, time: Time) -> Run {

@@ -194,7 +194,7 @@ fn history_key(press: &Press) -> Option<Msg> {
 /// At a prediction, the digits pick its choices.
 fn choice_key(model: &Model, press: &Press) -> Option<Msg> {
     let choice = press.key.parse::<usize>().ok()?.checked_sub(1)?;
-    prediction::offered(model)?.choices.get(choice)?;
+    prediction::offered(model)?.prediction.choices.get(choice)?;
     Some(Msg::Story(StoryMsg::ChoicePicked { choice }))
 }
 

@@ -10,14 +10,13 @@ use splitbrain_presentation::hidden::Hidden;
 use splitbrain_presentation::player::{FaultOutcome, LocalizedText, Moment, Player};
 use splitbrain_presentation::script::requests::FormsByNode;
 use splitbrain_presentation::script::words as script_words;
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_presentation::writer_names::named_note;
 use splitbrain_render::story::figure_notes;
 use splitbrain_scenario::annotation::is_annotated;
 use splitbrain_scenario::comparison;
-use splitbrain_scenario::note_marks::{has_prose, hidden};
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
+use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::params::Params;
 use splitbrain_sim::protocol::NodeId;
@@ -52,6 +51,7 @@ impl Run {
             faults: Vec::new(),
             story: Story { title: LocalizedText::new(title, title), ..Story::default() },
             compared_with: Vec::new(),
+            names: WriterNames::NONE,
         });
         let cluster = Rc::new(player.cluster().clone());
         Run {
@@ -96,7 +96,7 @@ impl Run {
 
     /// Whether a stall is shown as a dead end. The stories of built-in protocols explain their own.
     pub fn shows_dead_end(&self) -> bool {
-        self.script().is_some() || is_found_run(&self.scenario.story)
+        self.script().is_some() || self.scenario.story.is_found()
     }
 
     pub fn until(&self) -> Time {
@@ -181,7 +181,7 @@ impl Model {
     /// Whether the run is read note by note: somebody has written notes for it, or playback waits
     /// at the generated ones.
     pub fn has_notes(&self) -> bool {
-        self.story.waits_at_notes || self.run().is_some_and(|run| has_prose(&run.edited().story))
+        self.story.waits_at_notes || self.run().is_some_and(|run| run.edited().story.has_notes())
     }
 
     /// The signs that the story leaves out, until the reader asks for them or changes the run.
@@ -189,7 +189,7 @@ impl Model {
         let is_whole = self.story.shows_all || self.story.is_changed();
         match self.run() {
             Some(run) if !is_whole && self.selection.tool == Tool::Select => {
-                hidden(&run.edited().story)
+                run.edited().story.hidden()
             }
             _ => Hidden::default(),
         }
@@ -199,7 +199,7 @@ impl Model {
     /// that plays.
     pub fn is_story_unstarted(&self) -> bool {
         let Some(run) = self.run() else { return false };
-        let is_story = self.story.waits_at_notes && !run.edited().story.notes.is_empty();
+        let is_story = self.story.waits_at_notes && run.edited().story.directs();
         let has_moved = self.playback.watched_until.max(run.playhead.time) > Time::ZERO
             || self.playback.playing
             || self.story.note > Some(0);

@@ -12,10 +12,10 @@ use splitbrain_presentation::narration::schedule::{Schedule, TimeScale};
 use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::{MessageView, Moment, Picture};
 use splitbrain_render::story::consequence::Rerun;
+use splitbrain_render::story::cues::Asked;
 use splitbrain_render::story::explanation::Explanation;
 use splitbrain_render::story::subject::SharedPlayer;
 use splitbrain_scenario::gallery::{ExperimentStory, Lesson, Source};
-use splitbrain_scenario::note_marks::Prediction;
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::protocol::NodeId;
@@ -245,7 +245,7 @@ pub struct StoryState {
     pub messages: Rc<Vec<MessageView>>,
     /// Whether the story says that its figure is the timeline.
     pub is_told_by_timeline: bool,
-    pub predictions: Vec<Prediction>,
+    pub predictions: Vec<Asked>,
     /// The latest answer to one of them.
     pub pick: Option<Pick>,
     /// Whether the reader has asked for all that the story hides.
@@ -378,8 +378,8 @@ impl StoryState {
     }
 
     /// The prediction whose question is the note with this index.
-    pub fn prediction_of(&self, note: usize) -> Option<&Prediction> {
-        self.predictions.iter().find(|prediction| prediction.note == note)
+    pub fn prediction_of(&self, note: usize) -> Option<&Asked> {
+        self.predictions.iter().find(|asked| asked.note == note)
     }
 
     /// The question that the present note answers.

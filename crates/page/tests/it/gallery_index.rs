@@ -9,7 +9,6 @@ use splitbrain_page::features::gallery::incidents::FEATURED;
 use splitbrain_page::ui::strings::sentences;
 use splitbrain_presentation::narration::reading;
 use splitbrain_protocols::listing::{INCIDENTS, STORY_INDEX};
-use splitbrain_scenario::note_marks;
 use splitbrain_testkit::repo_path;
 
 /// Seconds in which a typical message arrives between two notes.
@@ -25,7 +24,7 @@ fn the_index_has_every_story_with_its_title_and_duration() {
         let scenario = (catalog::entry(row[0]).expect(row[0]).make)();
         assert_eq!(row[4..], [&scenario.story.title.en, &scenario.story.title.zh]);
         let player = catalog::open(&scenario).expect(row[0]);
-        let notes = note_marks::prose(&scenario.story).into_iter();
+        let notes = scenario.story.notes.iter();
         let played: f64 = notes
             .map(|note| reading::seconds(&note.text.en, player.cluster()) + BETWEEN_NOTES)
             .sum();

@@ -5,11 +5,11 @@
 
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_scenario::scenario::{Story, StoryNote};
+use splitbrain_scenario::set_phrases::LOOP_BEGINS;
 use splitbrain_sim::protocol::PropertyKind;
 use splitbrain_sim::time::Time;
 
 use crate::localized;
-use crate::narration::markers::{LOOP_BEGINS, begins_loop};
 use crate::player::{Moment, NodeLook, Player, Status, ViolationView};
 
 /// The part of a run in which it no longer gets closer to its goal.
@@ -31,7 +31,7 @@ impl DeadEnd {
             let last = player.outline(player.event_count().checked_sub(1)?)?;
             return Some(DeadEnd { from: last.time, loops: false });
         }
-        let note = story.notes.iter().find(|note| begins_loop(&note.text))?;
+        let note = story.notes.iter().find(|note| note.begins_loop)?;
         Some(DeadEnd { from: note.at, loops: true })
     }
 
@@ -79,6 +79,6 @@ pub fn mark_loop(story: &mut Story, from: Time) {
     let verdict = story.notes.pop();
     story.notes.retain(|note| note.at < from);
     let text = LocalizedText::new(LOOP_BEGINS.en, LOOP_BEGINS.zh);
-    story.notes.push(StoryNote { at: from, text });
+    story.notes.push(StoryNote::new(from, text));
     story.notes.extend(verdict.map(|note| StoryNote { at: note.at.max(from), ..note }));
 }

@@ -4,7 +4,6 @@ use splitbrain_scenario::annotation::is_written;
 use splitbrain_scenario::scenario::Story;
 
 use crate::narration::{Narration, Note};
-use crate::violation_search::counterexample_story::is_found_run;
 
 /// Adds written notes to the generated ones. Each follows those of its event, which it comments on.
 pub(crate) fn merge(mut generated: Vec<Note>, written: Vec<Note>) -> Vec<Note> {
@@ -17,6 +16,6 @@ pub(crate) fn merge(mut generated: Vec<Note>, written: Vec<Note>) -> Vec<Note> {
 /// The notes of a narration that the story's author wrote. A counterexample has no author.
 pub fn written_notes(narration: &Narration, story: &Story) -> Vec<Note> {
     let mut notes = narration.notes.clone();
-    notes.retain(|note| note.by_author && !is_found_run(story) && is_written(&note.text, story));
+    notes.retain(|note| note.by_author && !story.is_found() && is_written(&note.text, story));
     notes
 }

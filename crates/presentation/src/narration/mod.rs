@@ -14,7 +14,6 @@ mod ending_text;
 pub mod generated;
 pub mod highlights;
 pub mod last_note;
-pub mod markers;
 pub mod news;
 pub mod node_action;
 pub mod noticed;
@@ -34,7 +33,7 @@ pub mod words;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_scenario::annotation::is_annotated;
-use splitbrain_scenario::note_marks::prose;
+use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Story;
 use splitbrain_sim::protocol::Property;
 
@@ -62,7 +61,7 @@ impl Note {
     /// Whether the note is a question, at which playback waits. The next note at the same time is
     /// its answer.
     pub fn is_question(&self) -> bool {
-        markers::is_question(self.text.get(Lang::En))
+        is_question(self.text.get(Lang::En))
     }
 }
 
@@ -102,7 +101,7 @@ pub fn tell_run(
     subject: Option<Property>,
     compared: Compared,
 ) -> Narration {
-    let broken = prose(story).iter().position(|note| markers::needs_broken_rule(&note.text));
+    let broken = story.notes.iter().position(|note| note.needs_broken_rule);
     let mut narration = tell_run_with(player, highlights, story, subject, compared, broken);
     if let Some(violation) = &mut narration.violation {
         blame::add_causes(violation, player, compared, &[]);
@@ -132,8 +131,7 @@ pub(crate) fn tell_run_with(
         // Play stops once for the violation and the author's note on it.
         let at = violation.moment;
         // A counterexample ends with its violation, even if more happens at the same time.
-        for note in
-            notes.iter_mut().filter(|note| note.moment.time == at.time && markers::is_found(story))
+        for note in notes.iter_mut().filter(|note| note.moment.time == at.time && story.is_found())
         {
             note.moment = note.moment.min(at);
         }
@@ -142,10 +140,10 @@ pub(crate) fn tell_run_with(
             note.filter(|moment| moment.time.since(at.time) <= NOTE_LAG_US).unwrap_or(at);
     }
     // From the first omitted note on, the notes are generated.
-    let is_cut = notes.len() < prose(story).len() && compared.is_here_changed;
+    let is_cut = notes.len() < story.notes.len() && compared.is_here_changed;
     let last = notes.last().map_or(0, |note| note.moment.applied);
     let generated_from = difference.into_iter().chain(is_cut.then_some(last)).min();
-    let is_all_generated = prose(story).is_empty() || is_annotated(story);
+    let is_all_generated = story.notes.is_empty() || is_annotated(story);
     if let Some(first) = is_all_generated.then_some(0).or(generated_from) {
         let explained = violation.as_ref().and_then(|violation| violation.steps.last());
         let explained = explained.and_then(|step| step.moment.applied.checked_sub(1));
@@ -205,14 +203,14 @@ fn text_of_event(
 fn author_notes(player: &dyn Player, story: &Story, compared: Compared) -> Vec<Note> {
     let original = compared.original.unwrap_or(player);
     let difference = compared.difference;
-    let written = prose(story);
+    let written = &story.notes;
     let notes = written.iter().enumerate().map(|(index, note)| {
         let applied = original.events_until(note.at);
         // A later note on the same event keeps its own time, or it would hide the earlier one.
         let is_later = written[..index].last().is_some_and(|before| {
             note.at.since(before.at) > NOTE_LAG_US
                 && original.events_until(before.at) == applied
-                && !markers::is_question(before.text.get(Lang::En))
+                && !is_question(before.text.get(Lang::En))
         });
         let time = if is_later { note.at } else { time_of(original, applied) };
         Note { moment: Moment { applied, time }, text: note.text.clone(), by_author: true }

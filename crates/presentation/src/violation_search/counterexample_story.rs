@@ -2,17 +2,17 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_base::text;
-use splitbrain_scenario::scenario::{Story, StoryNote};
+use splitbrain_scenario::scenario::{Origin, Story, StoryNote};
+use splitbrain_scenario::set_phrases::{COUNTEREXAMPLE, FOUND};
 use splitbrain_sim::protocol::{Property, PropertyKind};
 
 use crate::localized;
 use crate::narration::causes::with_causes;
-use crate::narration::markers;
 use crate::narration::own_notes;
 use crate::narration::words::{property_name, sentence};
 use crate::player::{ClusterInfo, ParamText, Player, ViolationView};
 
-pub const IN_EVERY_SCHEDULE: StaticText = markers::FOUND;
+pub const IN_EVERY_SCHEDULE: StaticText = FOUND;
 pub const WITH_CLOCKS: StaticText = StaticText::new(
     "Found in a random run with running clocks. Unnecessary faults were removed.",
     "在时钟正常走动的随机运行中找到，已去掉多余的故障。",
@@ -53,30 +53,28 @@ pub fn tell(
     let quoted = property_name(player.cluster(), found.property);
     let verdict = localized!("Violated: {}. {}", "违反：{}。{}", quoted, evidence);
     let at = player.outline(found.event).map_or(found.at, |event| event.time);
-    notes.push(StoryNote { at, text: verdict });
+    notes.push(StoryNote::new(at, verdict));
     Story {
         title: title(name),
         summary: summary(name, rules, how_found),
         try_this: advice(rules, is_fixed),
         notes,
+        origin: Origin::Counterexample { property: name.name(Lang::En).to_string() },
+        ..Story::default()
     }
-}
-
-/// Whether this is the story of a run that the model checker found.
-pub fn is_found_run(story: &Story) -> bool {
-    markers::is_found(story)
 }
 
 /// The property that the story of a counterexample is about. Its run may violate others, too.
 pub fn subject_of(story: &Story, cluster: &ClusterInfo) -> Option<Property> {
-    let name = markers::refuted_property(story)?;
-    let meant = cluster.properties.iter().find(|known| known.text.name(Lang::En) == name)?;
+    let Origin::Counterexample { property: name } = &story.origin else { return None };
+    let meant =
+        cluster.properties.iter().find(|known| known.text.name(Lang::En) == name.as_str())?;
     Some(meant.property)
 }
 
 fn title(name: StaticText) -> LocalizedText {
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| name.name(lang));
-    localized!("{}{en}", "{}{zh}", markers::COUNTEREXAMPLE)
+    localized!("{}{en}", "{}{zh}", COUNTEREXAMPLE)
 }
 
 /// Writes the story of a finished run in which the negation of the `sometimes` `name` is violated.
@@ -87,14 +85,12 @@ pub(crate) fn example_story(player: &dyn Player, name: &str) -> Story {
         return Story::default();
     };
     let mut notes = notes_before(player, &found);
-    notes
-        .push(StoryNote {
-            at: found.at, text: localized!("Reached: {name}.", "已达到：{name}。")
-        });
+    notes.push(StoryNote::new(found.at, localized!("Reached: {name}.", "已达到：{name}。")));
     Story {
         title: localized!("Example: {name}", "示例：{name}"),
         summary: LocalizedText::new(IN_EVERY_SCHEDULE.en, IN_EVERY_SCHEDULE.zh),
         notes,
+        origin: Origin::Example,
         ..Story::default()
     }
 }
@@ -102,7 +98,7 @@ pub(crate) fn example_story(player: &dyn Player, name: &str) -> Story {
 fn notes_before(player: &dyn Player, violation: &ViolationView) -> Vec<StoryNote> {
     let own = own_notes(player, 0, &with_causes(player, violation)).into_iter();
     let before = own.filter(|note| note.moment.applied <= violation.event);
-    before.map(|note| StoryNote { at: note.moment.time, text: note.text }).collect()
+    before.map(|note| StoryNote::new(note.moment.time, note.text)).collect()
 }
 
 fn summary(name: StaticText, rules: &[BrokenRule<'_>], how_found: StaticText) -> LocalizedText {

@@ -49,11 +49,11 @@ pub fn functions(
         Some(story) => (format!("make_{}()", story.string()?), switch(id, file)?),
         None => ("P::plain()".to_string(), switch(id, file)?),
     };
-    let texts = texts(id, file)?;
+    let (texts, hidden, choices) = (texts(id, file)?, hidden(file)?, choices(file)?);
     let mut code = format!(
         "fn make_{name}() -> Scenario {{\n\
          let mut scenario = {base};\nlet s = &mut scenario;\n\
-         {switched}{changes}set_texts(s, &{texts});\nscenario\n}}\n"
+         {switched}{changes}set_texts(s, &{texts});\n{hidden}{choices}scenario\n}}\n"
     );
     if let Some(experiment) = file.get("experiment") {
         let experiment = &experiment.without_retired("button")?;
@@ -111,36 +111,38 @@ fn replace(id: &str, experiment: &Value) -> Result<String> {
 
 fn texts(id: &str, file: &Value) -> Result<String> {
     let (title, summary) = (pair(file.require("title")?)?, pair(file.require("summary")?)?);
-    let (question, texts) = (question(file)?, stored_notes(file)?);
+    let (question, texts) = (question(file)?, note_texts(file)?);
     Ok(format!(
         "Texts {{ id: {id:?}, title: {title:?}, summary: {summary:?}, question: {question:?}, \
          notes: &{texts:?} }}"
     ))
 }
 
-/// Returns the notes as a scenario stores them: with the choices of its predictions and with what
-/// it hides, in the form that `note_marks` in the crate `scenario` reads.
-fn stored_notes(file: &Value) -> Result<Vec<(u32, String, String)>> {
-    let mark = |ms, text: String| (ms, text.clone(), text);
-    let mut stored = Vec::new();
-    if let Some(signs) = file.get("hide") {
-        stored.push(mark(0, format!("[hide] {}", signs.strings()?.join(" "))));
-    }
+fn hidden(file: &Value) -> Result<String> {
+    let Some(signs) = file.get("hide") else { return Ok(String::new()) };
+    let variant = |name: &str| {
+        let (first, rest) = name.split_at_checked(1).unwrap_or_default();
+        format!("Sign::{}{rest}, ", first.to_uppercase())
+    };
+    Ok(format!("hide(s, &[{}]);\n", signs.strings()?.into_iter().map(variant).collect::<String>()))
+}
 
-    for (ms, note) in notes(file)? {
-        let (en, zh) = pair_beside(note, NOTE_KEYS)?;
-        stored.push((ms, en.to_string(), zh.to_string()));
-
+fn choices(file: &Value) -> Result<String> {
+    let mut code = String::new();
+    for (index, (_, note)) in notes(file)?.into_iter().enumerate() {
         let Some(choices) = note.get("choices") else { continue };
-        for choice in choices.list()? {
+        let choices = each(choices.list()?, |choice| {
             let (en, zh) = pair_beside(choice, &["is_right"])?;
-            let is_right = choice.get("is_right").map_or(Ok(false), Value::boolean)?;
-            let brackets = if is_right { "[x]" } else { "[ ]" };
-            stored.push((ms, format!("{brackets} {en}"), format!("{brackets} {zh}")));
-        }
-        stored.push(mark(ms, format!("[until] {}", note.require("shows")?.string()?)));
+            Ok(format!("({}, {en:?}, {zh:?}), ", flag(choice, "is_right")?))
+        })?;
+        let shows = note.require("shows")?.string()?;
+        code += &format!("set_choices(s, {index}, &[{choices}], {shows:?});\n");
     }
-    Ok(stored)
+    Ok(code)
+}
+
+fn flag(table: &Value, key: &str) -> Result<bool> {
+    table.get(key).map_or(Ok(false), Value::boolean)
 }
 
 /// Returns the question of the story's experiment or challenge; empty if it has neither.
@@ -179,42 +181,49 @@ fn side_index(side: &Value, file: &Value) -> Result<u32> {
     }
 }
 
-/// Returns the story's lines of `listing::NOTE_CUES`.
+/// Returns the story's item of `listing::STORY_CUES`; empty if it needs none.
 pub fn cues(id: &str, file: &Value) -> Result<String> {
-    let mut lines = String::new();
-    if let Some(view) = file.get("view") {
-        if view.string()? != "timeline" {
-            return Err(view.expected("\"timeline\""));
-        }
-        lines += &format!("{id}\ttimeline\n");
+    let view = file.get("view");
+    if let Some(view) = view
+        && view.string()? != "timeline"
+    {
+        return Err(view.expected("\"timeline\""));
     }
-    for rule in file.get("unmentioned").map_or(Ok(vec![]), Value::strings)? {
-        lines += &format!("{id}\tunmentioned\t{rule}\n");
-    }
+    let unmentioned = file.get("unmentioned").map_or(Ok(vec![]), Value::strings)?;
+
+    let (mut key_note, mut cues) = (None, String::new());
     for (index, (_, note)) in notes(file)?.into_iter().enumerate() {
-        let needs_broken_rule = note.get("needs_broken_rule").map_or(Ok(false), Value::boolean)?;
-        let messages = note.get("messages").map(Value::strings).transpose()?;
-        if note.get("is_key").map_or(Ok(false), Value::boolean)? {
-            lines += &format!("{id}\tkey\t{index}\n");
+        if flag(note, "is_key")? {
+            key_note.get_or_insert(index);
         }
-        let side = note.get("side").map(|side| side_index(side, file)).transpose()?;
-        if needs_broken_rule || messages.is_some() || side.is_some() {
-            let only_recent = note.get("only_recent").map_or(Ok(false), Value::boolean)?;
-            let fields = [
-                id,
-                &index.to_string(),
-                if needs_broken_rule { "broken" } else { "" },
-                if only_recent { "recent" } else { "" },
-                &side.map(|side| side.to_string()).unwrap_or_default(),
-            ];
-            lines += &fields.join("\t");
-            if let Some(messages) = messages {
-                lines += &format!("\t{}", messages.join(","));
-            }
-            lines.push('\n');
-        }
+        cues.extend(cue(note, file)?.map(|cue| format!("({index}, {cue}), ")));
     }
-    Ok(lines)
+
+    let is_timeline = view.is_some();
+    if !is_timeline && unmentioned.is_empty() && key_note.is_none() && cues.is_empty() {
+        return Ok(String::new());
+    }
+    Ok(format!(
+        "StoryCues {{ story: {id:?}, is_told_by_timeline: {is_timeline}, \
+         unmentioned: &{unmentioned:?}, key_note: {key_note:?}, notes: &[{cues}] }},\n"
+    ))
+}
+
+/// Returns a note's `listing::Cue`, unless it is the default.
+fn cue(note: &Value, file: &Value) -> Result<Option<String>> {
+    let needs_broken_rule = flag(note, "needs_broken_rule")?;
+    let messages = note.get("messages").map(Value::strings).transpose()?;
+    let side = note.get("side").map(|side| side_index(side, file)).transpose()?;
+    if !needs_broken_rule && messages.is_none() && side.is_none() {
+        return Ok(None);
+    }
+
+    let only_recent = flag(note, "only_recent")?;
+    let messages = messages.map_or("None".to_string(), |names| format!("Some(&{names:?})"));
+    Ok(Some(format!(
+        "Cue {{ messages: {messages}, only_recent: {only_recent}, \
+         needs_broken_rule: {needs_broken_rule}, side: {side:?} }}"
+    )))
 }
 
 /// Returns a text in English and in Chinese, which falls back to English.

@@ -98,7 +98,7 @@ impl Folder {
         entry::script_path(name, &self.path)
     }
 
-    /// Returns the lines of `listing::NOTE_CUES` for these stories.
+    /// Returns the items of `listing::STORY_CUES` for these stories.
     pub fn cues(&self) -> Result<String> {
         let id = |story: &Story| format!("{}.{}", self.protocol, story.name);
         self.stories.iter().map(|story| entry::cues(&id(story), &story.file)).collect()

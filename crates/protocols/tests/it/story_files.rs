@@ -6,6 +6,7 @@ use std::path::Path;
 use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_protocol_files::stories::value::{Result, Value};
 use splitbrain_protocol_files::stories::{Folder, INDEX, paths_below};
+use splitbrain_protocols::listing::{Cue, STORY_CUES};
 use splitbrain_scenario::fault_table::FAULTS;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::{constants, registry};
@@ -187,11 +188,10 @@ fn stories_have_the_faults_of_scenario_files() {
 
 #[test]
 fn the_keys_of_notes_reach_the_catalog() {
-    let folder = Folder::read(&repo_path("crates/protocols/src/paxos").join(INDEX)).unwrap();
-    let cues = folder.cues().unwrap();
-    assert!(
-        cues.contains("paxos.first\t1\t\t\t\tPrepare\n")
-            && cues.contains("paxos.all\t0\tbroken\t\t\t")
-    );
-    assert!(splitbrain_protocols::listing::NOTE_CUES.contains(&cues));
+    let cue = |story: &str, note: u8| {
+        let cues = STORY_CUES.iter().find(|cues| cues.story == story).expect(story);
+        cues.notes.iter().find(|(index, _)| *index == note).expect(story).1
+    };
+    assert_eq!(cue("paxos.first", 1), Cue { messages: Some(&["Prepare"]), ..Cue::default() });
+    assert!(cue("paxos.all", 0).needs_broken_rule);
 }

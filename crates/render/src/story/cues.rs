@@ -8,90 +8,67 @@ use splitbrain_presentation::narration::question::before_reactions;
 use splitbrain_presentation::narration::reading::named_nodes;
 use splitbrain_presentation::narration::scene::{Scene, Topic};
 use splitbrain_presentation::narration::told::{Cast, NamedKind};
-use splitbrain_presentation::narration::{Narration, Note, markers};
+use splitbrain_presentation::narration::{Narration, Note};
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
 use splitbrain_presentation::writer_names::{named_note, with_ids};
-use splitbrain_protocols::listing::NOTE_CUES;
-use splitbrain_scenario::note_marks::{Prediction, has_prose, predictions, prose};
-use splitbrain_scenario::scenario::Scenario;
+use splitbrain_protocols::listing::{Cue, STORY_CUES, StoryCues};
+use splitbrain_scenario::prediction::Prediction;
+use splitbrain_scenario::scenario::{Scenario, StoryNote};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::display::moment_at;
 use crate::story::subject::entry_of;
 
-/// The keys of a built-in note besides its text.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Cue {
-    /// The names of the kinds of messages that stay drawn, and of the nodes that narrow them down.
-    /// An empty list says that the note is about no message, and `None` says nothing.
-    pub messages: Option<Vec<&'static str>>,
-    /// Whether messages from before the previous note are left out, even if there are no others.
-    pub only_recent: bool,
-    /// Whether the note is true only while the story's rule is broken.
-    pub needs_broken_rule: bool,
-    /// The side of a comparison that the note is about, from 0; `None` if it is about all.
-    pub side: Option<usize>,
+fn cues_of(story: &str) -> Option<&'static StoryCues> {
+    STORY_CUES.iter().find(|cues| cues.story == story)
 }
 
-impl Cue {
-    fn of(story: &str, note: usize) -> Cue {
-        let start = format!("{story}\t{note}\t");
-        let line = NOTE_CUES.lines().find_map(|line| line.strip_prefix(&start));
-        let mut fields = line.unwrap_or_default().split('\t');
-        let needs_broken_rule = fields.next() == Some("broken");
-        let only_recent = fields.next() == Some("recent");
-        let side = fields.next().and_then(|side| side.parse().ok());
-        let messages = fields.next().map(|list| list.split_terminator(',').collect());
-        Cue { messages, only_recent, needs_broken_rule, side }
-    }
+/// The nodes that a cue's `messages` has after a preposition, as in `from S1`.
+fn nodes_after(preposition: &str, cue: Cue, cluster: &ClusterInfo) -> Vec<NodeId> {
+    let names = cue.messages.unwrap_or_default();
+    let is_listed = |name: &str| names.contains(&format!("{preposition} {name}").as_str());
+    cluster.nodes.iter().filter(|node| is_listed(&node.name)).map(|node| node.id).collect()
+}
 
-    /// The nodes that `messages` has after a preposition, as in `from S1`.
-    fn nodes_after(&self, preposition: &str, cluster: &ClusterInfo) -> Vec<NodeId> {
-        let names = self.messages.as_deref().unwrap_or_default();
-        let is_listed = |name: &str| names.contains(&format!("{preposition} {name}").as_str());
-        cluster.nodes.iter().filter(|node| is_listed(&node.name)).map(|node| node.id).collect()
-    }
-
-    /// The nodes and kinds of `messages` that this cluster has. Compared sides may differ.
-    pub fn cast(&self, cluster: &ClusterInfo) -> Option<Cast> {
-        let names = self.messages.as_ref()?;
-        let nodes = cluster.nodes.iter().filter(|node| names.contains(&node.name.as_str()));
-        let kinds = cluster.message_kinds.iter().zip(0..=u8::MAX);
-        let kinds = kinds.filter(|(kind, _)| names.contains(&kind.name));
-        Some(Cast {
-            nodes: nodes.map(|node| node.id).collect(),
-            kinds: kinds
-                .map(|(_, kind)| NamedKind { kind, is_by_name: !self.only_recent })
-                .collect(),
-        })
-    }
+/// The nodes and kinds of a cue's `messages` that this cluster has. Compared sides may differ.
+pub fn cast_of(cue: Cue, cluster: &ClusterInfo) -> Option<Cast> {
+    let names = cue.messages?;
+    let nodes = cluster.nodes.iter().filter(|node| names.contains(&node.name.as_str()));
+    let kinds = cluster.message_kinds.iter().zip(0..=u8::MAX);
+    let kinds = kinds.filter(|(kind, _)| names.contains(&kind.name));
+    Some(Cast {
+        nodes: nodes.map(|node| node.id).collect(),
+        kinds: kinds.map(|(_, kind)| NamedKind { kind, is_by_name: !cue.only_recent }).collect(),
+    })
 }
 
 /// The cue of each of the scenario's notes; `None` for one that a user has written or changed.
 pub fn cues(scenario: &Scenario) -> Vec<Option<Cue>> {
     let entry = entry_of(scenario);
-    let original = entry.map(|entry| (entry.make)().story).unwrap_or_default();
-    let built_in = prose(&original);
-    let cue = |note| Some(Cue::of(entry?.id, built_in.iter().position(|known| *known == note)?));
-    prose(&scenario.story).into_iter().map(cue).collect()
+    let built_in = entry.map(|entry| (entry.make)().story.notes).unwrap_or_default();
+    let listed = entry.and_then(|entry| cues_of(entry.id)).map_or(&[][..], |cues| cues.notes);
+    let cue = |note: &StoryNote| {
+        let index = built_in.iter().position(|it| it.at == note.at && it.text == note.text)?;
+        let cue = listed.iter().find(|(known, _)| usize::from(*known) == index);
+        Some(cue.map(|(_, cue)| *cue).unwrap_or_default())
+    };
+    scenario.story.notes.iter().map(cue).collect()
 }
 
 /// Whether a built-in story says that its figure is the timeline.
 pub fn is_told_by_timeline(scenario: &Scenario) -> bool {
-    let line = scenario.base.map(|story| format!("{story}\ttimeline"));
-    line.is_some_and(|line| NOTE_CUES.lines().any(|other| other == line))
+    scenario.base.and_then(cues_of).is_some_and(|cues| cues.is_told_by_timeline)
 }
 
 /// Whether a story does without a rule, as the protocol's paper does, and so says nothing of it. A
 /// text has lost the story that it began with, so with its writer's notes any story counts.
 pub fn is_unmentioned(scenario: &Scenario, rule: &str) -> bool {
-    let end = format!("\tunmentioned\t{rule}");
-    let mut stories = NOTE_CUES.lines().filter_map(|line| line.strip_suffix(&end));
+    let mut stories = STORY_CUES.iter().filter(|cues| cues.unmentioned.contains(&rule));
     match scenario.base {
-        Some(base) => stories.any(|story| story == base),
-        None if has_prose(&scenario.story) => {
-            stories.any(|story| story.split('.').next() == Some(scenario.protocol))
+        Some(base) => stories.any(|cues| cues.story == base),
+        None if scenario.story.has_notes() => {
+            stories.any(|cues| cues.story.split('.').next() == Some(scenario.protocol))
         }
         None => false,
     }
@@ -99,33 +76,38 @@ pub fn is_unmentioned(scenario: &Scenario, rule: &str) -> bool {
 
 /// The time of the note that a built-in story calls its key moment, if its run is unchanged.
 pub fn key_time(narration: &Narration, scenario: &Scenario) -> Option<Time> {
-    let start = format!("{}\tkey\t", scenario.base?);
-    let index: usize =
-        NOTE_CUES.lines().find_map(|line| line.strip_prefix(&start))?.parse().ok()?;
+    let index = cues_of(scenario.base?)?.key_note?;
     let original = (entry_of(scenario)?.make)().story;
-    let built_in = *prose(&original).get(index)?;
+    let built_in = original.notes.get(usize::from(index))?;
     let note = narration.notes.iter().find(|note| note.text == built_in.text)?;
     narration.difference.is_none().then_some(note.moment.time)
 }
 
 /// The side of a comparison that one of the scenario's notes is about; `None` if it is about all.
 pub fn side_of(note: &Note, scenario: &Scenario) -> Option<usize> {
-    let index = prose(&scenario.story).iter().position(|written| written.text == note.text)?;
-    cues(scenario).swap_remove(index)?.side
+    let index = scenario.story.notes.iter().position(|written| written.text == note.text)?;
+    cues(scenario).swap_remove(index)?.side.map(usize::from)
+}
+
+/// A question with choices, among the notes of a narration.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Asked {
+    /// The index of the question.
+    pub note: usize,
+    pub prediction: Prediction,
 }
 
 /// The predictions of a run. Those of a changed run may no longer be true, so it has none.
-pub fn predictions_in(narration: &Narration, scenario: &Scenario) -> Vec<Prediction> {
-    if narration.difference.is_some() { Vec::new() } else { predictions(&scenario.story) }
+pub fn predictions_in(narration: &Narration, scenario: &Scenario) -> Vec<Asked> {
+    let predictions = scenario.story.predictions().filter(|_| narration.difference.is_none());
+    predictions.map(|(note, prediction)| Asked { note, prediction: prediction.clone() }).collect()
 }
 
 /// The narration for an image, in which nobody can pick a choice: each question has its answer.
 pub fn with_answers(narration: &Narration, scenario: &Scenario) -> Narration {
     let mut answered = narration.clone();
-    for prediction in predictions_in(narration, scenario) {
-        if let (Some(note), Some(right)) =
-            (answered.notes.get_mut(prediction.note), prediction.right())
-        {
+    for Asked { note, prediction } in predictions_in(narration, scenario) {
+        if let (Some(note), Some(right)) = (answered.notes.get_mut(note), prediction.right()) {
             note.text = localized!("{} Answer: {}.", "{}答案：{}。", &note.text, &right.label);
         }
     }
@@ -186,14 +168,16 @@ pub fn scenes_on_side(
         // Nodes and kinds of messages have English names in both languages.
         let (text, cluster) = (&with_ids(&note.text.en, player), player.cluster());
         let cue = cues.next().flatten();
-        let cast = match &cue {
-            Some(cue) if cue.side.is_some_and(|told| told != side) => Some(Cast::default()),
-            Some(cue) => cue.cast(cluster),
+        let cast = match cue {
+            Some(cue) if cue.side.is_some_and(|told| usize::from(told) != side) => {
+                Some(Cast::default())
+            }
+            Some(cue) => cast_of(cue, cluster),
             None => Some(Cast::of(text, cluster)).filter(|cast| !cast.kinds.is_empty()),
         };
         let cue = cue.unwrap_or_default();
         let (senders, receivers) =
-            (cue.nodes_after("from", cluster), cue.nodes_after("to", cluster));
+            (nodes_after("from", cue, cluster), nodes_after("to", cue, cluster));
         let topic = Topic { cast, senders, receivers, named: named_nodes(text, cluster) };
         scenes.push(Scene::new(player, index, &topic, from, to));
     }
@@ -202,8 +186,8 @@ pub fn scenes_on_side(
 
 /// The index of the first note that is true only while the story's rule is broken.
 pub fn first_needing_broken_rule(scenario: &Scenario) -> Option<usize> {
-    prose(&scenario.story).into_iter().zip(cues(scenario)).position(|(note, cue)| match cue {
+    scenario.story.notes.iter().zip(cues(scenario)).position(|(note, cue)| match cue {
         Some(cue) => cue.needs_broken_rule,
-        None => markers::needs_broken_rule(&note.text),
+        None => note.needs_broken_rule,
     })
 }

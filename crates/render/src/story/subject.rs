@@ -99,7 +99,7 @@ impl Subject {
 /// Whether the run is a story of the gallery as its author wrote it, which shows no generated note.
 pub(super) fn is_gallery_story(Subject { run, .. }: &Subject) -> bool {
     !run.script.story.notes.is_empty()
-        && entry_of(&run.script).is_some_and(|entry| (entry.make)() == *run.script)
+        && entry_of(&run.script).is_some_and(|entry| (entry.make)().eq_ignoring_names(&run.script))
 }
 
 /// Whether the run is a side that the reader has added to a story of the gallery, so that none of
@@ -163,7 +163,7 @@ pub fn original(script: &Scenario, opened: Option<&ValidScenario>) -> Option<Val
         Some(scenario) => catalog::validate(scenario).ok()?,
         None => opened?.clone(),
     };
-    let is_other = **original.shared() != *script && original.shared().story == script.story;
+    let is_other = !original.eq_ignoring_names(script) && original.story == script.story;
     is_other.then_some(original)
 }
 
@@ -189,6 +189,7 @@ pub fn experiment_of(entry: &Entry) -> Option<(Scenario, Scenario)> {
 pub fn is_experiment_made(script: &Scenario) -> bool {
     let experiment = entry_of(script).and_then(experiment_of);
     experiment.is_some_and(|(_, changed)| {
-        Scenario { until: script.until, story: script.story.clone(), ..changed } == *script
+        Scenario { until: script.until, story: script.story.clone(), ..changed }
+            .eq_ignoring_names(script)
     })
 }

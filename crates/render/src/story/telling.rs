@@ -19,7 +19,6 @@ use splitbrain_presentation::player::Player;
 use splitbrain_presentation::settling::EndState;
 use splitbrain_presentation::violation_search::counterexample_story::subject_of;
 use splitbrain_scenario::annotation::is_annotated;
-use splitbrain_scenario::note_marks::{has_prose, prose};
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::ValidScenario;
 use splitbrain_sim::protocol::PropertyKind;
@@ -162,7 +161,7 @@ fn stops(narration: &Narration) -> Vec<Time> {
 /// it may tell of that event. A note on a violation stays with it.
 fn wait_for_all_sides(narration: &mut Narration, subject: &Subject) {
     let violated = narration.violation.as_ref().map(|violation| violation.moment);
-    for (note, written) in narration.notes.iter_mut().zip(prose(&subject.run.scenario.story)) {
+    for (note, written) in narration.notes.iter_mut().zip(&subject.run.scenario.story.notes) {
         let last_events = subject.all_sides.iter().filter_map(|side| {
             let side = side.borrow();
             Some(side.outline(side.events_until(written.at).checked_sub(1)?)?.time)
@@ -186,7 +185,7 @@ fn has_ending_note(
         subject.is_endless && scenario.requests.is_empty() && scenario.faults.is_empty();
     match ending.settling.state {
         _ if explanation.is_some_and(|it| it.point.is_some() || it.rerun.is_some()) => true,
-        _ if !is_changed && has_prose(&scenario.story) && !is_annotated(&scenario.story) => false,
+        _ if !is_changed && scenario.story.has_notes() && !is_annotated(&scenario.story) => false,
         // Nothing has happened that could end.
         EndState::Settled if is_untouched => false,
         EndState::Settled | EndState::Stuck => true,
@@ -210,7 +209,7 @@ fn ending_context(subject: &Subject, is_changed: bool) -> EndingContext<'_> {
 fn same_length(original: &ValidScenario, script: &Scenario) -> ValidScenario {
     let has_same_inputs = original.faults == script.faults && original.requests == script.requests;
     let longer = original.lengthened(script.until);
-    if has_same_inputs && **longer.shared() != *script { longer } else { original.clone() }
+    if has_same_inputs && !longer.eq_ignoring_names(script) { longer } else { original.clone() }
 }
 
 async fn narration(
@@ -222,7 +221,7 @@ async fn narration(
     let is_violated = !run.player.borrow().violations(Lang::En).is_empty();
     let known = earlier.as_ref().and_then(|told| told.difference);
     // A sandbox is told again whenever it grows, mostly with nothing left to compare.
-    let is_needed = known.is_none() || is_violated || !run.scenario.story.notes.is_empty();
+    let is_needed = known.is_none() || is_violated || run.scenario.story.directs();
     let original = if is_needed { subject.original.as_ref() } else { None };
     let original = original.map(|original| same_length(original, &run.script));
     let original = played(original.as_ref(), *side).await;

@@ -14,17 +14,15 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Latency, LinkConfig, Network};
 
 use crate::comparison::{self, Variant};
-use crate::constants;
 use crate::file::error::FileError;
 use crate::file::faults::{Names, fault_json, read_faults};
 use crate::file::reader::{At, Fields};
 use crate::file::upgrade::{UPGRADES, upgraded};
-use crate::frozen;
-use crate::gallery;
 use crate::json::{self, Json, JsonError};
 use crate::link::Decoded;
 use crate::link::provenance::Provenance;
 use crate::link::syntax::SourceSpan;
+use crate::note_marks::{restore, stored_notes};
 use crate::numbering::Numbering;
 use crate::problem::{Place, Problem, ScenarioError};
 use crate::registry::{self, ProtocolInfo};
@@ -32,6 +30,7 @@ use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
 use crate::script::TEXT;
 use crate::validate::ValidScenario;
 use crate::writer_names::{WriterNames, is_account};
+use crate::{constants, frozen, gallery};
 
 pub const FILE_BYTES_MAX: usize = 256 * 1024;
 /// The version of the file format. It changes when the same file would be read differently; see
@@ -113,8 +112,8 @@ fn leave_out_script(fields: &mut Vec<(&str, Json)>, values: &[(String, String)])
 
 /// Prints these fields of a scenario, and its writer's names.
 fn print(scenario: &ValidScenario, mut fields: Vec<(&str, Json)>) -> Result<String, FileError> {
-    if !scenario.names().is_empty() {
-        fields.push(("names", names_json(scenario.names())));
+    if !scenario.names.is_empty() {
+        fields.push(("names", names_json(&scenario.names)));
     }
     json::pretty(&Json::object(fields)).map_err(syntax)
 }
@@ -145,7 +144,7 @@ fn fields(
             fields.push((key, Json::object(prose_json(prose))));
         }
     }
-    fields.push(("notes", Json::List(story.notes.iter().map(note_json).collect())));
+    fields.push(("notes", Json::List(stored_notes(story).iter().map(note_json).collect())));
     fields.push(("params", params_json(&scenario.params, info)));
     fields.push(("seed", Json::Whole(scenario.seed)));
     fields.push(("until_us", Json::Whole(scenario.until.us())));
@@ -445,14 +444,16 @@ fn read_story(file: &Fields, story: &mut Story) -> Result<(), FileError> {
             *prose = read_prose(&at.object(&["en", "zh"])?)?;
         }
     }
+    let mut stored = stored_notes(story);
     if let Some(notes) = file.find("notes") {
-        story.notes.clear();
+        stored.clear();
         for at in notes.list()? {
             let fields = at.object(&["at_us", "en", "zh"])?;
             let at = Time(fields.u64("at_us")?.unwrap_or_default());
-            story.notes.push(StoryNote { at, text: read_prose(&fields)? });
+            stored.push(StoryNote::new(at, read_prose(&fields)?));
         }
     }
+    restore(story, stored);
     Ok(())
 }
 

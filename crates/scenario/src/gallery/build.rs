@@ -9,6 +9,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::{DiskConfig, Network};
 
 use crate::scenario::{Scenario, Story, StoryNote, TimedRequest};
+use crate::writer_names::WriterNames;
 
 /// A scenario with the usual network and disks, no faults and no story.
 pub fn plain(protocol: &'static str, until_ms: u64, list: &[(u64, u16, &str)]) -> Scenario {
@@ -24,6 +25,7 @@ pub fn plain(protocol: &'static str, until_ms: u64, list: &[(u64, u16, &str)]) -
         faults: Vec::new(),
         story: Story::default(),
         compared_with: Vec::new(),
+        names: WriterNames::NONE,
     }
 }
 
@@ -99,7 +101,8 @@ pub fn story(
         summary: prose(summary),
         try_this: prose(try_this),
         notes: notes
-            .map(|(ms, en, zh)| StoryNote { at: Time::from_ms(*ms), text: prose((en, zh)) })
+            .map(|(ms, en, zh)| StoryNote::new(Time::from_ms(*ms), prose((en, zh))))
             .collect(),
+        ..Story::default()
     }
 }

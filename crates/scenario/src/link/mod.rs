@@ -112,8 +112,8 @@ pub fn encode(
 
 /// Writes a readable link with these pairs, and with the writer's names.
 fn readable(scenario: &ValidScenario, made: Provenance, mut pairs: Vec<String>) -> String {
-    if !scenario.names().is_empty() {
-        pairs.push(format!("{}={}", writer_names::KEY, writer_names::pack(scenario.names())));
+    if !scenario.names.is_empty() {
+        pairs.push(format!("{}={}", writer_names::KEY, writer_names::pack(&scenario.names)));
     }
     pairs.push(format!("e={}", made.print()));
     let id = scenario.base.unwrap_or(scenario.protocol);

@@ -106,9 +106,8 @@ impl<'a> Reader<'a> {
         let pairs = self.pairs(SourceSpan::new(self.payload), start.info())?;
         self.characters()?;
         self.fill(&mut scenario, start.info(), &pairs)?;
-        let changed = ValidScenario::sorted(scenario, self.protocols)
-            .map_err(|error| LinkError::of_whole(LinkErrorKind::Scenario(error)))?;
-        Ok(changed.with_names(start.names(), self.protocols))
+        ValidScenario::sorted(scenario, self.protocols)
+            .map_err(|error| LinkError::of_whole(LinkErrorKind::Scenario(error)))
     }
 
     fn characters(&self) -> Result<(), LinkError> {

@@ -4,8 +4,9 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_sim::time::Time;
 
-use crate::annotation::{is_annotation, is_in_one_language};
+use crate::annotation::is_annotation;
 use crate::link::packed_text;
+use crate::note_marks::{restore, stored_notes};
 use crate::scenario::{Story, StoryNote};
 
 /// With its dot, the key can't be the name of a script's constant.
@@ -15,11 +16,13 @@ const SEPARATOR: char = '\t';
 
 /// Packs a story; `None` if it has more than this value can hold.
 pub fn pack(story: &Story) -> Option<String> {
-    if !is_in_one_language(story) || !is_annotation(&story.title) {
+    let notes = stored_notes(story);
+    let mut texts = notes.iter().map(|note| &note.text).chain([&story.title, &story.summary]);
+    if !story.try_this.is_empty() || !texts.all(is_annotation) {
         return None;
     }
     let mut fields = format!("{}{SEPARATOR}{}", story.title.en, story.summary.en);
-    for note in &story.notes {
+    for note in &notes {
         fields += &format!("{SEPARATOR}{}{SEPARATOR}{}", note.at.us(), note.text.en);
     }
     (fields.len() <= packed_text::TEXT_BYTES_MAX).then(|| packed_text::pack(&fields))
@@ -34,14 +37,19 @@ pub fn unpack(value: &str) -> Option<Story> {
         summary: LocalizedText::same(fields.next()?),
         ..Story::default()
     };
+    let mut notes = Vec::new();
     while let Some(us) = fields.next() {
         let text = LocalizedText::same(fields.next()?);
-        story.notes.push(StoryNote { at: Time(us.parse().ok()?), text });
+        notes.push(StoryNote::new(Time(us.parse().ok()?), text));
     }
+    restore(&mut story, notes);
     Some(story)
 }
 
-/// The story among the pairs of a payload, if it has one.
-pub fn of_payload(payload: &str) -> Option<Story> {
-    unpack(payload.split('&').find_map(|pair| pair.strip_prefix(KEY)?.strip_prefix('='))?)
+/// The title, the summary and the texts of the notes that a payload stores.
+pub fn texts_in(payload: &str) -> Vec<String> {
+    let value = payload.split('&').find_map(|pair| pair.strip_prefix(KEY)?.strip_prefix('='));
+    let fields = value.and_then(packed_text::unpack).unwrap_or_default();
+    let is_text = |(index, _): &(usize, &str)| *index == 0 || index % 2 == 1;
+    fields.split(SEPARATOR).enumerate().filter(is_text).map(|(_, text)| text.to_string()).collect()
 }

@@ -13,7 +13,7 @@ const REFERENCE: char = '\0';
 
 /// Appends the text to a payload that has a checksum, unless both are too long for a link.
 pub fn link_with_text(payload: &str, text: &str) -> String {
-    let packed = packed_text::pack(&with_references(text, &prose_of(payload)));
+    let packed = packed_text::pack(&with_references(text, &story::texts_in(payload)));
     let link = format!("{payload}{LINK_KEY}{packed}.{}", seal(payload, text));
     if link.len() > PAYLOAD_BYTES_MAX { payload.to_string() } else { link }
 }
@@ -24,7 +24,7 @@ pub fn text_of_link(link: &str) -> Option<String> {
     find_repaired(link, &|payload, rest| {
         let (packed, rest) = rest.strip_prefix(LINK_KEY)?.split_once('.')?;
         let stored = packed_text::unpack(packed)?;
-        let readings = [without_references(&stored, &prose_of(payload)), Some(stored)];
+        let readings = [without_references(&stored, &story::texts_in(payload)), Some(stored)];
         readings.into_iter().flatten().find(|text| rest.starts_with(&seal(payload, text)))
     })
 }
@@ -36,14 +36,6 @@ pub fn payload_with_text(link: &str) -> Option<String> {
         Some(text) => Some(link_with_text(payload, text)),
         None => rest.starts_with(LINK_KEY).then(|| [payload, LINK_KEY].concat()),
     })
-}
-
-/// The title, the summary and the notes in a readable link.
-fn prose_of(payload: &str) -> Vec<String> {
-    let story = story::of_payload(payload).unwrap_or_default();
-    let mut prose = vec![story.title.en, story.summary.en];
-    prose.extend(story.notes.into_iter().map(|note| note.text.en));
-    prose
 }
 
 fn with_references(text: &str, prose: &[String]) -> String {

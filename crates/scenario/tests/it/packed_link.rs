@@ -29,7 +29,7 @@ fn pack(scenario: &Scenario) -> String {
 fn told(mut scenario: Scenario) -> Scenario {
     scenario.story.title = LocalizedText::new("Two \"values\"\nchosen", "选定了两个值");
     let text = LocalizedText::new("<b>not HTML</b>", "🙂");
-    scenario.story.notes = vec![StoryNote { at: Time(3), text }];
+    scenario.story.notes = vec![StoryNote::new(Time(3), text)];
     scenario
 }
 
@@ -95,7 +95,7 @@ fn an_old_packed_link_tells_its_story() {
     let en = "A2 is down for a while & nobody notices.";
     assert_eq!(story.summary, LocalizedText::new(en, "A2 停了一会儿,没有人注意到。"));
     let text = LocalizedText::new("A2 is down now", "A2 停机");
-    assert_eq!(story.notes, [StoryNote { at: Time::from_ms(20), text }]);
+    assert_eq!(story.notes, [StoryNote::new(Time::from_ms(20), text)]);
     assert_eq!(decoded.scenario.base, Some("paxos.peace"));
     assert_eq!(decoded.scenario.faults.len(), 2);
 }

@@ -75,7 +75,7 @@ pub fn amend(source: Source, before: &ValidScenario, after: &ValidScenario) -> O
     let (steps, rest) = steps_for(added, after, &fault_times)?;
     of_header.added = rest;
     header::amend(&mut lines, (before, after), &of_header, is_only_edit)?;
-    names::amend(&mut lines, before.names(), after.names());
+    names::amend(&mut lines, &before.names, &after.names);
     for step in &steps {
         placement::insert(&mut lines, step);
     }

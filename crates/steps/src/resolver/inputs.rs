@@ -31,7 +31,7 @@ impl<'a> Resolver<'a> {
         // A node and its twin get the same requests.
         let node = world.original(named);
         let requests = Requests::new(self.scenario.protocol, &self.setup.protocol, &self.cluster);
-        let (word, request) = requests.read(node, phrase, &self.names)?;
+        let (word, request) = requests.read(node, phrase, &self.scenario.names)?;
         self.warnings.extend(requests.doubt(node, phrase, word));
         if !world.node(named).is_up() {
             return Err(name.error(localized!(

@@ -25,13 +25,14 @@ use splitbrain_presentation::settling::MEMORY_EVENTS_MAX;
 use splitbrain_scenario::comparison;
 use splitbrain_scenario::fault_table::FaultKind;
 use splitbrain_scenario::hidden::{Hidden, SIGNS};
-use splitbrain_scenario::note_marks::{hide_note, is_mark, is_question, until_note};
+use splitbrain_scenario::note_marks::is_reserved;
+use splitbrain_scenario::prediction::{attach_choices, is_question};
 use splitbrain_scenario::scenario::{Scenario, StoryNote};
+use splitbrain_scenario::set_phrases::origin_of;
 use splitbrain_scenario::text::{Diagnostic, ParsedStep, StepKind, Word, as_sentence};
 use splitbrain_scenario::validate::{
     self, NOTES_MAX, Problem, TEXT_LEN_MAX, TIME_MAX, TWINS_MAX, ValidScenario,
 };
-use splitbrain_scenario::writer_names::WriterNames;
 use splitbrain_sim::event::{Event, MessageId};
 use splitbrain_sim::fault::{Fault, TimedFault};
 use splitbrain_sim::protocol::{NodeId, Protocol};
@@ -53,7 +54,6 @@ const SCRIPT_STEPS_MAX: u64 = 200_000_000;
 pub struct Resolver<'a> {
     /// The result so far. It has the inputs of all sides, and `setup` those of the first.
     scenario: Scenario,
-    names: WriterNames,
     setup: SimulationConfig<DynProtocol>,
     cluster: ClusterInfo,
     sim: Simulation<DynProtocol>,
@@ -107,7 +107,6 @@ impl<'a> Resolver<'a> {
         }
         let mut resolver = Resolver {
             scenario: base.to_scenario(),
-            names: base.names().clone(),
             cluster: setup.protocol.cluster(),
             sim,
             now: Time::ZERO,
@@ -196,9 +195,8 @@ impl<'a> Resolver<'a> {
 
         let mut scenario = self.scenario.clone();
         scenario.until = until.unwrap_or(end_of_steps);
-        if !self.hidden.is_empty() {
-            scenario.story.notes.insert(0, hide_note(self.hidden));
-        }
+        scenario.story.hidden_signs = self.hidden.signs().collect();
+        scenario.story.origin = origin_of(&scenario.story);
         // A filter's faults after the end are of no use. A step's stay, and get a warning.
         scenario.faults.retain(|fault| fault.at <= latest || times_of_steps.contains(&fault.at));
         Ok((scenario, latest))
@@ -243,7 +241,7 @@ impl<'a> Resolver<'a> {
 
     fn nodes(&self) -> Nodes<'_> {
         let (protocol, world) = (&self.setup.protocol, self.sim.world());
-        Nodes { protocol, cluster: &self.cluster, world, names: &self.names }
+        Nodes { protocol, cluster: &self.cluster, world, names: &self.scenario.names }
     }
 
     fn error(&self, message: LocalizedText) -> Diagnostic {
@@ -287,18 +285,24 @@ impl<'a> Resolver<'a> {
     }
 
     fn note(&mut self, text: &str) -> Result<(), Diagnostic> {
-        if self.scenario.story.notes.len() == NOTES_MAX {
-            return Err(self.error(localized!(
-                "A scenario has at most {NOTES_MAX} notes.",
-                "一个场景最多有 {NOTES_MAX} 条说明。"
-            )));
-        }
-        let note = StoryNote { at: self.note_time, text: self.prose(text)? };
-        if !is_mark(&note.text) {
+        self.check_room_for_note()?;
+        let text = self.prose(text)?;
+        if !is_reserved(&text) {
             self.note_lines.push(self.source.line);
+            self.scenario.story.notes.push(StoryNote::new(self.note_time, text));
         }
-        self.scenario.story.notes.push(note);
         Ok(())
+    }
+
+    /// Each choice counts as a note, and so does each prediction.
+    fn check_room_for_note(&self) -> Result<(), Diagnostic> {
+        if self.note_lines.len() + self.scenario.story.predictions().count() < NOTES_MAX {
+            return Ok(());
+        }
+        Err(self.error(localized!(
+            "A scenario has at most {NOTES_MAX} notes.",
+            "一个场景最多有 {NOTES_MAX} 条说明。"
+        )))
     }
 
     /// Moves the notes that were written after a timed wait to just before the present instant.
@@ -320,7 +324,10 @@ impl<'a> Resolver<'a> {
 
     /// Makes the latest notes the choices of a question, whose answer these words wait for.
     pub fn end_choices(&mut self, shows: &str) -> Result<(), Diagnostic> {
-        self.note(&until_note(self.note_time, shows).text.en)
+        self.check_room_for_note()?;
+        let shows = self.prose(shows)?.en;
+        attach_choices(&mut self.scenario.story.notes, &shows);
+        Ok(())
     }
 
     fn hide(&mut self, names: &[Word]) -> Result<(), Diagnostic> {

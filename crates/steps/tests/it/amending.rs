@@ -43,7 +43,7 @@ fn a_fault_gets_the_plainest_wait_that_leads_to_its_time() {
 }
 
 fn noted(text: &str, at: Time) -> String {
-    let note = StoryNote { at, text: LocalizedText { en: "Look.".into(), zh: String::new() } };
+    let note = StoryNote::new(at, LocalizedText { en: "Look.".into(), zh: String::new() });
     amended(text, |it| it.story.notes.push(note))
 }
 

@@ -54,7 +54,7 @@ fn each_run_crashes_its_own_leader_under_the_names_and_title_of_the_text() {
         let link = experiment.run_link(0, seed).expect("a link");
         let run =
             splitbrain_scenario::link::decode(&link, catalog::PROTOCOLS).expect(&link).scenario;
-        assert_eq!((&*run.story.title.en, run.names().get("S1")), ("Failover", Some("Berlin")));
+        assert_eq!((&*run.story.title.en, run.names.get("S1")), ("Failover", Some("Berlin")));
         // The first write is over before the crash, as the steps say.
         let early = Scenario { until: run.faults[0].at, ..run.to_scenario() };
         let row = catalog::measurement(&early, &[Measure::Latency]).expect("a run").finish();

@@ -4,7 +4,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_protocols::listing::COURSE;
 use splitbrain_scenario::annotation::is_annotated;
-use splitbrain_scenario::note_marks::{hidden, predictions, prose};
+use splitbrain_scenario::file;
 use splitbrain_steps::{Resolved, Source, print, resolve};
 
 use crate::support::{attempt, played, resolved};
@@ -23,10 +23,12 @@ fn brackets_after_a_question_are_its_choices() {
     assert_eq!((&read.warnings[..], &read.unmet[..]), (&[][..], &[][..]));
 
     let story = &read.scenario.story;
-    assert_eq!(prose(story).len(), 2);
+    assert_eq!(story.notes.len(), 2);
     assert!(!is_annotated(story));
-    let [prediction] = &predictions(story)[..] else { panic!("{story:?}") };
-    assert_eq!((prediction.note, prediction.shows.as_str()), (0, "P1 proposes blue"));
+    let [(question, prediction)] = Vec::from_iter(story.predictions())[..] else {
+        panic!("{story:?}")
+    };
+    assert_eq!((question, prediction.shows.as_str()), (0, "P1 proposes blue"));
     assert_eq!(prediction.choices[0].feedback(Lang::En), "✕ Not “green”. Nobody wants it.");
     assert_eq!(prediction.right().map(|it| it.label.en.as_str()), Some("blue"));
 }
@@ -36,7 +38,12 @@ fn choices_may_have_non_breaking_spaces() {
     let read = asking(
         "note Which?; note [\u{a0}]\u{a0}green; note [X]\u{a0}blue; wait until P1 proposes blue",
     );
-    assert_eq!(predictions(&read.scenario.story)[0].choices.len(), 2);
+    assert_eq!(read.scenario.story.predictions().next().map(|(_, it)| it.choices.len()), Some(2));
+
+    let json = file::to_json(&read.scenario, None, &catalog::protocols()).expect("a file");
+    assert!(json.contains("[X]") && json.contains("[until] P1 proposes blue"), "{json}");
+    let stored = file::from_json(&json, &catalog::protocols()).expect("a scenario").scenario;
+    assert_eq!(stored, read.scenario);
 }
 
 #[test]
@@ -52,7 +59,7 @@ fn other_brackets_stay_notes_and_say_why() {
         ("note Which?; note [x] blue; note [ ] green".to_string(), "no “wait until”"),
     ] {
         let read = asking(&steps);
-        assert!(predictions(&read.scenario.story).is_empty(), "{steps}");
+        assert!(!read.scenario.story.has_predictions(), "{steps}");
         assert!(is_annotated(&read.scenario.story), "{steps}");
         assert!(read.unmet[0].message.en.contains(why), "{steps}: {:?}", read.unmet);
     }
@@ -81,8 +88,8 @@ fn hiding_changes_no_run_and_survives_printing() {
     let simple =
         resolved("scenario paxos; hide timers, roles; P1: propose blue; hide marks").scenario;
     assert_eq!(played(&simple).trace_hash(), played(&plain).trace_hash());
-    assert_eq!(hidden(&simple.story).to_string(), "timers roles marks");
-    assert!(prose(&simple.story).is_empty());
+    assert_eq!(simple.story.hidden().to_string(), "timers roles marks");
+    assert!(simple.story.notes.is_empty());
 
     let text = print(&simple, Lang::En, None).expect("a text");
     assert!(text.contains("\nhide timers roles marks\n") && !text.contains("note"), "{text}");

@@ -17,7 +17,8 @@ fn round_trip(scenario: &ValidScenario) -> String {
     let text = print(scenario, Lang::En, None).expect("a text");
     let read = resolve(Source { text: &text, ..Source::default() });
     let read = read.unwrap_or_else(|failure| panic!("{text}{}", failure.error));
-    let inputs = |it: &Scenario| Scenario { base: None, story: Story::default(), ..it.clone() };
+    let inputs =
+        |it: &Scenario| Scenario { base: None, story: Story::default(), ..it.clone().unnamed() };
     assert!(inputs(&read.scenario) == inputs(scenario), "{text}");
     text
 }

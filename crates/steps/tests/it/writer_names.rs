@@ -32,14 +32,17 @@ fn run_of(text: &str) -> ValidScenario {
 fn steps_with_names_give_the_run_of_those_with_ids() {
     let plain = "scenario commit n=2; C1: transfer 30 from Checking to Savings; \
         wait until R1 commits; crash C1";
-    assert_eq!(resolved(SHOP).scenario.to_scenario(), resolved(plain).scenario.to_scenario());
+    assert_eq!(
+        resolved(SHOP).scenario.to_scenario().unnamed(),
+        resolved(plain).scenario.to_scenario()
+    );
 
     // A name holds above its line too, and in a request that names a server.
     let raft = "scenario raft n=3; S1: timeout; wait until east leads; \
         east: transfer leadership to US West; twin east S2; crash east'; name S1 east; name S2 US West";
     let plain = raft.split("; name").next().expect("steps").replace("east", "S1");
     let plain = resolved(&plain.replace("US West", "S2")).scenario;
-    assert_eq!(resolved(raft).scenario.to_scenario(), plain.to_scenario());
+    assert_eq!(resolved(raft).scenario.to_scenario().unnamed(), plain.to_scenario());
 }
 
 #[test]
@@ -71,7 +74,7 @@ fn names_survive_links_files_and_texts() {
     // A story in two languages makes the link a packed file.
     let mut translated = scenarios[1].to_scenario();
     translated.story.notes.pop();
-    scenarios.push(catalog::validate_edit(translated, &scenarios[1]).expect("a story"));
+    scenarios.push(catalog::validate(translated).expect("a story"));
 
     for scenario in &scenarios {
         let payload = link::encode(scenario, None, &protocols).expect("a link");
@@ -79,7 +82,7 @@ fn names_survive_links_files_and_texts() {
         let json = file::to_json(scenario, None, &protocols).expect("a file");
         assert_eq!(&file::from_json(&json, &protocols).expect(&json).scenario, scenario);
         let text = print(scenario, Lang::En, None).expect("a text");
-        assert_eq!(run_of(&text).names(), scenario.names(), "{text}");
+        assert_eq!(run_of(&text).names, scenario.names, "{text}");
     }
 }
 
@@ -105,7 +108,7 @@ fn a_wrong_name_is_an_error_at_its_line() {
             attempt(&format!("scenario commit n=2; name C1 Orders; {step}")).expect_err(step);
         assert!(failure.error.message.en.contains(expected), "{step}: {}", failure.error);
         assert_eq!(failure.error.line, 3, "{step}");
-        assert_eq!(failure.before.expect("a run").scenario.names().get("C1"), Some("Orders"));
+        assert_eq!(failure.before.expect("a run").scenario.names.get("C1"), Some("Orders"));
     }
     let account = attempt("scenario raft; name Checking Wallet").expect_err("no accounts");
     assert!(account.error.message.en.starts_with("There is no node “Checking”."));
@@ -150,10 +153,10 @@ fn a_node_that_vanishes_loses_its_name() {
     let before = run_of(text);
     let mut fewer = before.to_scenario();
     fewer.params.set(before.info().specs, "n", "2").expect("a setting");
-    let after = catalog::validate_edit(fewer, &before).expect("an edit");
+    let after = catalog::validate(fewer).expect("an edit");
     let amended = amend(Source { text, ..Source::default() }, &before, &after).expect("a text");
     assert!(amended.ends_with("\nname C1 Orders\n"), "{amended}");
-    assert_eq!(run_of(&amended).names(), after.names());
+    assert_eq!(run_of(&amended).names, after.names);
 }
 
 #[test]

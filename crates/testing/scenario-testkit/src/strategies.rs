@@ -93,9 +93,15 @@ pub fn scenario_or_entry() -> BoxedStrategy<Scenario> {
 
 /// A scenario with a story of its author's, which only files and packed links can hold.
 pub fn with_own_story() -> BoxedStrategy<Scenario> {
-    let note = (time(), prose()).prop_map(|(at, text)| StoryNote { at, text });
+    let note = (time(), prose()).prop_map(|(at, text)| StoryNote::new(at, text));
     let story = (prose(), prose(), prose(), vec(note, 0..3))
-        .prop_map(|(title, summary, try_this, notes)| Story { title, summary, try_this, notes })
+        .prop_map(|(title, summary, try_this, notes)| Story {
+            title,
+            summary,
+            try_this,
+            notes,
+            ..Story::default()
+        })
         .prop_filter("a story needs a title", |story| !story.title.is_empty());
     (scenario_or_entry(), story)
         .prop_map(|(scenario, story)| normalized(Scenario { story, ..scenario }))

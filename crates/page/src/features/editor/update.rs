@@ -8,7 +8,6 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::scripts::SCRIPTS;
 use splitbrain_catalog::scripts::Scripts;
 use splitbrain_presentation::search_job::detailed::SearchBudget;
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
@@ -227,7 +226,7 @@ pub fn file(model: &Model) -> Option<String> {
     let script = model.run()?.edited();
     let (scripts, text) = Script::of(script)?.source()?;
     let alone = (scripts.scenario)(text).ok()?;
-    let is_alone = Scenario { story: Story::default(), ..Scenario::clone(script) }
+    let is_alone = Scenario { story: Story::default(), ..Scenario::clone(script) }.unnamed()
         == Scenario { base: script.base, story: Story::default(), ..alone };
     is_alone.then(|| text.to_string())
 }
@@ -235,7 +234,7 @@ pub fn file(model: &Model) -> Option<String> {
 /// Returns the whole comparison's scenario, with `text` as the script of `side`.
 fn changed(run: &Run, side: usize, scripts: &Scripts, text: &str) -> Result<Scenario, ScriptError> {
     let mut whole = Scenario::clone(run.edited());
-    if text != (scripts.text)(&run.scenario) && is_found_run(&whole.story) {
+    if text != (scripts.text)(&run.scenario) && whole.story.is_found() {
         // The run may no longer be a counterexample.
         whole.story = Story::default();
     }

@@ -32,7 +32,8 @@ pub fn keep_lost(model: &mut Model, before: &Version, after: &Scenario, watched_
     // Redo's other versions are steps on the way to its last one.
     if let Some(last) = std::mem::take(&mut model.edits.redo).first() {
         let undone = &last.document.scenario;
-        let is_made_again = *undone == Scenario { until: undone.until, ..after.clone() };
+        let is_made_again =
+            undone.eq_ignoring_names(&Scenario { until: undone.until, ..after.clone() });
         if !is_made_again {
             keep(model, last, Reason::Discarded);
         }

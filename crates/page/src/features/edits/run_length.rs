@@ -114,8 +114,9 @@ fn lengthen(run: &mut Run, until: Time) {
 /// reverting a change reproduces the same run. In a story, the author's run counts as a known
 /// version.
 pub fn known_length(model: &Model, scenario: &Scenario) -> Option<Time> {
-    let is_same =
-        |known: &&Scenario| Scenario { until: known.until, ..scenario.clone() } == **known;
+    let is_same = |known: &&Scenario| {
+        known.eq_ignoring_names(&Scenario { until: known.until, ..scenario.clone() })
+    };
     let entry = if model.has_notes() { scenario.base.and_then(catalog::entry) } else { None };
     let original = entry.map(|entry| (entry.make)());
     let earlier = model.edits.undo.iter().rev().filter(|version| !version.length.grows);

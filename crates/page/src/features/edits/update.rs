@@ -322,7 +322,7 @@ fn restore_original(model: &mut Model) -> Vec<Cmd> {
     let Some((original, before)) = original.zip(present_version(model)) else { return Vec::new() };
 
     let generation = model.generation;
-    let original = original.with_names(before.document.scenario.names(), &catalog::protocols());
+    let original = original.with_names(&before.document.scenario.names, &catalog::protocols());
     let cmds = commit(model, original);
     if model.generation != generation {
         earlier::keep(model, &before, Reason::Discarded);
@@ -343,7 +343,9 @@ pub fn edit(model: &mut Model, change: impl FnOnce(&mut Scenario)) -> Vec<Cmd> {
     let Some(whole) = &run.whole else { return Vec::new() };
     let mut scenario = whole.to_scenario();
     change(&mut scenario);
-    match catalog::validate_edit(scenario.clone(), whole) {
+    // The writer's names stay even if `change` puts another scenario in this one's place.
+    scenario.names = whole.names.clone();
+    match catalog::validate(scenario.clone()) {
         Ok(scenario) => commit_for_text(model, scenario),
         Err(error) => {
             let reason = refusal::reason(run, &scenario, &error);

@@ -237,7 +237,7 @@ pub fn leave(model: &mut Model, to: Exit) -> Vec<Cmd> {
     state.left_for = Some(scenario.clone());
     state.point = None;
     let draft = model.drafts.open.take();
-    model.show_run(to == Exit::Run && !scenario.story.notes.is_empty());
+    model.show_run(to == Exit::Run && scenario.story.directs());
     model.editor.shows_write = to == Exit::Write;
     let mut cmds = open_run(model, scenario);
     if let Some((document, edits)) = origin {

@@ -177,7 +177,7 @@ fn a_written_scenario_keeps_its_roles_names_and_title() {
 
     send(&mut model, ExperimentMsg::RunOpened { mark: Mark { setting: 0, seed: 3 } });
     let run = model.run().and_then(|run| run.whole.clone()).expect("a run");
-    assert_eq!((&*run.story.title.en, run.names().get("C1")), ("Outage", Some("Shop")));
+    assert_eq!((&*run.story.title.en, run.names.get("C1")), ("Outage", Some("Shop")));
 }
 
 #[test]

@@ -125,7 +125,7 @@ impl Source {
 fn asking(model: &Model) -> Option<String> {
     let (offered, lang) = (prediction::offered(model)?, model.settings.lang);
     Some(match prediction::picked(model, offered.note) {
-        Some(choice) => offered.choices[choice].feedback(lang),
+        Some(choice) => offered.prediction.choices[choice].feedback(lang),
         None => model.run()?.named(&model.story.note_now()?.text, lang),
     })
 }

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::Deferred;
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::link::Decoded;
 use splitbrain_scenario::link::checksum::sealed_link;
@@ -90,7 +89,7 @@ pub fn has_senders_story(scenario: &Scenario) -> bool {
     let story = &scenario.story;
     (story.tells() || !story.title.is_empty())
         && !has_story_of_gallery(scenario)
-        && !is_found_run(story)
+        && !story.is_found()
 }
 
 /// Keeps the text that the open run's link carries. It is shown, unless there is a story to read.

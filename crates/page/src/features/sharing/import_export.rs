@@ -91,7 +91,7 @@ pub fn open_link(model: &mut Model, payload: &str, is_followed: bool) -> Outcome
 
 /// Whether a scenario opens as a story. One of the gallery does only if it `is_unedited`.
 fn has_story(scenario: &Scenario, is_unedited: bool) -> bool {
-    is_unedited && !scenario.story.notes.is_empty() || has_senders_story(scenario)
+    is_unedited && scenario.story.directs() || has_senders_story(scenario)
 }
 
 pub fn open_file(model: &mut Model, text: &str) -> Outcome {
@@ -126,7 +126,7 @@ fn without_stale_notes(model: &Model, whole: &ValidScenario) -> ValidScenario {
     let story = model.run().and_then(|run| true_story(model, run));
     let Some(story) = story else { return whole.clone() };
     let scenario = Scenario { story, ..whole.to_scenario() };
-    catalog::validate_edit(scenario, whole).unwrap_or_else(|_| whole.clone())
+    catalog::validate(scenario).unwrap_or_else(|_| whole.clone())
 }
 
 pub fn update(
@@ -289,7 +289,7 @@ fn picture(
     let end = resting_time(scenario, &story.narration, story.has_ending_note).min(run.simulated);
     let still = Still {
         sides: &Vec::from_iter(sides),
-        told: (!scenario.story.notes.is_empty()).then_some((scenario, &story.narration)),
+        told: scenario.story.directs().then_some((scenario, &story.narration)),
         title: match scenario.story.title.get(lang) {
             "" => run.cluster.protocol.get(lang),
             title => title,
@@ -323,7 +323,7 @@ pub fn scenario(link: &str) -> Result<ValidScenario, String> {
 }
 
 pub fn link_to(scenario: &Scenario) -> Option<String> {
-    let scenario = catalog::validate(scenario.clone()).ok()?;
+    let scenario = catalog::validate(scenario.clone().unnamed()).ok()?;
     link::encode(&scenario, None, &catalog::protocols()).ok()
 }
 

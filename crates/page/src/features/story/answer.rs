@@ -4,11 +4,10 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_presentation::narration::answer::{Answer, Emphasis, Row, RowSentence};
-use splitbrain_presentation::narration::markers::is_question;
 use splitbrain_presentation::player::Moment;
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::is_annotation;
+use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::Scenario;
 
 use crate::features::playback;
@@ -27,7 +26,7 @@ pub fn opens_at_answer(model: &Model, scenario: &Scenario) -> bool {
         && options.waits_at_notes != Some(true);
     is_left_open
         && !is_gallery_story(scenario)
-        && !is_found_run(story)
+        && !story.is_found()
         && !story.notes.iter().any(|note| is_question(&note.text.en))
 }
 

@@ -11,7 +11,6 @@ use splitbrain_presentation::narration::highlights::latest_input::latest_input_n
 use splitbrain_presentation::narration::reading::{Named, named_nodes};
 use splitbrain_presentation::narration::told::{Cast, NamedKind, told_messages};
 use splitbrain_presentation::player::{LocalizedText, MessageView, Moment};
-use splitbrain_presentation::violation_search::counterexample_story::is_found_run;
 use splitbrain_presentation::writer_names::with_ids;
 use splitbrain_render::story::cues::{
     is_told_by_timeline, predictions_in, scenes_on_side, side_of,
@@ -147,7 +146,7 @@ fn take_in(model: &mut Model, told: Told) {
     } = told;
     let Some(run) = model.run() else { return };
     let (facts, is_told_by_timeline) = (facts(run), is_told_by_timeline(run.edited()));
-    let is_found = is_found_run(&run.edited().story);
+    let is_found = run.edited().story.is_found();
     let predictions = predictions_in(&narration, run.edited());
     let is_open = is_experiment_open(run.edited());
     let is_made = is_experiment_made(run.edited());

@@ -1,6 +1,6 @@
 //! A question with choices: which one is open, the reader's pick, and what is said of it.
 
-use splitbrain_scenario::note_marks::Prediction;
+use splitbrain_render::story::cues::Asked;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
@@ -16,11 +16,11 @@ pub fn is_attended(model: &Model) -> bool {
 }
 
 /// The prediction whose choices the reader is offered at the playhead.
-pub fn offered(model: &Model) -> Option<&Prediction> {
-    let prediction = asked_at(model, model.run()?.playhead.time)?;
+pub fn offered(model: &Model) -> Option<&Asked> {
+    let asked = asked_at(model, model.run()?.playhead.time)?;
     let may_wait = is_attended(model) || !model.playback.playing;
-    let is_shown = model.story.note == Some(prediction.note) && model.story.approach.is_none();
-    (may_wait && is_shown).then_some(prediction)
+    let is_shown = model.story.note == Some(asked.note) && model.story.approach.is_none();
+    (may_wait && is_shown).then_some(asked)
 }
 
 /// Whether a figure stops for a pick when it reaches a time.
@@ -28,7 +28,7 @@ pub fn is_awaited_at(model: &Model, time: Time) -> bool {
     is_attended(model) && asked_at(model, time).is_some()
 }
 
-fn asked_at(model: &Model, time: Time) -> Option<&Prediction> {
+fn asked_at(model: &Model, time: Time) -> Option<&Asked> {
     // A figure at rest is its image, and a timeline has the answer in its rows.
     let has_room = match model.layer() {
         Layer::Full => true,
@@ -40,8 +40,7 @@ fn asked_at(model: &Model, time: Time) -> Option<&Prediction> {
     }
 
     let story = &model.story;
-    let is_then =
-        |it: &&Prediction| story.notes().get(it.note).is_some_and(|it| it.moment.time == time);
+    let is_then = |it: &&Asked| story.notes().get(it.note).is_some_and(|it| it.moment.time == time);
     story.predictions.iter().find(is_then)
 }
 
@@ -51,13 +50,13 @@ pub fn picked(model: &Model, note: usize) -> Option<usize> {
 }
 
 pub fn pick(model: &mut Model, choice: usize) -> Vec<Cmd> {
-    let Some(prediction) = offered(model) else { return Vec::new() };
-    let Some(is_right) = prediction.choices.get(choice).map(|it| it.is_right) else {
+    let Some(asked) = offered(model) else { return Vec::new() };
+    let Some(is_right) = asked.prediction.choices.get(choice).map(|it| it.is_right) else {
         return Vec::new();
     };
 
-    let pick = Pick { note: prediction.note, choice };
-    model.notices.announcement = prediction.choices[choice].feedback(model.settings.lang);
+    let pick = Pick { note: asked.note, choice };
+    model.notices.announcement = asked.prediction.choices[choice].feedback(model.settings.lang);
     model.story.pick = Some(pick);
     model.story.reading = None;
     model.story.settling_ms = 0.0;
@@ -72,5 +71,5 @@ pub fn pick(model: &mut Model, choice: usize) -> Vec<Cmd> {
 /// The index of the offered choice that is the name of a node.
 pub fn choice_of_node(model: &Model, node: NodeId) -> Option<usize> {
     let name = &model.run()?.cluster.nodes.get(node.index())?.name;
-    offered(model)?.choices.iter().position(|choice| choice.label.en == *name)
+    offered(model)?.prediction.choices.iter().position(|choice| choice.label.en == *name)
 }

@@ -1,7 +1,7 @@
 //! The choices of a question, and the words around them.
 
 use splitbrain_base::{text, words};
-use splitbrain_scenario::note_marks::Prediction;
+use splitbrain_render::story::cues::Asked;
 use yew::prelude::*;
 
 use crate::features::story::note_text::marked;
@@ -19,11 +19,11 @@ words! {
 /// The buttons of the choices; nothing unless a prediction is offered.
 pub fn choices(context: &RenderContext) -> Html {
     let RenderContext { ui, model, .. } = *context;
-    let Some(prediction) = offered(model) else { return Html::default() };
-    let pick = picked(model, prediction.note);
+    let Some(asked) = offered(model) else { return Html::default() };
+    let pick = picked(model, asked.note);
 
     let mut buttons = Vec::new();
-    for (index, choice) in prediction.choices.iter().enumerate() {
+    for (index, choice) in asked.prediction.choices.iter().enumerate() {
         let is_picked = pick == Some(index);
         let class = is_picked.then_some(if choice.is_right { "is-right" } else { "is-wrong" });
         buttons.push(html! {
@@ -40,10 +40,10 @@ pub fn choices(context: &RenderContext) -> Html {
 }
 
 /// The words of the band at a prediction: its question, or what is said of the reader's pick.
-pub fn question(context: &RenderContext, prediction: &Prediction) -> Html {
+pub fn question(context: &RenderContext, asked: &Asked) -> Html {
     let RenderContext { ui, model, .. } = *context;
     let question = model.story.note_now().map(|note| context.named(&note.text)).unwrap_or_default();
-    let Some(pick) = picked(model, prediction.note) else {
+    let Some(pick) = picked(model, asked.note) else {
         return html! {
             <p data-scroll="y">
                 <strong class="asks">{ ui.t(PREDICT) }</strong>{ " " }{ marked(context, &question) }
@@ -51,7 +51,7 @@ pub fn question(context: &RenderContext, prediction: &Prediction) -> Html {
         };
     };
 
-    let choice = &prediction.choices[pick];
+    let choice = &asked.prediction.choices[pick];
     html! {
         <p data-scroll="y">
             <small class="question asked-before">{ question }</small>
@@ -69,9 +69,9 @@ pub fn answer(context: &RenderContext) -> Option<Html> {
     let RenderContext { ui, model, .. } = *context;
     let (story, shown) = (&model.story, model.story.shown()?);
     let passed = if model.playback.is_unattended { story.prediction_of(shown) } else { None };
-    let prediction = passed.or_else(|| story.prediction_of(shown.checked_sub(1)?))?;
+    let asked = passed.or_else(|| story.prediction_of(shown.checked_sub(1)?))?;
 
-    let label = context.named(&prediction.right()?.label);
+    let label = context.named(&asked.prediction.right()?.label);
     let text = text!(ui.lang, "Answer: {label}.", "答案：{label}。");
     Some(html! { <small class="question">{ text }</small> })
 }

@@ -7,7 +7,6 @@ use splitbrain_presentation::narration::scene::leads_scene;
 use splitbrain_presentation::player::Moment;
 use splitbrain_render::story::figure_notes::STOP_SECONDS_MIN;
 use splitbrain_scenario::challenge::{ChallengeStatus, judge};
-use splitbrain_scenario::note_marks::has_prose;
 use splitbrain_sim::time::Time;
 
 use crate::features::gallery::progress;
@@ -79,7 +78,7 @@ pub fn update(model: &mut Model, msg: StoryMsg) -> Vec<Cmd> {
     match msg {
         StoryMsg::RunShown if !model.editor.shows_write => {}
         StoryMsg::RunShown => {
-            let has_story = model.run().is_some_and(|run| has_prose(&run.edited().story));
+            let has_story = model.run().is_some_and(|run| run.edited().story.has_notes());
             choose_pace(model, has_story);
             model.playback.playing = false;
             return narrator::remember_pace(model);
@@ -390,7 +389,7 @@ fn read(model: &mut Model, index: usize, moment: Moment) {
     let count = model.story.notes().len();
     let lang = model.settings.lang;
     let mut announcement = format!("{}. {text}", reading::position(index, count, lang));
-    let choices = model.story.prediction_of(index).map_or(&[][..], |it| &it.choices);
+    let choices = model.story.prediction_of(index).map_or(&[][..], |it| &it.prediction.choices);
     for (number, choice) in (1..).zip(choices) {
         announcement += &format!(" {number}: {}.", run.named(&choice.label, lang));
     }

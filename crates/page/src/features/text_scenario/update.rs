@@ -15,7 +15,7 @@ use splitbrain_steps::{Repetition, Source, absent, amend, print, repeat};
 use crate::features::editor::update::DEBOUNCE_MS;
 use crate::features::notices::problems;
 use crate::features::sharing::import_export::scenario_link;
-use crate::features::story::writing::update::valid_note_count;
+use crate::features::story::writing::update::valid_part;
 use crate::features::text_scenario::reading::Reading;
 use crate::features::text_scenario::strings as words;
 use crate::features::{edits, playback, story};
@@ -207,11 +207,11 @@ fn describe(model: &mut Model) -> Result<(), &'static File> {
 /// The scenario with only the notes that are still true of its run.
 fn with_true_notes(model: &Model, whole: ValidScenario) -> ValidScenario {
     let mut scenario = whole.to_scenario();
-    scenario.story.notes.truncate(valid_note_count(model, &whole.story));
+    scenario.story = valid_part(model, &whole.story);
     if model.story.is_changed() && has_story_of_gallery(&whole) {
         scenario.story.summary = LocalizedText::default();
     }
-    catalog::validate_edit(scenario, &whole).unwrap_or(whole)
+    catalog::validate(scenario).unwrap_or(whole)
 }
 
 fn set(model: &mut Model, origin: Origin, text: String, link: String, reading: Reading) {

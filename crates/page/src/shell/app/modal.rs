@@ -147,7 +147,7 @@ fn shared(
         time: run.playhead.time,
         embedded: Rc::new(EmbeddedRun::new(model, drawings)),
         has_own_notes: model.text.is_written()
-            || !run.edited().story.notes.is_empty() && !has_story_of_gallery(run.edited()),
+            || run.edited().story.directs() && !has_story_of_gallery(run.edited()),
         waits_at_notes: model.story.waits_at_notes && !is_name && !is_answered,
         answer: story::answer::quotation(model),
         heading: story::answer::heading(model),

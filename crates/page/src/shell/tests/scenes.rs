@@ -2,7 +2,7 @@
 
 use splitbrain_catalog as catalog;
 use splitbrain_presentation::player::{InFlightMessage, MessageEnd};
-use splitbrain_render::story::cues::cues;
+use splitbrain_render::story::cues::{cast_of, cues};
 
 use super::headless::Page;
 use super::story::{update, wait};
@@ -190,9 +190,9 @@ mod thorough {
             for (index, cue) in cues.iter().enumerate().take(model.story.notes().len()) {
                 update(&mut model, Msg::Story(StoryMsg::NotePicked { index }));
                 let Some(cue) = cue else { continue };
-                let side = cue.side.unwrap_or(0);
+                let side = cue.side.map_or(0, usize::from);
                 let (run, drawn) = (&model.runs[side], flying(&model, side));
-                let kinds = cue.cast(&run.cluster).unwrap_or_default().kinds;
+                let kinds = cast_of(*cue, &run.cluster).unwrap_or_default().kinds;
                 let is_told = |it: &InFlightMessage| kinds.iter().any(|told| told.kind == it.kind);
                 if !kinds.is_empty() && !cue.only_recent && !drawn.iter().any(is_told) {
                     faults.push(format!("{} {index}: none of {:?}", entry.id, cue.messages));

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_render::story::explanation::EXPLAIN;
+use splitbrain_scenario::scenario::StoryNote;
 use splitbrain_scenario_testkit::runs;
 use splitbrain_sim::time::Time;
 
@@ -301,7 +302,8 @@ fn rewording_a_built_in_note_keeps_its_messages() {
 fn the_words_of_a_users_note_select_its_messages() {
     let drawn = |text: &str| {
         let mut scenario = runs::open("paxos.first");
-        scenario.story.notes[2].text = LocalizedText::same(text);
+        let note = &mut scenario.story.notes[2];
+        *note = StoryNote::new(note.at, LocalizedText::same(text));
         let mut model = opened("paxos.first");
         open_fresh(&mut model, runs::valid(&scenario), None);
         update(&mut model, Msg::Story(super::WAITING));

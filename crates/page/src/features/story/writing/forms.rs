@@ -1,9 +1,9 @@
 //! The form for a note, in the place where it will be read.
 
 use splitbrain_draw::memo::memo_with_hooks;
-use splitbrain_presentation::narration::markers;
 use splitbrain_presentation::narration::reading::named_nodes;
 use splitbrain_presentation::writer_names::with_ids;
+use splitbrain_scenario::prediction::is_question;
 use splitbrain_sim::time::Time;
 use yew::functional::Hook;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub fn note_form(context: &RenderContext) -> Html {
         named_nodes(&with_ids(&draft.text, &**run.player.borrow()), &run.cluster).into_iter();
     let names: Vec<&str> =
         nodes.map(|node| run.named_cluster.nodes[node.index()].name.as_str()).collect();
-    let effect = if markers::is_question(&draft.text) {
+    let effect = if is_question(&draft.text) {
         Some(ui.t(words::QUESTION_WAITS).to_string())
     } else {
         (!names.is_empty()).then(|| words::lights_up(&names, ui.lang))

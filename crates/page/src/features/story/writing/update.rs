@@ -3,11 +3,11 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::narration::markers;
 use splitbrain_render::story::subject::has_story_of_gallery;
 use splitbrain_scenario::annotation::{is_annotated, is_written};
-use splitbrain_scenario::note_marks::{hidden, hide_note, prose};
+use splitbrain_scenario::prediction::is_question;
 use splitbrain_scenario::scenario::{Scenario, Story, StoryNote};
+use splitbrain_scenario::set_phrases::origin_of;
 use splitbrain_sim::time::Time;
 
 use crate::features::edits::update::edit;
@@ -119,10 +119,9 @@ fn begin(model: &mut Model) {
     }
     let Some(run) = model.run() else { return };
     let at = run.playhead.time;
-    let here = prose(&run.edited().story).into_iter().rfind(|note| note.at == at);
+    let here = run.edited().story.notes.iter().rfind(|note| note.at == at);
     // The next note at the event of a question is its answer.
-    let is_question = |note: &&StoryNote| markers::is_question(note.text.get(model.settings.lang));
-    let old = here.filter(|note| !is_question(note)).cloned();
+    let old = here.filter(|note| !is_question(note.text.get(model.settings.lang))).cloned();
     let text =
         old.as_ref().map(|old| old.text.get(model.settings.lang).to_string()).unwrap_or_default();
     model.story.writing = Some(NoteDraft { at, text, old });
@@ -151,13 +150,13 @@ fn finish(model: &mut Model) -> Vec<Cmd> {
         };
         let last = last.min(notes.len());
         at = at.max(last.checked_sub(1).map_or(Time::ZERO, |last| notes[last].at));
-        notes.insert(last, StoryNote { at, text: known });
+        notes.insert(last, StoryNote::new(at, known));
         place = Some(last);
     }
     let generation = model.generation;
     let is_narrated = model.run().is_some_and(|run| {
         let story = &run.edited().story;
-        !story.notes.is_empty() && !is_annotated(story)
+        story.directs() && !is_annotated(story)
     });
     let cmds = if model.story.is_changed() || !is_narrated {
         annotate(model, notes)
@@ -198,7 +197,10 @@ fn write(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
 fn edit_story(model: &mut Model, change: impl FnOnce(&mut Story)) -> Vec<Cmd> {
     let seen = model.playback.watched_until;
     model.playback.watched_until = Time::ZERO;
-    let cmds = edit(model, |scenario| change(&mut scenario.story));
+    let cmds = edit(model, |scenario| {
+        change(&mut scenario.story);
+        scenario.story.origin = origin_of(&scenario.story);
+    });
     model.playback.watched_until = seen;
     cmds
 }
@@ -214,9 +216,13 @@ fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
             story.summary = LocalizedText::default();
         }
         story.try_this = LocalizedText::default();
-        let notes = story.notes.iter_mut().map(|note| &mut note.text);
-        for text in notes.chain([&mut story.title, &mut story.summary]) {
-            *text = LocalizedText::same(text.get(lang));
+        let in_one_language = |text: &LocalizedText| LocalizedText::same(text.get(lang));
+        story.title = in_one_language(&story.title);
+        story.summary = in_one_language(&story.summary);
+        for note in &mut story.notes {
+            let prediction = note.prediction.take();
+            *note =
+                StoryNote { prediction, ..StoryNote::new(note.at, in_one_language(&note.text)) };
         }
     });
     if model.notices.problem.is_none() {
@@ -229,33 +235,36 @@ fn annotate(model: &mut Model, notes: Vec<StoryNote>) -> Vec<Cmd> {
 fn true_notes(model: &Model) -> Vec<StoryNote> {
     let Some(run) = model.run() else { return Vec::new() };
     let story = &run.edited().story;
-    let mut notes = story.notes[..valid_note_count(model, story)].to_vec();
+    let mut notes = valid_part(model, story).notes;
     if model.story.told == Some(model.generation) && model.story.is_changed() {
         // This run may not show the answers of the predictions.
-        notes.retain(|note| prose(story).contains(&note));
+        notes.iter_mut().for_each(|note| note.prediction = None);
         // An author's time is a little after its event, where this run may have others.
         let told = model.story.notes().iter().filter(|note| note.by_author);
         for (note, told) in notes.iter_mut().zip(told) {
             note.at = told.moment.time;
         }
         notes.retain(|note| is_written(&note.text, story));
-        if !hidden(story).is_empty() {
-            notes.insert(0, hide_note(hidden(story)));
-        }
     }
     notes
 }
 
-/// Returns how many of a story's leading notes still apply, because their events happen in the
-/// current run. A question that is the last of them loses its choices.
-pub fn valid_note_count(model: &Model, story: &Story) -> usize {
+/// Returns a story with those of its leading notes that still apply, because their events happen in
+/// the current run. A question that is the last of them loses its choices.
+pub fn valid_part(model: &Model, story: &Story) -> Story {
+    let mut story = story.clone();
     if model.story.told != Some(model.generation) || !model.story.is_changed() {
-        return story.notes.len();
+        return story;
     }
+
     let told = model.story.notes().iter().filter(|note| note.by_author);
-    let valid = told.zip(prose(story)).take_while(|(told, note)| told.text == note.text);
-    let Some((_, last)) = valid.last() else { return 0 };
-    story.notes.iter().take_while(|note| !std::ptr::eq(*note, last)).count() + 1
+    let valid = told.zip(&story.notes).take_while(|(told, note)| told.text == note.text).count();
+    story.notes.truncate(valid);
+    match story.notes.last_mut() {
+        Some(last) => last.prediction = None,
+        None => story.hidden_signs.clear(),
+    }
+    story
 }
 
 /// Sets the text of one language. The other one no longer says the same, so it is dropped.
@@ -278,6 +287,5 @@ pub fn true_story(model: &Model, run: &Run) -> Option<Story> {
     if !is_narrated || !own || has_story_of_gallery(run.edited()) {
         return None;
     }
-    let kept = valid_note_count(model, story);
-    Some(Story { notes: story.notes[..kept].to_vec(), ..story.clone() })
+    Some(valid_part(model, story))
 }
