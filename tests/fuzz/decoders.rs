@@ -12,7 +12,7 @@ use splitbrain_import::trace::read::{self as imported_trace, Source, Trace, View
 use splitbrain_import::trace::view::ImportedTracePlayer;
 use splitbrain_placement::node_list;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::search_job::{Budget, JobRequest, Report};
+use splitbrain_presentation::search_job::{Budget, SearchReport, SearchRequest};
 use splitbrain_scenario::file::{self, faults};
 use splitbrain_scenario::link::{self, compressed};
 use splitbrain_scenario::validate::ValidScenario;
@@ -103,14 +103,14 @@ fn read_scenario_text(bytes: &[u8], run: bool) {
 
 fn read_worker_message(bytes: &[u8], _: bool) {
     let text = String::from_utf8_lossy(bytes);
-    if let Some(request) = JobRequest::parse(&text) {
-        assert_eq!(JobRequest::parse(&request.text()), Some(request));
+    if let Some(request) = SearchRequest::parse(&text) {
+        assert_eq!(SearchRequest::parse(&request.text()), Some(request));
     }
-    if let Some(report) = Report::parse(&text) {
-        assert_eq!(Report::parse(&report.text()), Some(report));
+    if let Some(report) = SearchReport::parse(&text) {
+        assert_eq!(SearchReport::parse(&report.text()), Some(report));
     }
     if let Ok(budget) = Budget::parse(&text) {
-        assert_eq!(Budget::parse(&budget.text()), Ok(budget));
+        assert_eq!(Budget::parse(&budget.to_string()), Ok(budget));
     }
     drop(request::reply(&text));
     drop(request::levels(&text, &request::heading(seeds::HISTORIES[0], &Choices::default())));

@@ -6,7 +6,7 @@ use splitbrain_catalog::{self as catalog, PROTOCOLS, own_scripts};
 use splitbrain_import::history::view::{Choices, request};
 use splitbrain_import::trace::read::{self as imported_trace, Rule, Source, TraceLink};
 use splitbrain_presentation::search_job::{
-    Budget, Escape, JobRequest, Limits, Outcome, Report, SearchTask, Share,
+    Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask, Share,
 };
 use splitbrain_runner::Recording;
 use splitbrain_scenario::address::payload_of;
@@ -126,20 +126,21 @@ pub fn worker_messages() -> Vec<Vec<u8>> {
         SearchTask::Violation { events: 0, limits },
         SearchTask::Futures { events: vec![0, 4], futures: 9 },
     ];
-    let requests = tasks
-        .map(|task| JobRequest { task, payload: "paxos".to_string(), budget, wanted: None }.text());
-    let found = Report {
+    let requests = tasks.map(|task| {
+        SearchRequest { task, payload: "paxos".to_string(), budget, wanted: None }.text()
+    });
+    let found = SearchReport {
         outcome: Outcome::Found,
         property: Some(1),
         steps: vec!["a b".to_string(), "c\nd".to_string()],
         payload: Some("paxos".to_string()),
         shares: vec![Share { event: 1, broken: 2, of: 3, escape: Escape::Exists }],
-        ..Report::default()
+        ..SearchReport::default()
     };
-    let reports = [found, Report::failed("why".to_string())].map(|report| report.text());
+    let reports = [found, SearchReport::failed("why".to_string())].map(|report| report.text());
     let history = request::request(HISTORIES[0], &Choices::default());
     let reply = request::reply(&history).expect("a history");
-    [bytes(requests), bytes(reports), bytes([history, reply, budget.text()])].concat()
+    [bytes(requests), bytes(reports), bytes([history, reply, budget.to_string()])].concat()
 }
 
 pub fn node_lists() -> Vec<Vec<u8>> {

@@ -9,7 +9,7 @@ use regex_lite::Regex;
 /// The orphan rule keeps a protocol's view and stories in its crate. These are their files; all
 /// others are the protocol itself.
 const VIEW_FILES: &[&str] = &["view", "stories", "story_file", "facts", "listing", "lessons"];
-/// These word a script's violations, because its released `Finding` can hold only a text.
+/// These word a script's violations, whose texts read the state in which they are found.
 const WORD_VIOLATIONS: [&str; 2] = ["own::history", "own::wording"];
 /// What a protocol itself must not know: how it is shown, and how time passes.
 const NOT_FOR_PROTOCOLS: &[&str] = &[

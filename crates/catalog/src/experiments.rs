@@ -5,7 +5,6 @@ use splitbrain_base::chunk::File;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::Experiment;
-use splitbrain_experiment::extras::Extras;
 use splitbrain_experiment::fixed::Fixed;
 use splitbrain_experiment::protocols::{Protocols, Script};
 use splitbrain_experiment::table::Batch;
@@ -40,15 +39,7 @@ pub fn read_experiment(text: &str) -> Result<ValidExperiment, ExperimentError> {
 
 /// Checks an experiment.
 pub fn validate_experiment(experiment: Experiment) -> Result<ExperimentDecoding, ExperimentError> {
-    validate_with_extras(experiment, Extras::default())
-}
-
-/// The same with a deadline, and with faults that name roles.
-pub fn validate_with_extras(
-    experiment: Experiment,
-    extras: Extras,
-) -> Result<ExperimentDecoding, ExperimentError> {
-    done_or_needs(ValidExperiment::with_extras(experiment, extras, &Loaded::new()))
+    done_or_needs(ValidExperiment::new(experiment, &Loaded::new()))
 }
 
 /// Returns a single run's scenario with the aimed faults at the nodes that have their roles.
@@ -75,9 +66,9 @@ pub fn variables(scenario: &Scenario) -> Result<Vec<Variable>, ScenarioError> {
 pub fn set_fixed(
     fixed: &Fixed,
     text: &str,
-    target: (&mut Scenario, &mut Extras),
+    experiment: &mut Experiment,
 ) -> Result<(), ExperimentError> {
-    fixed.set(text, target, &Loaded::new())
+    fixed.set(text, experiment, &Loaded::new())
 }
 
 /// Simulates a batch, and returns a row for each of its seeds, with every measure that applies.
@@ -112,7 +103,7 @@ pub fn run_measurement(
     wanted: &[Measure],
 ) -> Result<Measurement<DynProtocol>, ScenarioError> {
     let (scenario, lacks_fault) = experiment.run(setting, seed);
-    let deadline_ms = experiment.extras().deadline_ms;
+    let deadline_ms = experiment.deadline_ms;
     Ok(measurement(&scenario, wanted)?.with_deadline(deadline_ms).lacking_fault(lacks_fault))
 }
 

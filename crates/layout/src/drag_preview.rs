@@ -111,14 +111,10 @@ mod tests {
             number: Some(number),
         };
         RingPicture {
-            viewer: NodeId(0),
-            disagreeing: Vec::new(),
             has_points: true,
             points: vec![point(1, 0, 0), point(3, 1, 0), point(5, 0, 1), point(7, 1, 1)],
             keys,
-            members: Vec::new(),
-            bound_keys: None,
-            change: None,
+            ..RingPicture::default()
         }
     }
 

@@ -174,16 +174,7 @@ pub(crate) mod tests {
     use super::*;
 
     pub(crate) fn picture(points: Vec<RingPoint>) -> RingPicture {
-        RingPicture {
-            viewer: NodeId(0),
-            disagreeing: Vec::new(),
-            has_points: true,
-            points,
-            keys: Vec::new(),
-            members: Vec::new(),
-            bound_keys: None,
-            change: None,
-        }
+        RingPicture { has_points: true, points, ..RingPicture::default() }
     }
 
     pub(crate) fn point(position: u32, owner: u16) -> RingPoint {

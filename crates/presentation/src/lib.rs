@@ -52,7 +52,6 @@ pub mod remark;
 pub mod replication_scheme;
 pub mod request_form;
 pub mod ring_data;
-pub mod ring_details;
 pub mod ring_report;
 pub mod roles;
 pub mod run_text;

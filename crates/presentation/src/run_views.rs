@@ -20,7 +20,6 @@ use crate::refusal::Refusal;
 use crate::remark::Remark;
 use crate::replication_scheme::ReplicationScheme;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_details::RingDetails;
 use crate::ring_report::{Report, ToldRequest};
 use crate::settling::Activity;
 use crate::stripe::Stripe;
@@ -33,11 +32,6 @@ pub trait RingRun {
     /// Without a viewer, the protocol chooses one. An unchanged ring is returned as the same
     /// pointer.
     fn picture(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<Rc<RingPicture>> {
-        None
-    }
-    /// Returns the data for drawing the hash ring that [`RingRun::picture`] lacks, such as the dots of
-    /// keys and the members before the latest membership change.
-    fn details(&self, _viewer: Option<NodeId>, _at: Moment) -> Option<RingDetails> {
         None
     }
     /// Returns the keys of the hash ring that no running node stores; `None` if there are none.

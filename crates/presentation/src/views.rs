@@ -35,8 +35,7 @@ use crate::measures::Measure;
 use crate::membership::Belief;
 use crate::naming::Naming;
 use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_details::{Bars, RingDetails};
+use crate::ring_data::{Bars, Comparing, KeyPath, RingPicture};
 use crate::ring_report::{Report, ToldRequest};
 use crate::stripe::Stripe;
 use crate::unavailable_keys::UnavailableKeys;
@@ -156,21 +155,13 @@ pub trait LogView<P: Protocol = Self> {
 /// Describes a hash ring as the node `viewer` sees it. If `viewer` is `None`, the protocol chooses
 /// a running member.
 pub trait RingView<P: Protocol = Self> {
-    /// The ring, without messages in flight.
+    /// The ring, without messages in flight. [`RingView::bars`] overrides its `bars`.
     fn ring(&self, _world: &dyn WorldView<P>, _viewer: Option<NodeId>) -> Option<RingPicture> {
         None
     }
     /// A number that changes whenever [`RingView::ring`] would return something else. Comparing it
     /// after each event is cheaper than computing the ring. Without it no ring is shown.
     fn ring_stamp(&self, _world: &dyn WorldView<P>, _viewer: Option<NodeId>) -> Option<u64> {
-        None
-    }
-    /// What is drawn besides the picture that [`RingView::ring`] returns, except for the bars.
-    fn ring_details(
-        &self,
-        _world: &dyn WorldView<P>,
-        _viewer: Option<NodeId>,
-    ) -> Option<RingDetails> {
         None
     }
     /// What the nodes' bars count in a run with these requests.

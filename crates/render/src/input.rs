@@ -2,37 +2,16 @@
 //! page, the renderer and the commands all ask [`classify`], and
 //! [`Destination`](crate::destination::Destination) where a link leads.
 
-use std::borrow::Cow;
-
 use splitbrain_catalog::hints::is_known_name;
+pub use splitbrain_import::InputKind;
 use splitbrain_import::trace::read::Source;
 use splitbrain_import::trace::read::formats::has_trace_format;
-use splitbrain_import::{Detected, decode_text, detect};
+use splitbrain_import::{decode_text, detect};
 use splitbrain_scenario::link::repair::sealed_link_in;
 use splitbrain_scenario::text::{BYTES_MAX, EXTENSION, after_keyword, is_scenario, name_in_header};
 use splitbrain_servers::detect::is_servers;
 
 const TRACE_EXTENSIONS: [&str; 4] = [".log", ".jsonl", ".out", ".itf.json"];
-
-/// The kind of an input, with its decoded text. It succeeds the released [`Detected`], which has no
-/// variant for steps.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum InputKind<'a> {
-    /// A scenario's text, without any markup around it. Its lines keep their numbers.
-    Steps(String),
-    Link(Cow<'a, str>),
-    /// A scenario in JSON.
-    Scenario(Cow<'a, str>),
-    Script(Cow<'a, str>),
-    History(Cow<'a, str>),
-    Trace(Source),
-    /// A list of servers or the configuration of a proxy, as the log that it could be read as.
-    Servers(Source),
-    /// A picture that holds no link.
-    Picture,
-    /// Neither text nor a picture, such as the module or the recording of a test.
-    Binary,
-}
 
 /// Classifies an input. `name` is the name of its file, or empty if it has none.
 ///
@@ -54,17 +33,11 @@ pub fn classify<'a>(name: &str, bytes: &'a [u8]) -> InputKind<'a> {
         }
     }
     match detect(name, bytes) {
-        Detected::Link(text) if sealed_link_in(&text).is_none() && has_servers(name, &text) => {
+        InputKind::Link(text) if sealed_link_in(&text).is_none() && has_servers(name, &text) => {
             InputKind::Servers(Source::of_text(name, &text))
         }
-        Detected::Trace(source) if has_servers(name, &source.text) => InputKind::Servers(source),
-        Detected::Link(text) => InputKind::Link(text),
-        Detected::Scenario(text) => InputKind::Scenario(text),
-        Detected::Script(text) => InputKind::Script(text),
-        Detected::History(text) => InputKind::History(text),
-        Detected::Trace(source) => InputKind::Trace(source),
-        Detected::Picture => InputKind::Picture,
-        Detected::Binary => InputKind::Binary,
+        InputKind::Trace(source) if has_servers(name, &source.text) => InputKind::Servers(source),
+        kind => kind,
     }
 }
 

@@ -23,12 +23,14 @@ pub struct Appearance {
     pub table: Option<Property>,
     /// The steps of the transaction that each request stands for, or `none`.
     pub transactions: Value,
-    pub(crate) transactions_range: Option<TextRange>,
+    /// The place of the script's `transactions`.
+    pub transactions_range: Option<TextRange>,
     /// Node types and messages, by name, each with one of [`SHAPES`].
     pub(crate) shapes: Vec<(String, &'static str)>,
     /// English texts with their translations. `{}` stands for any text.
     pub(crate) chinese: Vec<(String, String)>,
-    pub(crate) shown: DisplayDeclarations,
+    /// What the script declares to show its lesson.
+    pub shown: DisplayDeclarations,
 }
 
 /// `rule "text": name = true`, a constant that readers can switch.

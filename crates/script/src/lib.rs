@@ -21,7 +21,6 @@ pub mod completion;
 pub mod conditions;
 pub mod constants;
 pub mod coverage;
-pub mod declared;
 pub mod display;
 mod durations;
 pub mod error;

@@ -60,9 +60,10 @@ pub struct Program {
     /// The choices of every `either`.
     pub(super) branches: Vec<Branch>,
     pub remembered: Vec<Remembered>,
-    pub(super) remembered_names: Vec<String>,
+    /// The names of [`Program::remembered`].
+    pub remembered_names: Vec<String>,
     /// The [`Property::range`] of every `eventually always`.
-    pub(super) lasting_goals: Vec<TextRange>,
+    pub lasting_goals: Vec<TextRange>,
     /// Every name that stands behind a dot.
     pub(super) members: Vec<Member>,
     pub(super) constants: Vec<(String, Value)>,
@@ -71,9 +72,10 @@ pub struct Program {
     /// The nodes that the script picks by name or by index, one bit each.
     pub(super) singled_out: u64,
     pub(super) skews_ms: Vec<(u16, i64)>,
-    pub(super) tolerances: Vec<Tolerance>,
+    /// The items of all `tolerate` lines. They are empty if the script states no fault model.
+    pub tolerances: Vec<Tolerance>,
     /// The items of the `search` line that name nodes, each after a comma: `,crash=1 of Worker`.
-    pub(super) targeted_faults: String,
+    pub targeted_faults: String,
     /// The keys of `search` and `tolerate` that repeat an earlier one.
     pub(super) repeated_keys: Vec<TextRange>,
 }
@@ -160,7 +162,7 @@ pub struct Role {
     /// Whether the node is drawn as a leader.
     pub leads: Option<Formula>,
     /// The bar on the node's lane.
-    pub(super) holding: Option<Formula>,
+    pub holding: Option<Formula>,
     /// The variable with the name of each of [`Program::members`].
     pub(super) variable_of: Vec<Option<u16>>,
 }
@@ -177,7 +179,8 @@ pub struct Timer {
     pub name: String,
     /// Whether it starts itself again.
     pub repeats: bool,
-    pub(super) is_background: bool,
+    /// Whether it is declared as `background`.
+    pub is_background: bool,
     /// Whether `span.min` is a reading that the clock has to pass, and not a duration.
     pub(super) is_deadline: bool,
     /// The longest of its durations that are known before the run.
@@ -461,6 +464,16 @@ impl Program {
 
     pub fn node(&self, id: u16) -> Node {
         self.nodes[usize::from(id)]
+    }
+
+    /// Whether the property is an `eventually always`.
+    pub fn is_lasting_goal(&self, property: &Property) -> bool {
+        self.lasting_goals.contains(&property.range)
+    }
+
+    /// How far a node's clock is ahead by `skew`.
+    pub fn skew_ms(&self, node: u16) -> i64 {
+        self.skews_ms.iter().find(|(of, _)| *of == node).map_or(0, |(_, ms)| *ms)
     }
 
     /// The built-in part that a name behind a dot stands for, unless a variable or a key has it.

@@ -3,7 +3,7 @@
 use std::fmt::{self, Display};
 
 /// Identifies a node: a process with its own state, disk and clock. Ids count from 0.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u16);
 
 impl NodeId {

@@ -4,15 +4,14 @@ use std::time::{Duration, Instant};
 
 use indicatif::{HumanBytes, HumanCount};
 use splitbrain::catalog::{self, PROTOCOLS, own_scripts};
+use splitbrain::explorer::Budget;
 use splitbrain::explorer::settings::{BLOCK, Counts, Settings};
-use splitbrain::explorer::{Budget, SearchBudget};
 use splitbrain::lang::Lang;
 use splitbrain::presentation::model_check::assumptions::typed_budget;
 use splitbrain::presentation::model_check::counterexample::Counterexample;
-use splitbrain::presentation::model_check::details::{Caution, Details, Explanation};
+use splitbrain::presentation::model_check::details::{Caution, Explanation};
 use splitbrain::presentation::model_check::report::{
-    CheckReport, Expectation, Extent, Method, PropertyResult, RuleOff, RuleSearch, Unchecked,
-    Verdict,
+    CheckReport, Expectation, Method, PropertyResult, RuleOff, RuleSearch, Unchecked, Verdict,
 };
 use splitbrain::presentation::model_check::verdict_line::Overall;
 use splitbrain::presentation::model_check::{Activity, ModelCheck, words};
@@ -55,7 +54,7 @@ pub fn reduced() -> Settings {
 
 #[derive(Clone, Copy, Default)]
 pub struct Allowed {
-    pub budget: SearchBudget,
+    pub budget: Budget,
     /// It replaces a script's `search` line.
     is_given: bool,
 }
@@ -75,12 +74,12 @@ pub fn budget(given: Option<&str>, scenario: &Scenario) -> Result<Option<Allowed
 }
 
 impl Allowed {
-    /// Adds what a [`SearchScope`] can't hold.
+    /// Adds the parts of the budget that a check may refuse.
     pub fn apply(self, check: &mut dyn ModelCheck) -> Result<(), CliError> {
         if self.is_given {
             check.bound(self.budget.bounds).map_err(invalid)?;
         }
-        check.allow(self.budget.counts.arbitrary).map_err(invalid)
+        check.allow(self.budget.arbitrary).map_err(invalid)
     }
 }
 
@@ -88,8 +87,8 @@ impl Allowed {
 #[derive(Default)]
 pub struct Findings {
     pub report: CheckReport,
-    pub details: Details,
-    pub extent: Extent,
+    /// The states of all searches together.
+    pub states: u64,
     /// The warnings about the arguments and the scenario.
     pub caveats: Vec<Caution>,
     /// The name of each property that has a run, and the link to that run with its story.
@@ -112,7 +111,7 @@ impl Findings {
             }
         }
         let caveats = report.unshown_rules().iter().map(|it| unshown(it, scenario)).collect();
-        Findings { report, details: check.details(), extent: check.extent(), caveats, told_links }
+        Findings { report, states: check.states(), caveats, told_links }
     }
 
     /// The command that replays the run of a result, with its notes if a link can hold them.
@@ -122,22 +121,21 @@ impl Findings {
     }
 
     pub fn results(&self) -> impl Iterator<Item = (&PropertyResult, &Explanation)> + Clone {
-        let results = self.report.properties.iter().enumerate();
-        results.map(|(position, result)| (result, self.details.explanation(position)))
+        self.report.properties.iter().map(|result| (result, &result.explanation))
     }
 
     pub fn warnings(&self) -> Vec<Caution> {
-        [self.details.cautions(&self.report), self.caveats.clone()].concat()
+        [self.report.cautions(), self.caveats.clone()].concat()
     }
 
     pub fn assumptions(&self) -> String {
-        self.details.assumptions(&self.report, Lang::En)
+        self.report.assumptions(Lang::En)
     }
 
     /// The first line of a report. `selection` is the option that has left properties out, if any.
     pub fn verdict_line(&self, overall: Overall, selection: Option<&str>) -> String {
         let selection = selection.map(|option| format!(", for {option}")).unwrap_or_default();
-        self.details.verdict_line(overall, &self.report, typed_budget, Lang::En) + &selection
+        self.report.verdict_line(overall, typed_budget, Lang::En) + &selection
     }
 }
 
@@ -249,9 +247,9 @@ impl Findings {
     pub fn evidence(&self, result: &PropertyResult, explanation: &Explanation) -> String {
         let evidence = explanation.evidence(result, Lang::En);
         let is_at_states = result.verdict == Verdict::NotChecked(Unchecked::StateLimit);
-        match words::extent(self.extent, Lang::En) {
+        match words::extent(&self.report, Lang::En) {
             Some(scope)
-                if is_at_states && self.extent.pruned > 0 && explanation.growth.is_none() =>
+                if is_at_states && self.report.pruned > 0 && explanation.growth.is_none() =>
             {
                 format!("undecided after {} states {scope}", result.states)
             }

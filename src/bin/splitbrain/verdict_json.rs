@@ -220,9 +220,9 @@ impl<'a> From<&'a PropertyResult> for SearchJson<'a> {
 impl From<&Findings> for BoundsJson {
     fn from(findings: &Findings) -> BoundsJson {
         let Bounds { assumptions, ordered, .. } = &findings.report.bounds;
-        let budget = findings.details.budget;
-        let cuts = budget.counts.benign.faults.cuts.saturating_add(budget.bounds.partitions);
-        let assumed = findings.details.assumed(&findings.report, budget_option).into_iter();
+        let budget = findings.report.bounds.budget;
+        let cuts = budget.faults.cuts.saturating_add(budget.bounds.partitions);
+        let assumed = findings.report.assumed(budget_option).into_iter();
         let targets = budget.items().into_iter().filter_map(|(key, _)| {
             Some((key, budget.targets(key)?.names().map(String::from).collect()))
         });
@@ -231,7 +231,7 @@ impl From<&Findings> for BoundsJson {
             targets: targets.collect(),
             budget: budget.items().into_iter().filter(|(key, _)| *key != "until").collect(),
             until_us: budget.bounds.until_us,
-            pruned: Some(findings.details.pruned).filter(|count| *count > 0),
+            pruned: Some(findings.report.pruned).filter(|count| *count > 0),
             cuts_heal: budget.bounds.heals.is_none_or(|heals| heals > 0 && heals >= cuts),
             assumptions: findings.assumptions(),
             ordered: *ordered || assumptions.connections,

@@ -6,7 +6,6 @@ use std::io::Write;
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::explorer::budget::Budget;
 use splitbrain::explorer::exploration::Finding;
-use splitbrain::explorer::full_budget::FullBudget;
 use splitbrain::explorer::settings::{BLOCK, SearchStatus, Settings};
 use splitbrain::lang::Lang;
 use splitbrain::presentation::violation_search::{SearchScope, ViolationSearch};
@@ -39,7 +38,7 @@ fn hunted_from(
     states_max: u64,
 ) -> Box<dyn ViolationSearch> {
     let scenario = open(payload);
-    let FullBudget { benign: budget, arbitrary } = FullBudget::parse(budget).expect(budget);
+    let budget = Budget::parse(budget).expect(budget);
     let events = events_before(payload, from_ms);
     let settings = Settings {
         symmetry: true,
@@ -50,7 +49,7 @@ fn hunted_from(
     };
     let ground = SearchScope { events, budget, wanted: None };
     let mut hunt = catalog::search_violation(&valid(&scenario), ground, settings).expect(payload);
-    hunt.allow(arbitrary).expect(payload);
+    hunt.allow(budget.arbitrary).expect(payload);
     while hunt.status() == SearchStatus::Running {
         hunt.advance(BLOCK, 1);
     }

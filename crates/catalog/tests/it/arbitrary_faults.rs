@@ -3,15 +3,14 @@
 use serde_json::Value;
 use splitbrain_base::lang::Lang;
 use splitbrain_catalog::{self as catalog, PROTOCOLS};
-use splitbrain_explorer::full_budget::FullBudget;
+use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::settings::Settings;
 use splitbrain_presentation::model_check::report::{CheckReport, Unchecked, Verdict};
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::violation_search::SearchScope;
-use splitbrain_scenario::comparison;
 use splitbrain_scenario::link::faults::print_fault;
 use splitbrain_scenario::scenario::Scenario;
-use splitbrain_scenario::{file, link};
+use splitbrain_scenario::{comparison, file, link};
 use splitbrain_scenario_testkit::runs::{finished, open, valid, violated};
 use splitbrain_sim::{Fault, NodeId, Time, TimedFault};
 
@@ -121,8 +120,8 @@ fn each_side_of_a_comparison_numbers_its_own_twins() {
 }
 
 fn check(payload: &str, budget: &str) -> (CheckReport, Vec<Scenario>) {
-    let budget = FullBudget::parse(budget).expect(budget);
-    let scope = SearchScope { events: 0, budget: budget.benign, wanted: None };
+    let budget = Budget::parse(budget).expect(budget);
+    let scope = SearchScope { events: 0, budget, wanted: None };
     let settings = Settings { states_max: 2_000, stop_at_violation: true, ..Settings::default() };
     let mut check = catalog::model_check(&valid(&open(payload)), scope, settings).expect(payload);
     check.allow(budget.arbitrary).expect("a small cluster");

@@ -2,8 +2,8 @@
 //! runs; and from fewer states the same verdicts.
 
 use splitbrain_catalog::{self as catalog, ProtocolWork};
+use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
-use splitbrain_explorer::full_budget::FullBudget;
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{Reductions, SearchStatus, Settings};
 use splitbrain_presentation::dyn_protocol::DynProtocol;
@@ -14,8 +14,7 @@ use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario_testkit::runs::open;
 use splitbrain_sim::params::{ParamError, Params};
 use splitbrain_sim::protocol::Configured;
-use splitbrain_testkit::protocol_files;
-use splitbrain_testkit::slow;
+use splitbrain_testkit::{protocol_files, slow};
 
 /// Scenarios and budgets that use everything a schedule can consist of.
 const SCHEDULES: [(&str, &str); 23] = [
@@ -60,8 +59,8 @@ impl ProtocolWork for MakeOf {
 fn model(scenario: &Scenario, budget: &str) -> ProtocolModel<DynProtocol> {
     let mut make = MakeOf(scenario.protocol, None);
     catalog::for_each_protocol(&mut make);
-    let budget = FullBudget::parse(budget).expect(budget);
-    let scope = SearchScope { events: 0, budget: budget.benign, wanted: None };
+    let budget = Budget::parse(budget).expect(budget);
+    let scope = SearchScope { events: 0, budget, wanted: None };
     let model = violation_search::model(scenario, make.1.expect("a protocol"), scope);
     model.expect("a scenario").with_arbitrary(budget.arbitrary).expect("a small cluster")
 }

@@ -10,7 +10,7 @@ use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::protocol_search::escape::find_escape;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::search_job::{
-    Budget, Escape, Job, JobRequest, Limits, Outcome, Report, SearchTask, Share,
+    Budget, Escape, Job, Limits, Outcome, SearchReport, SearchRequest, SearchTask, Share,
 };
 use splitbrain_presentation::violation_search::{self, SearchScope};
 use splitbrain_protocols::paxos::Paxos;
@@ -23,18 +23,18 @@ use splitbrain_sim::protocol::Configured;
 
 const LIMITS: Limits = Limits { states: 400_000, megabytes: 256, seconds: 600 };
 
-fn order(payload: &str, quest: SearchTask, budget: &str) -> JobRequest {
+fn order(payload: &str, quest: SearchTask, budget: &str) -> SearchRequest {
     let budget = Budget::parse(budget).expect(budget);
-    JobRequest { task: quest, payload: payload.to_string(), budget, wanted: None }
+    SearchRequest { task: quest, payload: payload.to_string(), budget, wanted: None }
 }
 
-fn search(payload: &str, events: u32, limits: Limits, budget: &str) -> JobRequest {
+fn search(payload: &str, events: u32, limits: Limits, budget: &str) -> SearchRequest {
     order(payload, SearchTask::Violation { events, limits }, budget)
 }
 
 /// A job whose clock ticks by a millisecond whenever somebody looks at it.
-fn job(order: &JobRequest) -> (Job, impl Fn() -> f64) {
-    let order = JobRequest::parse(&order.text()).expect("an order is read back");
+fn job(order: &SearchRequest) -> (Job, impl Fn() -> f64) {
+    let order = SearchRequest::parse(&order.text()).expect("an order is read back");
     let scenario = valid(&open(&order.payload));
     let begin = move |ground, settings| {
         catalog::search_violation(&scenario, ground, settings).map_err(|error| error.to_string())
@@ -49,23 +49,23 @@ fn job(order: &JobRequest) -> (Job, impl Fn() -> f64) {
 }
 
 /// Every report of a job until it is over.
-fn reports(order: &JobRequest) -> Vec<Report> {
+fn reports(order: &SearchRequest) -> Vec<SearchReport> {
     let (mut job, clock) = job(order);
-    let mut reports: Vec<Report> = Vec::new();
+    let mut reports: Vec<SearchReport> = Vec::new();
     while reports.last().is_none_or(|report| !report.outcome.is_over()) {
         let report = job.work(&clock, 50.0);
-        assert_eq!(Report::parse(&report.text()), Some(report.clone()));
+        assert_eq!(SearchReport::parse(&report.text()), Some(report.clone()));
         reports.push(report);
     }
     reports
 }
 
-fn last(order: &JobRequest) -> Report {
+fn last(order: &SearchRequest) -> SearchReport {
     reports(order).pop().expect("a job says how it ended")
 }
 
 /// The property that a report's run breaks, as the run itself says.
-fn broken_by(report: &Report) -> Box<dyn Player> {
+fn broken_by(report: &SearchReport) -> Box<dyn Player> {
     let payload = report.payload.as_ref().expect("a script");
     finished(&open(payload))
 }
@@ -202,9 +202,10 @@ mod thorough {
                 |scenario: &Scenario| judge(&challenge, &first, scenario, breaks(scenario));
             assert_eq!(judged(&first), ChallengeStatus::NotYet, "{id}");
             let quest = SearchTask::Violation { events: 0, limits: LIMITS };
-            let budget = Budget { faults: challenge.bounds, timers: challenge.timers };
+            let budget = Budget::new(challenge.bounds, challenge.timers);
             let wanted = finished(&first).cluster().index_of(challenge.property);
-            let found = last(&JobRequest { task: quest, payload: id.to_string(), budget, wanted });
+            let found =
+                last(&SearchRequest { task: quest, payload: id.to_string(), budget, wanted });
             let answer =
                 open(found.payload.as_deref().unwrap_or_else(|| panic!("{id}: {found:?}")));
             assert_eq!(judged(&answer), ChallengeStatus::Met, "{id}: {:?}", found.payload);

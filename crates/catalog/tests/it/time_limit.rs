@@ -11,11 +11,11 @@ fn an_open_property_has_the_states_that_were_searched_for_it() {
     let scenario = valid(&open("paxos?q=2-0-blue.3-1-green"));
     let scope = SearchScope { events: 0, budget: Budget::parse("crash=1").unwrap(), wanted: None };
     let mut check = splitbrain_catalog::model_check(&scenario, scope, Settings::default()).unwrap();
-    while check.activity().is_some() && check.extent().states < 100 {
+    while check.activity().is_some() && check.states() < 100 {
         check.advance(100, 1);
     }
     check.stop(Unchecked::TimeLimit);
-    let searched = check.extent().states;
+    let searched = check.states();
     assert!(searched >= 100);
     let results = &check.report().properties;
     assert_eq!(results[0].verdict, Verdict::NotChecked(Unchecked::TimeLimit));

@@ -84,7 +84,7 @@ fn a_wrong_key_or_value_is_told_the_right_ones() {
 fn a_constant_never_hides_another_key() {
     let specs = PROTOCOLS.iter().filter(|info| info.id == "own").flat_map(|info| info.specs);
     let of_experiments = splitbrain_experiment::link::KEYS;
-    for key in specs.map(|spec| spec.key).chain(of_experiments).chain(["deadline", "regions"]) {
+    for key in specs.map(|spec| spec.key).chain(of_experiments) {
         assert_eq!(constants::key(key), format!("set.{key}"));
     }
 }

@@ -4,13 +4,12 @@
 use splitbrain_layout::Point;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::{Arc, RingMap, arcs, turns};
-use splitbrain_presentation::ring_details::MovedArc;
+use splitbrain_presentation::ring_data::{MovedArc, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::ring::dial::Dial;
 use crate::ring::marks::{BOLD, Motion, Paths, Text};
-use crate::ring::view::RingView;
 use crate::svg::{owner_class, px};
 
 /// Below this average length in px, the colours of arcs would hide the raised ones.
@@ -39,12 +38,12 @@ impl Arcs {
         Arcs { is_grey: is_fine && !raised.is_empty(), all, raised }
     }
 
-    pub fn of_view(dial: &Dial, view: &RingView, selected: Option<NodeId>) -> Arcs {
-        let has_points = !view.picture.points.is_empty();
-        let all = if has_points { arcs(&dial.map, &view.picture) } else { Vec::new() };
+    pub fn of_view(dial: &Dial, view: &RingPicture, selected: Option<NodeId>) -> Arcs {
+        let has_points = !view.points.is_empty();
+        let all = if has_points { arcs(&dial.map, view) } else { Vec::new() };
         let raised = match selected {
             Some(node) => all.iter().filter(|it| it.owner == node).map(|it| (*it, None)).collect(),
-            None => moved(dial, &view.details.moved),
+            None => moved(dial, &view.moved),
         };
         Arcs::new(dial, all, raised)
     }

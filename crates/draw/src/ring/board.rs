@@ -37,7 +37,7 @@ fn use_board(props: &BoardProps) -> Html {
     let frame = Frame::new(&props.contents, Size::new(width, height.max(least)));
 
     // The change with which a link opens is not news.
-    let change = props.ring.source.view.details.change_id;
+    let change = props.ring.source.view.change_id;
     let first = use_memo((), |()| change);
     let is_animated = !props.still && change.is_some() && change != *first;
     let motion = if is_animated { Motion::Animated } else { Motion::Still };

@@ -5,8 +5,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_data::KeyMark;
-use splitbrain_presentation::ring_details::PlacedBy;
+use splitbrain_presentation::ring_data::{KeyMark, PlacedBy, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_stage::Stage;
 use yew::prelude::*;
@@ -17,7 +16,6 @@ use crate::ring::cells::Row;
 use crate::ring::dots::NAMED_MAX;
 use crate::ring::marks::{BOLD, Font, PLAIN, Paths, Text, texts};
 use crate::ring::source::Source;
-use crate::ring::view::RingView;
 use crate::ring_labels::{grouped, slot};
 use crate::svg::{circle, owner_class, px, screen};
 
@@ -71,7 +69,7 @@ impl Buckets {
     pub fn new(source: &Source) -> Buckets {
         let mut buckets = Buckets {
             lang: source.lang,
-            has_change: source.sides.is_empty() && source.view.picture.change.is_some(),
+            has_change: source.sides.is_empty() && source.view.change.is_some(),
             remainders: Vec::new(),
             tiles: Vec::new(),
             looked_up: source.key.as_ref().map(|key| key.name.clone()),
@@ -90,23 +88,23 @@ impl Buckets {
     }
 
     /// Adds the remainders and keys that a view gives to some nodes.
-    fn add(&mut self, source: &Source, view: &RingView, nodes: &[NodeId]) {
-        let (details, running) = (&view.details, view.running());
-        let divides = details.placed_by == PlacedBy::Remainder;
+    fn add(&mut self, source: &Source, view: &RingPicture, nodes: &[NodeId]) {
+        let running = view.running();
+        let divides = view.placed_by == PlacedBy::Remainder;
         if divides {
             let numbered = running.iter().copied().zip(0..);
             self.remainders.extend(numbered.filter(|(node, _)| nodes.contains(node)));
         }
 
-        if details.dots.len() > NAMED_MAX {
+        if view.dots.len() > NAMED_MAX {
             return;
         }
 
         for is_moved in [false, true] {
             for key in
-                details.dots.iter().filter(|it| it.moved == is_moved && nodes.contains(&it.owner))
+                view.dots.iter().filter(|it| it.moved == is_moved && nodes.contains(&it.owner))
             {
-                let former = if is_moved { details.former_owner(key.position) } else { None };
+                let former = if is_moved { view.former_owner(key.position) } else { None };
                 let (name, slot) = (PLAIN.cut(&key.name, NAME_MAX), slot(key.position) as usize);
                 let whence = former.map_or(name.clone(), |former| {
                     text!(
@@ -127,7 +125,7 @@ impl Buckets {
                     [vec![whence], vec![name.clone()], vec![name.clone()], vec![name]]
                 };
 
-                let is_awaited = is_moved && details.is_awaited(key.position);
+                let is_awaited = is_moved && view.is_awaited(key.position);
                 self.tiles.push(Tile { key: key.clone(), former, is_awaited, forms });
             }
         }

@@ -8,8 +8,7 @@ use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::description::Description;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::MemberLook;
-use splitbrain_presentation::ring_details::Bars;
+use splitbrain_presentation::ring_data::{Bars, MemberLook, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 use splitbrain_stage::Stage;
@@ -23,7 +22,6 @@ use crate::ring::buckets::{Bucket, Buckets};
 use crate::ring::discs::are_few;
 use crate::ring::marks::{BOLD, Font, PLAIN, Text};
 use crate::ring::source::Source;
-use crate::ring::view::RingView;
 use crate::ring_labels::{grouped, slot};
 use crate::ring_shares::shares;
 use crate::svg::{owner_class, polyline};
@@ -107,13 +105,13 @@ impl ShareCells {
             }
         }
 
-        let has_change = source.sides.is_empty() && view.details.bars == Bars::Keys;
+        let has_change = source.sides.is_empty() && view.bars == Bars::Keys;
         ShareCells {
             lang: source.lang,
-            bars: view.details.bars,
-            change_id: if has_change { view.details.change_id } else { None },
+            bars: view.bars,
+            change_id: if has_change { view.change_id } else { None },
             has_faults: source.tells_views,
-            buckets: (!view.picture.has_points).then(|| Buckets::new(source)),
+            buckets: (!view.has_points).then(|| Buckets::new(source)),
             rows,
         }
     }
@@ -248,10 +246,9 @@ impl ShareCells {
 }
 
 /// The rows of a cluster of `count` nodes, by index.
-fn rows(view: &RingView, count: usize) -> Vec<Row> {
-    let details = &view.details;
+fn rows(view: &RingPicture, count: usize) -> Vec<Row> {
     let mut rows = Vec::new();
-    for share in shares(&view.picture, &details.flows, count) {
+    for share in shares(view, &view.flows, count) {
         let of_node = |counts: &[u64]| counts.get(share.node.index()).copied().unwrap_or(0);
         rows.push(Row {
             node: share.node,
@@ -259,32 +256,32 @@ fn rows(view: &RingView, count: usize) -> Vec<Row> {
             is_spare: true,
             kept: share.keys.saturating_sub(share.gained),
             gained: share.gained,
-            awaited: of_node(&details.awaited_keys),
+            awaited: of_node(&view.awaited_keys),
             lost: share.lost,
-            former: of_node(&details.former_keys),
+            former: of_node(&view.former_keys),
             caption: None,
             rack: None,
         });
     }
 
-    for member in &view.picture.members {
+    for member in &view.members {
         let row = &mut rows[member.node.index()];
-        if details.bars == Bars::Requests {
+        if view.bars == Bars::Requests {
             // A change of members moves no requests that were served.
             row.kept = member.served.into();
             row.gained = 0;
             row.lost = 0;
         }
         row.is_spare = false;
-        row.rack = details.has_racks.then_some(member.rack);
+        row.rack = view.has_racks.then_some(member.rack);
         row.caption = caption(view, member);
     }
     rows
 }
 
 /// Says that a member has joined, or its weight, or on a small ring its positions.
-fn caption(view: &RingView, member: &MemberLook) -> Option<LocalizedText> {
-    let former = &view.details.former_members;
+fn caption(view: &RingPicture, member: &MemberLook) -> Option<LocalizedText> {
+    let former = &view.former_members;
     let mut parts: Vec<LocalizedText> = Vec::new();
     if member.up && !former.is_empty() && former.binary_search(&member.node).is_err() {
         parts.push(localized!("joined", "已加入"));
@@ -293,9 +290,9 @@ fn caption(view: &RingView, member: &MemberLook) -> Option<LocalizedText> {
         let weight = member.weight;
         parts.push(localized!("weight {weight}", "权重 {weight}"));
     }
-    let has_few_points = view.picture.points.len() <= LISTED_POINTS_MAX && are_few(view);
-    if member.up && view.picture.has_points && has_few_points {
-        let own = view.picture.points.iter().filter(|point| point.owner == member.node);
+    let has_few_points = view.points.len() <= LISTED_POINTS_MAX && are_few(view);
+    if member.up && view.has_points && has_few_points {
+        let own = view.points.iter().filter(|point| point.owner == member.node);
         let slots: Vec<String> = own.map(|point| slot(point.position).to_string()).collect();
         let slots = slots.join(", ");
         parts.push(localized!("at {slots}", "位于 {slots}"));

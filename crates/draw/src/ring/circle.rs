@@ -3,7 +3,7 @@
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::{Arc, Hit, owner_index, turns};
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_data::KeyPath;
+use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
@@ -17,7 +17,6 @@ use crate::ring::lookup::Lookup;
 use crate::ring::marks::{Font, Motion, PLAIN, Paths, Text, texts};
 use crate::ring::names::{self, Centre, Name, Named, Names};
 use crate::ring::source::Source;
-use crate::ring::view::RingView;
 use crate::ring::wording::Fact;
 use crate::ring_labels::{grouped, name};
 use crate::svg::{circle, owner_class, polyline};
@@ -52,10 +51,10 @@ pub struct Circle {
     pub centre: Vec<Text>,
 }
 
-fn named_keys(view: &RingView) -> Named {
-    if view.details.dots.len() <= NAMED_MAX {
+fn named_keys(view: &RingPicture) -> Named {
+    if view.dots.len() <= NAMED_MAX {
         Named::All
-    } else if view.picture.change.as_ref().is_some_and(|it| it.moved <= MOVED_NAMED_MAX) {
+    } else if view.change.as_ref().is_some_and(|it| it.moved <= MOVED_NAMED_MAX) {
         Named::Moved
     } else {
         Named::NoOther
@@ -66,13 +65,13 @@ impl Circle {
     /// The largest ring in the middle of a room. The caller adds the texts in its centre.
     pub fn new(
         source: &Source,
-        view: &RingView,
+        view: &RingPicture,
         key: Option<&KeyPath>,
         room: &Rect,
         centre: Centre,
     ) -> Circle {
         let name = |node: NodeId| name(&source.cluster, node).to_string();
-        let longest = view.picture.members.last().map(|member| name(member.node));
+        let longest = view.members.last().map(|member| name(member.node));
         let least = discs::least_radius(&longest.unwrap_or_default()).max(discs::least_radius("G"));
         let dial = Dial::new(room.centre(), room.width().min(room.height()), least);
 
@@ -94,7 +93,7 @@ impl Circle {
         };
         let letters = arcs.letters(&dial, &name, &needs_letter);
 
-        let dots = dots::place(&dial, &view.details.dots, lookup.as_ref().map(|it| &it.key));
+        let dots = dots::place(&dial, &view.dots, lookup.as_ref().map(|it| &it.key));
         // A small ring has no room for names, and the centre of a side's ring names its key.
         let named = named_keys(view);
         let is_named = !dial.is_small && (named == Named::All || source.sides.is_empty());
@@ -108,14 +107,13 @@ impl Circle {
     }
 
     /// The number of stored keys that have a dot.
-    pub fn keys_drawn(&self, view: &RingView) -> usize {
-        let is_stored = |dot: &&Dot| {
-            !dot.is_looked_up || view.details.dots.iter().any(|key| key.name == dot.key.name)
-        };
+    pub fn keys_drawn(&self, view: &RingPicture) -> usize {
+        let is_stored =
+            |dot: &&Dot| !dot.is_looked_up || view.dots.iter().any(|key| key.name == dot.key.name);
         self.dots.iter().filter(is_stored).count()
     }
 
-    pub fn hit(&self, view: &RingView, at: Point) -> Hit {
+    pub fn hit(&self, view: &RingPicture, at: Point) -> Hit {
         let disc = self.discs.iter().find(|disc| disc.at.distance(at) <= disc.radius);
         if let Some(index) = disc.and_then(|disc| disc.index) {
             return Hit::Arc(index);
@@ -129,7 +127,7 @@ impl Circle {
             }
         }
 
-        let (map, points) = (&self.dial.map, &view.picture.points);
+        let (map, points) = (&self.dial.map, &view.points);
         let is_on_band = (map.centre.distance(at) - map.radius).abs() <= map.band / 2.0 + ARC_REACH;
         if hit == Hit::Nothing && is_on_band && !points.is_empty() {
             hit = Hit::Arc(owner_index(points, map.position(at)));
@@ -145,12 +143,12 @@ impl Circle {
         ((share * PHASES.len() as f64) as usize).min(PHASES.len() - 1)
     }
 
-    fn draw_dots(&self, source: &Source, view: &RingView, motion: Motion) -> Html {
+    fn draw_dots(&self, source: &Source, view: &RingPicture, motion: Motion) -> Html {
         let (mut formers, mut dots) = (Paths::default(), Paths::default());
         let unavailable = source.unavailable.as_ref().map_or(&[][..], |keys| &keys.names);
         for Dot { key, is_looked_up, at, radius, .. } in &self.dots {
             let is_raised = source.selected.map_or(key.moved, |node| node == key.owner);
-            let is_hollow = key.moved && view.details.is_awaited(key.position);
+            let is_hollow = key.moved && view.is_awaited(key.position);
             let look = match (is_looked_up, is_hollow) {
                 _ if unavailable.binary_search(&key.name).is_ok() => "key unavailable",
                 (true, true) => "key looked-up awaited",
@@ -166,7 +164,7 @@ impl Circle {
             if motion == Motion::Animated
                 && key.moved
                 && !is_looked_up
-                && let Some(former) = view.details.former_owner(key.position)
+                && let Some(former) = view.former_owner(key.position)
             {
                 formers.add(["key", "former", owner_class(former)], &circle(*at, radius - 0.3));
                 phase = PHASES[self.phase(key.position)];
@@ -177,8 +175,8 @@ impl Circle {
     }
 
     /// The running count of moved keys, shown in the ring's centre while a change is animated.
-    fn draw_rising(&self, view: &RingView) -> Html {
-        let (Some(change), Some(count)) = (&view.picture.change, self.centre.first()) else {
+    fn draw_rising(&self, view: &RingPicture) -> Html {
+        let (Some(change), Some(count)) = (&view.change, self.centre.first()) else {
             return Html::default();
         };
 
@@ -197,7 +195,7 @@ impl Circle {
     pub fn draw(
         &self,
         source: &Source,
-        view: &RingView,
+        view: &RingPicture,
         motion: Motion,
         on_node: &Callback<(NodeId, Pressed)>,
     ) -> Html {

@@ -6,7 +6,7 @@ use splitbrain_layout::Point;
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::turns;
 use splitbrain_presentation::player::{Moment, Player, Status};
-use splitbrain_presentation::ring_data::RingPoint;
+use splitbrain_presentation::ring_data::{RingPicture, RingPoint};
 use splitbrain_presentation::roles::RoleStyle;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
@@ -17,7 +17,6 @@ use crate::cluster::shapes::path;
 use crate::ring::dial::{Dial, ZERO_ROOM};
 use crate::ring::marks::{BOLD, Font, Text};
 use crate::ring::spread::spread;
-use crate::ring::view::RingView;
 use crate::svg::{circle, line, owner_class, polyline, px, screen};
 
 /// With up to so many positions for each node, all have discs.
@@ -75,15 +74,15 @@ pub fn least_radius(name: &str) -> f64 {
 }
 
 /// Whether each position of a ring gets a disc, given the room for that.
-pub fn are_few(view: &RingView) -> bool {
-    let (points, members) = (&view.picture.points, &view.picture.members);
-    points.len() + view.details.removed.len() <= EACH_MAX * members.len()
+pub fn are_few(view: &RingPicture) -> bool {
+    let (points, members) = (&view.points, &view.members);
+    points.len() + view.removed.len() <= EACH_MAX * members.len()
         && points.iter().all(|point| point.number.is_some())
 }
 
 /// Places the discs of a ring. `looked_up` has the indexes of the points that hold the key which
 /// is looked up, and `least` is the least radius.
-pub fn place(dial: &Dial, view: &RingView, looked_up: &[usize], least: f64) -> Vec<Disc> {
+pub fn place(dial: &Dial, view: &RingPicture, looked_up: &[usize], least: f64) -> Vec<Disc> {
     let points = chosen(view, looked_up, |count| fit(dial, count as f64, least));
     let mut radius = dial.disc_radius;
     while radius - SHRINK_STEP >= least && !fit(dial, SLACK * points.len() as f64, radius) {
@@ -118,11 +117,11 @@ pub fn place(dial: &Dial, view: &RingView, looked_up: &[usize], least: f64) -> V
 /// The points that get discs, clockwise: all, or those of a small change and the lookup, or those
 /// of the lookup.
 fn chosen(
-    view: &RingView,
+    view: &RingPicture,
     looked_up: &[usize],
     fit: impl Fn(usize) -> bool,
 ) -> Vec<(RingPoint, Option<usize>)> {
-    let (points, removed) = (&view.picture.points, &view.details.removed);
+    let (points, removed) = (&view.points, &view.removed);
     let shows_all = are_few(view) && fit(points.len() + removed.len());
     // With bounded loads, a change shifts the ends of arcs that belong to no position.
     let is_added = |point: &RingPoint| point.fresh && point.number.is_some();

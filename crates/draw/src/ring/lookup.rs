@@ -1,15 +1,13 @@
 //! The lookup of one key: its walk along the ring, the numbers that decide it, and its arrow.
 
 use splitbrain_layout::ring::{owner_index, turns};
-use splitbrain_presentation::ring_data::{KeyMark, KeyPath, RingPoint};
-use splitbrain_presentation::ring_details::PlacedBy;
+use splitbrain_presentation::ring_data::{KeyMark, KeyPath, PlacedBy, RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
 use crate::cluster::shapes::path;
 use crate::ring::dial::Dial;
 use crate::ring::dots::Dot;
-use crate::ring::view::RingView;
 use crate::ring_labels::slot_text;
 use crate::svg::{at, head, line};
 
@@ -47,8 +45,8 @@ pub struct Lookup {
 }
 
 /// The dot of a key that is looked up; `None` if nobody owns it.
-pub fn key_mark(view: &RingView, path: &KeyPath) -> Option<KeyMark> {
-    let stored = view.details.dots.iter().find(|key| key.name == path.name);
+pub fn key_mark(view: &RingPicture, path: &KeyPath) -> Option<KeyMark> {
+    let stored = view.dots.iter().find(|key| key.name == path.name);
     let moved = stored.is_some_and(|key| key.moved);
     let owner = *path.replicas.first()?;
     Some(KeyMark { name: path.name.clone(), position: path.position, owner, moved })
@@ -56,8 +54,8 @@ pub fn key_mark(view: &RingView, path: &KeyPath) -> Option<KeyMark> {
 
 impl Lookup {
     /// `None` without a ring.
-    pub fn new(view: &RingView, path: &KeyPath) -> Option<Lookup> {
-        let (key, points) = (key_mark(view, path)?, &view.picture.points);
+    pub fn new(view: &RingPicture, path: &KeyPath) -> Option<Lookup> {
+        let (key, points) = (key_mark(view, path)?, &view.points);
         let first = owner_index(points, key.position);
         let owner = *points.get(first)?;
         let previous = points[(first + points.len() - 1) % points.len()];
@@ -66,8 +64,7 @@ impl Lookup {
         let copies = path.replicas[1..].to_vec();
         let mut stops = vec![Stop { index: first, point: owner, role: Role::Owner }];
         // With bounded loads, the ends of arcs are not the positions that find the copies.
-        let mut wanted =
-            if view.details.placed_by == PlacedBy::Successor { &copies[..] } else { &[] };
+        let mut wanted = if view.placed_by == PlacedBy::Successor { &copies[..] } else { &[] };
         for index in (first + 1..first + points.len()).map(|index| index % points.len()) {
             let [next, rest @ ..] = wanted else { break };
             let point = points[index];

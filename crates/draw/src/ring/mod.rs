@@ -94,7 +94,7 @@ fn use_ring(all: &(RingProps, Frame, Motion)) -> Html {
 
     // While a point is dragged, the scene shows the ring as it would be.
     let source = &props.source;
-    let plan = drag.borrow().live(&source.view.picture);
+    let plan = drag.borrow().live(&source.view);
     let made = use_memo((source.clone(), frame, plan), |(source, frame, plan)| match plan {
         Some(plan) => preview(source, frame, plan),
         None => (Rc::new(Scene::new(source.clone(), frame, None)), None),
@@ -139,7 +139,7 @@ fn use_ring(all: &(RingProps, Frame, Motion)) -> Html {
 
 /// The ring as it would be after a move, and a line that says so.
 fn preview(source: &Source, frame: &Frame, plan: &Plan) -> (Rc<Scene>, Option<String>) {
-    let outcome = plan.outcome(&source.view.picture);
+    let outcome = plan.outcome(&source.view);
     let all = source.view.key_count();
     // Of many keys, only a sample is listed.
     let moved = if outcome.keys < all {
@@ -150,7 +150,7 @@ fn preview(source: &Source, frame: &Frame, plan: &Plan) -> (Rc<Scene>, Option<St
     let fact = source.wording().planned(moved, &source.view);
     let status = ring_labels::plan(&source.cluster, plan, &fact.sentences[0], source.lang);
 
-    let view = Rc::new(source.view.preview(outcome.picture));
+    let view = Rc::new(view::preview(&source.view, outcome.picture));
     let planned = Source { view, key: None, selected: None, unavailable: None, ..source.clone() };
     (Rc::new(Scene::new(planned, frame, Some(fact))), Some(status))
 }
@@ -165,13 +165,13 @@ fn under_pointer(source: &Source, ring: &Circle, hit: Hit) -> Option<(String, St
             Some((circle(dot.at, dot.radius + 2.5), ring_labels::key(cluster, &dot.key, *lang)))
         }
         Hit::Arc(index) => {
-            let owner = view.picture.points.get(index)?.owner;
-            let (from, to) = range(&view.picture.points, index);
+            let owner = view.points.get(index)?.owner;
+            let (from, to) = range(&view.points, index);
             let length = if from == to { 1.0 } else { turns(to.wrapping_sub(from)) };
             let mut inner = ring.dial;
             inner.map.radius = inner.keys_from + 1.0;
 
-            let keys = listed_keys(&view.picture);
+            let keys = listed_keys(view);
             let keys = (keys.len() as u64 >= view.key_count()).then_some(keys);
             let told = ring_labels::arc(name(cluster, owner), (from, to), keys, *lang);
             Some((inner.curve(turns(from), turns(from) + length), told))
@@ -204,7 +204,7 @@ pub fn figure(source: Source, frame: &Frame) -> Html {
 /// Handles at the feet of the stems. A finger that starts here drags and elsewhere scrolls the
 /// page: browsers tell the two apart only by HTML elements.
 fn handles(scene: &Scene) -> Html {
-    let (points, map) = (&scene.source.view.picture.points, scene.circles[0].dial.map);
+    let (points, map) = (&scene.source.view.points, scene.circles[0].dial.map);
     if !map.shows_points(points.len()) {
         return Html::default();
     }
@@ -224,7 +224,7 @@ fn table(scene: &Scene) -> Html {
     let heads = ring_labels::MEMBER_COLUMNS.iter().map(|head| {
         html! { <th scope="col">{ head.get(*lang) }</th> }
     });
-    let rows = view.picture.members.iter().take(ROWS_MAX).map(|member| {
+    let rows = view.members.iter().take(ROWS_MAX).map(|member| {
         let state = if member.up { ring_labels::UP } else { ring_labels::DOWN };
         html! {
             <tr>

@@ -82,7 +82,7 @@ impl PointerHandlers<'_> {
 
             let at = local(&event);
             let reach = if event.pointer_type() == "mouse" { GRIP_PX } else { GRIP_TOUCH_PX };
-            let (ring, picture) = (&scene.circles[0], &scene.source.view.picture);
+            let (ring, picture) = (&scene.circles[0], &scene.source.view);
             let disc = ring.discs.iter().find(|disc| disc.at.distance(at) <= disc.radius);
             let held =
                 disc.and_then(|disc| disc.index).or(grip(&ring.dial.map, picture, at, reach));
@@ -181,7 +181,7 @@ impl PointerHandlers<'_> {
     /// selects the point's owner.
     pub fn pressed(&self) -> Callback<KeyboardEvent> {
         let (hover, act, picture) =
-            (self.hover.clone(), self.act(), self.props.source.view.picture.clone());
+            (self.hover.clone(), self.act(), self.props.source.view.clone());
         let (drag, redraw) = (self.drag.clone(), self.redraw.clone());
         let (on_move, forget) = (self.props.on_move.clone(), self.forget());
         Callback::from(move |event: KeyboardEvent| {
@@ -232,7 +232,7 @@ impl PointerHandlers<'_> {
         let (on_node, on_key) = (self.props.on_node.clone(), self.props.on_key.clone());
         move |hit: Hit, at: Pressed| match hit {
             Hit::Arc(index) => {
-                if let Some(point) = scene.source.view.picture.points.get(index) {
+                if let Some(point) = scene.source.view.points.get(index) {
                     on_node.emit((point.owner, at));
                 }
             }

@@ -2,7 +2,7 @@
 
 use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::{Point, Rect};
-use splitbrain_presentation::ring_details::PlacedBy;
+use splitbrain_presentation::ring_data::PlacedBy;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
@@ -125,13 +125,13 @@ impl Scene {
         }
         self.say("hash", &[hash], Line::left(room, FIRST_LINE_Y), font);
 
-        if is_high && view.details.placed_by == PlacedBy::Successor {
+        if is_high && view.placed_by == PlacedBy::Successor {
             let room = Rect { top: room.top + LINE, bottom: room.bottom - 5.0, ..*room };
             self.strip = Strip::new(lookup, view, &source.cluster, &room, source.lang);
         }
 
         // The strip shows the owner, so only screen readers need the sentence then.
-        let owner = wording.owner(lookup, view.details.placed_by);
+        let owner = wording.owner(lookup, view.placed_by);
         match self.strip {
             Some(_) => self.spoken.extend(owner.into_iter().next()),
             None => self.say("owner", &owner, Line::left(room, FIRST_LINE_Y + LINE), PLAIN),
@@ -191,7 +191,7 @@ impl Scene {
 
         if let Some(lookup) = &circle.lookup {
             let hash = wording.hash(lookup, PLAIN, room.width());
-            let owner = wording.owner(lookup, side.view.details.placed_by);
+            let owner = wording.owner(lookup, side.view.placed_by);
             self.say("hash", &[hash], Line::centred(&room, room.height() - 1.5 * LINE), PLAIN);
             self.say("owner", &owner, Line::centred(&room, room.height() - 0.5 * LINE), BOLD);
 
@@ -265,7 +265,7 @@ impl Scene {
         }
 
         // A new element starts the animation again.
-        let key = source.view.details.change_id.unwrap_or_default();
+        let key = source.view.change_id.unwrap_or_default();
         html! {
             <>
                 <g>{ for [html! { <g {key}>{ for circles }</g> }] }</g>

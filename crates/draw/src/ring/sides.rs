@@ -3,10 +3,10 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_base::text;
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::KeyPath;
+use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::ring::view::{RingView, listed_keys};
+use crate::ring::view::{listed_keys, without_change};
 use crate::ring::wording::Wording;
 use crate::ring_labels::grouped;
 use crate::ring_shares::Beliefs;
@@ -18,7 +18,7 @@ const NAMED_MAX: usize = 4;
 #[derive(Debug, PartialEq)]
 pub struct SideRing {
     pub nodes: Vec<NodeId>,
-    pub view: RingView,
+    pub view: RingPicture,
     pub key: Option<KeyPath>,
 }
 
@@ -32,7 +32,7 @@ pub fn side_rings(
     let mut rings = Vec::new();
     for side in beliefs.iter().filter(|it| it.disagree()).flat_map(|it| &it.sides) {
         let viewer = Some(side.viewer);
-        let view = RingView::new(player, side.picture.clone(), viewer, at).without_change();
+        let view = without_change(&side.picture);
         let key = key.and_then(|key| player.ring().key_path(key, viewer, at));
         let place = rings.partition_point(|other: &SideRing| other.nodes < side.nodes);
         rings.insert(place, SideRing { nodes: side.nodes.clone(), view, key });
@@ -64,11 +64,11 @@ impl SideRing {
 /// Says how many keys the sides give to different owners.
 pub fn two_owners(sides: &[SideRing], lang: Lang) -> String {
     let [first, others @ ..] = sides else { return String::new() };
-    let keys = listed_keys(&first.view.picture);
+    let keys = listed_keys(&first.view);
     let mut count = 0;
     for (index, key) in keys.iter().enumerate() {
         let differs = |side: &SideRing| {
-            listed_keys(&side.view.picture).get(index).is_some_and(|it| it.owner != key.owner)
+            listed_keys(&side.view).get(index).is_some_and(|it| it.owner != key.owner)
         };
         count += usize::from(others.iter().any(differs));
     }

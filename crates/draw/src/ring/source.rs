@@ -4,14 +4,14 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::player::{ClusterInfo, Moment, Player};
-use splitbrain_presentation::ring_data::KeyPath;
+use splitbrain_presentation::ring_data::{KeyPath, RingPicture};
 use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::discs::{NodeState, node_states};
 use crate::ring::frame::Form;
 use crate::ring::sides::{SideRing, side_rings};
-use crate::ring::view::{RingView, named_key};
+use crate::ring::view::named_key;
 use crate::ring::wording::Wording;
 use crate::ring_shares::{Beliefs, has_faults};
 
@@ -19,7 +19,7 @@ use crate::ring_shares::{Beliefs, has_faults};
 pub struct Source {
     pub lang: Lang,
     pub cluster: Rc<ClusterInfo>,
-    pub view: Rc<RingView>,
+    pub view: Rc<RingPicture>,
     /// The rings of a partition's sides, which take its place if there are any.
     pub sides: Rc<Vec<SideRing>>,
     /// Whether it matters who has which member list: after a fault, or if the reader picks a
@@ -47,13 +47,13 @@ impl PartialEq for Source {
 impl Source {
     /// The ring of a run at a moment, with the key that a note names; `None` if it has no ring.
     pub fn at(player: &dyn Player, at: Moment, note: &str, lang: Lang) -> Option<Source> {
-        let view = RingView::new(player, player.ring().picture(None, at)?, None, at);
+        let view = player.ring().picture(None, at)?;
         let name = named_key(player, note, &view, at);
-        let beliefs = Beliefs::at(player, &view.picture, at);
+        let beliefs = Beliefs::at(player, &view, at);
         Some(Source {
             lang,
             cluster: Rc::new(player.cluster().clone()),
-            view: Rc::new(view),
+            view,
             sides: Rc::new(side_rings(player, beliefs.as_ref(), name.as_deref(), at)),
             tells_views: has_faults(player, at),
             states: Rc::new(node_states(player, at)),
@@ -64,7 +64,7 @@ impl Source {
     }
 
     pub fn form(&self) -> Form {
-        Form::of(self.view.picture.has_points, !self.sides.is_empty())
+        Form::of(self.view.has_points, !self.sides.is_empty())
     }
 
     pub(super) fn wording(&self) -> Wording<'_> {

@@ -7,6 +7,7 @@ use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::owner_index;
 use splitbrain_layout::{Point, Rect};
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::ring_data::RingPicture;
 use splitbrain_sim::protocol::NodeId;
 use yew::prelude::*;
 
@@ -14,7 +15,6 @@ use crate::cluster::shapes::path;
 use crate::ring::discs::{NodeState, face, least_radius};
 use crate::ring::lookup::{Lookup, Role};
 use crate::ring::marks::{BOLD, Font, PLAIN, Text, texts};
-use crate::ring::view::RingView;
 use crate::ring_labels::name;
 use crate::svg::{circle, head, line, owner_class};
 
@@ -53,7 +53,7 @@ impl Strip {
     /// `None` if the room is too narrow for its cells or their numbers.
     pub fn new(
         lookup: &Lookup,
-        view: &RingView,
+        view: &RingPicture,
         cluster: &ClusterInfo,
         room: &Rect,
         lang: Lang,
@@ -79,11 +79,11 @@ impl Strip {
 
         let first = room.centre().x - width * (count - 1) as f64 / 2.0;
         let middle = |cell: usize| Point::new(first + width * cell as f64, y);
-        let (points, last) = (&view.picture.points, walk.last()?.point.position);
+        let (points, last) = (&view.points, walk.last()?.point.position);
         let mut strip = Strip {
             line: Rect { top: y, bottom: y, ..*room },
             key: middle(1),
-            is_moved: view.details.former_owner(lookup.key.position).is_some(),
+            is_moved: view.former_owner(lookup.key.position).is_some(),
             stops: vec![(middle(0), lookup.previous.owner, None)],
             next_owner: points[owner_index(points, last.wrapping_add(1))].owner,
             texts: Vec::new(),

@@ -1,73 +1,51 @@
-//! A ring as one node sees it, and the key that is looked up on it.
-
-use std::rc::Rc;
+//! Variants of a ring's picture, and the key that is looked up on it.
 
 use splitbrain_layout::ring::owner_index;
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_presentation::request_form::{self, Entry};
-use splitbrain_presentation::ring_data::{KeyMark, RingPicture, RingPoint};
-use splitbrain_presentation::ring_details::{MovedArc, RingDetails};
+use splitbrain_presentation::ring_data::{KeyMark, MovedArc, RingPicture, RingPoint};
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::sort::sort_by_number;
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct RingView {
-    pub picture: Rc<RingPicture>,
-    pub details: RingDetails,
+/// A picture that shows only who owns what.
+pub fn without_change(picture: &RingPicture) -> RingPicture {
+    let mut picture = without_moves(RingPicture { change: None, ..picture.clone() });
+    picture.members.retain(|member| member.up);
+    for point in &mut picture.points {
+        point.fresh = false;
+    }
+    picture
 }
 
-impl RingView {
-    /// The view whose picture the player has returned for this viewer and moment.
-    pub fn new(
-        player: &dyn Player,
-        picture: Rc<RingPicture>,
-        viewer: Option<NodeId>,
-        at: Moment,
-    ) -> RingView {
-        RingView { picture, details: player.ring().details(viewer, at).unwrap_or_default() }
+/// The picture that a dragged point would bring about, given the one with that point moved.
+pub fn preview(present: &RingPicture, planned: RingPicture) -> RingPicture {
+    let mut planned = without_moves(planned);
+    planned.moved = moved_arcs(&present.points, &planned.points);
+    for key in &mut planned.dots {
+        let owner = owner_at(&planned.points, key.position);
+        key.moved = owner != key.owner;
+        key.owner = owner;
     }
+    planned
+}
 
-    /// The number of keys: those stored from the start, and those that clients have added.
-    pub fn key_count(&self) -> u64 {
-        self.picture.members.iter().map(|member| member.keys).sum()
+/// Leaves out what the latest change has moved, and the grouping by racks.
+fn without_moves(mut picture: RingPicture) -> RingPicture {
+    for key in &mut picture.dots {
+        key.moved = false;
     }
-
-    /// Whether keys have copies besides their owner's, so that a new owner may already have one.
-    pub fn has_replicas(&self) -> bool {
-        self.details.copies > 1
-    }
-
-    /// The members that own keys, in the order of their remainders.
-    pub fn running(&self) -> Vec<NodeId> {
-        self.picture.members.iter().filter(|member| member.up).map(|member| member.node).collect()
-    }
-
-    /// A view that shows only who owns what.
-    pub fn without_change(&self) -> RingView {
-        let mut picture = RingPicture { change: None, ..RingPicture::clone(&self.picture) };
-        picture.members.retain(|member| member.up);
-        for point in &mut picture.points {
-            point.fresh = false;
-        }
-
-        let RingDetails { placed_by, bars, copies, mut dots, .. } = self.details.clone();
-        for key in &mut dots {
-            key.moved = false;
-        }
-        let details = RingDetails { placed_by, bars, copies, dots, ..RingDetails::default() };
-        RingView { picture: Rc::new(picture), details }
-    }
-
-    /// The view that a dragged point would bring about, given the picture with that point moved.
-    pub fn preview(&self, planned: RingPicture) -> RingView {
-        let mut details = self.without_change().details;
-        details.moved = moved_arcs(&self.picture.points, &planned.points);
-        for key in &mut details.dots {
-            let owner = owner_at(&planned.points, key.position);
-            key.moved = owner != key.owner;
-            key.owner = owner;
-        }
-        RingView { picture: Rc::new(planned), details }
+    RingPicture {
+        change_id: None,
+        former_members: Vec::new(),
+        former_keys: Vec::new(),
+        flows: Vec::new(),
+        moved: Vec::new(),
+        removed: Vec::new(),
+        awaited: Vec::new(),
+        awaited_keys: Vec::new(),
+        moves_keys: false,
+        has_racks: false,
+        ..picture
     }
 }
 
@@ -100,8 +78,13 @@ fn moved_arcs(before: &[RingPoint], after: &[RingPoint]) -> Vec<MovedArc> {
 }
 
 /// The first key that a note names, or else the key of the latest request that has one.
-pub fn named_key(player: &dyn Player, note: &str, view: &RingView, at: Moment) -> Option<String> {
-    let named = key_in_note(note, &view.details.dots, view.key_count());
+pub fn named_key(
+    player: &dyn Player,
+    note: &str,
+    view: &RingPicture,
+    at: Moment,
+) -> Option<String> {
+    let named = key_in_note(note, &view.dots, view.key_count());
     named.map(String::from).or_else(|| requested_key(player, at))
 }
 

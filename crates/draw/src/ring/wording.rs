@@ -3,14 +3,12 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::text;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::ring_data::{KeyPath, RingChange};
-use splitbrain_presentation::ring_details::PlacedBy;
+use splitbrain_presentation::ring_data::{KeyPath, PlacedBy, RingChange, RingPicture};
 use splitbrain_presentation::unavailable_keys::UnavailableKeys;
 use splitbrain_sim::protocol::NodeId;
 
 use crate::ring::lookup::Lookup;
 use crate::ring::marks::Font;
-use crate::ring::view::RingView;
 use crate::ring_labels::{grouped, keys, modulo_keys, name, slot};
 
 pub const RANGE: StaticText = StaticText::new("Ring: 0–4095", "范围 0–4095");
@@ -51,7 +49,7 @@ impl Wording<'_> {
         }
     }
 
-    pub fn fact(&self, view: &RingView, unavailable: Option<&UnavailableKeys>) -> Fact {
+    pub fn fact(&self, view: &RingPicture, unavailable: Option<&UnavailableKeys>) -> Fact {
         let (lang, all) = (self.lang, grouped(view.key_count()));
         if let Some(&UnavailableKeys { count, .. }) = unavailable {
             let is = if count == 1 { "is" } else { "are" };
@@ -60,7 +58,7 @@ impl Wording<'_> {
             return self.share(grouped(count), &all, &verbs);
         }
 
-        if let Some(change) = &view.picture.change {
+        if let Some(change) = &view.change {
             return self.share(grouped(change.moved), &all, &self.moves(view, change));
         }
 
@@ -83,7 +81,7 @@ impl Wording<'_> {
     }
 
     /// The fact while a point is dragged.
-    pub fn planned(&self, moved: String, view: &RingView) -> Fact {
+    pub fn planned(&self, moved: String, view: &RingPicture) -> Fact {
         let verb = if view.has_replicas() {
             text!(self.lang, "would change owner", "将更换归属")
         } else {
@@ -112,7 +110,7 @@ impl Wording<'_> {
     }
 
     /// Says where the keys of a change go or come from, if that is a few nodes.
-    fn moves(&self, view: &RingView, change: &RingChange) -> Vec<String> {
+    fn moves(&self, view: &RingPicture, change: &RingChange) -> Vec<String> {
         let (mut sources, mut targets) = (Vec::new(), Vec::new());
         for (from, to, _) in &change.flows {
             for (nodes, node) in [(&mut sources, from), (&mut targets, to)] {
@@ -124,7 +122,7 @@ impl Wording<'_> {
 
         let (lang, s) = (self.lang, if change.moved == 1 { "s" } else { "" });
         let (from, to) = (self.list(&sources), self.list(&targets));
-        let [between, only_to, only_from, plain] = if view.details.moves_keys {
+        let [between, only_to, only_from, plain] = if view.moves_keys {
             [
                 text!(lang, "move{s} from {from} to {to}", "从 {from} 迁到 {to}"),
                 text!(lang, "move{s} to {to}", "迁到 {to}"),
@@ -160,12 +158,12 @@ impl Wording<'_> {
     /// The quiet lines, each in a full and a short wording. `dots` is the number of keys drawn.
     pub fn remarks(
         &self,
-        view: &RingView,
+        view: &RingPicture,
         unavailable: Option<&UnavailableKeys>,
         tells_views: bool,
         dots: Option<usize>,
     ) -> Vec<[String; 2]> {
-        let (lang, picture) = (self.lang, &view.picture);
+        let (lang, picture) = (self.lang, view);
         let mut remarks = Vec::new();
         if unavailable.is_some() {
             remarks.push([
@@ -175,9 +173,9 @@ impl Wording<'_> {
         } else if tells_views && !picture.disagreeing.is_empty() {
             remarks.push(self.disagreement(view));
         } else if let Some(change) = &picture.change
-            && view.details.placed_by != PlacedBy::Remainder
+            && view.placed_by != PlacedBy::Remainder
             // Modulo knows neither weights nor positions, so it would seem to do better.
-            && view.details.former_members != view.running()
+            && view.former_members != view.running()
         {
             let moved = grouped(modulo_keys(change));
             remarks.push([
@@ -191,10 +189,10 @@ impl Wording<'_> {
     }
 
     /// Says how many copies a key has, and how many keys are drawn or else what the load bound is.
-    fn legend(&self, view: &RingView, dots: Option<usize>) -> Option<[String; 2]> {
+    fn legend(&self, view: &RingPicture, dots: Option<usize>) -> Option<[String; 2]> {
         let (lang, mut parts) = (self.lang, Vec::new());
         if view.has_replicas() {
-            let copies = view.details.copies;
+            let copies = view.copies;
             parts.push([
                 text!(lang, "Each key gets {copies} copies.", "每个键存 {copies} 个副本。"),
                 text!(lang, "{copies} copies each.", "各 {copies} 个副本。"),
@@ -211,7 +209,7 @@ impl Wording<'_> {
                 ),
                 text!(lang, "{dots} keys drawn.", "画出 {dots} 个键。"),
             ]);
-        } else if let Some(bound) = view.picture.bound_keys.map(grouped) {
+        } else if let Some(bound) = view.bound_keys.map(grouped) {
             parts.push([
                 text!(lang, "The load bound is {bound} keys.", "负载上限是 {bound} 个键。"),
                 text!(lang, "Bound: {bound}.", "上限 {bound}。"),
@@ -224,8 +222,8 @@ impl Wording<'_> {
     }
 
     /// Says whose view is drawn, and who has another member list.
-    fn disagreement(&self, view: &RingView) -> [String; 2] {
-        let (lang, picture) = (self.lang, &view.picture);
+    fn disagreement(&self, view: &RingPicture) -> [String; 2] {
+        let (lang, picture) = (self.lang, view);
         let others = match &picture.disagreeing[..] {
             [one] => {
                 text!(lang, "{}’s member list differs.", "{} 的成员列表不同。", self.name(*one))
@@ -306,12 +304,12 @@ impl Wording<'_> {
     }
 
     /// Says what hashes are divided by, now and before the latest change; `None` if they aren't.
-    pub fn divisors(&self, view: &RingView) -> Option<[String; 2]> {
-        if view.details.placed_by != PlacedBy::Remainder {
+    pub fn divisors(&self, view: &RingPicture) -> Option<[String; 2]> {
+        if view.placed_by != PlacedBy::Remainder {
             return None;
         }
         let (lang, now) = (self.lang, view.running().len());
-        let before = match view.details.former_members.len() {
+        let before = match view.former_members.len() {
             0 => String::new(),
             count => text!(lang, "Before: hash mod {count}.", "之前：哈希值 mod {count}。"),
         };
@@ -319,10 +317,10 @@ impl Wording<'_> {
     }
 
     /// What follows a key's name where there is no ring: its division, or else its owner.
-    pub fn bucket(&self, view: &RingView, path: &KeyPath) -> String {
+    pub fn bucket(&self, view: &RingPicture, path: &KeyPath) -> String {
         let division = self.division(path.position, &view.running());
         match division {
-            Some(division) if view.details.placed_by == PlacedBy::Remainder => {
+            Some(division) if view.placed_by == PlacedBy::Remainder => {
                 text!(self.lang, ": hash {division}", "：哈希值 {division}")
             }
             _ => format!(" → {}", self.list(&path.replicas[..path.replicas.len().min(1)])),
@@ -330,12 +328,12 @@ impl Wording<'_> {
     }
 
     /// Says where that key was before the latest change, and where its copies are.
-    pub fn former_bucket(&self, view: &RingView, path: &KeyPath) -> Vec<String> {
-        let (details, copies) = (&view.details, path.replicas.get(1..).unwrap_or_default());
-        let former = if details.placed_by == PlacedBy::Remainder {
-            self.division(path.position, &details.former_members)
+    pub fn former_bucket(&self, view: &RingPicture, path: &KeyPath) -> Vec<String> {
+        let copies = path.replicas.get(1..).unwrap_or_default();
+        let former = if view.placed_by == PlacedBy::Remainder {
+            self.division(path.position, &view.former_members)
         } else {
-            details.former_owner(path.position).map(|node| self.name(node).to_string())
+            view.former_owner(path.position).map(|node| self.name(node).to_string())
         };
         let former = former.map(|former| text!(self.lang, "Before: {former}.", "之前：{former}。"));
         let former = [former.unwrap_or_default()];

@@ -116,8 +116,8 @@ fn a_change_is_animated_only_when_it_is_news() {
 fn two_changes_with_the_same_text_have_different_ids() {
     let link = "ring?n=3&v=1&r=1&keys=8&until=100&q=10-0-m1x4.30-0-m1x8";
     let view = |ms| source(link, ms, "key0", Lang::En).view;
-    let text = |ms| view(ms).picture.change.as_ref().expect("a change").text.clone();
-    let id = |ms| view(ms).details.change_id;
+    let text = |ms| view(ms).change.as_ref().expect("a change").text.clone();
+    let id = |ms| view(ms).change_id;
     assert_eq!(text(20), text(40));
     assert_eq!(id(5), None);
     assert_ne!(id(20), id(40));

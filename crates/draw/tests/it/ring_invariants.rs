@@ -14,7 +14,7 @@ use splitbrain_layout::label_placer::Anchor;
 use splitbrain_layout::ring::turns;
 use splitbrain_layout::{Point, Rect, Size};
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_details::Bars;
+use splitbrain_presentation::ring_data::Bars;
 use splitbrain_scenario_testkit::runs::{finished, open};
 use splitbrain_testkit::property;
 
@@ -236,7 +236,7 @@ fn assert_strip_decides(scene: &Scene) -> bool {
     let clockwise = |to: f64| (to - numbers[0]).rem_euclid(4_096.0);
     let (key, owner) = (clockwise(numbers[1]), clockwise(numbers[2]));
     assert!(0.0 < key && key <= owner, "{numbers:?}");
-    let points = &scene.source.view.picture.points;
+    let points = &scene.source.view.points;
     let slot = |position: u32| 4_096.0 * turns(position);
     let next = points.iter().find(|it| slot(it.position) >= numbers[2]).unwrap_or(&points[0]);
     let path = scene.source.key.as_ref().expect("a key");
@@ -247,10 +247,10 @@ fn assert_strip_decides(scene: &Scene) -> bool {
 
 fn assert_sums(source: &Source) {
     let (rows, view) = (ShareCells::new(source).rows, &source.view);
-    if !source.sides.is_empty() || view.details.bars != Bars::Keys {
+    if !source.sides.is_empty() || view.bars != Bars::Keys {
         return;
     }
-    let Some(change) = &view.picture.change else { return };
+    let Some(change) = &view.change else { return };
     assert_eq!(rows.iter().map(|row| row.count()).sum::<u64>(), change.keys);
 
     // A key that no running node stores gets a new owner, but can't move.

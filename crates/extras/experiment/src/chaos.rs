@@ -15,7 +15,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Link;
 
 use crate::aim::Track;
-use crate::extras::Extras;
+use crate::experiment::Experiment;
 use crate::limits::{Size, digits};
 use crate::nodes::ranks;
 use crate::roles::{LEADER, TARGET};
@@ -178,19 +178,19 @@ impl Targets {
     /// Returns the faults of one run: the scenario's own, and the random ones.
     pub fn faults(
         &self,
-        chaos: &[Chaos],
+        Experiment { chaos, at_leader, .. }: &Experiment,
         (until, seed): (Time, u64),
         scripted: &[TimedFault],
-        extras: &Extras,
+        aimed: &[TimedFault],
     ) -> Schedule {
         let end = heal_time(chaos).unwrap_or(until);
-        let (mut scripted, mut own) = (scripted.to_vec(), extras.aimed.clone());
+        let (mut scripted, mut own) = (scripted.to_vec(), aimed.to_vec());
         let (mut random, mut aimed) = (Vec::new(), Vec::new());
         for item in chaos {
             match *item {
                 Chaos::Outages { kind, up_ms, down_ms } => {
                     let means_us = [up_ms, down_ms].map(|ms| u64::from(ms) * 1_000);
-                    let is_aimed = extras.at_leader.contains(&kind);
+                    let is_aimed = at_leader.contains(&kind);
                     let is_up_at_ends = is_aimed || self.are_disks && kind == Outage::Wipe;
                     let process = Process { kind, means_us, seed, end, is_up_at_ends };
                     if is_aimed {

@@ -1,7 +1,7 @@
-//! An experiment as plain data: a scenario, and the values of the six keys of its link.
+//! An experiment as plain data: a scenario, and the values of the keys of its link.
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_presentation::measures::Measure;
+use splitbrain_presentation::measures::{DEADLINE_MS_DEFAULT, Measure};
 use splitbrain_presentation::player::ClusterInfo;
 use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::frozen::corrected_in;
@@ -10,10 +10,12 @@ use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
 use splitbrain_scenario::writer_names::WriterNames;
+use splitbrain_sim::fault::TimedFault;
 
-use crate::chaos::Chaos;
+use crate::chaos::{Chaos, Outage};
 use crate::goal::Goal;
 use crate::load::Load;
+use crate::regions::Regions;
 use crate::template::without_own_story;
 
 /// The number of runs of each setting, unless the link has `runs`.
@@ -33,6 +35,16 @@ pub struct Experiment {
     pub measure: Measure,
     pub load: Option<Load>,
     pub chaos: Vec<Chaos>,
+    /// The kinds of outages in `chaos` that hit only the leader.
+    pub at_leader: Vec<Outage>,
+    /// The faults that name a node by its role, such as `leader`.
+    pub aimed: Vec<TimedFault>,
+    pub deadline_ms: u32,
+    pub regions: Option<Regions>,
+    /// Each setting's `spread` equals its `election`.
+    pub ties_spread: bool,
+    /// A shared link may measure `majority` where there is no quorum. It must still open.
+    pub keeps_majority: bool,
     /// What the tuner optimizes.
     pub goal: Option<Goal>,
     /// The writer's title, or nothing. It and the names stay in the links of all runs.
@@ -60,6 +72,12 @@ impl Experiment {
             measure,
             load: None,
             chaos: Vec::new(),
+            at_leader: Vec::new(),
+            aimed: Vec::new(),
+            deadline_ms: DEADLINE_MS_DEFAULT,
+            regions: None,
+            ties_spread: false,
+            keeps_majority: false,
             goal: None,
             title: String::new(),
             names: WriterNames::NONE,
@@ -97,6 +115,11 @@ impl Experiment {
             }
         }
         cluster
+    }
+
+    /// Whether some fault names a role.
+    pub(crate) fn has_aims(&self) -> bool {
+        !self.aimed.is_empty() || !self.at_leader.is_empty()
     }
 
     /// The oldest engine epoch that gives the same results in all settings.

@@ -61,7 +61,7 @@ fn by_setting(table: &Table, unit: Unit, value: &dyn Fn(usize) -> Option<f64>) -
 fn availability(experiment: &ValidExperiment, table: &Table) -> Option<LocalizedText> {
     let list = |measure| by_setting(table, Unit::Ppm, &|setting| usual(table, setting, measure));
     let (available, answered) = (list(Measure::Available)?, list(Measure::Answered)?);
-    let ms = count(experiment.extras().deadline_ms as usize);
+    let ms = count(experiment.deadline_ms as usize);
     Some(localized!(
         "Available, within the deadline of {ms} ms: {available}. Answered, however late: \
          {answered}",

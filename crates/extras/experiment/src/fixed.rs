@@ -8,7 +8,7 @@ use splitbrain_sim::time::Time;
 use splitbrain_sim::world::network::Latency;
 
 use crate::error::ExperimentError;
-use crate::extras::Extras;
+use crate::experiment::Experiment;
 use crate::protocols::Protocols;
 use crate::setting::Grid;
 use crate::template::{SALT, Template};
@@ -51,7 +51,7 @@ pub(crate) fn of_side(
     };
     let fixed = variables.iter().filter(is_fixed).map(|variable| {
         let mut variable = variable.clone();
-        if variable.key == SPREAD && templates.clone().all(|it| it.extras.ties_spread) {
+        if variable.key == SPREAD && templates.clone().all(|it| it.ties_spread) {
             variable.present = ELECTION.to_string();
         }
         Fixed { variable, other: None }
@@ -89,12 +89,12 @@ impl Fixed {
     pub fn set(
         &self,
         text: &str,
-        (scenario, extras): (&mut Scenario, &mut Extras),
+        Experiment { scenario, aimed, ties_spread, .. }: &mut Experiment,
         protocols: &dyn Protocols,
     ) -> Result<(), ExperimentError> {
         let is_spread = matches!(self.variable.kind, VariableKind::Param(it) if it.key == SPREAD);
         if is_spread && text == ELECTION {
-            extras.ties_spread = true;
+            *ties_spread = true;
             return Ok(());
         }
         let is_instant =
@@ -115,8 +115,8 @@ impl Fixed {
                 let cluster = protocols.make(scenario)?.cluster();
                 let values = Vec::from_iter(value.iter().map(|value| (&self.variable, value)));
                 let changed = vary::apply((scenario, &cluster), &values, protocols)?;
-                *extras = renumbered(extras, scenario, &changed, protocols)?;
-                extras.ties_spread &= !is_spread;
+                *aimed = renumbered(aimed, scenario, &changed, protocols)?;
+                *ties_spread &= !is_spread;
                 *scenario = changed;
             }
         }

@@ -11,7 +11,6 @@ pub mod chaos;
 pub mod csv;
 pub mod error;
 pub mod experiment;
-pub mod extras;
 pub mod findings;
 pub mod fixed;
 pub mod goal;

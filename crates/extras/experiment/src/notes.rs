@@ -21,7 +21,6 @@ use splitbrain_sim::scheduler::{Simulation, SimulationConfig};
 
 use crate::chaos::{Chaos, Outage, heal_time};
 use crate::experiment::Experiment;
-use crate::extras::Extras;
 use crate::load::Load;
 use crate::protocols::Protocols;
 use crate::setting::Grid;
@@ -34,13 +33,13 @@ const LISTED_MAX: usize = 8;
 
 /// The notes on the load, the faults and the parameters.
 pub(crate) fn of_settings(
-    (experiment, extras): (&Experiment, &Extras),
+    experiment: &Experiment,
     grid: &Grid,
     templates: &[Template],
     protocols: &dyn Protocols,
 ) -> Vec<LocalizedText> {
     let mut notes = Vec::from_iter(templates.iter().find_map(Template::load_note));
-    notes.extend(of_chaos(experiment, extras));
+    notes.extend(of_chaos(experiment));
     notes.extend(of_requests(experiment));
     notes.extend(of_scenario(experiment, grid, templates, protocols));
     notes.extend(of_params(grid, templates, protocols));
@@ -57,7 +56,7 @@ fn of_scenario(
     protocols: &dyn Protocols,
 ) -> Vec<LocalizedText> {
     let mut lists: [Vec<(&str, LocalizedText)>; 4] = Default::default();
-    for (setting, Template { scenario, extras, .. }) in grid.settings.iter().zip(templates) {
+    for (setting, Template { scenario, .. }) in grid.settings.iter().zip(templates) {
         let Ok(cluster) = protocols.make(scenario).map(|protocol| protocol.cluster()) else {
             continue;
         };
@@ -66,12 +65,14 @@ fn of_scenario(
             enumerated(&scenario.requests, |request| scripted::request(&cluster, request)),
             enumerated(&scenario.faults, |fault| scripted::fault(&cluster, fault)),
             scripted::late_inputs(&cluster, scenario).unwrap_or_default(),
-            LocalizedText::same(extras.regions.map(|it| it.members(&cluster)).unwrap_or_default()),
+            LocalizedText::same(
+                experiment.regions.map(|it| it.members(&cluster)).unwrap_or_default(),
+            ),
         ];
         lists.iter_mut().zip(texts).for_each(|(list, text)| list.push((&setting.label, text)));
     }
     let [requests, faults, late, regions] = lists.map(|list| first_of_settings(&list));
-    let ms = templates.first().and_then(|it| it.extras.regions).map_or(0, |it| it.latency_ms);
+    let ms = experiment.regions.map_or(0, |it| it.latency_ms);
     let notes = [
         requests.map(|list| {
             localized!(
@@ -152,7 +153,7 @@ pub(crate) fn of_sides(
 }
 
 /// Where random faults may not do what one expects.
-fn of_chaos(experiment: &Experiment, extras: &Extras) -> Vec<LocalizedText> {
+fn of_chaos(experiment: &Experiment) -> Vec<LocalizedText> {
     let Experiment { scenario, chaos, measure, .. } = experiment;
     let has = |kind: Outage| chaos.iter().any(|item| item.key() == kind.key());
     let is_cut = |fault: &Fault| {
@@ -161,7 +162,7 @@ fn of_chaos(experiment: &Experiment, extras: &Extras) -> Vec<LocalizedText> {
     let cuts = [
         has(Outage::Cut),
         has(Outage::Partition),
-        scenario.faults.iter().chain(&extras.aimed).any(|it| is_cut(&it.fault)),
+        scenario.faults.iter().chain(&experiment.aimed).any(|it| is_cut(&it.fault)),
     ];
     let shifts = chaos.iter().any(|item| matches!(item, Chaos::Shift { .. }));
     let never_ends = Outage::ALL.into_iter().any(has) && heal_time(chaos).is_none();
@@ -170,13 +171,13 @@ fn of_chaos(experiment: &Experiment, extras: &Extras) -> Vec<LocalizedText> {
     let has_twin = scenario.faults.iter().any(|it| matches!(it.fault, Fault::Twin { .. }));
     let notes = [
         (
-            is_of_leader && !scenario.faults.is_empty() && !extras.has_aims(),
+            is_of_leader && !scenario.faults.is_empty() && !experiment.has_aims(),
             "The faults name nodes by number, which need not be the leader; aim them at \
              whichever node leads",
             "故障按编号指定节点，它未必是领导者；请改为针对当时的领导者",
         ),
         (
-            is_of_leader && !extras.aimed.is_empty() && !shifts,
+            is_of_leader && !experiment.aimed.is_empty() && !shifts,
             "A fault at a fixed time may always come at the same point between two heartbeats; \
              shift it at random by up to one interval",
             "固定时刻的故障可能总落在两次心跳之间的同一位置；请将它随机推迟至多一个心跳间隔",
@@ -192,7 +193,7 @@ fn of_chaos(experiment: &Experiment, extras: &Extras) -> Vec<LocalizedText> {
             "链路会因多种原因被切断，恢复其中一种可能提前结束另一种",
         ),
         (
-            shifts && scenario.faults.is_empty() && extras.aimed.is_empty(),
+            shifts && scenario.faults.is_empty() && experiment.aimed.is_empty(),
             "\"shift\" has no effect, because the scenario has no faults of its own",
             "场景本身没有故障，因此“shift”不起作用",
         ),
@@ -253,7 +254,7 @@ fn of_params(grid: &Grid, templates: &[Template], protocols: &dyn Protocols) -> 
     let settings = || grid.settings.iter().zip(templates);
     let changed = templates.iter().flat_map(|it| {
         let keys = it.scenario.params.changed().map(|(key, _)| key);
-        keys.filter(|key| !it.extras.ties_spread || *key != tied::SPREAD)
+        keys.filter(|key| !it.ties_spread || *key != tied::SPREAD)
     });
     let mut notes = Vec::new();
     for key in BTreeSet::from_iter(changed) {

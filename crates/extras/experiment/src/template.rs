@@ -16,7 +16,6 @@ use crate::aim;
 use crate::chaos::{Chaos, Targets, heal_time};
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
-use crate::extras::Extras;
 use crate::limits::Limit;
 use crate::load::{Clients, Load};
 use crate::nodes::{redundancy, servers};
@@ -44,8 +43,11 @@ pub(crate) struct Template {
     subject: Subject,
     /// The code across its disks, if it stores a stripe.
     pub redundancy: Option<Redundancy>,
-    /// With the setting's own node numbers.
-    pub extras: Extras,
+    /// The faults that name roles, with the setting's own node numbers.
+    pub aimed: Vec<TimedFault>,
+    /// Whether its `spread` follows its `election`.
+    pub ties_spread: bool,
+    keeps_majority: bool,
     /// The parameters that have no effect with the values of the others.
     pub unused: Vec<&'static str>,
     /// Only set if faults name roles.
@@ -61,7 +63,8 @@ impl Template {
     pub fn new(
         experiment: &Experiment,
         mut scenario: Scenario,
-        extras: Extras,
+        aimed: Vec<TimedFault>,
+        ties_spread: bool,
         protocols: &dyn Protocols,
     ) -> Result<Template, ExperimentError> {
         let info = *validate::well_formed(&scenario, protocols.infos())?;
@@ -70,7 +73,7 @@ impl Template {
         let node_seconds = cluster.nodes.len() as u64 * scenario.until.us() / 1_000_000;
         Limit::NODE_SECONDS.check(node_seconds)?;
         let network = scenario.network.clone();
-        if let Some(regions) = extras.regions {
+        if let Some(regions) = experiment.regions {
             regions.apply(&mut scenario.network, &cluster)?;
         }
         let mut clients = None;
@@ -84,18 +87,20 @@ impl Template {
         let (subject, redundancy) = (Subject::of(&setup), redundancy(&setup));
         let targets = Targets::new(&cluster, servers(&setup, &cluster), redundancy.is_some());
         let salt = info.specs.iter().find(|spec| spec.key == SALT && !is_varied).copied();
-        aim::check(&setup, &targets.servers, &extras.aimed)?;
-        if !extras.at_leader.is_empty() {
+        aim::check(&setup, &targets.servers, &aimed)?;
+        if !experiment.at_leader.is_empty() {
             aim::check_leader("chaos", &setup)?;
         }
         let unused = notes::unused(&setup.protocol, &scenario.params);
-        let make = if extras.has_aims() { protocols.maker() } else { None };
+        let make = if experiment.has_aims() { protocols.maker() } else { None };
         let mut template = Template {
             scenario,
             network,
             subject,
             redundancy,
-            extras,
+            aimed,
+            ties_spread,
+            keeps_majority: experiment.keeps_majority,
             unused,
             make,
             clients,
@@ -103,7 +108,7 @@ impl Template {
             salt,
             node_seconds,
         };
-        template.check_aims()?;
+        template.check_aims(experiment)?;
         template.check_chaos(&experiment.chaos)?;
         template.check_size(experiment, protocols.infos())?;
         let typical = template.typical(experiment);
@@ -126,21 +131,20 @@ impl Template {
             }
         }
         // Only the times of aimed faults matter here.
-        let aimed =
-            self.extras.aimed.iter().map(|it| TimedFault { at: it.at, fault: Fault::HealCuts });
+        let aimed = self.aimed.iter().map(|it| TimedFault { at: it.at, fault: Fault::HealCuts });
         scenario.faults.extend(aimed);
         scenario.faults.extend(self.targets.typical(&experiment.chaos));
         validate::normalize(&mut scenario);
         scenario
     }
 
-    fn check_aims(&self) -> Result<(), ExperimentError> {
-        if self.extras.has_aims() && self.make.is_none() {
+    fn check_aims(&self, experiment: &Experiment) -> Result<(), ExperimentError> {
+        if experiment.has_aims() && self.make.is_none() {
             let en = "faults that name a role need `Protocols::maker`";
             return Err(ExperimentError::new("f", en, "按角色指定节点需要 `Protocols::maker`"));
         }
         let until = self.scenario.until;
-        match self.extras.aimed.iter().find(|timed| timed.at > until).map(roles::print) {
+        match self.aimed.iter().find(|timed| timed.at > until).map(roles::print) {
             Some(item) => Err(ExperimentError::new(
                 "f",
                 format!("the run ends at {until} ms, before {item}; raise \"until\""),
@@ -191,8 +195,8 @@ impl Template {
             bytes += size.bytes + list_bytes(requests.iter().map(link::syntax::print_request));
             Limit::LOAD_BYTES.check(bytes)?;
         }
-        if !experiment.chaos.is_empty() || self.extras.has_aims() {
-            let faults = [&faults[..], &self.extras.aimed].concat();
+        if !experiment.chaos.is_empty() || experiment.has_aims() {
+            let faults = [&faults[..], &self.aimed].concat();
             let size = self.targets.size(&experiment.chaos, *until);
             Limit::FAULTS.check(size.items.saturating_add(faults.len() as u64))?;
             bytes += list_bytes(faults.iter().map(link::faults::print_fault));
@@ -214,8 +218,7 @@ impl Template {
             scenario.requests.extend(clients.requests(load, run, &self.scenario.requests));
             scenario.requests.sort_by_key(|request| request.at);
         }
-        let schedule =
-            self.targets.faults(&experiment.chaos, run, &self.scenario.faults, &self.extras);
+        let schedule = self.targets.faults(experiment, run, &self.scenario.faults, &self.aimed);
         let setup = self.make.map(|make| registry::setup_of(make(&scenario)?, &scenario));
         let (faults, missed) = match setup {
             Some(setup) => aim::resolve(
@@ -230,7 +233,7 @@ impl Template {
 
     /// Why a measure does not apply to the setting; `None` if it does.
     pub fn why_not(&self, measure: Measure) -> Option<StaticText> {
-        let is_kept = measure == Measure::Majority && self.extras.keeps_majority;
+        let is_kept = measure == Measure::Majority && self.keeps_majority;
         if is_kept { None } else { self.subject.why_not(measure) }
     }
 

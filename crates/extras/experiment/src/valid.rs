@@ -10,12 +10,12 @@ use splitbrain_scenario::comparison::{self, Part};
 use splitbrain_scenario::registry::ProtocolInfo;
 use splitbrain_scenario::scenario::{Scenario, TimedRequest};
 use splitbrain_scenario::validate;
+use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::params::ParamKind;
 
 use crate::chaos::Chaos;
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
-use crate::extras::Extras;
 use crate::fixed::{self, Fixed};
 use crate::limits::Limit;
 use crate::load::Clients;
@@ -34,7 +34,6 @@ pub struct ValidExperiment(Arc<Checked>);
 #[derive(Clone, Debug)]
 struct Checked {
     experiment: Experiment,
-    extras: Extras,
     own_requests: Vec<TimedRequest>,
     grid: Grid,
     /// One for each setting, and then the present one.
@@ -50,42 +49,34 @@ struct Checked {
 impl ValidExperiment {
     /// Checks the experiment. If its scenario has a story of its own, that is dropped.
     pub fn new(
-        experiment: Experiment,
-        protocols: &dyn Protocols,
-    ) -> Result<ValidExperiment, ExperimentError> {
-        ValidExperiment::with_extras(experiment, Extras::default(), protocols)
-    }
-
-    pub fn with_extras(
         mut experiment: Experiment,
-        mut extras: Extras,
         protocols: &dyn Protocols,
     ) -> Result<ValidExperiment, ExperimentError> {
         let infos = protocols.infos();
         validate::well_formed(&experiment.scenario, infos)?;
         experiment.scenario = template::without_own_story(experiment.scenario, infos);
-        extras.aimed.sort_by_key(|timed| timed.at);
-        extras.keeps_majority &= measures_of(&experiment).any(|it| it == Measure::Majority);
-        extras.ties_spread &= !tied::varies(&experiment, tied::SPREAD);
+        experiment.aimed.sort_by_key(|timed| timed.at);
+        let measures_majority = measures_of(&experiment).any(|it| it == Measure::Majority);
+        experiment.keeps_majority &= measures_majority;
+        experiment.ties_spread &= !tied::varies(&experiment, tied::SPREAD);
         check_values(&experiment)?;
-        check_deadline(&experiment, extras.deadline_ms)?;
+        check_deadline(&experiment)?;
         let parts = parts(&experiment, protocols)?;
         let variables = parts.iter().map(|part| vary::variables(&part.scenario, protocols));
         let variables = variables.collect::<Result<Vec<_>, _>>()?;
         let grid = grid(&experiment, &parts, &variables, infos)?;
-        let template = |mut scenario, mut extras: Extras| {
-            if extras.ties_spread {
-                extras.ties_spread = tied::tie_spread(&mut scenario, &experiment.scenario, infos)?;
-            }
-            Template::new(&experiment, scenario, extras, protocols)
+        let template = |mut scenario, aimed| {
+            let ties_spread = experiment.ties_spread
+                && tied::tie_spread(&mut scenario, &experiment.scenario, infos)?;
+            Template::new(&experiment, scenario, aimed, ties_spread, protocols)
         };
         let side = |side: usize| (&parts[side].scenario, &variables[side][..]);
         let mut templates = Vec::new();
         for setting in &grid.settings {
             let side = side(setting.side);
             let template = setting_scenario(&grid, setting, side, protocols).and_then(|scenario| {
-                let extras = renumbered(&extras, side.0, &scenario, protocols)?;
-                template(scenario, extras)
+                let aimed = renumbered(&experiment.aimed, side.0, &scenario, protocols)?;
+                template(scenario, aimed)
             });
             templates.push(template.map_err(|error| in_setting(error, &grid, setting))?);
         }
@@ -96,15 +87,14 @@ impl ValidExperiment {
         let measures = shared_measures(&templates);
         // Only the tuner runs the present setting.
         if experiment.goal.is_some() {
-            templates.push(template(parts[0].scenario.clone(), extras.clone())?);
+            templates.push(template(parts[0].scenario.clone(), experiment.aimed.clone())?);
         }
         let mut notes = notes::of_sides(&grid, &parts, &variables);
-        notes.extend(notes::of_settings((&experiment, &extras), &grid, &templates, protocols));
+        notes.extend(notes::of_settings(&experiment, &grid, &templates, protocols));
         let fixed = (0..parts.len()).map(|it| fixed::of_side(it, side(it), &grid, &templates));
         let fixed = fixed.collect();
         let link = link::sealed(
             &experiment,
-            &extras,
             &template::payload(&experiment, experiment.scenario.clone(), infos)?,
         );
         Limit::SCENARIO_BYTES.check(link.len() as u64)?;
@@ -112,7 +102,6 @@ impl ValidExperiment {
         let infos = infos.to_vec();
         Ok(ValidExperiment(Arc::new(Checked {
             experiment,
-            extras,
             own_requests,
             grid,
             templates,
@@ -124,15 +113,9 @@ impl ValidExperiment {
         })))
     }
 
-    /// A copy to change. It has to be checked again. It lacks `deadline`, `regions`,
-    /// `spread=election` and the roles in faults, which only the
-    /// [link](ValidExperiment::link) has.
+    /// A copy to change. It has to be checked again.
     pub fn to_experiment(&self) -> Experiment {
         self.0.experiment.clone()
-    }
-
-    pub fn extras(&self) -> &Extras {
-        &self.0.extras
     }
 
     /// The scenario's requests, without the samples that the load replaces.
@@ -143,11 +126,6 @@ impl ValidExperiment {
     /// For each side, the numbers that are the same in all its settings.
     pub fn fixed(&self) -> &[Vec<Fixed>] {
         &self.0.fixed
-    }
-
-    /// The extras that go with [`ValidExperiment::with_setting`].
-    pub fn extras_of(&self, setting: usize) -> &Extras {
-        &self.0.templates[setting].extras
     }
 
     /// Whether a note already says that a varied parameter has no effect in this setting.
@@ -225,9 +203,15 @@ impl ValidExperiment {
 
     /// Returns the experiment with the values of one setting, and nothing left to vary or tune.
     pub fn with_setting(&self, setting: usize) -> Experiment {
-        let Template { scenario, network, .. } = &self.0.templates[setting];
-        let scenario = Scenario { network: network.clone(), ..scenario.clone() };
-        Experiment { scenario, vary: Vec::new(), goal: None, ..self.to_experiment() }
+        let Template { scenario, network, aimed, ties_spread, .. } = &self.0.templates[setting];
+        Experiment {
+            scenario: Scenario { network: network.clone(), ..scenario.clone() },
+            aimed: aimed.clone(),
+            ties_spread: *ties_spread,
+            vary: Vec::new(),
+            goal: None,
+            ..self.to_experiment()
+        }
     }
 
     /// The number of runs in a batch that is short enough for a live plot.
@@ -298,22 +282,22 @@ fn own_requests(
 
 /// Gives the nodes that aimed faults name by number their numbers in a setting.
 pub(crate) fn renumbered(
-    extras: &Extras,
+    aimed: &[TimedFault],
     side: &Scenario,
     setting: &Scenario,
     protocols: &dyn Protocols,
-) -> Result<Extras, ExperimentError> {
-    let mut extras = extras.clone();
-    if !extras.aimed.is_empty() {
-        let (from, to) = (protocols.make(side)?.cluster(), protocols.make(setting)?.cluster());
-        let nodes = Renumbering::new(&from, &to).with_twins(&side.faults, to.nodes.len());
-        extras.aimed = extras.aimed.iter().map(|it| nodes.fault(it)).collect::<Result<_, _>>()?;
+) -> Result<Vec<TimedFault>, ExperimentError> {
+    if aimed.is_empty() {
+        return Ok(Vec::new());
     }
-    Ok(extras)
+
+    let (from, to) = (protocols.make(side)?.cluster(), protocols.make(setting)?.cluster());
+    let nodes = Renumbering::new(&from, &to).with_twins(&side.faults, to.nodes.len());
+    aimed.iter().map(|it| nodes.fault(it)).collect()
 }
 
-fn check_deadline(experiment: &Experiment, ms: u32) -> Result<(), ExperimentError> {
-    let until = experiment.scenario.until;
+fn check_deadline(experiment: &Experiment) -> Result<(), ExperimentError> {
+    let (ms, until) = (experiment.deadline_ms, experiment.scenario.until);
     let is_used = measures_of(experiment).any(|it| it == Measure::Available);
     if ms > 0 && (!is_used || u64::from(ms) * 1_000 < until.us()) {
         return Ok(());

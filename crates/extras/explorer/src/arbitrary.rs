@@ -6,7 +6,7 @@ use splitbrain_sim::protocol::{NodeId, Protocol};
 use splitbrain_sim::world::World;
 use splitbrain_sim::world::action::{Action, ArbitraryBudget};
 
-use crate::full_budget::ARBITRARY_KEYS;
+use crate::budget::ARBITRARY_KEYS;
 
 /// The most nodes, twins included, for which all sides of a twin are tried. Their number doubles
 /// with each node.

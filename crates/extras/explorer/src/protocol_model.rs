@@ -41,7 +41,6 @@ pub struct ProtocolModel<P: Protocol> {
     /// The scenario's seed, which replays try first.
     seed: u64,
     disk: DiskConfig,
-    pub(crate) bounds: SearchBounds,
     pub(crate) spared: Spared,
     /// Whether to omit the steps in which a crash loses messages on unordered links. That is sound
     /// for safety if delays are unbounded, because the messages may as well stay in flight forever.
@@ -69,6 +68,12 @@ pub struct State<P: Protocol> {
 impl<P: Protocol> ProtocolModel<P> {
     /// Creates the model. `properties` names the safety properties to check, 64 at most: violations
     /// of others are ignored. `prefix` is usually empty.
+    ///
+    /// # Panics
+    ///
+    /// If the budget names an unknown node, or has twins or partitions that the cluster does not
+    /// allow. [`ProtocolModel::with_arbitrary`] and [`ProtocolModel::with_bounds`] add these parts
+    /// of a budget with an error instead.
     pub fn new(
         protocol: P,
         requests: Vec<(NodeId, P::Request)>,
@@ -80,8 +85,7 @@ impl<P: Protocol> ProtocolModel<P> {
         let start = State::after_prefix(world, &protocol, &properties, &prefix, budget);
         let only_property = None;
         let order = None;
-        ProtocolModel {
-            bounds: SearchBounds::default(),
+        let model = ProtocolModel {
             spared: Spared::default(),
             omits_crash_losses: protocol.assumptions().delay.is_none()
                 && protocol.hooks().and_then(|hooks| hooks.reliable_links()).is_none(),
@@ -98,7 +102,13 @@ impl<P: Protocol> ProtocolModel<P> {
             disk: DiskConfig::default(),
             start,
             coverage: Arc::default(),
+        };
+        if budget == budget.benign() {
+            return model;
         }
+
+        let model = model.with_arbitrary(budget.arbitrary);
+        model.and_then(|it| it.with_bounds(budget.bounds)).expect("a budget that fits the cluster")
     }
 
     /// The same model with the order that a scenario asks for: links keep theirs where `network`
@@ -106,10 +116,11 @@ impl<P: Protocol> ProtocolModel<P> {
     pub fn ordered(mut self, network: &Network) -> ProtocolModel<P> {
         self.order = Some(LinkOrder::new(network, self.protocol.assumptions()));
         let ProtocolModel { protocol, properties, prefix, budget, .. } = &self;
-        let arbitrary = self.start.world.arbitrary_budget();
         self.start =
             State::after_prefix(self.first_world().0, protocol, properties, prefix, *budget);
-        self.start.world.set_arbitrary_budget(arbitrary);
+        self.start.world.set_arbitrary_budget(self.budget.arbitrary);
+        self.start.world.allow_partitions(self.budget.bounds.partitions);
+        self.start.world.limit_heals(self.budget.bounds.heals);
         self
     }
 
@@ -125,6 +136,7 @@ impl<P: Protocol> ProtocolModel<P> {
             ));
         }
         self.start.world.set_arbitrary_budget(budget);
+        self.budget.arbitrary = budget;
         Ok(self)
     }
 
@@ -156,13 +168,14 @@ impl<P: Protocol> ProtocolModel<P> {
         }
         self.start.world.allow_partitions(bounds.partitions);
         self.start.world.limit_heals(bounds.heals);
-        Ok(ProtocolModel { bounds, ..self })
+        self.budget.bounds = bounds;
+        Ok(self)
     }
 
     /// Whether the search has to use zones from the start, because timers are unbounded or time is
     /// bounded.
     pub fn needs_zones(&self) -> bool {
-        let is_timed = self.budget.timers == UNBOUNDED || self.bounds.until_us.is_some();
+        let is_timed = self.budget.timers == UNBOUNDED || self.budget.bounds.until_us.is_some();
         is_timed && !self.protocol.assumptions().untimed
     }
 
@@ -200,10 +213,10 @@ impl<P: Protocol> ProtocolModel<P> {
             return Some(ProtocolModel { has_drift: false, ..model });
         }
         let FaultBudget { pauses, cuts, duplicates, drops, .. } = &mut model.budget.faults;
-        let counts = [pauses, &mut model.bounds.partitions, cuts, duplicates, drops];
+        let counts = [pauses, &mut model.budget.bounds.partitions, cuts, duplicates, drops];
         *counts.into_iter().find(|count| **count > 0)? = 0;
         model.start.world.set_fault_budget(model.budget.faults);
-        model.start.world.allow_partitions(model.bounds.partitions);
+        model.start.world.allow_partitions(model.budget.bounds.partitions);
         Some(model)
     }
 
@@ -286,7 +299,7 @@ impl<P: Protocol> ProtocolModel<P> {
             seed: self.seed,
             links,
             disk: self.disk,
-            until_us: self.bounds.until_us,
+            until_us: self.budget.bounds.until_us,
         }
     }
 
@@ -310,7 +323,7 @@ impl<P: Protocol> ProtocolModel<P> {
             Some(order) => World::ordered(protocol, requests, FaultBudget::UNLIMITED, order),
             None => World::new(protocol, requests, FaultBudget::UNLIMITED),
         };
-        world.allow_partitions(self.bounds.partitions);
+        world.allow_partitions(self.budget.bounds.partitions);
         (world, started)
     }
 

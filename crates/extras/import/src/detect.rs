@@ -18,8 +18,13 @@ pub const SCRIPT_EXTENSION: &str = ".sb";
 const LOG_MARKERS: [&str; 6] = ["{", " :", "State 1: ", "@!@!@", "(?<", "(?P<"];
 
 /// The kind of an input, with its decoded text. The text has not been parsed and may have errors.
+///
+/// [`detect`] returns neither `Steps` nor `Servers`. The renderer's `classify` adds those, because
+/// it knows the catalog and the formats of proxies.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Detected<'a> {
+pub enum InputKind<'a> {
+    /// A scenario's text, without any markup around it. Its lines keep their numbers.
+    Steps(String),
     /// A link to a run or a trace, perhaps among other words or taken from a saved picture.
     Link(Cow<'a, str>),
     /// A scenario file.
@@ -30,6 +35,8 @@ pub enum Detected<'a> {
     History(Cow<'a, str>),
     /// The log, spans or states of a real system.
     Trace(Source),
+    /// A list of servers or the configuration of a proxy, as the log that it could be read as.
+    Servers(Source),
     /// An SVG or PNG file that holds no link.
     Picture,
     /// Neither text nor a picture. [`binary_kind`] may know more.
@@ -55,22 +62,22 @@ pub fn binary_kind(bytes: &[u8]) -> Option<BinaryKind> {
 
 /// Detects the kind of an input. `name` is the name of its file, or empty if it was pasted, piped
 /// or given as an argument.
-pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
+pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> InputKind<'a> {
     if binary_kind(bytes).is_some() {
-        return Detected::Binary;
+        return InputKind::Binary;
     }
     // Links hold a script's exact text, so it keeps its byte order mark.
     if let Some(text) = decode_with_mark(bytes).filter(|text| is_script(name, text)) {
-        return Detected::Script(text);
+        return InputKind::Script(text);
     }
     if let Some(payload) = image_metadata::payload(bytes).filter(|payload| !payload.is_empty()) {
-        return Detected::Link(payload.into());
+        return InputKind::Link(payload.into());
     }
     let picture = image_metadata::kind(bytes);
     if picture == Kind::Png {
-        return Detected::Picture;
+        return InputKind::Picture;
     }
-    let Some(text) = decode_text(bytes) else { return Detected::Binary };
+    let Some(text) = decode_text(bytes) else { return InputKind::Binary };
     let text = scenario_below_comments(&text).map_or(text, Cow::Owned);
     let content = text.trim();
     // Hugo's shortcodes begin with two braces.
@@ -78,25 +85,25 @@ pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
     // A scenario's notes and a recorded file may mention links without being one.
     let may_be_link = !is_object && (name.is_empty() || !is_recording(content));
     if may_be_link && sealed_link_in(content).is_some() {
-        return Detected::Link(text);
+        return InputKind::Link(text);
     }
     if picture == Kind::Svg && content.contains("<svg") {
-        return Detected::Picture;
+        return InputKind::Picture;
     }
     if is_history(content) {
-        return Detected::History(text);
+        return InputKind::History(text);
     }
     if is_object && is_scenario(content) {
-        return Detected::Scenario(text);
+        return InputKind::Scenario(text);
     }
     // Any other single line is taken for a link.
     if name.ends_with(".log") && !is_object && content.contains(' ') && !content.contains('\n') {
-        return Detected::Trace(Source::of_text(name, &text));
+        return InputKind::Trace(Source::of_text(name, &text));
     }
     if !is_object && !matches!(content, "null" | "[]") && has_typed_link(name, content) {
-        return Detected::Link(text);
+        return InputKind::Link(text);
     }
-    Source::of(name, bytes).map_or(Detected::Link(text), Detected::Trace)
+    Source::of(name, bytes).map_or(InputKind::Link(text), InputKind::Trace)
 }
 
 /// If the text is a scenario below comment lines, returns it with those lines blanked, so that line

@@ -14,5 +14,5 @@ mod scanner;
 mod stamp;
 pub mod trace;
 
-pub use crate::detect::{BinaryKind, Detected, SCRIPT_EXTENSION, binary_kind, detect};
+pub use crate::detect::{BinaryKind, InputKind, SCRIPT_EXTENSION, binary_kind, detect};
 pub use crate::encoding::{decode_text, has_cr_line_ends, is_latin1, is_utf16};

@@ -4,8 +4,9 @@
 use std::rc::Rc;
 
 use splitbrain_draw::violation_shares::ViolationShare;
-use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport, SearchRequest};
-use splitbrain_presentation::search_job::{Escape, Limits, Outcome, SearchTask};
+use splitbrain_presentation::search_job::{
+    Budget, Escape, Limits, Outcome, SearchReport, SearchRequest, SearchTask,
+};
 
 /// The number of random continuations sampled from each moment, to find where a violation becomes
 /// inevitable.
@@ -69,7 +70,7 @@ pub struct Draft {
     pub here: bool,
     /// The index of the property to violate; `None` for any.
     pub wanted: Option<usize>,
-    pub budget: SearchBudget,
+    pub budget: Budget,
     pub limits: Limits,
     /// Whether it searches a scenario that shows a rule's effect, in place of the open one.
     pub is_of_rule: bool,
@@ -95,7 +96,7 @@ impl Default for Draft {
             rounds: &ROUNDS,
             here: false,
             wanted: None,
-            budget: SearchBudget::default(),
+            budget: Budget::default(),
             limits: Limits { states: 1_000_000, megabytes: 512, seconds: 60 },
             is_of_rule: false,
         }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
 use splitbrain_import::{BinaryKind, binary_kind};
-use splitbrain_presentation::search_job::detailed::SearchRequest;
+use splitbrain_presentation::search_job::SearchRequest;
 
 use crate::state::comparison::SideMsg;
 use crate::state::drafts::DraftMsg;

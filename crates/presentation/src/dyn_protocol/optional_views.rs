@@ -21,8 +21,7 @@ use crate::membership::Belief;
 use crate::naming::Naming;
 use crate::protocol_view::ProtocolView;
 use crate::replication_scheme::ReplicationScheme;
-use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_details::{Bars, RingDetails};
+use crate::ring_data::{Bars, Comparing, KeyPath, RingPicture};
 use crate::ring_report::{Report, ToldRequest};
 use crate::stripe::Stripe;
 use crate::unavailable_keys::UnavailableKeys;
@@ -171,10 +170,6 @@ impl<P: ProtocolView> RingView<DynProtocol> for Erased<P> {
 
     fn ring_stamp(&self, world: World, viewer: Option<NodeId>) -> Option<u64> {
         self.0.ring_view().ring_stamp(&TypedWorld::new(world), viewer)
-    }
-
-    fn ring_details(&self, world: World, viewer: Option<NodeId>) -> Option<RingDetails> {
-        self.0.ring_view().ring_details(&TypedWorld::new(world), viewer)
     }
 
     fn bars(&self, requests: &[&Displayable]) -> Bars {

@@ -3,10 +3,9 @@
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText, grouped_by};
 use splitbrain_base::{localized, text};
-use splitbrain_explorer::SearchBudget;
+use splitbrain_explorer::Budget;
 use splitbrain_sim::scheduler::SimulationConfig;
 
-use crate::model_check::details::Details;
 use crate::model_check::properties::NOT_SELECTED;
 use crate::model_check::report::{CheckReport, Expectation, Method};
 use crate::model_check::words;
@@ -108,15 +107,15 @@ impl Assumption {
 }
 
 /// Writes a whole budget for its reader: in words, or as it is typed.
-pub type Spell = fn(&SearchBudget) -> LocalizedText;
+pub type Spell = fn(&Budget) -> LocalizedText;
 
 /// A budget as it is typed, such as `crash=1,restart=1`.
-pub fn typed_budget(budget: &SearchBudget) -> LocalizedText {
+pub fn typed_budget(budget: &Budget) -> LocalizedText {
     LocalizedText::same(budget.to_string())
 }
 
 /// A budget as an option that can be pasted into a shell.
-pub fn budget_option(budget: &SearchBudget) -> LocalizedText {
+pub fn budget_option(budget: &Budget) -> LocalizedText {
     let budget = budget.to_string();
     let quote = if budget.contains(' ') { "'" } else { "" };
     LocalizedText::same(format!("--budget {quote}{budget}{quote}"))
@@ -126,11 +125,11 @@ fn remove(words: &str) -> LocalizedText {
     localized!("remove \"{words}\"", "删除“{words}”")
 }
 
-impl Details {
+impl CheckReport {
     /// Lists the assumptions of the verdicts other than the budget, in lower case.
-    pub fn assumptions(&self, report: &CheckReport, lang: Lang) -> String {
+    pub fn assumptions(&self, lang: Lang) -> String {
         let mut all = String::new();
-        for assumption in self.assumed(report, budget_option) {
+        for assumption in self.assumed(budget_option) {
             let separator = match assumption.id {
                 _ if all.is_empty() => StaticText::default(),
                 "fairness" => StaticText::new("; ", "；"),
@@ -144,36 +143,36 @@ impl Details {
 
     /// The assumptions that have removed runs which the author may not expect, a line each.
     /// A violation does not depend on those, but its wording may depend on a guess.
-    pub fn unstated(&self, report: &CheckReport, spell: Spell, lang: Lang) -> Vec<String> {
-        let mut all = self.assumed(report, spell);
+    pub fn unstated(&self, spell: Spell, lang: Lang) -> Vec<String> {
+        let mut all = self.assumed(spell);
         all.retain(|assumption| match assumption.id {
             "answer-order" => true,
-            _ if assumption.lift.is_none() || report.is_violated() => false,
+            _ if assumption.lift.is_none() || self.is_violated() => false,
             "reliable-links" => self.crashes() > 0,
-            "clocks" => report.bounds.assumptions.drift_permille == 0,
-            "heals" => self.budget.bounds.heals.is_none(),
+            "clocks" => self.bounds.assumptions.drift_permille == 0,
+            "heals" => self.bounds.budget.bounds.heals.is_none(),
             id => !WRITTEN_BY_AUTHOR.contains(&id),
         });
         all.iter().map(|it| text!(lang, "assumed: {}", "假设：{}", it.described(lang))).collect()
     }
 
     /// All assumptions, one by one.
-    pub fn assumed(&self, report: &CheckReport, spell: Spell) -> Vec<Assumption> {
-        let judges_goal = report.properties.iter().any(|result| {
+    pub fn assumed(&self, spell: Spell) -> Vec<Assumption> {
+        let judges_goal = self.properties.iter().any(|result| {
             result.expectation == Expectation::Eventually && result.verdict != NOT_SELECTED
         });
         let mut all = Vec::from_iter(self.reliability());
-        all.extend(self.network(report));
+        all.extend(self.network());
         all.extend(self.recoveries(judges_goal, spell));
         all.extend(self.faults_left_out());
         all.extend(self.requests());
         all.extend(self.limit());
-        all.extend(judges_goal.then(|| self.fairness(report)));
+        all.extend(judges_goal.then(|| self.fairness()));
         all
     }
 
     fn crashes(&self) -> u32 {
-        let faults = self.budget.counts.benign.faults;
+        let faults = self.bounds.budget.faults;
         faults.crashes.saturating_add(faults.torn_writes)
     }
 
@@ -190,9 +189,9 @@ impl Details {
     }
 
     /// The order of messages, their delay, and the rates of clocks.
-    fn network(&self, report: &CheckReport) -> [Assumption; 3] {
-        let assumed = report.bounds.assumptions;
-        let [order, delay, clocks] = words::network(&report.bounds);
+    fn network(&self) -> [Assumption; 3] {
+        let assumed = self.bounds.assumptions;
+        let [order, delay, clocks] = words::network(&self.bounds);
         let is_of_script = assumed.connections || self.implied.has_reliable_links;
         let unordered = match is_of_script {
             true => remove("ordered"),
@@ -206,14 +205,14 @@ impl Details {
         };
         let is_timed = self.implied.is_script
             && !assumed.untimed
-            && report.properties.iter().any(|result| needs_timing(result.method));
+            && self.properties.iter().any(|result| needs_timing(result.method));
         let drifting = match assumed.drift_permille {
             0 => localized!("add \"drift 1%\"", "加上“drift 1%”"),
             _ => localized!("raise \"drift\"", "调大“drift”"),
         };
         [
             Assumption::new("order", order)
-                .lifted_if(assumed.connections || report.bounds.ordered, unordered),
+                .lifted_if(assumed.connections || self.bounds.ordered, unordered),
             Assumption::new("delay", delay)
                 .lifted_if(is_timed && assumed.delay.is_some(), remove("network delay")),
             Assumption::new("clocks", clocks).lifted_if(is_timed, drifting),
@@ -223,7 +222,7 @@ impl Details {
     /// Whether the budget's cuts heal, its crashed nodes restart and its pauses end. A run may stop
     /// before they do, so that removes runs only for a goal.
     fn recoveries(&self, judges_goal: bool, spell: Spell) -> impl Iterator<Item = Assumption> {
-        let (faults, bounds) = (self.budget.counts.benign.faults, self.budget.bounds);
+        let (faults, bounds) = (self.bounds.budget.faults, self.bounds.budget.bounds);
         let cuts = faults.cuts.saturating_add(bounds.partitions);
         let heals = match bounds.heals {
             Some(0) => Some(localized!("cuts never heal", "切断的链路永不恢复")),
@@ -243,11 +242,11 @@ impl Details {
             )),
             _ => Some(localized!("crashed nodes restart", "崩溃的节点都会重启")),
         };
-        let (mut unhealed, mut down) = (self.budget, self.budget);
+        let (mut unhealed, mut down) = (self.bounds.budget, self.bounds.budget);
         unhealed.bounds.heals = Some(0);
-        down.counts.benign.faults.restarts = 0;
-        down.counts.benign.faults.lost_disks = 0;
-        let ending = |id, text, ends: bool, budget: SearchBudget| {
+        down.faults.restarts = 0;
+        down.faults.lost_disks = 0;
+        let ending = |id, text, ends: bool, budget: Budget| {
             Assumption::new(id, text).lifted_if(judges_goal && ends, spell(&budget))
         };
         let pauses = (faults.pauses > 0).then(|| localized!("every pause ends", "暂停都会结束"));
@@ -261,9 +260,9 @@ impl Details {
 
     /// The nodes, messages and writes that the budget's faults leave alone.
     fn faults_left_out(&self) -> impl Iterator<Item = Assumption> {
-        let faults = self.budget.counts.benign.faults;
+        let faults = self.bounds.budget.faults;
         let only = |id, key, verb: StaticText| {
-            let targets = self.budget.targets(key)?;
+            let targets = self.bounds.budget.targets(key)?;
             let names = targets.as_str();
             let text = localized!("only {names} may {}", "只有 {names} 会{}", verb);
             Some(Assumption::new(id, text).lifted_by(remove(&format!("of {names}"))))
@@ -334,8 +333,8 @@ impl Details {
         (self.pruned > 0).then(|| Assumption::new("limit", text).lifted_by(remove("limit")))
     }
 
-    fn fairness(&self, report: &CheckReport) -> Assumption {
-        let assumed = report.bounds.assumptions;
+    fn fairness(&self) -> Assumption {
+        let assumed = self.bounds.assumptions;
         if assumed.delay.is_some() && !assumed.untimed {
             let text = localized!(
                 "for liveness, faults end and scheduling is fair",

@@ -64,7 +64,7 @@ pub(super) fn refuted_by<P: ProtocolView>(
 fn steps_until<P: ProtocolView>(run: &SimulationConfig<P>, event: u32) -> Vec<String> {
     let requests = run.requests.iter().map(|(_, node, request)| (*node, request.clone())).collect();
     // A replay may exceed the budget of its search.
-    let budget = Budget { faults: FaultBudget::UNLIMITED, timers: UNBOUNDED };
+    let budget = Budget::new(FaultBudget::UNLIMITED, UNBOUNDED);
     ProtocolModel::new(run.protocol.clone(), requests, budget, Vec::new(), Vec::new())
         .ordered(&run.network)
         .describe_run(&actions_of(run, event + 1))

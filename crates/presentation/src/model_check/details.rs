@@ -1,30 +1,15 @@
-//! The results of a model check that [`CheckReport`] cannot hold, because its released types take
-//! no new fields: the full budget, the explanation of each verdict, and further warnings.
+//! The explanation of each verdict of a model check, and its warnings.
 
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::{Lang, LocalizedText, grouped_by};
 use splitbrain_base::{localized, text};
-use splitbrain_explorer::SearchBudget;
 
-use crate::model_check::assumptions::Implied;
 use crate::model_check::counterexample::Counterexample;
 use crate::model_check::report::{
     CheckReport, Expectation, Method, PropertyResult, Unchecked, Verdict, WarningKind,
 };
 use crate::model_check::words;
 use crate::script::view::{Cause, Doubt};
-
-#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Details {
-    #[serde(with = "crate::model_check::wire::search_budget")]
-    pub budget: SearchBudget,
-    /// The most states that a script's `limit` pruned in one search.
-    pub pruned: u64,
-    /// One for each of [`CheckReport::properties`].
-    pub explanations: Vec<Explanation>,
-    pub doubts: Vec<Doubt>,
-    pub implied: Implied,
-}
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Explanation {
@@ -129,21 +114,9 @@ pub fn is_at_limit(verdict: Verdict) -> bool {
     matches!(verdict, Verdict::NotChecked(StateLimit | MemoryLimit | TimeLimit | Diverges))
 }
 
-impl Details {
-    pub fn explanation(&self, position: usize) -> &Explanation {
-        const NONE: &Explanation = &Explanation {
-            doubt: None,
-            growth: None,
-            counterexample: None,
-            longest_miss: None,
-            random_runs: 0,
-            has_given_up: false,
-        };
-        self.explanations.get(position).unwrap_or(NONE)
-    }
-
+impl CheckReport {
     /// All warnings of a check.
-    pub fn cautions(&self, report: &CheckReport) -> Vec<Caution> {
+    pub fn cautions(&self) -> Vec<Caution> {
         let doubts = self.doubts.iter().filter_map(|doubt| {
             let id = match doubt.cause {
                 Cause::NotBoolean => "not-boolean",
@@ -153,10 +126,10 @@ impl Details {
             Some(Caution { id, line: Some(doubt.line), text: doubt.text.clone() })
         });
         // With a counterexample in hand, nobody needs advice on a wider search.
-        let warnings = report.warnings.iter().filter(|warning| {
+        let warnings = self.warnings.iter().filter(|warning| {
             let is_advice =
                 matches!(warning.kind, WarningKind::NoSearch | WarningKind::TimerBudget);
-            !is_advice || !report.has_counterexample()
+            !is_advice || !self.has_counterexample()
         });
         let warnings = warnings.map(|warning| {
             let id = match warning.kind {

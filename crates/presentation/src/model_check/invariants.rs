@@ -26,9 +26,7 @@ use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::world::action::Action;
 
 use crate::model_check::decided::Decided;
-use crate::model_check::report::{
-    ArbitraryBudget, FoundRun, Method, SearchBounds, Unchecked, Verdict,
-};
+use crate::model_check::report::{FoundRun, Method, Unchecked, Verdict};
 use crate::model_check::{Activity, FirstSearch};
 use crate::player::ClusterNode;
 use crate::protocol_view::ProtocolView;
@@ -48,12 +46,9 @@ pub struct Reach {
     pub pruned: u64,
 }
 
-/// Everything that bounds a search: its scope, its Byzantine budget, and a script's bounds.
-pub type FullScope = (SearchScope, ArbitraryBudget, SearchBounds);
-
 pub struct Invariants<P: ProtocolView> {
     setup: SimulationConfig<P>,
-    scope: FullScope,
+    scope: SearchScope,
     /// The limits of the searches that have yet to start.
     pub settings: Settings,
     /// The undecided invariants, by the search that they need next.
@@ -83,7 +78,7 @@ impl<P: ProtocolView> Invariants<P> {
     pub fn new(
         setup: SimulationConfig<P>,
         names: Vec<&'static str>,
-        scope: FullScope,
+        scope: SearchScope,
         settings: Settings,
     ) -> Invariants<P> {
         Invariants {
@@ -299,7 +294,7 @@ impl<P: ProtocolView> Invariants<P> {
             return None;
         }
         let run = replay::violation(model, steps, index);
-        let uses_clocks = depends_on_clocks(&self.setup, self.scope.0);
+        let uses_clocks = depends_on_clocks(&self.setup, self.scope);
         // The scenario's own run shows a violation in the first state.
         let run = run.or_else(|| (steps.is_empty() && !uses_clocks).then(|| self.setup.clone()));
         let found = FoundRun { steps: model.describe_run(steps), ..FoundRun::default() };
@@ -338,14 +333,14 @@ pub const ACCEPTED: &str = "a scope that was accepted for the same cluster";
 pub fn full_model<P: ProtocolView>(
     setup: &SimulationConfig<P>,
     invariants: Vec<&'static str>,
-    (scope, arbitrary, bounds): FullScope,
+    scope: SearchScope,
 ) -> Result<ProtocolModel<P>, String> {
     let model = model_of(setup.clone(), invariants, scope);
     let model = if depends_on_clocks(setup, scope) { model } else { model.ignoring_clocks() };
     // A budget spells a type such as `Lock service` as one word.
     let one_word = |node: &ClusterNode| node.role.en.replace(' ', "");
     let types: Vec<String> = setup.protocol.cluster().nodes.iter().map(one_word).collect();
-    model.with_arbitrary(arbitrary)?.with_typed_bounds(bounds, &types)
+    model.with_arbitrary(scope.budget.arbitrary)?.with_typed_bounds(scope.budget.bounds, &types)
 }
 
 /// Whether the search misses runs because its clocks stand still.

@@ -25,10 +25,7 @@ use splitbrain_explorer::settings::{Counts, Reductions, SearchStatus, Settings};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ScenarioError;
 
-use crate::model_check::details::Details;
-use crate::model_check::report::{
-    ArbitraryBudget, CheckReport, Extent, Method, SearchBounds, Unchecked,
-};
+use crate::model_check::report::{ArbitraryBudget, CheckReport, Method, SearchBounds, Unchecked};
 use crate::model_check::stages::Stages;
 use crate::protocol_view::ProtocolView;
 use crate::violation_search::{Make, SearchScope};
@@ -46,23 +43,12 @@ pub trait ModelCheck {
     fn select_liveness(&mut self, is_selected: bool);
     /// Adds twins, lies and bit rot to the budget; call it before [`ModelCheck::advance`]. Returns
     /// the reason if the search does not support them.
-    fn allow(&mut self, arbitrary: ArbitraryBudget) -> Result<(), String> {
-        arbitrary
-            .is_empty()
-            .then_some(())
-            .ok_or_else(|| "this check has no arbitrary faults".into())
-    }
+    fn allow(&mut self, arbitrary: ArbitraryBudget) -> Result<(), String>;
     /// Overrides the `until`, `partition`, `heal` and `of` of a script's `search` line; call it
     /// before [`ModelCheck::advance`]. Returns the reason if the search does not support them.
-    fn bound(&mut self, _bounds: SearchBounds) -> Result<(), String> {
-        Err("this check takes no further bounds".into())
-    }
-    fn extent(&self) -> Extent {
-        Extent::default()
-    }
-    fn details(&self) -> Details {
-        Details::default()
-    }
+    fn bound(&mut self, bounds: SearchBounds) -> Result<(), String>;
+    /// The states of all searches together.
+    fn states(&self) -> u64;
     /// Ends the check. Properties without a verdict become not checked, for the reason `why`.
     fn stop(&mut self, why: Unchecked);
     /// Ends the exhaustive searches at the limit of time, and leaves their open properties to

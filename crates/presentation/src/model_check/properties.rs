@@ -50,11 +50,18 @@ pub fn open_results(
         let is_selected =
             wanted.is_none_or(|wanted| wanted == position) || script_runs == Some(position);
         let verdict = if is_selected { UNFINISHED } else { NOT_SELECTED };
-        let method = Method::Untimed;
-        let states = 0;
-        let run = None;
-        let result =
-            PropertyResult { index, name, title, expectation, line, verdict, method, states, run };
+        let result = PropertyResult {
+            index,
+            name,
+            title,
+            expectation,
+            line,
+            verdict,
+            method: Method::Untimed,
+            states: 0,
+            run: None,
+            explanation: Default::default(),
+        };
         Some((property, result))
     });
     results.collect()

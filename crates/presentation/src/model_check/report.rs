@@ -3,13 +3,16 @@
 use serde::{Deserialize, Serialize};
 use splitbrain_base::lang::LocalizedText;
 pub use splitbrain_explorer::budget::Budget;
-pub use splitbrain_explorer::full_budget::FullBudget;
 pub use splitbrain_explorer::model::Expectation;
 pub use splitbrain_explorer::verdict::{Unchecked, Verdict};
 use splitbrain_sim::assumptions::Assumptions;
 pub use splitbrain_sim::assumptions::SearchBounds;
 use splitbrain_sim::time::Time;
 pub use splitbrain_sim::world::action::ArbitraryBudget;
+
+use crate::model_check::assumptions::Implied;
+use crate::model_check::details::Explanation;
+use crate::script::view::Doubt;
 
 /// The verdicts so far. A property whose turn has not come is [`Unchecked::Unfinished`].
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -23,6 +26,10 @@ pub struct CheckReport {
     pub warnings: Vec<Warning>,
     /// The number of random runs with running clocks that were tried.
     pub random_runs: u32,
+    /// The most states that a script's `limit` pruned in one search.
+    pub pruned: u64,
+    pub doubts: Vec<Doubt>,
+    pub implied: Implied,
 }
 
 /// What the verdicts cover.
@@ -34,8 +41,6 @@ pub struct Bounds {
     pub assumptions: Assumptions,
     /// Some links deliver messages in order.
     pub ordered: bool,
-    #[serde(with = "crate::model_check::wire::ArbitraryBudgetDef")]
-    pub arbitrary: ArbitraryBudget,
     /// The search starts after so many events of the scenario's own run, with its faults.
     pub prefix_events: u32,
 }
@@ -70,22 +75,6 @@ pub struct RuleSearch {
     pub from_ms: Option<u32>,
 }
 
-/// The bounds and the size of a check's searches, which its report does not hold.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Extent {
-    pub bounds: SearchBounds,
-    /// The most states that a script's `limit` pruned in one search.
-    pub pruned: u64,
-    /// The states of all searches together.
-    pub states: u64,
-}
-
-impl Bounds {
-    pub fn full_budget(&self) -> FullBudget {
-        FullBudget { benign: self.budget, arbitrary: self.arbitrary }
-    }
-}
-
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PropertyResult {
     /// The index in `ClusterInfo::properties`; `None` for a `sometimes`.
@@ -106,6 +95,7 @@ pub struct PropertyResult {
     pub states: u64,
     /// The counterexample, or the run that reaches a `sometimes`.
     pub run: Option<FoundRun>,
+    pub explanation: Explanation,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

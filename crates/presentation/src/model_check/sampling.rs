@@ -9,9 +9,9 @@ use splitbrain_sim::protocol::Property;
 use splitbrain_sim::scheduler::SimulationConfig;
 use splitbrain_sim::world::action::{ArbitraryBudget, FaultBudget};
 
-use crate::model_check::invariants::FullScope;
 use crate::model_check::report::{PropertyResult, Unchecked, Verdict};
 use crate::protocol_view::ProtocolView;
+use crate::violation_search::SearchScope;
 
 /// The states that the exhaustive search explores before sampling starts. It goes first because its
 /// counterexamples are the shortest.
@@ -35,23 +35,24 @@ impl Probe {
     /// The probe's part of a search; `None` if it would only repeat that search.
     pub fn narrow(
         &self,
-        (whole, mut settings): (FullScope, Settings),
+        (mut scope, mut settings): (SearchScope, Settings),
         needs_zones: bool,
-    ) -> Option<(FullScope, Settings)> {
-        let (mut scope, arbitrary, mut bounds) = whole;
+    ) -> Option<(SearchScope, Settings)> {
         let walks = (settings.states_max / STATES_PER_RUN).min(TIMED_RUNS.into());
         settings.states_max = settings.states_max.min(PROBE_STATES);
         match self {
             Probe::NoFaults => {
-                let has_faults = scope.budget.faults != FaultBudget::NO_FAULTS
-                    || bounds.partitions > 0
-                    || !arbitrary.is_empty();
-                (scope.budget.faults, bounds.partitions) = (FaultBudget::NO_FAULTS, 0);
-                has_faults.then_some(((scope, ArbitraryBudget::default(), bounds), settings))
+                let budget = &mut scope.budget;
+                let has_faults = budget.faults != FaultBudget::NO_FAULTS
+                    || budget.bounds.partitions > 0
+                    || !budget.arbitrary.is_empty();
+                (budget.faults, budget.bounds.partitions) = (FaultBudget::NO_FAULTS, 0);
+                budget.arbitrary = ArbitraryBudget::default();
+                has_faults.then_some((scope, settings))
             }
             Probe::Walks => {
                 settings.order = Order::Walks(WalkSettings { walks, steps: WALK_STEPS, seed: 1 });
-                (!needs_zones && walks > 0).then_some((whole, settings))
+                (!needs_zones && walks > 0).then_some((scope, settings))
             }
         }
     }

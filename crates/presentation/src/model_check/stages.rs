@@ -1,6 +1,6 @@
 //! Runs the stages of a check one after another, and collects their verdicts.
 
-use splitbrain_explorer::SearchBudget;
+use splitbrain_explorer::Budget;
 use splitbrain_explorer::liveness::{Liveness, LivenessSearch};
 use splitbrain_explorer::model::Model;
 use splitbrain_explorer::protocol_model::ProtocolModel;
@@ -15,15 +15,13 @@ use splitbrain_sim::scheduler::{SimulationConfig, actions_of};
 use crate::model_check::assumptions::Implied;
 use crate::model_check::counterexample::fault_model;
 use crate::model_check::decided::{Decided, refuted_by};
-use crate::model_check::details::{Details, Explanation, is_at_limit};
+use crate::model_check::details::is_at_limit;
 use crate::model_check::explain::{UNKNOWN, explain};
-use crate::model_check::invariants::{
-    ACCEPTED, FullScope, Invariants, Reach, depends_on_clocks, full_model,
-};
+use crate::model_check::invariants::{ACCEPTED, Invariants, Reach, depends_on_clocks, full_model};
 use crate::model_check::properties::{NOT_SELECTED, UNFINISHED, expectation_of, open_results};
 use crate::model_check::report::{
-    ArbitraryBudget, Bounds, CheckReport, Expectation, Extent, FoundRun, FullBudget, Method,
-    PropertyResult, SearchBounds, Unchecked, Verdict,
+    ArbitraryBudget, Bounds, CheckReport, Expectation, FoundRun, Method, PropertyResult,
+    SearchBounds, Unchecked, Verdict,
 };
 use crate::model_check::sampling::{self, HEAD_START_STATES, Probe, Sampling};
 use crate::model_check::{Activity, FirstSearch, ModelCheck, inputs, warnings};
@@ -61,15 +59,14 @@ pub struct Stages<P: ProtocolView> {
     /// Those that have not been tried.
     probes: std::slice::Iter<'static, Probe>,
     report: CheckReport,
-    /// One for each result of the report.
-    explanations: Vec<Explanation>,
     runs: Vec<(usize, Scenario)>,
     longest_miss: Option<(usize, Scenario)>,
     /// Invariants that another property's counterexample violates, with that run. Each waits for
     /// its own search, which may find a shorter one.
     refuted: Vec<Decided<P>>,
     first: FirstSearch,
-    extent: Extent,
+    /// The states of all searches together.
+    states: u64,
     reach: Reach,
     /// Whether a script or a user has stated bounds, even if they allow nothing.
     is_bounded: bool,
@@ -109,7 +106,7 @@ fn own_bounds(protocol: &impl ProtocolView) -> SearchBounds {
     let items = protocol.script().map_or("", |script| script.restrictions().targeted_faults);
     // One by one, because the script of a released link may repeat a key.
     for item in items.split(',') {
-        let Ok(SearchBudget { bounds: targeted, .. }) = item.parse() else { continue };
+        let Ok(Budget { bounds: targeted, .. }) = item.parse() else { continue };
         match item.split_once('=') {
             Some(("crash", _)) => bounds.crash_targets = targeted.crash_targets,
             Some(("pause", _)) => bounds.pause_targets = targeted.pause_targets,
@@ -136,11 +133,11 @@ impl<P: ProtocolView> Stages<P> {
         let network = &setup.network;
         let ordered = network.default.fifo || network.links.values().any(|link| link.fifo);
         let assumptions = protocol.assumptions();
-        let arbitrary = ArbitraryBudget::default();
-        let SearchScope { budget, events: prefix_events, .. } = scope;
+        let budget = Budget { bounds: own_bounds(protocol), ..scope.budget.benign() };
+        let (scope, prefix_events) = (SearchScope { budget, ..scope }, scope.events);
         let cluster = protocol.cluster();
         let report = CheckReport {
-            bounds: Bounds { budget, assumptions, ordered, arbitrary, prefix_events },
+            bounds: Bounds { budget, assumptions, ordered, prefix_events },
             requests: inputs::requests(scenario, &cluster),
             rules_off: inputs::rules_off(scenario, &cluster),
             properties: results,
@@ -151,7 +148,7 @@ impl<P: ProtocolView> Stages<P> {
         let first = FirstSearch { status: SearchStatus::Running, counts, reductions };
         let mut stages = Stages {
             is_liveness_brief: protocol.script().is_none() && scope.wanted.is_none(),
-            extent: Extent { bounds: own_bounds(protocol), ..Extent::default() },
+            states: 0,
             probes: Probe::ALL.iter(),
             is_bounded: protocol.hooks().and_then(|hooks| hooks.search_bounds()).is_some(),
             reach: Reach::default(),
@@ -160,7 +157,6 @@ impl<P: ProtocolView> Stages<P> {
             runs: Vec::new(),
             longest_miss: None,
             refuted: Vec::new(),
-            explanations: vec![Explanation::default(); report.properties.len()],
             subject,
             setup,
             scope,
@@ -170,10 +166,10 @@ impl<P: ProtocolView> Stages<P> {
             first,
         };
         // Twins in the prefix rule out a script's partitions, and the extent then names none.
-        if stages.extent.bounds.partitions > 0
-            && full_model(&stages.setup, Vec::new(), stages.full_scope()).is_err()
+        if stages.scope.budget.bounds.partitions > 0
+            && full_model(&stages.setup, Vec::new(), stages.scope).is_err()
         {
-            stages.extent.bounds.partitions = 0;
+            stages.scope.budget.bounds.partitions = 0;
         }
         // An exercise's goal grades its own run: a solution need not reach it under every fault.
         if stages.setup.protocol.script().is_some_and(|script| script.is_exercise())
@@ -182,20 +178,21 @@ impl<P: ProtocolView> Stages<P> {
             stages.mark_unchecked(Some(Expectation::Eventually), Unchecked::NotSelected);
         }
         stages.begin_invariants(settings);
+        stages.update_report();
         Ok(stages)
     }
 
-    fn full_scope(&self) -> FullScope {
-        (self.scope, self.report.bounds.arbitrary, self.extent.bounds)
-    }
-
-    fn budget(&self) -> SearchBudget {
-        SearchBudget::new(self.report.bounds.full_budget(), self.extent.bounds)
+    /// Copies the budget to the report, and what the script's runs have shown so far.
+    fn update_report(&mut self) {
+        let script = self.setup.protocol.script();
+        self.report.bounds.budget = self.scope.budget;
+        self.report.doubts = script.map(|script| script.doubts()).unwrap_or_default();
+        self.report.implied = Implied::of(&self.setup);
     }
 
     /// The model without invariants.
     fn model(&self) -> ProtocolModel<P> {
-        full_model(&self.setup, Vec::new(), self.full_scope()).expect(ACCEPTED)
+        full_model(&self.setup, Vec::new(), self.scope).expect(ACCEPTED)
     }
 
     /// The properties whose results pass the test.
@@ -206,7 +203,7 @@ impl<P: ProtocolView> Stages<P> {
 
     fn begin_invariants(&mut self, settings: Settings) {
         let names = self.open(Expectation::Always);
-        let invariants = Invariants::new(self.setup.clone(), names, self.full_scope(), settings);
+        let invariants = Invariants::new(self.setup.clone(), names, self.scope, settings);
         self.stage = Stage::Invariants(Box::new(invariants));
     }
 
@@ -280,7 +277,7 @@ impl<P: ProtocolView> Stages<P> {
             && !names.is_empty()
         {
             let setup = SimulationConfig { protocol, ..self.setup.clone() };
-            let search = Invariants::new(setup, names, self.full_scope(), self.further_settings());
+            let search = Invariants::new(setup, names, self.scope, self.further_settings());
             return Stage::Examples(Box::new(search));
         }
         if let Some(probe) = self.next_probe() {
@@ -303,7 +300,7 @@ impl<P: ProtocolView> Stages<P> {
         is_at_limit(result.verdict)
             && match result.expectation {
                 Expectation::Always => true,
-                Expectation::Eventually => is_script && self.extent.pruned == 0,
+                Expectation::Eventually => is_script && self.report.pruned == 0,
                 Expectation::Sometimes => false,
             }
     }
@@ -314,7 +311,7 @@ impl<P: ProtocolView> Stages<P> {
         if open.is_empty() || self.report.is_violated() {
             return None;
         }
-        let (model, whole) = (self.model(), (self.full_scope(), self.settings));
+        let (model, whole) = (self.model(), (self.scope, self.settings));
         let (scope, settings) =
             self.probes.find_map(|probe| probe.narrow(whole, model.needs_zones()))?;
         let names = open.iter().map(|property| property.name).collect();
@@ -333,7 +330,7 @@ impl<P: ProtocolView> Stages<P> {
 
     fn stage_after_limit(&self) -> Stage<P> {
         // With arbitrary faults, random runs have not waited for the limit.
-        let is_needed = self.report.bounds.arbitrary.is_empty()
+        let is_needed = self.scope.budget.arbitrary.is_empty()
             && self.report.properties.iter().any(|result| self.needs_random_runs(result));
         if !is_needed {
             return Stage::Ended;
@@ -350,7 +347,8 @@ impl<P: ProtocolView> Stages<P> {
     /// to the number of heals allowed.
     fn random_runs(&self) -> Result<TimedSearch<P>, ScenarioError> {
         let mut search = timed_search(&self.subject, self.scope)?;
-        search.budget.cuts = search.budget.cuts.min(self.extent.bounds.heals.unwrap_or(u32::MAX));
+        search.budget.cuts =
+            search.budget.cuts.min(self.scope.budget.bounds.heals.unwrap_or(u32::MAX));
         Ok(search)
     }
 
@@ -366,8 +364,8 @@ impl<P: ProtocolView> Stages<P> {
     /// Recomputes the warnings. It is called after each stage, because each adds to a script's
     /// coverage.
     fn warn(&mut self) {
-        let has_budget =
-            self.is_bounded || self.report.bounds.full_budget() != FullBudget::default();
+        let counts = Budget { bounds: SearchBounds::default(), ..self.scope.budget };
+        let has_budget = self.is_bounded || counts != Budget::default();
         self.report.warnings =
             warnings::of_search(&self.setup.protocol, self.scope.budget, has_budget, &self.reach);
     }
@@ -407,11 +405,11 @@ impl<P: ProtocolView> Stages<P> {
             explain(&self.setup.protocol, self.properties[position], &decided, is_example);
         if let (Some(found), Some(run)) = (&mut explanation.counterexample, &decided.run) {
             let property = self.properties[position];
-            found.explanation.extend(fault_model::remark(run, property, self.budget()));
+            found.explanation.extend(fault_model::remark(run, property, self.scope.budget));
         }
         let is_unknown = explanation.doubt.is_some();
-        self.explanations[position] = explanation;
         let result = &mut self.report.properties[position];
+        result.explanation = explanation;
         result.verdict = match (decided.verdict, expectation) {
             _ if is_unknown => UNKNOWN,
             (Verdict::Violated, Expectation::Sometimes) => Verdict::Holds,
@@ -461,8 +459,8 @@ impl<P: ProtocolView> Stages<P> {
                 }
                 self.record(expectation, decided);
             }
-            self.extent.states += search.counts().distinct.saturating_sub(before);
-            self.extent.pruned = self.extent.pruned.max(search.reach.pruned);
+            self.states += search.counts().distinct.saturating_sub(before);
+            self.report.pruned = self.report.pruned.max(search.reach.pruned);
         }
         if self.first.status == SearchStatus::Running
             && expectation == Expectation::Always
@@ -484,7 +482,7 @@ impl<P: ProtocolView> Stages<P> {
             if result.expectation != expectation || result.verdict != UNFINISHED {
                 continue;
             }
-            self.explanations[position].growth = growth.clone().map(Into::into);
+            result.explanation.growth = growth.clone().map(Into::into);
             if let Some(checked) = search.checked_so_far(self.properties[position].name) {
                 (result.method, result.states) = checked;
             }
@@ -507,7 +505,7 @@ impl<P: ProtocolView> Stages<P> {
                 (Verdict::Violated, Some(found), Some(run))
             }
         };
-        self.extent.pruned = self.extent.pruned.max(model.pruned());
+        self.report.pruned = self.report.pruned.max(model.pruned());
         let Some(&name) = self.open(Expectation::Eventually).first() else { return };
         let is_skipped = verdict != Verdict::Violated && model.has_skipped_goal();
         if is_at_limit(verdict)
@@ -537,8 +535,8 @@ impl<P: ProtocolView> Stages<P> {
         if open.is_empty() {
             return false;
         }
-        for (property, explanation) in self.properties.iter().zip(&mut self.explanations) {
-            explanation.random_runs += u32::from(open.contains(property));
+        for (property, result) in self.properties.iter().zip(&mut self.report.properties) {
+            result.explanation.random_runs += u32::from(open.contains(property));
         }
         let is_found = self.try_random_run(sampling, open);
         sampling.has_runs_left() && !(is_found && self.settings.stop_at_violation)
@@ -568,7 +566,7 @@ impl<P: ProtocolView> Stages<P> {
                 let (model, search) = &mut **liveness;
                 let before = search.total_states();
                 search.advance(states);
-                self.extent.states += search.total_states() - before;
+                self.states += search.total_states() - before;
                 if self.first.status == SearchStatus::Running {
                     // There was no invariant to search.
                     self.first.status = search.status();
@@ -633,13 +631,13 @@ impl<P: ProtocolView> Stages<P> {
 
     /// Marks the searches that [`Stages::further_settings`] has stopped, and no limit of the user.
     fn name_own_limits(&mut self) {
-        if self.settings.states_max != u64::MAX || self.extent.pruned > 0 {
+        if self.settings.states_max != u64::MAX || self.report.pruned > 0 {
             return;
         }
         let is_violated = self.report.is_violated();
-        for (result, explanation) in self.report.properties.iter_mut().zip(&mut self.explanations) {
+        for result in &mut self.report.properties {
             if result.verdict == Verdict::NotChecked(Unchecked::StateLimit) {
-                explanation.has_given_up = true;
+                result.explanation.has_given_up = true;
                 if is_violated {
                     result.verdict = Verdict::NotChecked(Unchecked::StoppedAtViolation);
                 }
@@ -684,6 +682,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
         if let Stage::Ended = self.stage {
             self.name_own_limits();
         }
+        self.update_report();
     }
 
     fn select_liveness(&mut self, is_selected: bool) {
@@ -697,16 +696,19 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
         if arbitrary.is_empty() {
             return Ok(());
         }
-        full_model(&self.setup, Vec::new(), (self.scope, arbitrary, self.extent.bounds))?;
+        let budget = Budget { arbitrary, ..self.scope.budget };
+        full_model(&self.setup, Vec::new(), SearchScope { budget, ..self.scope })?;
         let search = self.random_runs().map_err(|error| error.to_string())?;
-        self.report.bounds.arbitrary = arbitrary;
+        self.scope.budget = budget;
+        self.update_report();
         self.sampling = Some(Box::new(Sampling::with_faults(search, self.model())));
         self.begin_invariants(self.settings);
         Ok(())
     }
 
     fn bound(&mut self, bounds: SearchBounds) -> Result<(), String> {
-        full_model(&self.setup, Vec::new(), (self.scope, self.report.bounds.arbitrary, bounds))?;
+        let budget = Budget { bounds, ..self.scope.budget };
+        full_model(&self.setup, Vec::new(), SearchScope { budget, ..self.scope })?;
         if bounds.heals.is_some() && self.setup.protocol.script().is_some() {
             let params = &mut self.subject.scenario.params;
             params.set(&[CUTS], CUTS.key, CUTS_LAST).map_err(|error| error.to_string())?;
@@ -715,25 +717,16 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
                 script.watch_coverage();
             }
         }
-        self.extent.bounds = bounds;
+        self.scope.budget = budget;
+        self.update_report();
         self.is_bounded = true;
         self.begin_invariants(self.settings);
         // Random runs keep the bounds, too.
-        self.allow(self.report.bounds.arbitrary)
+        self.allow(self.scope.budget.arbitrary)
     }
 
-    fn extent(&self) -> Extent {
-        Extent { states: self.extent.states.max(self.first.counts.distinct), ..self.extent }
-    }
-
-    fn details(&self) -> Details {
-        Details {
-            budget: self.budget(),
-            pruned: self.extent.pruned,
-            explanations: self.explanations.clone(),
-            doubts: self.setup.protocol.script().map(|script| script.doubts()).unwrap_or_default(),
-            implied: Implied::of(&self.setup),
-        }
+    fn states(&self) -> u64 {
+        self.states.max(self.first.counts.distinct)
     }
 
     fn stop(&mut self, why: Unchecked) {
@@ -752,6 +745,7 @@ impl<P: ProtocolView> ModelCheck for Stages<P> {
         self.mark_unchecked(None, why);
         self.refute();
         self.name_own_limits();
+        self.update_report();
     }
 
     fn leave_to_random_runs(&mut self) {

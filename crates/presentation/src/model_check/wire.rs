@@ -6,7 +6,6 @@ use splitbrain_explorer::model::Expectation;
 use splitbrain_explorer::verdict::{Unchecked, Verdict};
 use splitbrain_sim::assumptions::Assumptions;
 use splitbrain_sim::time::Span;
-use splitbrain_sim::world::action::ArbitraryBudget;
 
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "LocalizedText")]
@@ -52,15 +51,6 @@ enum UncheckedDef {
 }
 
 #[derive(Serialize, Deserialize)]
-#[serde(remote = "ArbitraryBudget")]
-pub struct ArbitraryBudgetDef {
-    twins: u32,
-    lies: u32,
-    rots: u32,
-    byzantine: u32,
-}
-
-#[derive(Serialize, Deserialize)]
 #[serde(remote = "Assumptions")]
 pub struct AssumptionsDef {
     untimed: bool,
@@ -102,36 +92,10 @@ pub mod budget {
     use splitbrain_explorer::budget::Budget;
 
     pub fn serialize<S: Serializer>(budget: &Budget, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(&budget.text())
+        serializer.serialize_str(&budget.to_string())
     }
 
     pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Budget, D::Error> {
         Budget::parse(&String::deserialize(deserializer)?).map_err(de::Error::custom)
-    }
-}
-
-pub mod full_budget {
-    use serde::{Deserialize, Deserializer, Serializer, de};
-    use splitbrain_explorer::full_budget::FullBudget;
-
-    pub fn serialize<S: Serializer>(budget: &FullBudget, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(&budget.text())
-    }
-
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<FullBudget, D::Error> {
-        FullBudget::parse(&String::deserialize(from)?).map_err(de::Error::custom)
-    }
-}
-
-pub mod search_budget {
-    use serde::{Deserialize, Deserializer, Serializer, de};
-    use splitbrain_explorer::SearchBudget;
-
-    pub fn serialize<S: Serializer>(budget: &SearchBudget, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(&budget.to_string())
-    }
-
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<SearchBudget, D::Error> {
-        String::deserialize(from)?.parse().map_err(de::Error::custom)
     }
 }

@@ -2,11 +2,10 @@
 
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText, grouped_by};
 use splitbrain_base::{localized, text};
-use splitbrain_explorer::budget::item_text;
 use splitbrain_sim::time::Time;
 
 use crate::model_check::report::{
-    Bounds, Expectation, Extent, Method, PropertyResult, Unchecked, Verdict,
+    Bounds, CheckReport, Expectation, Method, PropertyResult, Unchecked, Verdict,
 };
 
 /// The verdict in a word or two, in lower case.
@@ -110,15 +109,9 @@ pub fn reason(why: Unchecked) -> StaticText {
     }
 }
 
-/// The budget's faults in their text form, such as `crash=1,lose=2`; `None` if it allows none.
-pub fn budget(bounds: &Bounds) -> Option<String> {
-    let counts = bounds.full_budget().items().filter(|(_, count)| *count > 0);
-    let items: Vec<String> = counts.map(item_text).collect();
-    (!items.is_empty()).then(|| items.join(","))
-}
-
-/// Describes the search's bounds other than the budget; `None` if there are none.
-pub fn extent(Extent { bounds, pruned, .. }: Extent, lang: Lang) -> Option<String> {
+/// Describes the search's partitions, time and `limit`; `None` if there are none.
+pub fn extent(report: &CheckReport, lang: Lang) -> Option<String> {
+    let (bounds, pruned) = (report.bounds.budget.bounds, report.pruned);
     let until = bounds.until_us.map(|us| grouped_by(us / 1_000, ','));
     let count = grouped_by(pruned, ',');
     let partitions = bounds.partitions;

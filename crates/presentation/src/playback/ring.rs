@@ -8,7 +8,6 @@ use crate::playback::Playback;
 use crate::player::*;
 use crate::protocol_view::ProtocolView;
 use crate::ring_data::{Comparing, KeyPath, RingPicture};
-use crate::ring_details::RingDetails;
 use crate::ring_report::{Report, ToldRequest};
 use crate::run_views::RingRun;
 use crate::unavailable_keys::UnavailableKeys;
@@ -17,22 +16,19 @@ impl<P: ProtocolView> RingRun for Playback<P> {
     fn picture(&self, viewer: Option<NodeId>, at: Moment) -> Option<Rc<RingPicture>> {
         self.with_recorded_world(at, |world| {
             let viewer = viewer.map(|node| self.original(node));
-            let stamp = self.protocol().ring_view().ring_stamp(world, viewer)?;
+            let view = self.protocol().ring_view();
+            let stamp = view.ring_stamp(world, viewer)?;
             let mut known = self.ring.borrow_mut();
             if let Some((_, picture)) = known.as_ref().filter(|(of, _)| *of == stamp) {
                 return Some(picture.clone());
             }
-            let picture = Rc::new(self.protocol().ring_view().ring(world, viewer)?);
+
+            let requests = self.run.setup().requests.iter().map(|(_, _, request)| request);
+            let bars = view.bars(&Vec::from_iter(requests));
+            let picture = Rc::new(RingPicture { bars, ..view.ring(world, viewer)? });
             *known = Some((stamp, picture.clone()));
             Some(picture)
         })
-    }
-
-    fn details(&self, viewer: Option<NodeId>, at: Moment) -> Option<RingDetails> {
-        let (view, viewer) = (self.protocol().ring_view(), viewer.map(|node| self.original(node)));
-        let details = self.with_recorded_world(at, |world| view.ring_details(world, viewer))?;
-        let requests = self.run.setup().requests.iter().map(|(_, _, request)| request);
-        Some(RingDetails { bars: view.bars(&Vec::from_iter(requests)), ..details })
     }
 
     fn unavailable_keys(&self, at: Moment) -> Option<UnavailableKeys> {

@@ -1,16 +1,12 @@
 //! Interactive model checking: runs a check in time slices, within time limits, and fills a report.
 
-use splitbrain_base::lang::{Lang, LocalizedText};
-use splitbrain_base::localized;
 use splitbrain_explorer::settings::Settings;
 
-use crate::model_check::details::{Details, is_at_limit};
-use crate::model_check::report::{ArbitraryBudget, Expectation, Method, Unchecked, Verdict};
-use crate::model_check::report::{SearchBounds, Warning, WarningKind};
-use crate::model_check::words;
+use crate::model_check::details::is_at_limit;
+use crate::model_check::report::{Budget, Expectation, Method, Unchecked, Verdict};
 use crate::model_check::{Activity, ModelCheck};
 use crate::search_job::job::Link;
-use crate::search_job::report::{Outcome, Report};
+use crate::search_job::report::{Outcome, SearchReport};
 use crate::search_job::request::Limits;
 use crate::violation_search::ViolationSearch;
 
@@ -35,7 +31,7 @@ pub struct Checking {
 impl Checking {
     pub fn new(
         search: &dyn ViolationSearch,
-        (arbitrary, bounds): (ArbitraryBudget, Option<SearchBounds>),
+        Budget { arbitrary, bounds, .. }: Budget,
         limits: Limits,
         link: Link,
     ) -> Result<Self, String> {
@@ -48,7 +44,7 @@ impl Checking {
         };
         let mut check =
             search.model_check(settings).ok_or("the scenario cannot be model-checked")?;
-        if let Some(bounds) = bounds.filter(|bounds| *bounds != check.extent().bounds) {
+        if bounds != check.report().bounds.budget.bounds {
             check.bound(bounds)?;
         }
         check.allow(arbitrary)?;
@@ -57,7 +53,7 @@ impl Checking {
     }
 
     /// Works for one slice, after `worked_ms` in earlier ones, and updates the report.
-    pub fn work(&mut self, report: &mut Report, worked_ms: f64, has_time: &dyn Fn() -> bool) {
+    pub fn work(&mut self, report: &mut SearchReport, worked_ms: f64, has_time: &dyn Fn() -> bool) {
         if worked_ms >= self.deadline_ms {
             self.end_at_deadline(worked_ms);
         }
@@ -103,26 +99,14 @@ impl Checking {
         }
     }
 
-    pub fn details(&self) -> Details {
-        self.check.details()
-    }
-
-    /// The search's bounds as a warning, because a [`Report`] has no other field for them.
-    pub fn extent(&self) -> Option<Warning> {
-        let extent = |lang| words::extent(self.check.extent(), lang);
-        let extent = LocalizedText::new(extent(Lang::En)?, extent(Lang::Zh)?);
-        let text = localized!("searched {}", "搜索范围：{}", extent);
-        Some(Warning { kind: WarningKind::TimerBudget, line: None, text })
-    }
-
     fn wants_random_runs(&self) -> bool {
         let report = self.check.report();
         report.bounds.budget.timers > 0
-            || !report.bounds.arbitrary.is_empty()
+            || !report.bounds.budget.arbitrary.is_empty()
             || report.properties.iter().any(|it| it.run.is_some() || is_at_limit(it.verdict))
     }
 
-    fn update(&mut self, report: &mut Report) {
+    fn update(&mut self, report: &mut SearchReport) {
         let new = self.check.runs()[self.links.len()..].iter();
         let link = self.link;
         let linked = |(position, scenario): &(usize, _)| (*position, link(scenario));

@@ -4,11 +4,9 @@ use splitbrain_explorer::protocol_search::escape::Escape;
 use splitbrain_explorer::settings::Settings;
 use splitbrain_scenario::scenario::Scenario;
 
-use crate::model_check::report::SearchBounds;
 use crate::search_job::checking::Checking;
-use crate::search_job::detailed::{SearchReport, SearchRequest};
-use crate::search_job::report::{Outcome, Report, Share};
-use crate::search_job::request::{FullJobRequest, JobRequest, SearchTask};
+use crate::search_job::report::{Outcome, SearchReport, Share};
+use crate::search_job::request::{SearchRequest, SearchTask};
 use crate::violation_search::{SearchScope, ViolationSearch};
 
 /// The most steps of a random future.
@@ -23,65 +21,44 @@ pub type StartSearch =
 pub type Link = fn(&Scenario) -> Option<String>;
 
 pub struct Job {
-    request: FullJobRequest,
-    /// If set, these override the bounds of a script's `search` line.
-    bounds: Option<SearchBounds>,
+    request: SearchRequest,
     start: StartSearch,
     link: Link,
     checking: Option<Checking>,
     /// The search that draws random futures from the current event.
     search: Option<Box<dyn ViolationSearch>>,
-    report: Report,
+    report: SearchReport,
     worked_ms: f64,
 }
 
 impl Job {
     /// Creates a job without starting it.
-    pub fn new(request: JobRequest, start: StartSearch, link: Link) -> Job {
-        Job::of_full(request.into(), start, link)
-    }
-
-    /// Like [`Job::new`], for a budget that may have arbitrary faults.
-    pub fn of_full(request: FullJobRequest, start: StartSearch, link: Link) -> Job {
+    pub fn new(request: SearchRequest, start: StartSearch, link: Link) -> Job {
         Job {
             request,
-            bounds: None,
             start,
             link,
             search: None,
-            report: Report::default(),
+            report: SearchReport::default(),
             checking: None,
             worked_ms: 0.0,
         }
     }
 
-    pub fn of_search(request: SearchRequest, start: StartSearch, link: Link) -> Job {
-        let SearchRequest { task, payload, budget, wanted } = request;
-        let request = FullJobRequest { task, payload, budget: budget.counts, wanted };
-        Job { bounds: Some(budget.bounds), ..Job::of_full(request, start, link) }
-    }
-
     /// Works for about `for_ms` milliseconds and returns the report.
-    pub fn work(&mut self, now_ms: &dyn Fn() -> f64, for_ms: f64) -> Report {
-        let mut report = self.work_in_detail(now_ms, for_ms).report;
-        report.check.warnings.extend(self.checking.as_ref().and_then(Checking::extent));
-        report
-    }
-
-    pub fn work_in_detail(&mut self, now_ms: &dyn Fn() -> f64, for_ms: f64) -> SearchReport {
+    pub fn work(&mut self, now_ms: &dyn Fn() -> f64, for_ms: f64) -> SearchReport {
         let began = now_ms();
         let has_time = || now_ms() - began < for_ms;
         if let Err(why) = self.slice(&has_time) {
-            self.report = Report::failed(why);
+            self.report = SearchReport::failed(why);
         }
         self.worked_ms += now_ms() - began;
         self.report.worked_ms = self.worked_ms as u64;
-        let details = self.checking.as_ref().map(Checking::details).unwrap_or_default();
-        SearchReport { report: self.report.clone(), details }
+        self.report.clone()
     }
 
     fn scope(&self, events: u32) -> SearchScope {
-        SearchScope { events, budget: self.request.budget.benign, wanted: self.request.wanted }
+        SearchScope { events, budget: self.request.budget, wanted: self.request.wanted }
     }
 
     fn slice(&mut self, has_time: &dyn Fn() -> bool) -> Result<(), String> {
@@ -92,8 +69,12 @@ impl Job {
                     Some(checking) => checking,
                     None => {
                         let search = (self.start)(scope, Settings::default())?;
-                        let allowed = (self.request.budget.arbitrary, self.bounds);
-                        self.checking.insert(Checking::new(&*search, allowed, limits, self.link)?)
+                        self.checking.insert(Checking::new(
+                            &*search,
+                            scope.budget,
+                            limits,
+                            self.link,
+                        )?)
                     }
                 };
                 checking.work(&mut self.report, self.worked_ms, has_time);

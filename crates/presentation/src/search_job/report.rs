@@ -8,7 +8,7 @@ use crate::model_check::report::{CheckReport, RuleSearch};
 use crate::worker_message;
 
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-pub struct Report {
+pub struct SearchReport {
     pub outcome: Outcome,
     #[serde(with = "CountsDef")]
     pub counts: Counts,
@@ -65,9 +65,9 @@ impl Outcome {
     }
 }
 
-impl Report {
-    pub fn failed(why: String) -> Report {
-        Report { outcome: Outcome::Failed(why), ..Report::default() }
+impl SearchReport {
+    pub fn failed(why: String) -> SearchReport {
+        SearchReport { outcome: Outcome::Failed(why), ..SearchReport::default() }
     }
 
     /// Whether the counterexample came from a random run with running clocks. Such a run has no
@@ -81,8 +81,8 @@ impl Report {
         worker_message::encode(self)
     }
 
-    /// Parses the output of [`Report::text`].
-    pub fn parse(text: &str) -> Option<Report> {
+    /// Parses the output of [`SearchReport::text`].
+    pub fn parse(text: &str) -> Option<SearchReport> {
         worker_message::decode(text)
     }
 }

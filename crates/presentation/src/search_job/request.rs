@@ -2,35 +2,20 @@
 
 use serde::{Deserialize, Serialize};
 use splitbrain_explorer::budget::Budget;
-use splitbrain_explorer::full_budget::FullBudget;
 
 use crate::worker_message;
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct JobRequest {
+pub struct SearchRequest {
     pub task: SearchTask,
     /// The link of the scenario.
     pub payload: String,
+    /// Its bounds override those of a script's `search` line. Random futures have only its faults
+    /// and timers.
     #[serde(with = "crate::model_check::wire::budget")]
     pub budget: Budget,
     /// The index of the property to violate; `None` for any.
     pub wanted: Option<usize>,
-}
-
-/// A [`JobRequest`] whose budget may also have twins, lies and bit rot. Random futures have none.
-#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub struct FullJobRequest {
-    pub task: SearchTask,
-    pub payload: String,
-    #[serde(with = "crate::model_check::wire::full_budget")]
-    pub budget: FullBudget,
-    pub wanted: Option<usize>,
-}
-
-impl From<JobRequest> for FullJobRequest {
-    fn from(JobRequest { task, payload, budget, wanted }: JobRequest) -> FullJobRequest {
-        FullJobRequest { task, payload, budget: budget.into(), wanted }
-    }
 }
 
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -51,26 +36,14 @@ pub struct Limits {
     pub seconds: u64,
 }
 
-impl JobRequest {
+impl SearchRequest {
     /// The request as a message to the worker.
     pub fn text(&self) -> String {
         worker_message::encode(self)
     }
 
-    /// Parses the output of [`JobRequest::text`].
-    pub fn parse(text: &str) -> Option<JobRequest> {
-        worker_message::decode(text)
-    }
-}
-
-impl FullJobRequest {
-    /// The request as a message to the worker.
-    pub fn text(&self) -> String {
-        worker_message::encode(self)
-    }
-
-    /// Parses the output of [`FullJobRequest::text`].
-    pub fn parse(text: &str) -> Option<FullJobRequest> {
+    /// Parses the output of [`SearchRequest::text`].
+    pub fn parse(text: &str) -> Option<SearchRequest> {
         worker_message::decode(text)
     }
 }

@@ -88,6 +88,8 @@ pub struct SearchScope {
     /// The search starts after this many events of the scenario's own run. Later faults and times
     /// of the scenario don't apply.
     pub events: u32,
+    /// A search starts with its faults and timers. A cluster may refuse the other parts, so
+    /// [`ModelCheck::allow`] and [`ModelCheck::bound`] add those.
     pub budget: Budget,
     /// The index of the property to violate; `None` for any.
     pub wanted: Option<usize>,
@@ -154,7 +156,7 @@ pub(crate) fn model_of<P: ProtocolView>(
     let prefix = scheduler::actions_of(&setup, scope.events);
     let SimulationConfig { protocol, requests, network, seed, disk, .. } = setup;
     let requests = requests.into_iter().map(|(_, node, request)| (node, request)).collect();
-    ProtocolModel::new(protocol, requests, scope.budget, invariants, prefix)
+    ProtocolModel::new(protocol, requests, scope.budget.benign(), invariants, prefix)
         .ordered(&network)
         .with_timing(seed, disk)
 }

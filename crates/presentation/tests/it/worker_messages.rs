@@ -6,11 +6,11 @@ use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use splitbrain_explorer::settings::Counts;
 use splitbrain_presentation::search_job::{
-    Budget, Escape, JobRequest, Limits, Outcome, Reductions, Report, SearchTask, Share,
+    Budget, Escape, Limits, Outcome, Reductions, SearchReport, SearchRequest, SearchTask, Share,
 };
 use splitbrain_testkit::property::{check, text};
 
-fn requests() -> impl Strategy<Value = JobRequest> {
+fn requests() -> impl Strategy<Value = SearchRequest> {
     let task = prop_oneof![
         any::<(u32, [u64; 3])>().prop_map(|(events, [states, megabytes, seconds])| {
             SearchTask::Violation { events, limits: Limits { states, megabytes, seconds } }
@@ -20,7 +20,7 @@ fn requests() -> impl Strategy<Value = JobRequest> {
     ];
     let budget = any::<[u32; 9]>().prop_map(Budget::from_counts);
     (task, text(0..20), budget, any::<Option<usize>>())
-        .prop_map(|(task, payload, budget, wanted)| JobRequest { task, payload, budget, wanted })
+        .prop_map(|(task, payload, budget, wanted)| SearchRequest { task, payload, budget, wanted })
 }
 
 fn outcomes() -> impl Strategy<Value = Outcome> {
@@ -38,7 +38,7 @@ fn outcomes() -> impl Strategy<Value = Outcome> {
     prop_oneof![4 => select(plain.to_vec()), 1 => text(0..20).prop_map(Failed)]
 }
 
-fn reports() -> impl Strategy<Value = Report> {
+fn reports() -> impl Strategy<Value = SearchReport> {
     let counts =
         any::<([u64; 4], u32)>().prop_map(|([distinct, generated, waiting, bytes], depth)| {
             Counts { distinct, generated, depth, waiting, bytes }
@@ -56,7 +56,7 @@ fn reports() -> impl Strategy<Value = Report> {
     (outcomes(), counts, reductions, any::<(u64, u32)>(), run, vec(share, 0..3)).prop_map(
         |(outcome, counts, reductions, (worked_ms, timed_runs), run, shares)| {
             let (property, steps, payload) = run;
-            Report {
+            SearchReport {
                 outcome,
                 counts,
                 reductions,
@@ -66,7 +66,7 @@ fn reports() -> impl Strategy<Value = Report> {
                 payload,
                 timed_runs,
                 shares,
-                ..Report::default()
+                ..SearchReport::default()
             }
         },
     )
@@ -76,9 +76,9 @@ fn reports() -> impl Strategy<Value = Report> {
 fn a_request_arrives_whole_or_not_at_all() {
     check(1_000, (requests(), any::<Index>()), |(request, cut)| {
         let text = request.text();
-        assert_eq!(JobRequest::parse(&text), Some(request));
-        assert_eq!(JobRequest::parse(&prefix(&text, cut)), None);
-        assert_eq!(Report::parse(&text), None);
+        assert_eq!(SearchRequest::parse(&text), Some(request));
+        assert_eq!(SearchRequest::parse(&prefix(&text, cut)), None);
+        assert_eq!(SearchReport::parse(&text), None);
     });
 }
 
@@ -86,9 +86,9 @@ fn a_request_arrives_whole_or_not_at_all() {
 fn a_report_arrives_whole_or_not_at_all() {
     check(1_000, (reports(), any::<Index>()), |(report, cut)| {
         let text = report.text();
-        assert_eq!(Report::parse(&text), Some(report));
-        assert_eq!(Report::parse(&prefix(&text, cut)), None);
-        assert_eq!(JobRequest::parse(&text), None);
+        assert_eq!(SearchReport::parse(&text), Some(report));
+        assert_eq!(SearchReport::parse(&prefix(&text, cut)), None);
+        assert_eq!(SearchRequest::parse(&text), None);
     });
 }
 
@@ -100,11 +100,14 @@ fn prefix(text: &str, cut: Index) -> String {
 fn unknown_words_and_missing_or_oversized_fields_are_refused() {
     let request = r#"{"task": {"Futures": {"events": [0], "futures": 9}}, "payload": "paxos",
         "budget": "crash=1"}"#;
-    assert!(JobRequest::parse(request).is_some());
+    assert!(SearchRequest::parse(request).is_some());
     for (old, new) in
         [("crash", "rain"), (", \"futures\": 9", ""), ("9", "4294967296"), ("0", "-1")]
     {
-        assert_eq!(JobRequest::parse(&request.replace(old, new)), None, "{new}");
+        assert_eq!(SearchRequest::parse(&request.replace(old, new)), None, "{new}");
     }
-    assert_eq!(Report::parse(&Report::default().text().replace("Working", "Good")), None);
+    assert_eq!(
+        SearchReport::parse(&SearchReport::default().text().replace("Working", "Good")),
+        None
+    );
 }

@@ -140,6 +140,8 @@ pub struct HashRing {
     pub spare: u16,
     pub algorithm: Algorithm,
     pub hash: HashKind,
+    /// The hash of nodes and slots, if it is not that of keys.
+    pub node_hash: Option<HashKind>,
     /// The number of virtual nodes of a node with weight 1.
     pub points: u32,
     /// The number of nodes that store each key: Dynamo's N. Our preference lists end there.

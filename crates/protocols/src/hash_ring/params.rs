@@ -143,6 +143,7 @@ impl Configured for HashRing {
             spare: spare as u16,
             algorithm,
             hash,
+            node_hash,
             points,
             replicas,
             write_quorum,
@@ -157,7 +158,7 @@ impl Configured for HashRing {
             suspicion: values.number("suspicion"),
             spreads_reads: values.is("reads", "spread"),
             salt: values.number("salt"),
-            memo: PlacementCache::new(node_hash),
+            memo: PlacementCache::default(),
         })
     }
 }

@@ -123,18 +123,9 @@ impl Hash for Placement {
 /// contents do not affect comparisons or hashes.
 #[derive(Clone, Default)]
 pub struct PlacementCache {
-    /// The hash of nodes and slots, if it is not that of keys. It is a setting, and is here because
-    /// the released [`HashRing`] can't get another field.
-    node_hash: Option<HashKind>,
     keys: Rc<OnceCell<Keys>>,
     tables: Rc<RefCell<Vec<Placement>>>,
     changes: Rc<RefCell<Vec<Rc<Change>>>>,
-}
-
-impl PlacementCache {
-    pub(super) fn new(node_hash: Option<HashKind>) -> PlacementCache {
-        PlacementCache { node_hash, ..PlacementCache::default() }
-    }
 }
 
 impl fmt::Debug for PlacementCache {
@@ -144,8 +135,8 @@ impl fmt::Debug for PlacementCache {
 }
 
 impl PartialEq for PlacementCache {
-    fn eq(&self, other: &PlacementCache) -> bool {
-        self.node_hash == other.node_hash
+    fn eq(&self, _: &PlacementCache) -> bool {
+        true
     }
 }
 
@@ -158,8 +149,8 @@ impl PartialOrd for PlacementCache {
 }
 
 impl Ord for PlacementCache {
-    fn cmp(&self, other: &PlacementCache) -> Ordering {
-        self.node_hash.cmp(&other.node_hash)
+    fn cmp(&self, _: &PlacementCache) -> Ordering {
+        Ordering::Equal
     }
 }
 
@@ -218,7 +209,7 @@ impl HashRing {
         let mut members: Vec<Member> = members.iter().map(convert).collect();
         // `Ring` uses one hash for keys and virtual nodes, so positions from another hash are
         // passed as moves.
-        if let Some(hash) = self.memo.node_hash {
+        if let Some(hash) = self.node_hash {
             for member in &mut members {
                 member.moved = (0..).zip(positions_of(member, hash)).collect();
             }
@@ -228,7 +219,7 @@ impl HashRing {
 
     /// The hash with which an algorithm without points places the slots.
     pub(super) fn slot_hash(&self) -> HashKind {
-        self.memo.node_hash.unwrap_or(self.hash)
+        self.node_hash.unwrap_or(self.hash)
     }
 
     /// Builds the ring of virtual nodes. Returns `None` without members, or if the algorithm has no

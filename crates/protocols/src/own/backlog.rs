@@ -2,6 +2,8 @@
 //! at a time unless they are concurrent, and the message that it handles again if a crash
 //! interrupts the handler.
 
+use std::sync::Arc;
+
 use splitbrain_script::interpreter::Trigger;
 use splitbrain_script::program::{Program, Storage};
 use splitbrain_script::requests::{awaits_answer, handlers, is_concurrent};
@@ -14,9 +16,8 @@ use crate::own::{OwnProtocol, State};
 /// The steps of all handlers that run in one event: enough to refuse a long queue at once.
 const EVENT_STEPS_MAX: u32 = 100_000;
 
-/// The released [`State`] takes no new field, so a backlog that is not empty is stored behind the
-/// node's variables. Its messages are `none` where there are none.
-#[derive(Default, PartialEq)]
+/// A node's pending work. Its messages are `none` where there are none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Backlog {
     /// The requests whose handlers have run, and which have no answer yet, the oldest first.
     pub open: Vec<Value>,
@@ -29,20 +30,34 @@ pub(super) struct Backlog {
     is_latest_choosing: bool,
 }
 
-impl Backlog {
-    pub fn of(script: &Program, me: NodeId, state: &State) -> Backlog {
-        match state.variables.get(script.role(me.0).variables.len()..) {
-            Some([open, queued, unacknowledged, interrupted, choosing]) => Backlog {
-                open: open.items().unwrap_or_default(),
-                queued: queued.items().unwrap_or_default(),
-                unacknowledged: unacknowledged.clone(),
-                interrupted: interrupted.clone(),
-                is_latest_choosing: choosing.holds(),
-            },
-            _ => Backlog::default(),
-        }
+static EMPTY: Backlog = Backlog {
+    open: Vec::new(),
+    queued: Vec::new(),
+    unacknowledged: Value::None,
+    interrupted: Value::None,
+    is_latest_choosing: false,
+};
+
+impl State {
+    pub(super) fn backlog(&self) -> &Backlog {
+        self.backlog.as_deref().unwrap_or(&EMPTY)
     }
 
+    /// The state once the message that the node is handling can no longer be interrupted.
+    pub(super) fn acknowledged(&self) -> Option<State> {
+        self.backlog().unacknowledged.holds().then(|| {
+            let mut state = self.clone();
+            state.set_backlog(Backlog { unacknowledged: Value::None, ..self.backlog().clone() });
+            state
+        })
+    }
+
+    fn set_backlog(&mut self, backlog: Backlog) {
+        self.backlog = (backlog != EMPTY).then(|| Arc::new(backlog));
+    }
+}
+
+impl Backlog {
     /// The backlog with which a node restarts from this disk.
     pub fn on_disk(script: &Program, me: NodeId, disk: &[Value]) -> Backlog {
         let variables = script.role(me.0).variables.iter();
@@ -50,14 +65,12 @@ impl Backlog {
         Backlog { interrupted: disk.get(kept).cloned().unwrap_or_default(), ..Backlog::default() }
     }
 
-    fn store(self, script: &Program, me: NodeId, state: &mut State) {
-        state.variables.resize(script.role(me.0).variables.len(), Value::None);
-        if self != Backlog::default() {
-            let Backlog { open, queued, unacknowledged, interrupted, is_latest_choosing } = self;
-            let [open, queued] = [open, queued].map(Value::list);
-            let choosing = Value::Bool(is_latest_choosing);
-            state.variables.extend([open, queued, unacknowledged, interrupted, choosing]);
-        }
+    /// The values as which it is hashed and weighed.
+    pub fn values(&self) -> [Value; 5] {
+        let Backlog { open, queued, unacknowledged, interrupted, is_latest_choosing } =
+            self.clone();
+        let [open, queued] = [open, queued].map(Value::list);
+        [open, queued, unacknowledged, interrupted, Value::Bool(is_latest_choosing)]
     }
 
     /// The requests without an answer, the oldest first.
@@ -203,7 +216,6 @@ impl OwnProtocol {
         fx: &mut Effects<Self>,
     ) {
         let script = &self.program.script;
-        state.variables.truncate(script.role(me.0).variables.len());
         if state.stopped.is_none() {
             state.forget_observed();
         }
@@ -225,7 +237,7 @@ impl OwnProtocol {
             turn.write_atomically();
         }
         let Turn { state, backlog, effects, .. } = turn;
-        backlog.store(script, me, state);
+        state.set_backlog(backlog);
         state.answers.retain(records::is_internal);
         for effect in effects {
             if let (Effect::Reply(answer), true) = (&effect, script.reads_answers) {
@@ -233,16 +245,6 @@ impl OwnProtocol {
             }
             fx.push(effect);
         }
-    }
-
-    /// The state once the message that the node is handling can no longer be interrupted.
-    pub(super) fn acknowledged(&self, me: NodeId, state: &State) -> Option<State> {
-        let mut backlog = Backlog::of(&self.program.script, me, state);
-        std::mem::take(&mut backlog.unacknowledged).holds().then(|| {
-            let mut state = state.clone();
-            backlog.store(&self.program.script, me, &mut state);
-            state
-        })
     }
 
     /// The disk with the message that a crash in this state interrupts, if there is one.
@@ -253,8 +255,8 @@ impl OwnProtocol {
         disk: &[Value],
     ) -> Option<Vec<Value>> {
         let script = &self.program.script;
-        let Backlog { unacknowledged, interrupted, .. } = Backlog::of(script, me, state);
-        let message = [unacknowledged, interrupted].into_iter().find(Value::holds)?;
+        let Backlog { unacknowledged, interrupted, .. } = state.backlog();
+        let message = [unacknowledged, interrupted].into_iter().find(|it| it.holds())?.clone();
         let mut disk = record(script, me, &self.program.with_disk(me.0, None, disk));
         disk.push(message);
         Some(disk)

@@ -2,7 +2,6 @@
 
 use std::cell::Cell;
 
-use splitbrain_script::declared::skew_ms;
 use splitbrain_script::error::ScriptError;
 use splitbrain_script::interpreter::{ClusterView, formulas};
 use splitbrain_script::program::{Formula, Storage};
@@ -174,7 +173,7 @@ impl ClusterView for View<'_> {
         if !self.has_clocks {
             return None;
         }
-        Some((us / 1_000) as i64 + skew_ms(&self.program.script, node.id))
+        Some((us / 1_000) as i64 + self.program.script.skew_ms(node.id))
     }
 
     fn remembered(&self, index: u16) -> Value {

@@ -8,7 +8,6 @@ use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::world_view::{WorldView, is_running};
 
 use crate::own::OwnProtocol;
-use crate::own::backlog::Backlog;
 use crate::own::formulas::{Unknown, View};
 use crate::own::observer::{Memory, bit};
 use crate::own::program::NamedProgram;
@@ -49,7 +48,7 @@ pub fn unanswered(
     program.awaited?;
     program.script.nodes.iter().find_map(|node| {
         let id = NodeId(node.id);
-        let backlog = Backlog::of(&program.script, id, world.node(id).state?);
+        let backlog = world.node(id).state?.backlog();
         Some((*node, backlog.pending().next()?.clone()))
     })
 }

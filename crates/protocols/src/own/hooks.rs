@@ -3,7 +3,6 @@
 
 use std::any::Any;
 
-use splitbrain_script::declared::{is_background, remembered_names};
 use splitbrain_script::program::Storage;
 use splitbrain_script::value::Value;
 use splitbrain_sim::assumptions::{ReliableLinks, SearchBounds};
@@ -25,7 +24,7 @@ impl ScriptHooks for OwnProtocol {
     }
 
     fn is_background_timer(&self, me: NodeId, timer: &Timer) -> bool {
-        is_background(&self.program.script, me.0, timer.index)
+        self.program.script.role(me.0).timers[usize::from(timer.index)].is_background
     }
 
     fn search_bounds(&self) -> Option<SearchBounds> {
@@ -66,8 +65,8 @@ impl ScriptHooks for OwnProtocol {
         Some(part.collect()).filter(|part| part != record)
     }
 
-    fn state_after_write(&self, me: NodeId, state: &State) -> Option<State> {
-        self.acknowledged(me, state)
+    fn state_after_write(&self, _: NodeId, state: &State) -> Option<State> {
+        state.acknowledged()
     }
 
     fn disk_after_crash(&self, me: NodeId, state: &State, disk: &Vec<Value>) -> Option<Vec<Value>> {
@@ -96,7 +95,7 @@ impl ScriptHooks for OwnProtocol {
     }
 
     fn remembered(&self, seen: &Memory) -> StateRows {
-        let names = remembered_names(&self.program.script).iter();
+        let names = self.program.script.remembered_names.iter();
         let rows = names.zip(&seen.remembered);
         rows.filter_map(|(name, value)| Some((names::lasting(name)?, value.to_string()))).collect()
     }

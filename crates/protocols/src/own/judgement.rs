@@ -1,7 +1,6 @@
 //! Judges the formulas of a script after one step. What is unknown violates nothing and prunes
 //! nothing, and is recorded so that it doesn't pass either.
 
-use splitbrain_script::declared::is_lasting_goal;
 use splitbrain_script::error::ScriptError;
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::{Formula, Property, PropertyKind, Remembered};
@@ -164,7 +163,7 @@ impl<'a> Judgement<'a> {
         let mut has_error = false;
         for (index, goal) in goals::goals(program).enumerate() {
             if !goals::counts(program, seen, self.world, index) {
-                if is_lasting_goal(&program.script, goal) && is_settled == Some(true) {
+                if program.script.is_lasting_goal(goal) && is_settled == Some(true) {
                     is_settled = None;
                 }
                 continue;
@@ -174,7 +173,7 @@ impl<'a> Judgement<'a> {
             has_error |= matches!(truth, Err(Unknown::Error(_)));
             let truth = self.known(truth, &view, Some(program.goal.0.name), &goal.condition);
             is_unknown |= truth.is_none();
-            if !is_lasting_goal(&program.script, goal) || is_settled == Some(false) {
+            if !program.script.is_lasting_goal(goal) || is_settled == Some(false) {
                 continue;
             }
             is_settled = if truth == Some(true) { is_settled } else { truth };

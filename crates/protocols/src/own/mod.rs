@@ -47,7 +47,6 @@ mod wording;
 use std::sync::Arc;
 
 use splitbrain_judge::operation::Action;
-use splitbrain_script::declared::skew_ms;
 use splitbrain_script::interpreter::{
     self, Circumstances, Effect, Outcome, REACTION_STEPS_MAX, Ran, Trigger,
 };
@@ -153,7 +152,7 @@ impl OwnProtocol {
         }
         let backlog = match trigger {
             Some(Trigger::Start { disk }) => Backlog::on_disk(&self.program.script, me, disk),
-            _ => Backlog::of(&self.program.script, me, state),
+            _ => state.backlog().clone(),
         };
         self.react_with_backlog(me, state, (trigger, backlog), fx);
     }
@@ -209,7 +208,7 @@ impl OwnProtocol {
         fx: &mut Effects<Self>,
     ) -> ReactionEnd {
         let circumstances = Circumstances {
-            clock_ms: (fx.clock_us() / 1_000) as i64 + skew_ms(&self.program.script, me.0),
+            clock_ms: (fx.clock_us() / 1_000) as i64 + self.program.script.skew_ms(me.0),
             is_reading: state.client.as_ref().is_some_and(Client::is_reading),
             is_traced: self.meter.is_tracing(),
         };
@@ -375,11 +374,17 @@ impl Protocol for OwnProtocol {
 
     fn on_start(&self, me: NodeId, disk: &Vec<Value>, fx: &mut Effects<Self>) -> State {
         let client = self.program.script.role(me.0).is_client().then(Client::new);
-        let mut state = State { variables: Vec::new(), answers: Vec::new(), stopped: None, client };
+        let mut state = State {
+            variables: Vec::new(),
+            backlog: None,
+            answers: Vec::new(),
+            stopped: None,
+            client,
+        };
         self.react(me, &mut state, Some(Trigger::Start { disk }), fx);
         // An error leaves variables out.
         let variables = self.program.script.role(me.0).variables.len();
-        state.variables.resize(variables.max(state.variables.len()), Value::None);
+        state.variables.resize(variables, Value::None);
         state
     }
 
@@ -414,7 +419,7 @@ impl Protocol for OwnProtocol {
             return self.react(me, state, None, fx);
         }
         if !requests::handlers(self.program.script.role(me.0)).is_empty() {
-            let mut backlog = Backlog::of(&self.program.script, me, state);
+            let mut backlog = state.backlog().clone();
             backlog.queued.push(request.clone());
             return self.react_with_backlog(me, state, (None, backlog), fx);
         }
@@ -428,7 +433,7 @@ impl Protocol for OwnProtocol {
     fn memory(&self, me: NodeId, state: &State) -> StateRows {
         let mut rows = self.program.rows(me.0, false, &state.variables);
         rows.extend(state.client.iter().flat_map(Client::rows));
-        let Backlog { open, queued, .. } = Backlog::of(&self.program.script, me, state);
+        let Backlog { open, queued, .. } = state.backlog().clone();
         let open = (open.len() > 1).then(|| Value::list(open.clone())).or(open.into_iter().next());
         rows.extend(open.map(|open| ("request", open.to_string())));
         rows.extend((!queued.is_empty()).then(|| ("queued", Value::list(queued).to_string())));

@@ -85,9 +85,9 @@ impl Memory {
 
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Finding {
-    /// The values because of which an `always` is broken, or an `eventually always` is lost. If the
-    /// script or the history checker words it, a second line has the Chinese.
-    Fails(String),
+    /// The values because of which an `always` is broken, or an `eventually always` is lost. In
+    /// English and Chinese.
+    Fails([String; 2]),
     /// A `final` was something, and then something else.
     Changes { first: Value, then: Value },
     /// A reaction of the node went wrong.
@@ -103,7 +103,7 @@ pub enum Finding {
 impl Finding {
     pub fn zh(&self) -> String {
         match self {
-            Finding::Fails(text) => text.split_once('\n').map_or(&**text, |(_, zh)| zh).to_string(),
+            Finding::Fails([_, zh]) => zh.clone(),
             Finding::Changes { first, then } => format!("先是 {first}，然后是 {then}"),
             Finding::Stops { node, place: [_, zh] } => format!("{node}：{zh}"),
             Finding::Unjudged { place: [_, zh] } => zh.clone(),
@@ -118,7 +118,7 @@ impl Finding {
 impl Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Finding::Fails(text) => f.write_str(text.split_once('\n').map_or(text, |(en, _)| en)),
+            Finding::Fails([en, _]) => f.write_str(en),
             Finding::Changes { first, then } => write!(f, "first {first}, then {then}"),
             Finding::Stops { node, place: [en, _] } => write!(f, "{node}: {en}"),
             Finding::Unjudged { place: [en, _] } => f.write_str(en),

@@ -4,7 +4,6 @@ use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use splitbrain_base::chunk;
 use splitbrain_script::conditions::{Use, misused_condition};
-use splitbrain_script::declared::has_lasting_goal;
 use splitbrain_script::error::{ScriptError, TextRange};
 use splitbrain_script::program::{Program, PropertyKind, Role, Storage};
 use splitbrain_script::requests::{awaits_answer, handlers};
@@ -176,7 +175,7 @@ impl NamedProgram {
             levels,
             misused: OnceLock::new(),
             shown_variables: OnceLock::new(),
-            has_lasting_goal: has_lasting_goal(&script),
+            has_lasting_goal: !script.lasting_goals.is_empty(),
             awaited,
             has_examples_as_properties: false,
             title: lasting(&script.title)?,

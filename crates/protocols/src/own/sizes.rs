@@ -13,8 +13,11 @@ use crate::own::{Choice, Finding, Memory, Message, Note, State};
 pub fn values_in(part: &dyn Any) -> u32 {
     if let Some(message) = part.downcast_ref::<Message>() {
         total_weight(&message.values)
-    } else if let Some(State { variables, answers, client, .. }) = part.downcast_ref() {
-        total_weight(variables) + total_weight(answers) + client.as_ref().map_or(0, hashed_values)
+    } else if let Some(State { variables, backlog, answers, client, .. }) = part.downcast_ref() {
+        let backlog = backlog.as_ref().map_or(0, |backlog| total_weight(&backlog.values()));
+        total_weight(variables).saturating_add(backlog)
+            + total_weight(answers)
+            + client.as_ref().map_or(0, hashed_values)
     } else if let Some(record) = part.downcast_ref::<Vec<Value>>() {
         total_weight(record)
     } else if let Some(Note::Said(value)) = part.downcast_ref() {

@@ -11,6 +11,7 @@ use splitbrain_script::interpreter::OpenChoice;
 use splitbrain_script::tagged::Tagged;
 use splitbrain_script::value::Value;
 
+use crate::own::backlog::Backlog;
 use crate::own::client::Client;
 use crate::own::history::records;
 
@@ -70,9 +71,10 @@ pub struct Choice {
 /// The memory of a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct State {
-    /// All variables of the node, those on disk included. Pending requests and an unacknowledged
-    /// message may follow them.
+    /// All variables of the node, those on disk included.
     pub variables: Vec<Value>,
+    /// `None` if it is empty, as it is in most states of a search.
+    pub(super) backlog: Option<Arc<Backlog>>,
     /// The answers of the last reaction, if a property looks at answers, and its `history` records.
     pub answers: Vec<Value>,
     /// The error at which the script stopped here. The node does nothing more until it restarts.
@@ -94,7 +96,12 @@ impl State {
 /// Hashes are a part of links: those of nodes that are no clients are older than clients.
 impl Hash for State {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (&self.variables, &self.answers, &self.stopped).hash(state);
+        // A backlog counts as further variables: another layout would change these hashes.
+        match &self.backlog {
+            Some(backlog) => [&self.variables[..], &backlog.values()].concat().hash(state),
+            None => self.variables.hash(state),
+        }
+        (&self.answers, &self.stopped).hash(state);
         if let Some(client) = &self.client {
             client.hash(state);
         }

@@ -1,9 +1,8 @@
 //! The texts of a script that have values in them, in both languages. Violations are worded here
-//! and not in the view, because the released [`Finding`] holds a text and displays itself.
+//! and not in the view, because their texts read the state in which they are found.
 
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
-use splitbrain_script::declared::shown;
 use splitbrain_script::display::{listed, shortened};
 use splitbrain_script::error::ScriptError;
 use splitbrain_script::interpreter::templates::hole_values;
@@ -68,7 +67,7 @@ impl View<'_> {
         given: &[Value],
         steps_left: &mut u32,
     ) -> Option<LocalizedText> {
-        let texts = &shown(&self.program.script).violations;
+        let texts = &self.program.script.appearance.shown.violations;
         let (_, template) = texts.iter().find(|(range, _)| *range == formula.value.range)?;
         let text = self.program.worded(template, given, Some(self), steps_left);
         Some(text.unwrap_or_else(|error| {
@@ -81,9 +80,7 @@ impl View<'_> {
 impl Finding {
     /// A finding with this text.
     pub(super) fn worded(text: LocalizedText) -> Finding {
-        // The released variant has room for one text, so a line break separates the languages.
-        let LocalizedText { en, zh } = text;
-        Finding::Fails(if en == zh { en } else { format!("{en}\n{zh}") })
+        Finding::Fails([text.en, text.zh])
     }
 
     /// The finding that an `eventually always` has turned false.

@@ -1,8 +1,9 @@
 //! The numbers of the ring's picture: they give each owner, and all tell of the same change.
 
 use splitbrain_presentation::player::{Moment, Player};
-use splitbrain_presentation::ring_data::{KeyPath, RingChange, RingPicture};
-use splitbrain_presentation::ring_details::{Bars, DOTS_MAX, PlacedBy, RingDetails};
+use splitbrain_presentation::ring_data::{
+    Bars, DOTS_MAX, KeyPath, PlacedBy, RingChange, RingPicture,
+};
 use splitbrain_presentation::ring_report::Subject;
 use splitbrain_protocols::hash_ring::name;
 use splitbrain_scenario_testkit::runs::{finished, open};
@@ -15,15 +16,15 @@ fn moment(player: &dyn Player, ms: u64) -> Moment {
     Moment { applied: player.events_until(time), time }
 }
 
-fn shown(link: &str, ms: u64) -> (RingPicture, RingDetails) {
+fn shown(link: &str, ms: u64) -> RingPicture {
     let player = finished(&open(link));
     let at = moment(&*player, ms);
     let picture = player.ring().picture(None, at).expect(link);
-    ((*picture).clone(), player.ring().details(None, at).expect(link))
+    (*picture).clone()
 }
 
 fn change(link: &str, ms: u64) -> RingChange {
-    shown(link, ms).0.change.expect(link)
+    shown(link, ms).change.expect(link)
 }
 
 fn step<'a>(path: &'a KeyPath, label: &str) -> Option<&'a str> {
@@ -70,7 +71,7 @@ fn the_printed_numbers_give_every_owner() {
         let player = finished(&open(&link));
         for at in [2, 7, 12].map(|ms| moment(&*player, ms)) {
             let picture = player.ring().picture(None, at).expect("a ring");
-            for dot in player.ring().details(None, at).expect("a ring").dots {
+            for dot in picture.dots.clone() {
                 let path = player.ring().key_path(&dot.name, None, at).expect("a path");
                 assert_eq!(owner_by_pencil(&path, &picture), name(dot.owner), "{link}: {path:?}");
                 assert_eq!(step(&path, "owner"), Some(&*name(dot.owner)), "{link}");
@@ -83,10 +84,10 @@ fn the_printed_numbers_give_every_owner() {
 fn modulo_divides_the_slot() {
     let eight = "ring?n=3&hash=xxh64&r=1&keys=8&algo=modulo&q=10-3-join&until=100";
     assert_eq!(change(eight, 100).moved, 7);
-    let (picture, details) = shown("ring.modulo", 2_000);
+    let picture = shown("ring.modulo", 2_000);
     assert_eq!(picture.change.map(|it| (it.moved, it.modulo_ppm)), Some((784, 784_000)));
-    assert_eq!((details.placed_by, details.former_members.len()), (PlacedBy::Remainder, 4));
-    assert_eq!(details.dots.len(), DOTS_MAX);
+    assert_eq!((picture.placed_by, picture.former_members.len()), (PlacedBy::Remainder, 4));
+    assert_eq!(picture.dots.len(), DOTS_MAX);
 }
 
 /// The stories' notes do the arithmetic of one key with the numbers of its lookup.
@@ -122,7 +123,7 @@ fn a_restart_is_the_latest_change() {
 fn nodes_that_fail_or_return_together_are_one_change() {
     let link = "ring.racks?until=6100&f=1000c0.1000c3.6000r0.6000r3";
     assert_eq!([5_900, 6_100].map(|ms| change(link, ms).moved), [106, 106]);
-    assert_eq!(shown(link, 5_900).1.removed.len(), 16);
+    assert_eq!(shown(link, 5_900).removed.len(), 16);
     // An anchor has no pooled view, and neither has a large ring.
     let own = change("ring.racks?algo=anchor&until=5000", 5_000);
     assert!(own.text.en.starts_with("A went down, D went down"), "{own:?}");
@@ -131,9 +132,9 @@ fn nodes_that_fail_or_return_together_are_one_change() {
 #[test]
 fn moved_keys_are_awaited_until_they_arrive() {
     let awaited = |ms| {
-        let (_, details) = shown("ring.first", ms);
-        let dots = details.dots.iter().filter(|dot| details.is_awaited(dot.position));
-        (dots.count(), details.awaited_keys)
+        let picture = shown("ring.first", ms);
+        let dots = picture.dots.iter().filter(|dot| picture.is_awaited(dot.position));
+        (dots.count(), picture.awaited_keys)
     };
     assert_eq!([95, 102].map(awaited), [(3, vec![0, 0, 0, 3]), (0, vec![0; 4])]);
 }
@@ -141,12 +142,12 @@ fn moved_keys_are_awaited_until_they_arrive() {
 #[test]
 fn every_story_draws_its_lesson() {
     for link in ["ring.hotkey", "ring.hotkey?reads=spread"] {
-        assert_eq!(shown(link, 1).1.bars, Bars::Requests);
+        assert_eq!(shown(link, 1).bars, Bars::Requests);
     }
-    let (_, plain) = shown("ring.join", 1);
+    let plain = shown("ring.join", 1);
     assert_eq!((plain.bars, plain.has_racks), (Bars::Keys, false));
-    assert!(shown("ring.racks", 1).1.has_racks && shown("ring.racks?apart=nodes", 1).1.has_racks);
-    let members = shown("ring.skew", 1).0.members;
+    assert!(shown("ring.racks", 1).has_racks && shown("ring.racks?apart=nodes", 1).has_racks);
+    let members = shown("ring.skew", 1).members;
     assert!(members.iter().all(|member| member.arc_ppm > 200_000), "{members:?}");
     assert_eq!(Vec::from_iter(members.iter().map(|member| member.keys)), [240, 0, 0, 0]);
 }
@@ -172,7 +173,7 @@ mod thorough {
                 let picture = player.ring().picture(None, at).expect("a ring");
                 assert_eq!(picture.members.iter().map(|it| it.keys).sum::<u64>(), 240, "{link}");
                 let Some(change) = &picture.change else { continue };
-                let dots = player.ring().details(None, at).expect("a ring").dots;
+                let dots = picture.dots.clone();
                 assert_eq!(dots.iter().filter(|dot| dot.moved).count() as u64, change.moved);
                 assert_eq!(change.flows.iter().map(|(.., keys)| keys).sum::<u64>(), change.moved);
                 let reports = player.ring().reports(applied - 1);

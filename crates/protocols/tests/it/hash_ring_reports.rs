@@ -114,12 +114,10 @@ fn a_written_key_counts_from_when_it_is_written() {
 
     let player = finished(&open(link));
     let end = moment(&*player, 200);
-    let (picture, details) =
-        (player.ring().picture(None, end).unwrap(), player.ring().details(None, end));
+    let picture = player.ring().picture(None, end).unwrap();
     assert_eq!(Vec::from_iter(picture.members.iter().map(|member| member.keys)), [4]);
-    let details = details.unwrap();
-    assert_eq!(details.former_keys.iter().sum::<u64>(), 3);
-    assert!(details.dots.iter().any(|dot| dot.name == "d" && !dot.moved));
+    assert_eq!(picture.former_keys.iter().sum::<u64>(), 3);
+    assert!(picture.dots.iter().any(|dot| dot.name == "d" && !dot.moved));
 }
 
 #[test]
@@ -275,15 +273,13 @@ mod thorough {
     fn check_moves(player: &dyn Player, [from, to]: [Moment; 2], old: &[u16], new: &[u16]) -> bool {
         let moved = old.iter().zip(new).filter(|(old, new)| old != new).count() as u64;
         let owned = |owners: &[u16], node| owners.iter().filter(|it| **it == node).count() as u64;
-        let (picture, details) =
-            (player.ring().picture(None, to).unwrap(), player.ring().details(None, to));
-        let details = details.unwrap();
+        let picture = player.ring().picture(None, to).unwrap();
         let note = told(player, from, to, Subject::Move).pop().unwrap_or_default();
         let count = if moved == 0 { "no key".to_string() } else { format!("{moved} of 40 keys") };
 
-        details.former_keys == Vec::from_iter((0..NODES).map(|node| owned(old, node)))
+        picture.former_keys == Vec::from_iter((0..NODES).map(|node| owned(old, node)))
             && picture.members.iter().all(|member| member.keys == owned(new, member.node.0))
-            && details.flows.iter().map(|(.., keys)| keys).sum::<u64>() == moved
+            && picture.flows.iter().map(|(.., keys)| keys).sum::<u64>() == moved
             && (player.ring().unavailable_keys(to).is_some()
                 || picture.change.as_ref().is_some_and(|it| (it.moved, it.keys) == (moved, 40)))
             && note.starts_with(&count)

@@ -19,7 +19,7 @@ fn experiment(steps: &str) -> Result<ValidExperiment, Diagnostic> {
 /// The faults with roles and then the others, without their times.
 fn faults(steps: &str) -> String {
     let experiment = experiment(steps).expect(steps);
-    let all = experiment.extras().aimed.iter().chain(&experiment.scenario.faults);
+    let all = experiment.aimed.iter().chain(&experiment.scenario.faults);
     let untimed = all.map(|it| roles::print(&TimedFault { at: Time::ZERO, ..it.clone() }));
     Vec::from_iter(untimed).join(" ")
 }

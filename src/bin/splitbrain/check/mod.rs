@@ -15,7 +15,7 @@ use std::path::PathBuf;
 
 use clap::{Args, value_parser};
 use splitbrain::catalog::PROTOCOLS;
-use splitbrain::explorer::SearchBudget;
+use splitbrain::explorer::Budget;
 use splitbrain::presentation::model_check::details::Caution;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::link;
@@ -30,11 +30,10 @@ use crate::error::{CliError, Outcome, invalid};
 use crate::input::{not_one_run, read_text};
 use crate::model_check::PrintedRuns;
 use crate::output::{is_stdout, json_line};
-use crate::protected;
-use crate::repeats;
 use crate::sweep::input::split_file;
 use crate::text_scenario::TextScenario;
 use crate::warnings::unused;
+use crate::{protected, repeats};
 
 const FILE_BYTES_MAX: usize = 256 << 20;
 
@@ -124,7 +123,7 @@ impl CheckArgs {
 }
 
 pub fn check(args: &CheckArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
-    args.budget.as_deref().map(str::parse::<SearchBudget>).transpose().map_err(invalid)?;
+    args.budget.as_deref().map(str::parse::<Budget>).transpose().map_err(invalid)?;
     let prints_junit = args.junit.as_deref().is_some_and(is_stdout);
     if prints_junit && args.json {
         return Err(invalid(

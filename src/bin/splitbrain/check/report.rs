@@ -89,12 +89,12 @@ impl Suite {
 
 impl Scope {
     pub fn new(searched: Searched, findings: &Findings) -> Scope {
-        let Findings { details, report, .. } = findings;
-        let unstated = details.unstated(report, budget_option, Lang::En);
+        let report = &findings.report;
+        let unstated = report.unstated(budget_option, Lang::En);
         Scope {
             searched,
             bounds: findings.into(),
-            budget: details.scope(report, typed_budget, Lang::En),
+            budget: report.scope(typed_budget, Lang::En),
             unstated,
         }
     }

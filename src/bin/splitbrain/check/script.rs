@@ -93,8 +93,8 @@ fn check_properties(
     let setup = catalog::setup_of(&scenario).map_err(invalid)?;
     let run = Run::with_few_snapshots(setup).finish();
     for doubt in run.setup().protocol.script().into_iter().flat_map(|script| script.doubts()) {
-        if !findings.details.doubts.contains(&doubt) {
-            findings.details.doubts.push(doubt);
+        if !findings.report.doubts.contains(&doubt) {
+            findings.report.doubts.push(doubt);
         }
     }
     let lines = own_scripts::property_lines(own_scripts::text(&scenario));
@@ -123,7 +123,7 @@ fn check_properties(
                 Expectation::Eventually => lines.declares_goal,
                 _ => result.line.is_some(),
             };
-            checked.error = runtime_error(&checked, &findings.details.doubts);
+            checked.error = runtime_error(&checked, &findings.report.doubts);
             suite.checks.push(checked);
         }
     }

@@ -28,11 +28,7 @@ pub struct Search {
 
 impl Search {
     pub fn run(&self, scenario: &ValidScenario) -> Result<Findings, CliError> {
-        let scope = SearchScope {
-            events: 0,
-            budget: self.allowed.budget.counts.benign,
-            wanted: self.wanted,
-        };
+        let scope = SearchScope { events: 0, budget: self.allowed.budget, wanted: self.wanted };
         let states_max = self.states_max.into();
         let settings = Settings { states_max, bytes_max: BYTES_MAX, ..model_check::reduced() };
         let mut check = catalog::model_check(scenario, scope, settings).map_err(invalid)?;

@@ -143,6 +143,7 @@ fn result(finding: &Finding, status: SearchStatus, states: u64) -> PropertyResul
         method: Method::Untimed,
         states,
         run: finding.run.clone().map(found),
+        explanation: Default::default(),
     }
 }
 

@@ -44,7 +44,7 @@ pub fn print_json(
         distinct,
         generated,
         depth,
-        total_states: has_bounds.then_some(findings.extent.states),
+        total_states: has_bounds.then_some(findings.states),
     };
     json_line(&report, out)
 }

@@ -49,7 +49,7 @@ pub fn explore(
     let reduces = !args.every_state;
     let settings = Settings { symmetry: reduces, relevant_only: reduces, ..args.settings() };
     let allowed = model_check::budget(budget, &scenario)?.unwrap_or_default();
-    let scope = scope(&scenario, allowed.budget.counts.benign, from_ms, args)?;
+    let scope = scope(&scenario, allowed.budget, from_ms, args)?;
     let mut check = catalog::model_check(&scenario, scope, settings).map_err(invalid)?;
     allowed.apply(&mut *check)?;
     if args.safety || args.liveness {
@@ -125,7 +125,7 @@ fn print_check(
     out: &mut impl Write,
 ) -> Result<(), CliError> {
     let report = &findings.report;
-    writeln!(out, "budget {:#}", findings.details.budget)?;
+    writeln!(out, "budget {:#}", report.bounds.budget)?;
     let is_violated = |at: usize| report.properties[at].verdict == Verdict::Violated;
     let first = check.runs().iter().find(|(position, _)| is_violated(*position));
     if let Some((_, scenario)) = first {
@@ -158,13 +158,7 @@ fn print_check(
         let line = warning.line.map(|line| format!("line {line}: ")).unwrap_or_default();
         writeln!(out, "warning: {line}{}", warning.text.en)?;
     }
-    print_totals(
-        search.status,
-        search.counts,
-        report.is_violated(),
-        (check.extent().states, took),
-        out,
-    )?;
+    print_totals(search.status, search.counts, report.is_violated(), (check.states(), took), out)?;
     print_violations(check, report, out)
 }
 

@@ -122,7 +122,7 @@ pub fn with_constants(
     let scenario = catalog::validate(experiment.scenario.clone()).map_err(invalid)?;
     let scenario = constants.in_scenario(scenario)?.to_scenario();
     let changed = Experiment { scenario, ..experiment.to_experiment() };
-    match catalog::experiments::validate_with_extras(changed, experiment.extras().clone()) {
+    match catalog::experiments::validate_experiment(changed) {
         Ok(ExperimentDecoding::Done(experiment)) => Ok(experiment),
         Ok(ExperimentDecoding::NeedsChunk(file)) => {
             Err(invalid(format!("{file:?} has not loaded")))

@@ -109,8 +109,8 @@ mod thorough {
             let contradicts = check.report().properties.iter().any(|it| {
                 matches!((plain[&it.name], it.verdict), (Holds, Violated) | (Violated, Holds))
             });
-            if check.extent().pruned > 0 || contradicts {
-                return Err(format!("{limit} prunes {} states", check.extent().pruned));
+            if check.report().pruned > 0 || contradicts {
+                return Err(format!("{limit} prunes {} states", check.report().pruned));
             }
             Ok(plain.values().any(|verdict| *verdict == Violated))
         });

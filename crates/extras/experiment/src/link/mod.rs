@@ -21,7 +21,6 @@ use splitbrain_sim::fault::TimedFault;
 pub use self::reader::{UNTIL_DEFAULT, read, with_defaults};
 use crate::error::ExperimentError;
 use crate::experiment::Experiment;
-use crate::extras::Extras;
 use crate::goal::Goal;
 use crate::regions;
 use crate::roles;
@@ -29,16 +28,13 @@ use crate::template;
 use crate::tied::{SPREAD, SPREAD_PAIR};
 use crate::valid::ValidExperiment;
 
-/// The keys that make a link an experiment's, in the order in which it has them. No protocol may
-/// have a parameter with one of these names.
-pub const KEYS: [&str; 6] = ["runs", "vary", "measure", "load", "chaos", "goal"];
-
-/// More such keys. The length of [`KEYS`] is released.
-const FURTHER_KEYS: [&str; 2] = [DEADLINE, regions::KEY];
+/// The keys that make a link an experiment's. No protocol may have a parameter with one of these
+/// names.
+pub const KEYS: [&str; 8] =
+    ["runs", "vary", "measure", "load", "chaos", "goal", DEADLINE, regions::KEY];
 const DEADLINE: &str = "deadline";
 
-/// Whether the link in a text has one of the [`KEYS`], `deadline`, `regions` or
-/// `spread=election`.
+/// Whether the link in a text has one of the [`KEYS`] or `spread=election`.
 pub fn is_experiment(text: &str) -> bool {
     has_pair(text, is_own_pair)
 }
@@ -49,8 +45,7 @@ pub(crate) fn has_pair(text: &str, is_it: fn(&str) -> bool) -> bool {
 
 /// Whether a pair such as `runs=100` belongs to an experiment, and not to its scenario.
 pub fn is_own_pair(pair: &str) -> bool {
-    let key = key_of(pair);
-    KEYS.contains(&key) || FURTHER_KEYS.contains(&key) || pair == SPREAD_PAIR
+    KEYS.contains(&key_of(pair)) || pair == SPREAD_PAIR
 }
 
 fn key_of(pair: &str) -> &str {
@@ -122,7 +117,7 @@ fn unsealed(link: &str) -> (&str, impl Iterator<Item = &str>) {
 
 /// Adds the experiment's pairs to the readable link of its scenario. It always has `until`, `runs`
 /// and `measure`, so that its meaning doesn't depend on their defaults.
-pub(crate) fn sealed(experiment: &Experiment, extras: &Extras, scenario_link: &str) -> String {
+pub(crate) fn sealed(experiment: &Experiment, scenario_link: &str) -> String {
     let (id, pairs) = unsealed(scenario_link);
     let mut pairs: Vec<String> = pairs.map(String::from).collect();
     // The varied values may need a later epoch than that which ends the scenario's link.
@@ -130,27 +125,27 @@ pub(crate) fn sealed(experiment: &Experiment, extras: &Extras, scenario_link: &s
     if !pairs.iter().any(|pair| pair.starts_with("until=")) {
         pairs.push(format!("until={}", print_time(experiment.scenario.until)));
     }
-    if !extras.aimed.is_empty() {
+    if !experiment.aimed.is_empty() {
         pairs.retain(|pair| key_of(pair) != "f");
-        pairs.push(roles::pair(&experiment.scenario.faults, &extras.aimed));
+        pairs.push(roles::pair(&experiment.scenario.faults, &experiment.aimed));
     }
-    if extras.ties_spread {
+    if experiment.ties_spread {
         pairs.retain(|pair| key_of(pair) != SPREAD);
         pairs.push(SPREAD_PAIR.to_string());
     }
-    if extras.deadline_ms != DEADLINE_MS_DEFAULT {
-        pairs.push(format!("{DEADLINE}={}", extras.deadline_ms));
+    if experiment.deadline_ms != DEADLINE_MS_DEFAULT {
+        pairs.push(format!("{DEADLINE}={}", experiment.deadline_ms));
     }
-    pairs.extend(extras.regions.map(regions::Regions::print));
+    pairs.extend(experiment.regions.map(regions::Regions::print));
     let values = [
-        experiment.runs.to_string(),
-        values::print_vary(&experiment.vary),
-        experiment.measure.key().to_string(),
-        experiment.load.map(values::print_load).unwrap_or_default(),
-        values::print_aimed_chaos(&experiment.chaos, &extras.at_leader),
-        experiment.goal.as_ref().map(Goal::print).unwrap_or_default(),
+        ("runs", experiment.runs.to_string()),
+        ("vary", values::print_vary(&experiment.vary)),
+        ("measure", experiment.measure.key().to_string()),
+        ("load", experiment.load.map(values::print_load).unwrap_or_default()),
+        ("chaos", values::print_aimed_chaos(&experiment.chaos, &experiment.at_leader)),
+        ("goal", experiment.goal.as_ref().map(Goal::print).unwrap_or_default()),
     ];
-    let own = KEYS.into_iter().zip(values).filter(|(_, value)| !value.is_empty());
+    let own = values.into_iter().filter(|(_, value)| !value.is_empty());
     pairs.extend(own.map(|(key, value)| format!("{key}={value}")));
     pairs.push(format!("e={}", experiment.epoch()));
     checksum::seal(id, &pairs.join("&"))

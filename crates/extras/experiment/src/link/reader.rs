@@ -12,13 +12,10 @@ use splitbrain_scenario::scenario::{ENGINE_EPOCH, Scenario};
 use splitbrain_sim::fault::TimedFault;
 use splitbrain_sim::time::Time;
 
-use super::{
-    DEADLINE, FURTHER_KEYS, KEYS, is_experiment, is_own_pair, payload, values, with_pairs,
-};
+use super::{DEADLINE, KEYS, is_experiment, is_own_pair, payload, values, with_pairs};
 use crate::chaos::Chaos;
 use crate::error::ExperimentError;
 use crate::experiment::{Experiment, RUNS_DEFAULT, Vary};
-use crate::extras::Extras;
 use crate::notes::forces_timeout;
 use crate::protocols::Protocols;
 use crate::regions::{self, Regions};
@@ -45,15 +42,13 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         Some(_) => pairs.own.iter().any(|pair| pair.text == SPREAD_PAIR),
         None => !is_shared && sets_election && tied::has_usual_spread(&scenario, protocols.infos()),
     };
-    let extras = Extras {
+    let experiment = Experiment {
         ties_spread,
         aimed: pairs.aimed()?,
         at_leader,
         deadline_ms: pairs.parsed(DEADLINE, values::parse_deadline)?.unwrap_or(DEADLINE_MS_DEFAULT),
         regions: pairs.parsed(regions::KEY, Regions::parse)?.flatten(),
         keeps_majority: is_shared,
-    };
-    let experiment = Experiment {
         runs: pairs.parsed("runs", values::parse_runs)?.unwrap_or(RUNS_DEFAULT),
         vary,
         load: pairs.parsed("load", values::parse_load)?.flatten(),
@@ -68,7 +63,7 @@ pub fn read(text: &str, protocols: &dyn Protocols) -> Result<ValidExperiment, Ex
         requests: is_shared || pairs.value("q").is_some(),
         keys: is_shared || pairs.value(tied::KEYS).is_some(),
     };
-    let valid = completed(experiment, extras, given, protocols);
+    let valid = completed(experiment, given, protocols);
     let valid = valid.map_err(|error| match error.key.and_then(|key| pairs.value(key)) {
         Some(value) => error.at(value),
         None => error,
@@ -103,7 +98,7 @@ pub fn with_defaults(
     protocols: &dyn Protocols,
 ) -> Result<ValidExperiment, ExperimentError> {
     let given = Given { measure: has_measure, until: has_until, requests: false, keys: true };
-    completed(experiment, Extras::default(), given, protocols)
+    completed(experiment, given, protocols)
 }
 
 /// What needs no default.
@@ -116,11 +111,10 @@ struct Given {
 
 fn completed(
     mut experiment: Experiment,
-    extras: Extras,
     given: Given,
     protocols: &dyn Protocols,
 ) -> Result<ValidExperiment, ExperimentError> {
-    let needs_time = |experiment: &Experiment| waits(experiment) || extras.has_aims();
+    let needs_time = |experiment: &Experiment| waits(experiment) || experiment.has_aims();
     let lengthen = |experiment: &mut Experiment| {
         if !given.until && needs_time(experiment) {
             experiment.scenario.until = experiment.scenario.until.max(UNTIL_DEFAULT);
@@ -130,11 +124,11 @@ fn completed(
         // Every scenario has this measure, so the check can tell which others it has.
         experiment.measure = Measure::Broken;
         lengthen(&mut experiment);
-        let valid = ValidExperiment::with_extras(experiment.clone(), extras.clone(), protocols)?;
+        let valid = ValidExperiment::new(experiment.clone(), protocols)?;
         let of_goal = experiment.goal.iter().flat_map(|goal| goal.measures());
-        let hits_leader = extras.aimed.iter().any(|it| roles::print(it).ends_with('L'));
+        let hits_leader = experiment.aimed.iter().any(|it| roles::print(it).ends_with('L'));
         let implied = [
-            (extras.deadline_ms != DEADLINE_MS_DEFAULT).then_some(Measure::Available),
+            (experiment.deadline_ms != DEADLINE_MS_DEFAULT).then_some(Measure::Available),
             hits_leader.then_some(Measure::Failover),
             hits_leader.then_some(Measure::Reelection),
             experiment.load.map(|_| Measure::Latency),
@@ -160,7 +154,7 @@ fn completed(
             .requests
             .retain(|it| !forces_timeout(it) || !plain.requests.contains(it));
     }
-    ValidExperiment::with_extras(experiment, extras, protocols)
+    ValidExperiment::new(experiment, protocols)
 }
 
 /// Whether the results would suffer from runs that end early.
@@ -301,7 +295,6 @@ impl<'a> Pairs<'a> {
     fn located(&self, mut error: LinkError) -> ExperimentError {
         if let LinkErrorKind::UnknownKey { known } = &mut error.kind {
             known.extend(KEYS);
-            known.extend(FURTHER_KEYS);
         }
         if let Some(position) = error.position {
             let mut start = self.head.len();

@@ -97,10 +97,9 @@ impl<P: Protocol> ProtocolSearch<P> {
     pub fn unused_budget(&self) -> Vec<&'static str> {
         let rows = self.levels.tables.surroundings.iter().zip(&self.values.surroundings.values);
         // `next` is set only for the surroundings of explored states.
-        let left = rows.filter(|(row, _)| row.next.is_some()).map(|(_, reached)| Budget {
-            faults: reached.world.fault_budget(),
-            timers: reached.timers_left,
-        });
+        let left = rows
+            .filter(|(row, _)| row.next.is_some())
+            .map(|(_, reached)| Budget::new(reached.world.fault_budget(), reached.timers_left));
         let left: Vec<_> = left.map(|budget| budget.counts()).collect();
         let allowed = KEYS.into_iter().zip(self.values.model.budget.counts()).enumerate();
         let unused = allowed.filter(|(index, (_, count))| {

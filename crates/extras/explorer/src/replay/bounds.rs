@@ -99,7 +99,7 @@ impl<'a, P: Protocol> Bounds<'a, P> {
     /// before the last has healed.
     fn cuts_of_partitions(&self, setup: &SimulationConfig<P>) -> Option<u32> {
         let mut cuts = 0;
-        let mut left = self.model.bounds.partitions;
+        let mut left = self.model.budget.bounds.partitions;
         let mut is_split = false;
         for timed in &setup.faults {
             match &timed.fault {

@@ -122,7 +122,7 @@ impl<P: Protocol> TimedSearch<P> {
     fn model(&self) -> ProtocolModel<P> {
         let SimulationConfig { protocol, requests, network, .. } = self.scenario.clone();
         let requests = requests.into_iter().map(|(_, node, request)| (node, request)).collect();
-        let budget = Budget { faults: self.budget, timers: 0 };
+        let budget = Budget::new(self.budget, 0);
         let prefix = actions_of(&self.scenario, self.prefix.0);
         ProtocolModel::new(protocol, requests, budget, Vec::new(), prefix).ordered(&network)
     }
@@ -180,7 +180,7 @@ impl<P: Protocol> TimedSearch<P> {
         // A bug may need faults that outlast the longest timer, or that all come close together.
         let scaled_us = [own_us, own_us.saturating_mul(2), own_us / 8][number as usize % 3];
         scaled_us
-            .min(scope.model.bounds.until_us.unwrap_or(u64::MAX))
+            .min(scope.model.budget.bounds.until_us.unwrap_or(u64::MAX))
             .clamp(1_000, LONG_WINDOW_MAX_US)
     }
 
@@ -258,9 +258,9 @@ impl<P: Protocol> TimedSearch<P> {
 /// Adds crashes, pauses, cuts and partitions. Unless all of them may heal, none does in a run
 /// within the budget, and other runs have no partitions.
 fn add_outages<P: Protocol>(random: &mut RandomFaults, scope: &Scope<P>) {
-    let (model, partitions) = (scope.model, scope.model.bounds.partitions);
+    let (model, partitions) = (scope.model, scope.model.budget.bounds.partitions);
     let cuts = model.budget.faults.cuts.saturating_add(partitions);
-    let all_heal = model.bounds.heals.is_none_or(|heals| heals >= cuts);
+    let all_heal = model.budget.bounds.heals.is_none_or(|heals| heals >= cuts);
     random.add_outages(&model.spared, all_heal || !scope.is_within_budget);
     if all_heal || scope.is_within_budget {
         random.add_partitions(partitions, all_heal);

@@ -27,7 +27,9 @@ pub fn first_violation<P: Protocol>(
         }
         let (at, events) = (run.latest().now(), run.event_count());
         firings += u32::from(is_firing && events > prefix);
-        if firings > model.budget.timers || model.bounds.until_us.is_some_and(|us| at.us() > us) {
+        if firings > model.budget.timers
+            || model.budget.bounds.until_us.is_some_and(|us| at.us() > us)
+        {
             return None;
         }
         let new = &run.trace().observations[seen..];
@@ -50,7 +52,7 @@ fn stuck<P: Protocol>(model: &ProtocolModel<P>, run: &Run<P>, property: Property
     let may_restart = budget.restarts > 0 || budget.lost_disks > 0;
     let has_recovered =
         world.nodes().all(|(_, node)| !node.paused && (node.is_up() || !may_restart))
-            && (world.cuts().next().is_none() || model.bounds.heals == Some(0));
+            && (world.cuts().next().is_none() || model.budget.bounds.heals == Some(0));
     let is_fair = has_recovered && setup.requests.len() == model.requests.len();
     let &(_, since, goal) = run.trace().goals.last()?;
     let is_missed = matches!(goal, Goal::Possible | Goal::Impossible);

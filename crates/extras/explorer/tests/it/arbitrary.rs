@@ -1,7 +1,7 @@
 //! Searches whose budget has twins, lies and bit rot.
 
+use splitbrain_explorer::budget::Budget;
 use splitbrain_explorer::exploration::{Exploration, TypedExploration};
-use splitbrain_explorer::full_budget::FullBudget;
 use splitbrain_explorer::model::Model;
 use splitbrain_explorer::protocol_model::ProtocolModel;
 use splitbrain_explorer::settings::{SearchStatus, Settings};
@@ -16,8 +16,7 @@ use crate::rule_table::{CLIENT, Do, FORBIDDEN, On, RuleTable, SAFE, SERVER};
 const SMALL: u64 = 3_000;
 
 fn model(table: RuleTable, requests: &[(NodeId, u8)], budget: &str) -> ProtocolModel<RuleTable> {
-    let FullBudget { benign, arbitrary } = FullBudget::parse(budget).expect(budget);
-    table.model(requests, &benign.text()).with_arbitrary(arbitrary).expect("a small cluster")
+    table.model(requests, budget)
 }
 
 fn shortest(model: &ProtocolModel<RuleTable>) -> Option<Vec<Action<RuleTable>>> {
@@ -144,7 +143,7 @@ fn random_runs_find_each_kind_and_shrink_it() {
         let (prefix, properties) = ((0, Time::ZERO), vec![SAFE]);
         let search =
             TimedSearch { scenario, prefix, budget: Default::default(), properties, intact: None };
-        let arbitrary = FullBudget::parse(budget).expect(budget).arbitrary;
+        let arbitrary = Budget::parse(budget).expect(budget).arbitrary;
         let (_, run) = (0..3_000).find_map(|it| search.attempt_with(it, arbitrary)).expect(budget);
         let needed = run.faults.iter().filter(|it| !matches!(it.fault, Fault::SlowLink { .. }));
         assert_eq!(needed.count(), faults, "{budget}: {:?}", run.faults);

@@ -1,6 +1,6 @@
 //! Telling the kind of an input, whether it is a file or was pasted.
 
-use splitbrain_import::{BinaryKind, Detected, binary_kind, decode_text, detect};
+use splitbrain_import::{BinaryKind, InputKind, binary_kind, decode_text, detect};
 
 const SEALED: &str = "https://x.org/#paxos.duel?c=N.05Q1I4I&e=1.2d66757b";
 const SCRIPT: &str = "// A lock.\nconst n = 2\nnode A { }\n";
@@ -10,13 +10,14 @@ const SCENARIO: &str = "{\n  \"scenario\": \"paxos\"\n}\n";
 
 fn kind(name: &str, bytes: impl AsRef<[u8]>) -> &'static str {
     match detect(name, bytes.as_ref()) {
-        Detected::Link(_) => "link",
-        Detected::Scenario(_) => "scenario",
-        Detected::Script(_) => "script",
-        Detected::History(_) => "history",
-        Detected::Trace(_) => "trace",
-        Detected::Picture => "picture",
-        Detected::Binary => "binary",
+        InputKind::Link(_) => "link",
+        InputKind::Scenario(_) => "scenario",
+        InputKind::Script(_) => "script",
+        InputKind::History(_) => "history",
+        InputKind::Trace(_) => "trace",
+        InputKind::Steps(_) | InputKind::Servers(_) => unreachable!("only `classify` finds these"),
+        InputKind::Picture => "picture",
+        InputKind::Binary => "binary",
     }
 }
 
@@ -85,7 +86,7 @@ fn a_script_with_errors_is_still_a_script() {
 #[test]
 fn a_picture_stands_for_its_link() {
     let svg = b"<svg><metadata id=\"splitbrain\">paxos?n=3&amp;p=1</metadata></svg>";
-    assert_eq!(detect("a.svg", svg), Detected::Link("paxos?n=3&p=1".into()));
+    assert_eq!(detect("a.svg", svg), InputKind::Link("paxos?n=3&p=1".into()));
     assert_eq!(kind("a.svg", "<svg>\n</svg>"), "picture");
     assert_eq!(kind("a.png", b"\x89PNG\r\n\x1a\n"), "picture");
     assert_eq!(kind("a.bin", (0..=255).collect::<Vec<u8>>()), "binary");
@@ -138,7 +139,7 @@ fn json_is_a_scenario_only_if_it_sets_something() {
         assert_eq!(kind("a.json", text), "trace", "{text}");
     }
     for text in ["{}", "null", "{\"error\": {\"code\": 404}}"] {
-        let Detected::Trace(source) = detect("a.json", text.as_bytes()) else { panic!("{text}") };
+        let InputKind::Trace(source) = detect("a.json", text.as_bytes()) else { panic!("{text}") };
         let error = source.read().expect_err(text).to_string();
         assert!(error.contains("none of the known forms"), "{error}");
     }

@@ -5,9 +5,8 @@ use std::rc::Rc;
 
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_catalog as catalog;
-use splitbrain_catalog::scripts::SCRIPTS;
-use splitbrain_catalog::scripts::Scripts;
-use splitbrain_presentation::search_job::detailed::SearchBudget;
+use splitbrain_catalog::scripts::{SCRIPTS, Scripts};
+use splitbrain_presentation::search_job::Budget;
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{Place, ScenarioError};
 use splitbrain_script::error::ScriptError;
@@ -296,7 +295,7 @@ pub fn searched_scenario(model: &Model) -> Option<Scenario> {
 }
 
 /// The budget on the `search` line of the script that runs.
-pub fn budget(model: &Model) -> Option<SearchBudget> {
+pub fn budget(model: &Model) -> Option<Budget> {
     let (scripts, text) = model.run()?.script()?.source()?;
     (scripts.budget)(text)?.parse().ok()
 }

@@ -20,8 +20,8 @@ impl Form {
         let Some(fixed) = self.fixed.get_mut(row) else { return Ok(()) };
         let why = match values::parse(Some(&fixed.variable.kind), &ungrouped(text)).as_deref() {
             Ok([value]) => {
-                let target = (&mut self.draft.scenario, &mut self.extras);
-                let Err(error) = catalog::experiments::set_fixed(fixed, value, target) else {
+                let Err(error) = catalog::experiments::set_fixed(fixed, value, &mut self.draft)
+                else {
                     fixed.variable.present.clone_from(value);
                     self.tie_defaults(Field::Fixed(row));
                     return Ok(());
@@ -45,7 +45,7 @@ impl Form {
             Field::Fixed(row) => self.fixed.get(row).map(|fixed| &fixed.variable.key),
             _ => None,
         };
-        self.extras.ties_spread |= edited.is_some_and(|key| key == tied::ELECTION)
+        self.draft.ties_spread |= edited.is_some_and(|key| key == tied::ELECTION)
             && tied::has_usual_spread(&self.draft.scenario, &infos);
     }
 }
@@ -67,7 +67,7 @@ pub fn rows(fields: &Fields) -> Html {
     html! {
         <>
             <div class="fixed-rows">{ for rows }</div>
-            if form.extras.ties_spread {
+            if form.draft.ties_spread {
                 <p class="hint">{ ui.t(words::TIED_SPREAD) }</p>
             }
             { for form.other_sides.iter().map(|line| html! { <p class="hint">{ line }</p> }) }

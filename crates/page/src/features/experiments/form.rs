@@ -5,11 +5,10 @@ use std::rc::Rc;
 
 use splitbrain_base::chunk::File;
 use splitbrain_base::lang::{LocalizedText, StaticText};
+use splitbrain_catalog::experiments::validate_experiment;
 use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::chaos::{Chaos, Outage};
-use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::{Experiment, Vary};
-use splitbrain_experiment::extras::Extras;
 use splitbrain_experiment::fixed::Fixed;
 use splitbrain_experiment::goal::{Bound, Goal, Relation, Threshold};
 use splitbrain_experiment::load::{Load, WRITES_PERCENT_DEFAULT};
@@ -44,7 +43,6 @@ pub struct Form {
     /// The experiment that the fields describe. It equals the open one unless there is a validation
     /// error.
     pub draft: Experiment,
-    pub extras: Extras,
     /// The scenario's requests that every run includes. A generated load replaces the protocol's
     /// sample requests, so those are then omitted.
     pub own_requests: Vec<TimedRequest>,
@@ -116,7 +114,6 @@ impl Form {
             fixed: experiment.fixed()[0].clone(),
             other_sides: other_sides.collect(),
             draft: experiment.to_experiment(),
-            extras: experiment.extras().clone(),
             own_requests: experiment.own_requests().to_vec(),
             cluster: cluster.map(Rc::new),
             protocol: player.map_or(id, |player| player.cluster().protocol),
@@ -153,24 +150,20 @@ impl Form {
         Ok(form)
     }
 
-    fn validate(&self, draft: Experiment) -> Result<ExperimentDecoding, ExperimentError> {
-        catalog::experiments::validate_with_extras(draft, self.extras.clone())
-    }
-
     /// Validates the draft after an edit of `field`. `Err` names a chunk that must be downloaded
     /// first.
     pub fn check(mut self, field: Field) -> Result<Checked, &'static File> {
         if self.mistake.as_ref().is_some_and(|mistake| mistake.typed.is_some()) {
             return Ok(Checked::Invalid(Box::new(self)));
         }
-        let mut checked = self.validate(self.draft.clone());
+        let mut checked = validate_experiment(self.draft.clone());
         // Removing the load or the faults may have made the measure unavailable, so pick another.
         if field != Field::Measure && matches!(&checked, Err(error) if error.key == Some("measure"))
         {
             let other = Experiment { measure: Measure::Broken, ..self.draft.clone() };
-            if let Ok(ExperimentDecoding::Done(other)) = self.validate(other) {
+            if let Ok(ExperimentDecoding::Done(other)) = validate_experiment(other) {
                 self.draft.measure = other.measures().first().copied().unwrap_or(Measure::Broken);
-                checked = self.validate(self.draft.clone());
+                checked = validate_experiment(self.draft.clone());
             }
         }
         let error = match checked {
@@ -195,7 +188,7 @@ impl Form {
                 draft.scenario.until = parse_ms(&ungrouped(text)).ok_or(words::NOT_A_TIME)?;
             }
             Field::Variable(_) | Field::Values(_) => self.set_vary(field, text)?,
-            Field::Deadline => self.extras.deadline_ms = number(text)?,
+            Field::Deadline => self.draft.deadline_ms = number(text)?,
             Field::Fault(row) => self.set_fault(row, text, until_ms),
             Field::FaultTime(row) | Field::Downtime(row) | Field::Target(row) => {
                 self.set_fault_detail(field, row, text)?
@@ -233,7 +226,7 @@ impl Form {
     }
 
     fn set_regions(&mut self, field: Field, text: &str) -> Result<(), StaticText> {
-        let regions = &mut self.extras.regions;
+        let regions = &mut self.draft.regions;
         match (field, regions.as_mut()) {
             (Field::LatencyBetween, Some(regions)) => regions.latency_ms = number(text)?,
             (Field::LatencyWithin, _) => {
@@ -251,8 +244,7 @@ impl Form {
     /// Sets the fault of a row to the kind `key`, or removes it. Faults aimed at a role occupy the
     /// first rows, followed by the random faults of `chaos`.
     fn set_fault(&mut self, row: usize, key: &str, until_ms: u32) {
-        let Extras { aimed, at_leader, .. } = &mut self.extras;
-        let chaos = &mut self.draft.chaos;
+        let Experiment { aimed, at_leader, chaos, .. } = &mut self.draft;
         let later =
             aimed.last().map_or(Time::ZERO, |last| last.at) + u64::from(until_ms / 5) * 1_000;
         let at = aimed.get(row).map_or(later, |old| old.at);
@@ -274,19 +266,19 @@ impl Form {
     fn measure_failover(&mut self, until_ms: u32) {
         let load = self.draft.load.or(Some(Load { writes_percent: 100, ..first_load(until_ms) }));
         let failover = Experiment { measure: Measure::Failover, load, ..self.draft.clone() };
-        match self.validate(failover.clone()) {
+        match validate_experiment(failover.clone()) {
             Ok(_) => self.draft = failover,
             Err(_) => self.draft.measure = Measure::Reelection,
         }
     }
 
     fn set_fault_detail(&mut self, field: Field, row: usize, text: &str) -> Result<(), StaticText> {
-        let Extras { aimed, at_leader, .. } = &mut self.extras;
+        let Experiment { aimed, at_leader, chaos, .. } = &mut self.draft;
         if let Some(timed) = aimed.get_mut(row) {
             timed.at = parse_ms(&ungrouped(text)).ok_or(words::NOT_A_TIME)?;
             return Ok(());
         }
-        match (field, self.draft.chaos.get_mut(row - aimed.len())) {
+        match (field, chaos.get_mut(row - aimed.len())) {
             (Field::Target(_), Some(Chaos::Outages { kind, .. })) => {
                 at_leader.retain(|other| other != kind);
                 at_leader.extend((!text.is_empty()).then_some(*kind));
@@ -324,7 +316,7 @@ impl Form {
         values.retain(|value| {
             let vary = vec![vary(vec![value.clone()])];
             let alone = Experiment { vary, goal: None, runs: 1, ..self.draft.clone() };
-            self.validate(alone).is_ok()
+            validate_experiment(alone).is_ok()
         });
         vary(if values.is_empty() { vec![variable.present.clone()] } else { values })
     }

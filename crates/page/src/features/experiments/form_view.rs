@@ -45,7 +45,7 @@ pub fn form(props: &FormProps) -> Html {
     let varied = rows(&keys, AXES_MAX.min(keys.len() + 1), |row| vary(&fields, row));
     let aimed = props
         .form
-        .extras
+        .draft
         .aimed
         .iter()
         .map(|timed| roles::print(&TimedFault { at: Time::ZERO, ..timed.clone() }));
@@ -105,7 +105,7 @@ fn measure(fields: &Fields, statistic: Statistic) -> Html {
                 </label>
             }
             if has_deadline {
-                { fields.labeled(Field::Deadline, words::DEADLINE, fields.form.extras.deadline_ms) }
+                { fields.labeled(Field::Deadline, words::DEADLINE, fields.form.draft.deadline_ms) }
             }
             <p class="hint">{ ui.t(measure.meaning()) }</p>
         </>
@@ -151,20 +151,20 @@ fn ms(time: Time) -> String {
 
 fn fault(fields: &Fields, row: usize) -> Html {
     let ui = fields.ui;
-    let Form { draft, extras, measures, .. } = fields.form;
+    let Form { draft, measures, .. } = fields.form;
     let offer = |key: &str, name| (key.to_string(), ui.t(name).to_string());
     let leader_faults = leader_faults();
     let of_leader = if measures.contains(&Measure::Leader) { &leader_faults[..] } else { &[] };
     let mut offers: Vec<Offer> = of_leader.iter().map(|(key, name, _)| offer(key, *name)).collect();
     offers.extend(faults(0).into_iter().map(|fault| offer(fault.key(), fault_name(fault))));
-    let (key, details) = if let Some(timed) = extras.aimed.get(row) {
+    let (key, details) = if let Some(timed) = draft.aimed.get(row) {
         let known =
             of_leader.iter().find(|(.., fault)| *fault == timed.fault).map(|(key, ..)| *key);
         // A link can hold an aimed fault that the form does not offer.
         offers.extend(known.is_none().then(|| ("linked".to_string(), aimed_fault(fields, timed))));
         (known.unwrap_or("linked"), fields.labeled(Field::FaultTime(row), words::AT, ms(timed.at)))
     } else {
-        let chosen = draft.chaos.get(row - extras.aimed.len());
+        let chosen = draft.chaos.get(row - draft.aimed.len());
         chosen.map(|chaos| (chaos.key(), random_fault(fields, row, *chaos))).unwrap_or_default()
     };
     let has_others = row > 0 || !draft.scenario.faults.is_empty();
@@ -201,7 +201,7 @@ fn random_fault(fields: &Fields, row: usize, fault: Chaos) -> Html {
     };
     let leader = ("leader".to_string(), ui.t(words::THE_LEADER).to_string());
     let targets = fields.or_none(words::ANY_SERVER, [leader].into_iter());
-    let chosen = if form.extras.at_leader.contains(&kind) { "leader" } else { "" };
+    let chosen = if form.draft.at_leader.contains(&kind) { "leader" } else { "" };
     let label = format!("{} {}", ui.t(words::TARGET), row + 1);
     html! {
         <>
@@ -251,12 +251,12 @@ fn regions(fields: &Fields) -> Html {
     let counts =
         (2..=regions::COUNT_MAX).map(|count| (count.to_string(), words::regions(count, ui.lang)));
     let offers = fields.or_none(words::ONE_REGION, counts);
-    let chosen = form.extras.regions.map(|regions| regions.count.to_string()).unwrap_or_default();
+    let chosen = form.draft.regions.map(|regions| regions.count.to_string()).unwrap_or_default();
     let within = Time(regions::mean_us(form.draft.scenario.network.default.latency));
     html! {
         <>
             { fields.select(Field::Regions, ui.t(words::REGIONS), offers, &chosen) }
-            if let Some(regions @ Regions { latency_ms, .. }) = form.extras.regions {
+            if let Some(regions @ Regions { latency_ms, .. }) = form.draft.regions {
                 { fields.labeled(Field::LatencyBetween, words::LATENCY_BETWEEN, latency_ms) }
                 { fields.labeled(Field::LatencyWithin, words::LATENCY_WITHIN, ms(within)) }
                 if let Some(cluster) = &form.cluster {

@@ -110,7 +110,7 @@ impl Job {
     fn has_runs_of(&self, other: &ValidExperiment) -> bool {
         let Experiment { runs, measure, goal, .. } = other.to_experiment();
         let own = Experiment { runs, measure, goal, ..self.experiment.to_experiment() };
-        own == **other && self.experiment.extras() == other.extras() && self.experiment.runs <= runs
+        own == **other && self.experiment.runs <= runs
     }
 
     pub fn script(&self) -> Option<Script<'_>> {

@@ -6,7 +6,6 @@ use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, ExperimentDecoding};
 use splitbrain_experiment::error::ExperimentError;
 use splitbrain_experiment::experiment::Experiment;
-use splitbrain_experiment::extras::Extras;
 use splitbrain_experiment::findings::forces_timeout;
 use splitbrain_experiment::link::is_experiment;
 use splitbrain_experiment::plot::Mark;
@@ -187,25 +186,24 @@ fn carried_over(state: &State, scenario: &ValidScenario) -> Option<ValidExperime
     if is_cut {
         return None;
     }
-    let mut extras = state.experiment().extras().clone();
     // A spread that was set in the run counts.
-    extras.ties_spread &= tied::has_usual_spread(&scenario, &catalog::protocols());
-    checked(Experiment { scenario, ..before }, extras)
+    let ties_spread =
+        before.ties_spread && tied::has_usual_spread(&scenario, &catalog::protocols());
+    checked(Experiment { scenario, ties_spread, ..before })
 }
 
 fn first_experiment(scenario: &ValidScenario) -> Result<ValidExperiment, ExperimentError> {
     let experiment = catalog::experiment_of(scenario)?;
-    let mut extras = Extras::default();
-    extras.ties_spread = scenario.base.is_none()
+    let ties_spread = scenario.base.is_none()
         && scenario.params.changed().any(|(key, _)| key == tied::ELECTION)
         && tied::has_usual_spread(scenario, &catalog::protocols());
     let draft = with_first_runs(&experiment).written_like(scenario, &catalog::protocols());
-    Ok(checked(draft, extras).unwrap_or(experiment))
+    Ok(checked(Experiment { ties_spread, ..draft }).unwrap_or(experiment))
 }
 
 fn written_experiment(link: &str) -> Result<ValidExperiment, ExperimentError> {
     let experiment = catalog::read_experiment(link)?;
-    Ok(checked(with_first_runs(&experiment), experiment.extras().clone()).unwrap_or(experiment))
+    Ok(checked(with_first_runs(&experiment)).unwrap_or(experiment))
 }
 
 /// Returns a new experiment with fewer runs if they are slow.
@@ -214,8 +212,8 @@ fn with_first_runs(experiment: &ValidExperiment) -> Experiment {
     Experiment { runs, ..experiment.to_experiment() }
 }
 
-fn checked(experiment: Experiment, extras: Extras) -> Option<ValidExperiment> {
-    match catalog::experiments::validate_with_extras(experiment, extras) {
+fn checked(experiment: Experiment) -> Option<ValidExperiment> {
+    match catalog::experiments::validate_experiment(experiment) {
         Ok(ExperimentDecoding::Done(experiment)) => Some(experiment),
         _ => None,
     }

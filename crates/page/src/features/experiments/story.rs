@@ -55,5 +55,4 @@ impl Story {
 fn repeats(experiment: &ValidExperiment, authored: &ValidExperiment) -> bool {
     experiment.runs >= authored.runs
         && Experiment { runs: authored.runs, ..experiment.to_experiment() } == **authored
-        && experiment.extras() == authored.extras()
 }

@@ -186,7 +186,7 @@ fn another_text_of_the_same_run_gets_its_own_experiment_or_a_refusal() {
     for (crashed, aimed) in [("S1", 0), ("leader", 1)] {
         write(&mut model, &format!("S1: timeout\nwait 1s\ncrash {crashed}"));
         send(&mut model, ExperimentMsg::Entered);
-        assert_eq!(state(&model).experiment().extras().aimed.len(), aimed);
+        assert_eq!(state(&model).experiment().aimed.len(), aimed);
         send(&mut model, ExperimentMsg::Left { to: Exit::Write });
     }
 

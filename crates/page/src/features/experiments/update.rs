@@ -57,8 +57,7 @@ pub fn update(
         }
         ExperimentMsg::SettingUsed { setting } => {
             let draft = state.experiment().with_setting(setting);
-            let extras = state.experiment().extras_of(setting).clone();
-            let form = Form { draft, extras, mistake: None, ..Form::clone(&state.form) };
+            let form = Form { draft, mistake: None, ..Form::clone(&state.form) };
             return apply(model, form, Field::Goal, true);
         }
         ExperimentMsg::Seen => state.is_seen = true,

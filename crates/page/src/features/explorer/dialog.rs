@@ -7,8 +7,7 @@ use splitbrain_draw::memo::memo_with_hooks;
 use splitbrain_draw::ring_labels::grouped;
 use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::player::ClusterInfo;
-use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport};
-use splitbrain_presentation::search_job::{Limits, Outcome};
+use splitbrain_presentation::search_job::{Budget, Limits, Outcome, SearchReport};
 use splitbrain_render::words::rule_off;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
@@ -127,7 +126,7 @@ fn read(ui: &UiContext, form: &NodeRef) -> Result<Draft, String> {
 
 /// Parses the budget's fields through the syntax of `--budget`. A blank field keeps its default,
 /// except that blank timers are unbounded.
-fn read_budget(field: &dyn Fn(&str) -> String, lang: Lang) -> Result<SearchBudget, String> {
+fn read_budget(field: &dyn Fn(&str) -> String, lang: Lang) -> Result<Budget, String> {
     let has_byzantine_faults =
         ["twin", "lie"].iter().any(|key| field(key).parse().is_ok_and(|count: u32| count > 0));
     let mut items = Vec::new();
@@ -142,7 +141,7 @@ fn read_budget(field: &dyn Fn(&str) -> String, lang: Lang) -> Result<SearchBudge
             (_, text) => items.push(format!("{key}={text}{}", read_targets(key, field))),
         }
     }
-    items.join(",").parse::<SearchBudget>().map_err(|error| error.to_string())
+    items.join(",").parse::<Budget>().map_err(|error| error.to_string())
 }
 
 /// The ` of Worker or S1` that follows the count of the fault `key`, if its field names nodes.
@@ -154,7 +153,7 @@ fn read_targets(key: &str, field: &dyn Fn(&str) -> String) -> String {
     if names.is_empty() { names } else { format!(" of {names}") }
 }
 
-fn targets(ui: &UiContext, budget: SearchBudget) -> impl Iterator<Item = Html> {
+fn targets(ui: &UiContext, budget: Budget) -> impl Iterator<Item = Html> {
     words::TARGETS.into_iter().map(move |(key, name, label)| {
         let value = budget.targets(key).unwrap_or_default().as_str().to_string();
         html! {
@@ -201,7 +200,7 @@ fn fields(props: &ExploreProps) -> Html {
     let ui = &props.ui;
     let draft = &props.draft;
     let working = is_working(props);
-    let FaultBudget { crashes, restarts, .. } = draft.budget.counts.benign.faults;
+    let FaultBudget { crashes, restarts, .. } = draft.budget.faults;
     let items = draft.budget.items();
     let budget = words::BUDGET_WORDS.iter().map(|words| {
         let count = items.iter().find(|(key, _)| *key == words.key).map(|(_, count)| *count);
@@ -438,7 +437,7 @@ fn allow_more(props: &ExploreProps) -> Html {
     let ui = &props.ui;
     let more = words::MORE.map(|(key, word)| {
         let mut draft = Draft { round: None, ..props.draft.clone() };
-        let budget = &mut draft.budget.counts.benign;
+        let budget = &mut draft.budget;
         let FaultBudget { drops, crashes, restarts, .. } = &mut budget.faults;
         match key {
             "lose" => *drops = drops.saturating_add(1),

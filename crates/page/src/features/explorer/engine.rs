@@ -2,8 +2,7 @@
 //! serialise its requests and reports for messages between the two.
 
 use splitbrain_catalog as catalog;
-use splitbrain_presentation::search_job::Job;
-use splitbrain_presentation::search_job::detailed::{SearchReport, SearchRequest};
+use splitbrain_presentation::search_job::{Job, SearchReport, SearchRequest};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::validate::ValidScenario;
 
@@ -35,16 +34,15 @@ pub fn begin(request: SearchRequest, links: &'static ScenarioLinks) -> Work {
     let begin = move |scope, settings| {
         catalog::search_violation(&scenario, scope, settings).map_err(|error| error.to_string())
     };
-    let mut job = Job::of_search(request, Box::new(begin), links.write);
+    let mut job = Job::new(request, Box::new(begin), links.write);
 
     Box::new(move |now_ms, for_ms| {
-        let mut progress = job.work_in_detail(now_ms, for_ms);
-        let report = &mut progress.report;
+        let mut report = job.work(now_ms, for_ms);
         if report.outcome.is_over() {
             let rules = report.check.unshown_rules().iter();
             report.rule_searches =
                 rules.filter_map(|it| catalog::rule_search(&protocol, it)).collect();
         }
-        progress
+        report
     })
 }

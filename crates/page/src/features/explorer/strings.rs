@@ -12,7 +12,6 @@ use splitbrain_presentation::model_check::report::{
 use splitbrain_presentation::model_check::verdict_line::Overall;
 use splitbrain_presentation::model_check::words as check_words;
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::search_job::detailed::SearchBudget;
 use splitbrain_presentation::search_job::{Budget, Escape, Outcome, Reductions, SearchTask};
 use splitbrain_sim::world::action::{FaultBudget, UNBOUNDED};
 
@@ -184,7 +183,7 @@ fn unit(key: &str) -> StaticText {
 }
 
 /// The faults of which a budget allows a certain number, as a list.
-fn allowed(budget: &SearchBudget, lang: Lang) -> Option<String> {
+fn allowed(budget: &Budget, lang: Lang) -> Option<String> {
     let mut allowed = Vec::new();
     for (key, count) in budget.items() {
         if count == 0 || count == UNBOUNDED || key == "until" {
@@ -204,7 +203,7 @@ fn allowed(budget: &SearchBudget, lang: Lang) -> Option<String> {
 }
 
 /// A whole budget in words: `at most 1 crash, no restarts`.
-fn budget(budget: &SearchBudget) -> LocalizedText {
+fn budget(budget: &Budget) -> LocalizedText {
     let [en, zh] = [Lang::En, Lang::Zh].map(|lang| {
         let allowed = allowed(budget, lang);
         let mut parts = Vec::from_iter(allowed.map(|it| text!(lang, "at most {it}", "至多 {it}")));
@@ -236,7 +235,7 @@ fn counted(count: u32, word: StaticText, lang: Lang) -> String {
 /// Describes a challenge's fault budget, as a phrase that follows the name of the property to
 /// violate.
 pub fn with(bounds: FaultBudget, lang: Lang) -> String {
-    let budget = Budget { faults: bounds, timers: 0 }.into();
+    let budget = Budget::new(bounds, 0);
     match allowed(&budget, lang) {
         None => text!(lang, "using only delays.", "只能使用延迟。"),
         Some(allowed) => {
@@ -252,7 +251,7 @@ pub fn bounds(task: &Task, lang: Lang) -> Vec<String> {
     } else {
         text!(lang, "Bounds: {}", "界限：{}", budget(&task.request.budget).get(lang))
     };
-    let unstated = task.report.details.unstated(&task.report.check, budget, lang);
+    let unstated = task.report.check.unstated(budget, lang);
     [faults].iter().chain(&unstated).map(|line| sentence(line, lang)).collect()
 }
 
@@ -274,7 +273,7 @@ pub fn is_inconclusive(task: &Task, result: &PropertyResult) -> bool {
 
 /// What a search has tried, as the sentence below its violation.
 pub fn found_with(task: &Task, lang: Lang) -> String {
-    let scope = task.report.details.scope(&task.report.check, budget, lang);
+    let scope = task.report.check.scope(budget, lang);
     text!(lang, "Found with {scope}.", "搜索范围：{scope}。")
 }
 
@@ -316,7 +315,7 @@ pub fn summary(task: &Task, lang: Lang) -> String {
                 _ if check.holds() && check.unshown_rules().is_empty() => "✓ ",
                 _ => "",
             };
-            let mut line = report.details.verdict_line(overall, check, budget, lang);
+            let mut line = check.verdict_line(overall, budget, lang);
             let mut verdicts = check.properties.iter().map(|result| result.verdict);
             if overall == Overall::Holds && verdicts.any(|verdict| verdict == NOT_SELECTED) {
                 line +=

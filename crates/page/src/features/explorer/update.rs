@@ -6,8 +6,7 @@ use splitbrain_base::lang::Lang;
 use splitbrain_catalog as catalog;
 use splitbrain_draw::violation_shares::ViolationShare;
 use splitbrain_presentation::model_check::report::Verdict;
-use splitbrain_presentation::search_job::SearchTask;
-use splitbrain_presentation::search_job::detailed::{SearchBudget, SearchReport, SearchRequest};
+use splitbrain_presentation::search_job::{Budget, SearchReport, SearchRequest, SearchTask};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_sim::time::Time;
 
@@ -105,7 +104,7 @@ fn search_link(model: &mut Model, draft: Draft, events: u32, link: Option<String
 pub fn search_script(
     model: &mut Model,
     scenario: &Scenario,
-    budget: Option<SearchBudget>,
+    budget: Option<Budget>,
     is_exercise: bool,
 ) -> Vec<Cmd> {
     let rounds = Draft { rounds: &SCRIPT_ROUNDS, ..Draft::default() };

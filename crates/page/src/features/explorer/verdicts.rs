@@ -56,8 +56,7 @@ pub fn verdicts(ui: &UiContext, task: &Task, codes: &Codes, has_editor: bool) ->
         return Html::default();
     }
     let check = &task.report.check;
-    let details = &task.report.details;
-    let warnings = details.cautions(check);
+    let warnings = check.cautions();
     let rows = |violated: bool| {
         let all = check.properties.iter().enumerate();
         let rows = all.filter(move |(_, result)| (result.verdict == Verdict::Violated) == violated);
@@ -87,7 +86,7 @@ fn row(
     position: usize,
     result: &PropertyResult,
 ) -> Html {
-    let explanation = task.report.details.explanation(position);
+    let explanation = &result.explanation;
     let check = match result.verdict {
         Verdict::Holds if !words::is_inconclusive(task, result) => Check::Holds,
         Verdict::Violated => Check::Violated,

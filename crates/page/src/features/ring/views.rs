@@ -40,12 +40,12 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
         form: source.form(),
         rows: if is_grid { None } else { Some(source.states.len()) },
         has_field: is_alone && !model.hidden().has(Sign::Tools),
-        has_slider: is_alone && model.has_tools() && source.view.picture.has_points,
+        has_slider: is_alone && model.has_tools() && source.view.has_points,
     };
     let key = model.ring.key.clone().unwrap_or_default();
     let is_phone = model.settings.layout == Layout::Narrow;
     let add_node = if is_phone && model.has_tools() {
-        ring_tools::join(&outside(context, &source.view.picture))
+        ring_tools::join(&outside(context, &source.view))
     } else {
         None
     };
@@ -75,7 +75,7 @@ pub fn drawing(context: &RenderContext, nodes: Html) -> Html {
 /// hits too, but then the reader wants to see its effect.
 fn raised_node(model: &Model, source: &Source) -> Option<NodeId> {
     let node = model.selection.current.node()?;
-    let is_member = ring_tools::is_member(&source.view.picture, node);
+    let is_member = ring_tools::is_member(&source.view, node);
     (is_member && model.selection.tool == Tool::Select).then_some(node)
 }
 

@@ -70,6 +70,6 @@ pub fn challenge(context: &RenderContext) -> Html {
 
 /// Returns the model checker's settings that find a challenge's solution.
 fn answer(challenge: &Challenge, property: Option<usize>) -> Draft {
-    let budget = Budget { faults: challenge.bounds, timers: challenge.timers }.into();
+    let budget = Budget::new(challenge.bounds, challenge.timers);
     Draft { budget, wanted: property, ..Draft::default() }
 }

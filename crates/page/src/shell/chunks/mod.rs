@@ -24,7 +24,7 @@ use splitbrain_draw::spacetime::WindowRequest;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
 use splitbrain_presentation::player::LocalizedText;
-use splitbrain_presentation::search_job::detailed::{SearchReport, SearchRequest};
+use splitbrain_presentation::search_job::{SearchReport, SearchRequest};
 use splitbrain_search::glossary::{anchor_of, definition, mentions};
 
 use crate::features::comparison::{self, side_rows};

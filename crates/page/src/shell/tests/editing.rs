@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::search_job::{Outcome, Report};
+use splitbrain_presentation::search_job::{Outcome, SearchReport};
 use splitbrain_scenario::scenario::TimedRequest;
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
@@ -110,7 +110,7 @@ fn a_search_allows_more_faults_until_it_finds_something() {
     let mut cmds =
         update(&mut model, Msg::Explorer(ExplorerMsg::Started { draft: Box::new(draft) }));
     let report = |outcome| ExplorerMsg::Reported {
-        report: Rc::new(Report { outcome, ..Report::default() }.into()),
+        report: Rc::new(SearchReport { outcome, ..SearchReport::default() }),
     };
     let mut announced = None;
     for round in ROUNDS {

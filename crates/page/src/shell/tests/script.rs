@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use splitbrain_presentation::search_job::{Outcome, Report};
+use splitbrain_presentation::search_job::{Outcome, SearchReport};
 use splitbrain_sim::fault::Fault;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
@@ -92,17 +92,18 @@ fn the_search_is_of_what_the_script_asks_for_and_shows_what_it_finds() {
     for _ in SCRIPT_ROUNDS {
         assert!(matches!(cmds[..], [Cmd::Explore { .. }]), "{cmds:?}");
         assert_eq!(model.dialog, None);
-        let report = Rc::new(Report { outcome: Outcome::Exhausted, ..Report::default() }.into());
+        let report =
+            Rc::new(SearchReport { outcome: Outcome::Exhausted, ..SearchReport::default() });
         cmds = update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report }));
     }
     let generation = model.generation;
     update(&mut model, Msg::Editor(EditorMsg::SearchAsked));
-    let report = Report {
+    let report = SearchReport {
         outcome: Outcome::Found,
         payload: Some("own?seed=5".to_string()),
-        ..Report::default()
+        ..SearchReport::default()
     };
-    update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report: Rc::new(report.into()) }));
+    update(&mut model, Msg::Explorer(ExplorerMsg::Reported { report: Rc::new(report) }));
     assert!(model.generation > generation && run(&model).scenario.seed == 5);
     assert!(model.explorer.task.is_some(), "what was found is still told");
 }

@@ -8,14 +8,13 @@ use splitbrain_draw::ring::cells::ShareCells;
 use splitbrain_draw::ring::discs::node_states;
 use splitbrain_draw::ring::sides::side_rings;
 use splitbrain_draw::ring::source::Source;
-use splitbrain_draw::ring::view::{RingView, named_key};
+use splitbrain_draw::ring::view::named_key;
 use splitbrain_draw::ring_shares::{Beliefs, has_faults};
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::ring_data::{Comparing, ComparisonRow, KeyPath, RingPicture};
 use splitbrain_sim::protocol::NodeId;
 
-use crate::state::model::Dialog;
-use crate::state::model::{Model, Run};
+use crate::state::model::{Dialog, Model, Run};
 use crate::state::panels::TimelineView;
 use crate::state::story::text_in_band;
 
@@ -144,12 +143,13 @@ impl RingState {
         };
         let old = self.source.take();
         let known = old.as_ref().map(|old| old.view.clone());
-        // The player returns the same picture until the ring or its details change.
+        // The player returns the same picture until the ring changes.
         let view = match known.clone() {
             Some(known) if self.picture.as_ref().is_some_and(|it| Rc::ptr_eq(it, &picture)) => {
                 known
             }
-            _ => kept(known.clone(), RingView::new(player, picture.clone(), viewer, at)),
+            Some(known) if known == picture => known,
+            _ => picture.clone(),
         };
         // A reader who has picked a member sees its ring alone.
         let beliefs = if viewer.is_none() { Beliefs::at(player, &picture, at) } else { None };
@@ -197,11 +197,11 @@ fn kept<T: PartialEq>(old: Option<Rc<T>>, new: T) -> Rc<T> {
 }
 
 impl Subject {
-    fn of(generation: u32, view: &RingView) -> Subject {
-        let members = view.picture.members.iter();
+    fn of(generation: u32, view: &RingPicture) -> Subject {
+        let members = view.members.iter();
         Subject {
             generation,
-            change_id: view.details.change_id,
+            change_id: view.change_id,
             members: members.map(|member| (member.node, member.up, member.weight)).collect(),
         }
     }

@@ -4,7 +4,7 @@
 use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_base::prose::sentence;
-use splitbrain_explorer::SearchBudget;
+use splitbrain_explorer::Budget;
 use splitbrain_sim::assumptions::Targets;
 use splitbrain_sim::fault::{Fault, MessageName, TimedFault};
 use splitbrain_sim::protocol::{NodeId, Property, PropertyKind};
@@ -22,15 +22,14 @@ use crate::script::view::StatedFaultModel;
 pub fn remark<P: ProtocolView>(
     run: &SimulationConfig<P>,
     property: Property,
-    budget: SearchBudget,
+    budget: Budget,
 ) -> Option<Sentence> {
     let model = run.protocol.script()?.fault_model()?;
     let breach_without = |is_left_out: &dyn Fn(&Fault) -> bool| {
         let mut faults = run.faults.clone();
         // Without a budget for losses, a message is lost only because its sender crashes.
-        let is_of_crash = |fault: &Fault| {
-            matches!(fault, Fault::Drop { .. }) && budget.counts.benign.faults.drops == 0
-        };
+        let is_of_crash =
+            |fault: &Fault| matches!(fault, Fault::Drop { .. }) && budget.faults.drops == 0;
         faults.retain(|timed| !is_of_crash(&timed.fault) && !is_left_out(&timed.fault));
         model.breach(&run.network, &faults, run.until)
     };
@@ -64,11 +63,7 @@ fn lasting_crash<P: ProtocolView>(
 }
 
 /// A sentence with the budget that is within the model; empty if that is no other one.
-fn advice(
-    model: &dyn StatedFaultModel,
-    nodes: &[ClusterNode],
-    budget: SearchBudget,
-) -> LocalizedText {
+fn advice(model: &dyn StatedFaultModel, nodes: &[ClusterNode], budget: Budget) -> LocalizedText {
     let Some(within) = Probe { model, nodes }.narrowed(budget).filter(|within| *within != budget)
     else {
         return LocalizedText::default();
@@ -91,9 +86,9 @@ impl Probe<'_> {
     }
 
     /// The budget without what the model rules out; `None` if its targets are too many to name.
-    fn narrowed(&self, mut budget: SearchBudget) -> Option<SearchBudget> {
+    fn narrowed(&self, mut budget: Budget) -> Option<Budget> {
         let (node, bounds) = (NodeId(0), &mut budget.bounds);
-        let faults = &mut budget.counts.benign.faults;
+        let faults = &mut budget.faults;
         let message = MessageName { from: node, to: node, nth: 1 };
         faults.drops *= u32::from(self.tolerates([Fault::Drop { message }]));
         faults.duplicates *= u32::from(self.tolerates([Fault::Duplicate { message }]));
@@ -129,7 +124,7 @@ impl Probe<'_> {
         let restarts = crashes - faults.lost_disks;
         faults.restarts = if may_last { faults.restarts.min(restarts) } else { restarts };
         bounds.crash_targets = self.named(&crashing, crashes)?;
-        budget.counts.arbitrary = Default::default();
+        budget.arbitrary = Default::default();
         Some(budget)
     }
 

@@ -30,8 +30,7 @@ use splitbrain_presentation::player::{
 use splitbrain_presentation::protocol_view::ProtocolView;
 use splitbrain_presentation::refusal::{NodeStep, Refusal};
 use splitbrain_presentation::remark::{Remark, Remarked};
-use splitbrain_presentation::ring_data::{Comparing, KeyPath, RingPicture, dress};
-use splitbrain_presentation::ring_details::{Bars, RingDetails};
+use splitbrain_presentation::ring_data::{Bars, Comparing, KeyPath, RingPicture, dress};
 use splitbrain_presentation::ring_report::{Report, ToldRequest};
 use splitbrain_presentation::roles::{MessageClass, NodeRole};
 use splitbrain_presentation::run_verdict::{LOST_WRITE_ALLOWED, STALE_READ_ALLOWED};
@@ -361,14 +360,6 @@ impl RingView for HashRing {
 
     fn ring_stamp(&self, world: &dyn WorldView<HashRing>, viewer: Option<NodeId>) -> Option<u64> {
         picture::stamp(self, world, viewer)
-    }
-
-    fn ring_details(
-        &self,
-        world: &dyn WorldView<HashRing>,
-        viewer: Option<NodeId>,
-    ) -> Option<RingDetails> {
-        picture::details(self, world, viewer)
     }
 
     fn bars(&self, requests: &[&Request]) -> Bars {

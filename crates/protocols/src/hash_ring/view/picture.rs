@@ -12,9 +12,9 @@ use splitbrain_placement::compare::least_moved;
 use splitbrain_placement::ring::positions_of;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_presentation::ring_data::{
-    KEYS_DRAWN_MAX, KeyMark, MemberLook, RingChange, RingPicture, RingPoint,
+    Bars, DOTS_MAX, KEYS_DRAWN_MAX, KeyMark, MemberLook, MovedArc, PlacedBy, RingChange,
+    RingPicture, RingPoint,
 };
-use splitbrain_presentation::ring_details::{Bars, DOTS_MAX, MovedArc, PlacedBy, RingDetails};
 use splitbrain_sim::fingerprint::Fingerprint;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::world_view::WorldView;
@@ -174,7 +174,7 @@ pub fn ring(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Option
     let shown = &shown(ring, world, wanted)?;
     let unmoved = &unmoved(world, shown);
     let change = ring.change_of(shown, unmoved);
-    Some(RingPicture {
+    let mut picture = RingPicture {
         viewer: shown.viewer,
         disagreeing: disagreeing(ring, world, &shown.placing),
         has_points: ring.algorithm == Algorithm::Ring,
@@ -183,44 +183,47 @@ pub fn ring(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Option
         members: members(ring, world, shown),
         bound_keys: shown.placing.bound_of_one,
         change,
-    })
-}
-
-pub fn details(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Option<RingDetails> {
-    let shown = &shown(ring, world, wanted)?;
-    let DrawnMembership { placing, before, .. } = shown;
-    let mut details = RingDetails {
         placed_by: placed_by(ring),
-        dots: marks(ring, world, shown, &unmoved(world, shown), DOTS_MAX),
+        dots: marks(ring, world, shown, unmoved, DOTS_MAX),
         awaited_keys: vec![0; ring.count().into()],
         has_racks: ring.racks > 1,
-        copies: ring.replicas.min(placing.members.len() as u32),
-        ..RingDetails::default()
+        copies: ring.replicas.min(shown.placing.members.len() as u32),
+        ..RingPicture::default()
     };
-    let Some(before) = before else { return Some(details) };
+    add_moves(ring, world, shown, &mut picture);
+    Some(picture)
+}
+
+/// Adds what the latest change has moved, if there was one.
+fn add_moves(
+    ring: &HashRing,
+    world: World<'_>,
+    shown: &DrawnMembership,
+    picture: &mut RingPicture,
+) {
+    let DrawnMembership { placing, before: Some(before), .. } = shown else { return };
     let mut change = Fingerprint::default();
     change.add(&(before, placing, shown.changed_us));
-    details.change_id = Some(change.finish());
+    picture.change_id = Some(change.finish());
     let entries = world.observer().map(|(seen, applied)| seen.journal.0.until(applied));
-    details.moves_keys = reports::moves_keys(ring, entries.unwrap_or_default());
-    details.former_members = before.members.iter().map(|member| member.node).collect();
+    picture.moves_keys = reports::moves_keys(ring, entries.unwrap_or_default());
+    picture.former_members = before.members.iter().map(|member| member.node).collect();
     for id in (0..ring.count()).map(NodeId) {
-        details.former_keys.push(shown.changed_keys.owned(ring, before, id).into());
+        picture.former_keys.push(shown.changed_keys.owned(ring, before, id).into());
     }
-    details.flows = shown.changed_keys.flows(ring, before, placing);
+    picture.flows = shown.changed_keys.flows(ring, before, placing);
     for (first, last, from, to) in moved_parts(before, placing) {
-        details.moved.push(MovedArc { first, last, from, to });
+        picture.moved.push(MovedArc { first, last, from, to });
     }
     let points = if ring.algorithm == Algorithm::Ring { ends(ring, before) } else { &[] };
     for &(position, owner, number) in points.iter().filter(|it| placing.weight(it.1).is_none()) {
-        details.removed.push(RingPoint { position, owner, fresh: false, number });
+        picture.removed.push(RingPoint { position, owner, fresh: false, number });
     }
     for (owner, arcs) in awaited(ring, world, shown) {
-        details.awaited_keys[owner.index()] = shown.changed_keys.count_in(ring, &arcs).into();
-        details.awaited.extend(arcs.arcs());
+        picture.awaited_keys[owner.index()] = shown.changed_keys.count_in(ring, &arcs).into();
+        picture.awaited.extend(arcs.arcs());
     }
-    details.awaited.sort_unstable();
-    Some(details)
+    picture.awaited.sort_unstable();
 }
 
 fn placed_by(ring: &HashRing) -> PlacedBy {
@@ -269,6 +272,9 @@ pub fn stamp(ring: &HashRing, world: World<'_>, wanted: Option<NodeId>) -> Optio
     }
     stamp.add(&awaited(ring, world, shown));
     stamp.add(&(written_keys(world), &shown.changed_keys));
+    // Whether keys or copies move is told by the journal, whoever the viewer is.
+    let entries = world.observer().map(|(seen, applied)| seen.journal.0.until(applied));
+    stamp.add(&entries.and_then(reports::latest_step).map(|entry| entry.applied));
     Some(stamp.finish())
 }
 

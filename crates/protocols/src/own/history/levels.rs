@@ -3,7 +3,6 @@
 use splitbrain_base::lang::StaticText;
 use splitbrain_judge::Level as Register;
 use splitbrain_judge::transactions::Level as Isolation;
-use splitbrain_script::declared::shown;
 use splitbrain_script::error::TextRange;
 use splitbrain_script::program::Program;
 use splitbrain_script::shown::LEVELS as NAMES;
@@ -139,13 +138,13 @@ static LEVELS: [Level; NAMES.len()] = [
 /// The levels that a script names, in its order.
 pub fn declared(script: &Program) -> impl Iterator<Item = &'static Level> {
     let index = |name: &str| NAMES.iter().position(|known| *known == name);
-    shown(script).levels.iter().filter_map(move |(name, _)| Some(&LEVELS[index(name)?]))
+    script.appearance.shown.levels.iter().filter_map(move |(name, _)| Some(&LEVELS[index(name)?]))
 }
 
 /// The place at which a script names a level.
 pub fn range(script: &Program, property: Property) -> Option<TextRange> {
     let index = declared(script).position(|level| level.property == property)?;
-    Some(shown(script).levels[index].1)
+    Some(script.appearance.shown.levels[index].1)
 }
 
 /// Whether the check of one of these levels needs the real-time order of invocations and responses.

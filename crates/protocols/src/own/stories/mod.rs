@@ -9,7 +9,6 @@ use splitbrain_base::lang::LocalizedText;
 use splitbrain_scenario::gallery::{Entry, ExperimentStory, Gallery, Source, Topic, build};
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::script::{follow, follow_assumptions, requests};
-use splitbrain_script::declared::{last_of_each_key, targeted_faults};
 use splitbrain_script::error::{LineStarts, ScriptError};
 use splitbrain_script::literals::replace_value;
 use splitbrain_script::program::{Exercise, Program, Property, PropertyKind};
@@ -203,6 +202,16 @@ pub fn search_line(text: &str) -> Option<String> {
         assumed.heals.map(|count| format!("heal={count}")),
         Some(format!("partition={},{}", assumed.partitions, script.search.as_ref()?)),
     ];
-    let line = Vec::from_iter(items.into_iter().flatten()).join(",") + targeted_faults(script);
+    let line = Vec::from_iter(items.into_iter().flatten()).join(",") + &script.targeted_faults;
     Some(last_of_each_key(&line))
+}
+
+/// A budget without the items that a later one overrides.
+fn last_of_each_key(budget: &str) -> String {
+    let mut items: Vec<&str> = Vec::new();
+    for item in budget.split(',') {
+        items.retain(|earlier| earlier.split('=').next() != item.split('=').next());
+        items.push(item);
+    }
+    items.join(",")
 }

@@ -53,7 +53,7 @@ pub fn switch(scenario: &mut Scenario, off: &[&str]) {
 /// Whether a script adds marks or the words of its messages to the space-time diagram.
 pub fn annotates_diagram(scenario: &Scenario) -> bool {
     read(text(scenario)).is_ok_and(|program| {
-        let declared = splitbrain_script::declared::shown(&program.script);
+        let declared = &program.script.appearance.shown;
         declared.has_marks || !declared.messages.is_empty()
     })
 }

@@ -3,7 +3,6 @@
 use splitbrain_base::lang::Lang;
 use splitbrain_presentation::logs::LogMessage;
 use splitbrain_presentation::views::LogView;
-use splitbrain_script::declared::shown;
 
 use crate::own::view::shown;
 use crate::own::{Message, OwnProtocol};
@@ -14,7 +13,7 @@ const COLOURS: usize = 4;
 impl OwnProtocol {
     pub(super) fn is_coloured_by_words(&self) -> bool {
         let script = &self.program.script;
-        script.messages.len() == 1 && !shown(script).messages.is_empty()
+        script.messages.len() == 1 && !script.appearance.shown.messages.is_empty()
     }
 }
 

@@ -14,9 +14,6 @@ use splitbrain_presentation::script::view::{
 use splitbrain_presentation::shown::ShownMark;
 use splitbrain_presentation::table::{Checks, Table};
 use splitbrain_script::coverage::Coverage;
-use splitbrain_script::declared::{
-    is_lasting_goal, targeted_faults, tolerances, transactions_range,
-};
 use splitbrain_script::error::{TextRange, position};
 use splitbrain_script::interpreter::PROPERTY_STEPS_MAX;
 use splitbrain_script::program::{PropertyKind, Role, Storage};
@@ -80,7 +77,7 @@ impl ScriptView for OwnProtocol {
             doubts.push(doubt(cause, property, error.range, text));
         }
         let is_judged = script.reads_answers || !self.program.levels.is_empty();
-        if !is_judged && let Some(range) = transactions_range(script) {
+        if !is_judged && let Some(range) = script.appearance.transactions_range {
             let text = localized!(
                 "the model checker does not judge the isolation of \"transactions\": write a \
                  property over \"answers\", or pass a run's exported history to \"judge\"",
@@ -106,7 +103,7 @@ impl ScriptView for OwnProtocol {
             };
             GoalState {
                 name: goal.name.clone(),
-                is_lasting: is_lasting_goal(&program.script, goal),
+                is_lasting: program.script.is_lasting_goal(goal),
                 is_true,
                 evidence,
             }
@@ -160,7 +157,7 @@ impl ScriptView for OwnProtocol {
     ) -> Option<Vec<RecordedTransaction>> {
         let script = &self.program.script;
         let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
-        if has_own_history || !splitbrain_script::declared::shown(script).has_history {
+        if has_own_history || !script.appearance.shown.has_history {
             return None;
         }
         // The run itself reports a mistake in a record.
@@ -173,7 +170,7 @@ impl ScriptView for OwnProtocol {
         let clients = (0..self.nodes()).filter(|id| script.role(*id).is_client());
         let clients: u64 = clients.map(|id| 1 << id).sum();
         Restrictions {
-            targeted_faults: targeted_faults(script),
+            targeted_faults: &script.targeted_faults,
             queuing_nodes: queuing & !clients,
             queuing_clients: queuing & clients,
             has_sent_to_itself: self.meter.has_sent_to_itself(),
@@ -188,7 +185,7 @@ impl ScriptView for OwnProtocol {
     }
 
     fn fault_model(&self) -> Option<&dyn StatedFaultModel> {
-        if tolerances(&self.program.script).is_empty() { None } else { Some(self) }
+        if self.program.script.tolerances.is_empty() { None } else { Some(self) }
     }
 
     fn fault_remark(

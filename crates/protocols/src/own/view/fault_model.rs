@@ -3,7 +3,6 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_presentation::script::view::StatedFaultModel;
-use splitbrain_script::declared::{skew_ms, tolerances};
 use splitbrain_script::faults::{FaultKind, Tolerance};
 use splitbrain_script::program::Program;
 use splitbrain_sim::fault::{Fault, TimedFault};
@@ -49,7 +48,7 @@ pub(super) fn remark(
     faults: &[TimedFault],
     index: usize,
 ) -> Option<LocalizedText> {
-    tolerances(script).first()?;
+    script.tolerances.first()?;
     let mut model = Model::new(script);
     let assumed = (0..=index).map(|at| model.inject(&faults[at..], Time(u64::MAX))).last()??;
     Some(localized!(
@@ -127,7 +126,7 @@ impl Model<'_> {
     }
 
     fn on_links(&self, kind: FaultKind) -> Option<LocalizedText> {
-        let is_stated = tolerances(self.script).iter().any(|one| one.fault == kind);
+        let is_stated = self.script.tolerances.iter().any(|one| one.fault == kind);
         (!is_stated && !self.script.assumptions.reliable).then(|| match kind {
             FaultKind::Lose => localized!("no message is lost", "消息不会丢失"),
             FaultKind::Duplicate => localized!("no message is duplicated", "消息不会重复"),
@@ -141,7 +140,7 @@ impl Model<'_> {
     }
 
     fn stated(&self, kinds: &[FaultKind], node: NodeId) -> Vec<Tolerance> {
-        let all = tolerances(self.script).iter().copied();
+        let all = self.script.tolerances.iter().copied();
         all.filter(|one| kinds.contains(&one.fault) && self.covers(one, node)).collect()
     }
 
@@ -201,7 +200,7 @@ impl Model<'_> {
         // Far enough for any drift to show, and near enough for no reading to overflow.
         let to = next.map_or(until, |timed| timed.at).min(Time(u64::MAX >> 8));
         let error_us = |at: Time| {
-            let skew_us = i128::from(skew_ms(self.script, node.0)) * 1_000;
+            let skew_us = i128::from(self.script.skew_ms(node.0)) * 1_000;
             (i128::from(clock.reading_us(at)) - i128::from(at.us()) + skew_us).abs()
         };
         (error_us(from).max(error_us(to)) > i128::from(most) * 1_000).then(|| {

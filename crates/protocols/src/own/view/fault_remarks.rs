@@ -33,7 +33,7 @@ fn on_requests(
 ) -> Option<LocalizedText> {
     let (Fault::Crash { node } | Fault::TearWrite { node }) = *fault else { return None };
     let name = program.script.nodes.get(node.index())?;
-    let backlog = Backlog::of(&program.script, node, before.node(node).state?);
+    let backlog = before.node(node).state?.backlog();
     let oldest = backlog.pending().next()?;
     Some(match backlog.pending().count() {
         1 => localized!(

@@ -3,7 +3,6 @@
 use splitbrain_base::label::Label;
 use splitbrain_base::lang::{Lang, LocalizedText, StaticText};
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMessage, Slot, Slots, Tint};
-use splitbrain_script::declared::holding;
 use splitbrain_script::display::listed;
 use splitbrain_script::interpreter;
 use splitbrain_script::program::Formula;
@@ -23,7 +22,7 @@ pub fn slots(protocol: &OwnProtocol, me: NodeId) -> Slots {
     let role = protocol.program.script.role(me.0);
     let mut slots = Slots::default();
     slots.slots.extend(decorations(&protocol.program, me));
-    slots.slots.extend(holding(role).map(|_| HOLDING));
+    slots.slots.extend(role.holding.as_ref().map(|_| HOLDING));
     slots.slots.extend(variables::slots(&protocol.program, me).map(|(_, slot)| slot));
     slots
 }
@@ -37,7 +36,7 @@ pub(super) fn decorations(program: &NamedProgram, me: NodeId) -> Vec<Slot> {
         let repeats = |held: &Formula| held.value.range.of(&program.script.text) == source;
         if let Some(name) = program.role(me.0).variables.iter().find(|name| **name == source) {
             slot.heading = StaticText::same(name);
-        } else if holding(role).is_some_and(repeats) {
+        } else if role.holding.as_ref().is_some_and(repeats) {
             continue;
         }
         slots.push(slot);

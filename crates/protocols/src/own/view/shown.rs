@@ -7,8 +7,6 @@ use splitbrain_presentation::lanes::Holding;
 use splitbrain_presentation::roles::Quorum;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::run::MessageWords;
-use splitbrain_script::declared;
-use splitbrain_script::declared::shown;
 use splitbrain_script::interpreter::templates::hole_values;
 use splitbrain_script::interpreter::{self, REACTION_STEPS_MAX};
 use splitbrain_script::tagged::{Tagged, Verb};
@@ -17,7 +15,6 @@ use splitbrain_sim::protocol::{Goal, NodeId};
 use splitbrain_sim::time::Time;
 use splitbrain_sim::world_view::{WorldView, is_running};
 
-use crate::own::backlog::Backlog;
 use crate::own::formulas::View;
 use crate::own::view::label;
 use crate::own::{Memory, Message, Note, OwnProtocol, State, goals};
@@ -35,7 +32,7 @@ pub fn holding(
 ) -> Option<Holding> {
     let program = &*protocol.program;
     let script = &program.script;
-    let formula = declared::holding(script.role(me.0))?;
+    let formula = script.role(me.0).holding.as_ref()?;
     let variables =
         state.map_or_else(|| program.with_disk(me.0, None, disk), |state| state.variables.clone());
     let (value, steps) =
@@ -60,7 +57,7 @@ pub fn holding(
 /// it is only drawn as a client. Such a node need not answer, so its requests have no fate.
 pub fn backlog(protocol: &OwnProtocol, me: NodeId, state: &State) -> Option<LocalizedText> {
     let script = &protocol.program.script;
-    let backlog = Backlog::of(script, me, state);
+    let backlog = state.backlog();
     let count = backlog.queued.len();
     if count > 0 {
         return Some(localized!("+{count} queued", "另有 {count} 个排队"));
@@ -78,7 +75,7 @@ pub fn quorums(protocol: &OwnProtocol) -> Vec<Quorum> {
         voters: voters.iter().map(|node| NodeId(node.id)).collect(),
         size: *size,
     };
-    shown(&protocol.program.script).quorums.iter().map(quorum).collect()
+    protocol.program.script.appearance.shown.quorums.iter().map(quorum).collect()
 }
 
 pub fn message_words(
@@ -87,7 +84,7 @@ pub fn message_words(
     lang: Lang,
 ) -> Option<MessageWords> {
     let program = &*protocol.program;
-    let texts = &shown(&program.script).messages;
+    let texts = &program.script.appearance.shown.messages;
     let (_, template) = texts.iter().find(|(kind, _)| *kind == message.kind)?;
     let mut steps_left = MESSAGE_STEPS_MAX;
     let text = program.worded(template, &message.values, None, &mut steps_left);
@@ -143,7 +140,7 @@ pub fn ending(
     if !is_reached {
         return None;
     }
-    let template = shown(&program.script).ending.as_ref()?;
+    let template = program.script.appearance.shown.ending.as_ref()?;
     let no_past = Memory::default();
     let view = View::new(program, world, &no_past);
     let text = program.worded(template, &[], Some(&view), &mut { REACTION_STEPS_MAX });

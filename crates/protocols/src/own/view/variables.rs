@@ -3,7 +3,6 @@
 use splitbrain_base::lang::{Lang, StaticText};
 use splitbrain_base::localized;
 use splitbrain_presentation::shown::{Cell, ChipStyle, Shown, ShownMark, Slot};
-use splitbrain_script::declared::holding;
 use splitbrain_script::display::listed;
 use splitbrain_script::interpreter::{self, PROPERTY_STEPS_MAX};
 use splitbrain_script::lexer::tokens;
@@ -114,8 +113,7 @@ fn chosen(script: &Program) -> Vec<Vec<usize>> {
             conditions.any(|range| (range.start..range.end).contains(&member.start))
         });
     let of_role = |role: &Role| {
-        let is_decorated =
-            role.caption.is_some() || role.badge.is_some() || holding(role).is_some();
+        let is_decorated = role.caption.is_some() || role.badge.is_some() || role.holding.is_some();
         let is_exercise = script.exercise.is_some();
         if is_decorated && !is_exercise || script.appearance.table.is_some() {
             return Vec::new();

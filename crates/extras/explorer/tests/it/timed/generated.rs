@@ -140,7 +140,7 @@ mod thorough {
             let Some(expected) = ticks::reached(search.model(), 5_000) else { continue };
             let reached: BTreeSet<u64> =
                 search.reached().map(|state| fingerprint::of(&state)).collect();
-            let (toy, budget) = (&search.model().protocol, search.model().budget.text());
+            let (toy, budget) = (&search.model().protocol, search.model().budget.to_string());
             assert!(
                 reached == expected,
                 "{} for {}: {toy:?}, {budget}",

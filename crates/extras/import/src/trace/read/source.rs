@@ -6,7 +6,7 @@ use std::rc::Rc;
 use splitbrain_scenario::file;
 use splitbrain_scenario::link::repair::sealed_link_in;
 
-use crate::detect::{Detected, detect};
+use crate::detect::{InputKind, detect};
 use crate::encoding::decode_log;
 use crate::trace::read::formats::{self, Input, PATTERN, Rule};
 use crate::trace::read::limits::{EACH, TRACE_BYTES_MAX};
@@ -76,9 +76,9 @@ impl Source {
             let file = name.clone();
             match detect(name, bytes) {
                 _ if bytes.len() > max => Err(Problem::TooLong { bytes: bytes.len(), max }),
-                Detected::Trace(source) => Ok(source),
+                InputKind::Trace(source) => Ok(source),
                 // A node may have logged a single line, or nothing.
-                Detected::Link(text) if sealed_link_in(&text).is_none() => {
+                InputKind::Link(text) if sealed_link_in(&text).is_none() => {
                     Ok(Source::of_text(name, &text))
                 }
                 _ => Err(Problem::NotATrace { file }),

@@ -14,7 +14,7 @@ use splitbrain_sim::protocol::NodeId;
 
 use crate::hash_ring::journal::{Cause, Declaration, Journal, JournalEntry};
 use crate::hash_ring::sides::Reach;
-pub use crate::hash_ring::view::reports::moves::{latest_move, moves_keys};
+pub use crate::hash_ring::view::reports::moves::{latest_move, latest_step, moves_keys};
 use crate::hash_ring::{HashRing, name};
 
 /// The most keys or nodes that a sentence names.

@@ -47,7 +47,7 @@ struct Moves {
 }
 
 /// Returns the entry at which the ring has become what it is in the last of `entries`.
-fn latest_step(entries: &[Rc<JournalEntry>]) -> Option<&JournalEntry> {
+pub fn latest_step(entries: &[Rc<JournalEntry>]) -> Option<&JournalEntry> {
     let now = &entries.last()?.ring.now;
     entries.iter().rev().take_while(|entry| Rc::ptr_eq(&entry.ring.now, now)).last().map(Rc::as_ref)
 }
