@@ -6,6 +6,7 @@ use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_presentation::narration::Narration;
 use splitbrain_presentation::player::Player;
 use splitbrain_presentation::writer_names::named_note;
+use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
 use splitbrain_timeline::axis::Axis;
 
@@ -40,7 +41,8 @@ struct Timeline<'a> {
     from: Time,
     at: Option<Time>,
     end: Time,
-    payload: &'a str,
+    /// The link that the picture holds. A trace has none, because it would be the whole file.
+    payload: String,
 }
 
 impl Subject {
@@ -93,7 +95,7 @@ impl Subject {
             Subject::Run(run) => of_run(run, &sides, options)?,
             Subject::Trace(trace) => of_trace(trace, options),
         };
-        let Timeline { player, end, payload, .. } = timeline;
+        let Timeline { player, end, ref payload, .. } = timeline;
         let of_link = options.display.start.map(|start| start.moment(player, end));
         let at = timeline.at.map(|time| moment_at(player, time.min(end))).or(of_link);
         let title = self.title(options.lang);
@@ -142,15 +144,22 @@ fn of_run<'a>(run: &'a Run, sides: &[Side<'a>], options: &Options) -> Result<Tim
         from: options.from,
         at: options.at,
         end: run.scenario.until,
-        payload: &run.payload,
+        payload: without_comments(&run.payload),
     })
 }
 
 fn of_trace<'a>(trace: &'a Trace, options: &Options) -> Timeline<'a> {
-    let Trace { player, payload, .. } = trace;
+    let player = &trace.player;
     let (from, to) = player.on_axis(options.from.us(), options.at.map_or(u64::MAX, Time::us));
     let end = player.progress().simulated.max(Time::from_ms(1));
-    Timeline { noun: "trace", player, from, at: options.at.map(|_| to), end, payload }
+    Timeline {
+        noun: "trace",
+        player,
+        from,
+        at: options.at.map(|_| to),
+        end,
+        payload: String::new(),
+    }
 }
 
 impl Picture {

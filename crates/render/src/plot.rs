@@ -10,6 +10,7 @@ use splitbrain_experiment::summary::Summary;
 use splitbrain_experiment::table::Table;
 use splitbrain_experiment::valid::ValidExperiment;
 use splitbrain_presentation::measures::{Measure, Unit};
+use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_sim::time::Time;
 
 use crate::options::{Options, View};
@@ -114,7 +115,7 @@ pub(crate) fn draw(
             "" => experiment.scenario.story.title.get(options.lang),
             written => written,
         },
-        payload: experiment.link(),
+        payload: &without_comments(experiment.link()),
     };
     if !options.is_player() {
         return Ok(figure.svg());

@@ -5,13 +5,12 @@ use std::rc::Rc;
 use splitbrain_import::trace::read::search::search;
 use splitbrain_import::trace::read::{EVENTS_MAX, EVENTS_SHOWN_MAX, Reading, TraceLink, View};
 use splitbrain_import::trace::view::ImportedTracePlayer;
+use splitbrain_presentation::export::Format;
 
 pub struct Trace {
     pub player: ImportedTracePlayer,
     /// The name of its file.
     pub name: String,
-    /// Empty if the trace is too long for a link.
-    pub payload: String,
 }
 
 /// What a trace is read for.
@@ -20,6 +19,12 @@ pub enum Purpose {
     /// A picture or a diagram, in which constant variables have no lanes.
     Drawing,
     Events,
+}
+
+impl Purpose {
+    pub fn of_export(format: Format) -> Purpose {
+        if format == Format::Mermaid { Purpose::Drawing } else { Purpose::Events }
+    }
 }
 
 /// The player for the part of a trace that its link shows.

@@ -81,7 +81,7 @@ pub fn export(args: &ExportArgs, out: &mut impl Write) -> Result<(), CliError> {
             warn(warning, out)
         }
         Input::Experiment(_) => Err(input::not_one_run()),
-        Input::Trace(linked) => {
+        Input::Trace(mut linked) => {
             if !args.format.is_of_traces() {
                 let name = args.format.name();
                 return Err(invalid(format!("an imported trace can't be exported as {name}")));
@@ -90,9 +90,9 @@ pub fn export(args: &ExportArgs, out: &mut impl Write) -> Result<(), CliError> {
                 return Err(invalid("--notes is for scenarios: an imported trace has no notes"));
             }
             trace::reject_until(args.until)?;
-            let is_drawn = args.format == Format::Mermaid;
-            let purpose = if is_drawn { Purpose::Drawing } else { Purpose::Events };
-            let player = trace::read_for(&linked, purpose)?;
+            // A link may name the window of events that the page showed.
+            linked.link.from = 0;
+            let player = trace::read_for(&linked, Purpose::of_export(args.format))?;
             write(&player, player.on_axis(from.us(), to.us()), args, out)
         }
     }
@@ -110,7 +110,11 @@ fn write(
             "--from is not supported for a history, which must start at the beginning of the run",
         ));
     }
-    print(args.format, &args.format.write(player, export::part(player, from, to)), out)
+    let part = export::part(player, from, to);
+    if let Some(why) = args.format.omission(player, part.end) {
+        return Err(invalid(why.en));
+    }
+    print(args.format, &args.format.write(player, part), out)
 }
 
 /// Writes the requested part of a scenario's first run for Mermaid, with its title and notes.

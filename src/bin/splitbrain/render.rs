@@ -51,9 +51,10 @@ Examples:
 
 /// Draw a run, or the plot of an experiment, as an SVG image
 ///
-/// The image matches the page and embeds the run's link, so it can be reopened. The view player
-/// is what an embedded figure shows: the nodes with their state, its summary, and the note. Of a
-/// side-by-side comparison, the other views draw the first run.
+/// The image matches the page. That of a scenario embeds its link without comments, so it can be
+/// reopened; that of a trace holds only what it shows. The view player is what an embedded figure
+/// shows: the nodes with their state, its summary, and the note. Of a side-by-side comparison, the
+/// other views draw the first run.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct RenderArgs {
@@ -183,8 +184,6 @@ pub fn subject(input: Input, options: &Options) -> Result<(Subject, Vec<String>)
         Input::Trace(linked) => {
             let trace = Trace {
                 player: trace::read_for(&linked, Purpose::Drawing)?,
-                // The picture is drawn even if the trace is too long for a link.
-                payload: linked.encode().unwrap_or_default(),
                 name: linked.link.source.name,
             };
             (Subject::Trace(Box::new(trace)), Vec::new())

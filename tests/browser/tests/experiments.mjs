@@ -253,7 +253,9 @@ export default [
       const { experiment } = await finished(tab);
       assert.ok(experiment.done > 0 && experiment.done < experiment.total, JSON.stringify(experiment));
       assert.match(await tab.text(".finding"), /^Partial results/);
-      assert.equal((await saved(tab, "Save CSV")).trimEnd().split("\n").length, experiment.done + 1);
+      await tab.click(button("Save CSV"));
+      assert.match(await tab.text(".problem .reason"), /splitbrain sweep 'raft.*' --csv/);
+      await tab.click(`.problem >> ${button("Close")}`);
       await tab.click(button("Continue"));
       await reach(tab, "more runs", (now, done) => now.experiment.done > done, experiment.done);
     },

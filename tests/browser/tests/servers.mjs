@@ -16,18 +16,28 @@ export default [
       await hand(tab, "10.0.0.1:80\n10.0.0.2:80");
       await says(tab, "Both lists are the same");
       await tab.click("#servers-after", [0.5, 0.8]);
-      const before = await tab.evaluate(() => location.hash);
       for (const key of ["Enter", ..."c:80#new"]) await tab.press(key);
       await says(tab, "33.3 %");
       await axe(tab);
       await noOverflow(tab, "your servers");
-      await tab.until("the new address", (before) => location.hash !== before, before);
+      assert.equal(await tab.evaluate(() => location.hash), "#servers");
       await tab.page.reload();
       await says(tab, "33.3 %");
       assert.match(await tab.evaluate(() => document.querySelector("#servers-after").value), /#new$/);
-      await tab.goto(`${BASE}?lang=zh${await tab.evaluate(() => location.hash)}`);
+      await tab.goto(`${BASE}?lang=zh${await tab.evaluate(() => new URL(document.querySelector(".copyable textarea").value).hash)}`);
       await says(tab, "33.3 %");
       assert.equal(await tab.evaluate(() => document.querySelector("#servers-after").value), "10.0.0.1:80\n10.0.0.2:80\nc:80\n");
+    },
+  },
+  {
+    name: "servers: one list of the user removes the example, and a button copies it",
+    async run(tab) {
+      await tab.goto(`${BASE}#servers`);
+      await says(tab, "with h(x) mod n");
+      await tab.page.fill("#servers-before", "a:80\nb:80");
+      await says(tab, "Paste the other list too");
+      await tab.click("role=button|~Copy other list");
+      await says(tab, "Both lists are the same");
     },
   },
 ];

@@ -29,6 +29,22 @@ fn a_history_is_printed() {
     assert_eq!(printed(&["export", "history", payload], ""), expected);
 }
 
+#[test]
+fn a_history_that_would_lack_operations_is_refused() {
+    let writes = |keys: u32| {
+        let requests = Vec::from_iter((0..keys).map(|key| format!("{}-0-pk{key}", key + 1)));
+        format!("ring.small.sandbox?until=400&q={}", requests.join("."))
+    };
+    assert!(printed(&["export", "history", &writes(256)], "").contains("k255"));
+    assert!(refused(&["export", "history", &writes(257)], "").contains("more than 256 keys"));
+
+    let script = "node A {\n  let n = 0\n  every tick(1) {\n    for i in [1, 2, 3, 4, 5] { n += 1; \
+                  history begin(n); history commit(n) }\n  }\n}\njudge 'serializable'";
+    let until = |ms| ["export", "history", "-", "--until", ms];
+    assert!(printed(&until("10"), script).contains(":type :ok"));
+    assert!(refused(&until("210"), script).contains("more than a history holds"));
+}
+
 /// P1 crashes while its messages are under way.
 #[test]
 fn mermaid_lets_no_node_speak_after_its_crash() {

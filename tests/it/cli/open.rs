@@ -73,6 +73,22 @@ fn servers_are_dropped_on_the_page_even_if_they_are_one_line() {
 }
 
 #[test]
+fn a_trace_enters_the_address_only_if_it_is_given_as_a_link() {
+    let stored = |name| format!("{}/tests/compat/73304a52/{name}", env!("CARGO_MANIFEST_DIR"));
+    let folder = Folder::new();
+    let fragment = |arguments: &[&str]| {
+        let output = output_of(&mut folder.open(&[arguments, &["-o", "-"]].concat()), b"");
+        let html = String::from_utf8_lossy(&output.stdout);
+        let (_, rest) = html.split_once("\"fragment\":\"#").expect("a fragment");
+        rest.split('"').next().expect("its end").to_string()
+    };
+    assert_eq!(fragment(&[&stored("images/trace.svg")]), "gallery");
+    assert_eq!(fragment(&[&stored("trace.log"), "--text", "above"]), "gallery");
+    let link = fs::read_to_string(stored("trace.link")).expect("a link");
+    assert_eq!(fragment(&[&link]), link);
+}
+
+#[test]
 fn a_dash_prints_the_file_and_opens_nothing() {
     let folder = Folder::new();
     let output = output_of(&mut folder.open(&["paxos", "-o", "-"]), b"");

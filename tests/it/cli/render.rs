@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use serde_json::json;
 use splitbrain::catalog::{self, PROTOCOLS};
 use splitbrain::scenario::{image_metadata, link};
 use splitbrain_render::options::{LANGS, Options, View};
@@ -28,6 +29,54 @@ fn the_command_renders_what_can_be_opened_again() {
     // Messages that were sent before it begins are cut off.
     assert!(elements(&part).contains("clipPath"), "{part}");
     assert!(refused(&["render", "paxos.duel", "--view", "ring"], "").contains("no ring"));
+}
+
+#[test]
+fn a_picture_holds_no_imported_file() {
+    let spans = include_str!("../../inputs/spans.json");
+    for (input, drawn) in [(spans, "billing"), ("USER=me\nHOST=db\n", "HOST")] {
+        for view in ["spacetime", "player"] {
+            let svg = splitbrain(&["render", "-", "--view", view], input).stdout;
+            assert_eq!(image_metadata::payload(&svg).as_deref(), Some(""));
+            let svg = String::from_utf8_lossy(&svg);
+            assert!(
+                !svg.contains("EXAMPLE-") && (view == "player" || svg.contains(drawn)),
+                "{svg}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_picture_holds_its_scripts_without_their_comments() {
+    let script = "// Title\n// secret\nnode A { // secret\n  let x = \"a//b\"\n  caption x\n}";
+    let bare = "// Title\n\nnode A {\n  let x = \"a//b\"\n  caption x\n}";
+    // A translated title makes a packed link.
+    for title in [json!({"en": ""}), json!({"en": "A", "zh": "甲"})] {
+        let file = |script: &str| {
+            let side = json!({"protocol": "own", "params": {"text": script.replace('x', "y")}});
+            let params = json!({"text": script});
+            let own = json!({
+                "scenario": "own", "title": title, "params": params,
+                "requests": [], "beside": [side]
+            });
+            own.to_string()
+        };
+        let svg = printed(&["render", "-"], &file(script));
+        let payload = image_metadata::payload(svg.as_bytes()).expect("a payload");
+        let expected = printed(&["link", "encode", "-"], &file(bare));
+        let opened = |link: &str| link::decode(link.trim(), PROTOCOLS).expect(link);
+        assert_eq!(opened(&payload), opened(&expected));
+    }
+
+    let plot = |script| {
+        let link = printed(&["link", "encode", "-"], script);
+        let (_, text) = link.split_once("text=").expect("a script");
+        let text = text.split('&').next().unwrap_or_default();
+        let experiment = format!("own?text={text}&q=none&runs=2&measure=messages");
+        image_metadata::payload(&splitbrain(&["render", &experiment], "").stdout).expect("a link")
+    };
+    assert_eq!(plot(script), plot(bare));
 }
 
 #[test]

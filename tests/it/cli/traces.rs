@@ -3,7 +3,6 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use splitbrain::scenario::imported_trace;
 use splitbrain_testkit::snapshot::assert_snapshot;
 
 use crate::cli::commands::{printed, refused, splitbrain};
@@ -71,9 +70,7 @@ fn drawn_traces_look_like_this() {
         let (from, golden) = (path(name).display().to_string(), path(golden));
         let svg = read(&["render", &from, "--view", "spacetime"], "");
         assert_snapshot(golden, &svg);
-        let again = svg.split("<metadata data-name=\"splitbrain\">").nth(1).expect("metadata");
-        let payload = again.split('<').next().expect("a payload");
-        assert_eq!(*imported_trace::decode(payload).expect("a trace").source.text, *sample(name));
+        assert!(svg.contains("<metadata data-name=\"splitbrain\"></metadata>"));
     }
 }
 

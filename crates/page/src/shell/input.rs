@@ -18,7 +18,7 @@ use crate::features::imported_history::open::is_history;
 use crate::features::notices::problems;
 use crate::features::open::{fail, play_if_bare};
 use crate::features::sharing::import_export;
-use crate::features::{code, editor, servers};
+use crate::features::{code, editor, imported_trace, servers};
 use crate::shell::chunks::{CODE, EXPERIMENT, LANES, SERVERS, TEXT, TRACE_IMPORT, editing, loaded};
 use crate::state::imported_trace::Replay;
 use crate::state::model::Model;
@@ -60,8 +60,11 @@ pub fn text(model: &mut Model, text: &str) -> Outcome {
 }
 
 fn open_link(model: &mut Model, text: &str, is_pasted: bool) -> Outcome {
+    let is_kept_trace = imported_trace::open::is_bare_address(text);
+    let destination = if is_kept_trace { Destination::Trace } else { Destination::of(text) };
+
     // Tests, histories and traces also need the browser commands in the chunk `editing`.
-    let cmds = match Destination::of(text) {
+    let cmds = match destination {
         Destination::Code => {
             return Ok((editing().and(loaded(&CODE))?.open_link)(model, text, is_pasted));
         }
@@ -75,7 +78,9 @@ fn open_link(model: &mut Model, text: &str, is_pasted: bool) -> Outcome {
             model,
             example_name(text).unwrap_or_default(),
         )?,
-        Destination::Trace => (editing().and(loaded(&TRACE_IMPORT))?.open_link)(model, text),
+        Destination::Trace => {
+            (editing().and(loaded(&TRACE_IMPORT))?.open_link)(model, text, is_pasted)
+        }
         Destination::Experiment => (loaded(&EXPERIMENT)?.open_link)(model, text)?,
         Destination::Run | Destination::History => {
             import_export::open_link(model, text, !is_pasted)?

@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
+use crate::state::imported_file::ImportedFile;
 use crate::state::msg::Cmd;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -67,6 +68,8 @@ pub trait HistoryPage: Any {
     fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool;
     /// Whether its history was pasted, so that no file has it.
     fn is_pasted(&self) -> bool;
+    /// The history as its tab keeps it, once there is one.
+    fn file(&self) -> Option<ImportedFile>;
     fn update(&mut self, msg: HistoryMsg) -> Vec<Cmd>;
 }
 

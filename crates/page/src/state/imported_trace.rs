@@ -30,6 +30,8 @@ pub struct ImportedTrace {
     pub is_beginning: bool,
     /// Whether the text came in a link, so that another link discloses nothing.
     pub is_from_link: bool,
+    /// Whether that link was the page's address. No other trace enters the address bar.
+    pub is_in_address: bool,
 }
 
 #[derive(Clone, Default)]

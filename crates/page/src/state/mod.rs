@@ -12,6 +12,7 @@ pub mod faults;
 pub mod figure;
 pub mod gallery;
 pub mod grid;
+pub mod imported_file;
 pub mod imported_history;
 pub mod imported_trace;
 pub mod lanes;

@@ -18,7 +18,6 @@ pub enum Copied {
     Test,
     /// A sequence diagram.
     Diagram,
-    Failed,
 }
 
 /// Requests to save or copy the run in some format.

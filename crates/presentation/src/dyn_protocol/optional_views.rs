@@ -26,7 +26,7 @@ use crate::ring_details::{Bars, RingDetails};
 use crate::ring_report::{Report, ToldRequest};
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use crate::script::run::{MessageWords, OpenGoals, Recorded};
 use crate::script::view::{Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel};
 use crate::shown::ShownMark;
 use crate::stripe::Stripe;
@@ -280,11 +280,7 @@ impl<P: ProtocolView> ScriptView<DynProtocol> for Erased<P> {
         self.typed_script().open_goals(&TypedWorld::new(world))
     }
 
-    fn record_transactions(
-        &self,
-        seen: &mut OrDefault,
-        world: World,
-    ) -> Option<Vec<RecordedTransaction>> {
+    fn record_transactions(&self, seen: &mut OrDefault, world: World) -> Option<Recorded> {
         self.typed_script().record_transactions(seen.edit(), &TypedWorld::new(world))
     }
 

@@ -5,13 +5,15 @@
 
 use std::fmt::Write;
 
+use splitbrain_base::lang::LocalizedText;
+use splitbrain_base::localized;
 use splitbrain_sim::protocol::NodeId;
 use splitbrain_sim::time::Time;
 
 use crate::export::{violation_line, violations};
 use crate::history::{self, ClientEvent, Completion, Edn, Operation, Outcome, Recorder, end_of};
 use crate::player::Player;
-use crate::script::run::RecordedTransaction;
+use crate::script::run::{Recorded, RecordedTransaction};
 
 pub fn write(player: &dyn Player, events_max: u32) -> String {
     let nodes = &player.cluster().nodes;
@@ -43,6 +45,29 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
     text
 }
 
+/// Why the history would lack operations, if it would.
+pub fn omission(player: &dyn Player, events_max: u32) -> Option<LocalizedText> {
+    let count = player.event_count().min(events_max);
+    let recorded = player.script().and_then(|script| script.transactions(count));
+    let cause = if player.lanes().whole(player.clients()).omits_keys() {
+        localized!("clients use more than 256 keys", "客户端使用的键超过 256 个")
+    } else if recorded?.any(|(_, so_far)| so_far.is_truncated) {
+        localized!(
+            "the script records more than a history holds",
+            "脚本记录的内容超出了历史记录的容量"
+        )
+    } else {
+        return None;
+    };
+    Some(localized!(
+        "the history would lack operations, because {}; `splitbrain export history --until TIME` \
+         exports that of a shorter run, and `splitbrain export events` every event",
+        "历史记录会缺少操作，因为{}；`splitbrain export history --until TIME` 可导出较短运行的历史记录，\
+         `splitbrain export events` 可导出所有事件",
+        cause
+    ))
+}
+
 /// The beginning of a transaction, or with an outcome its end.
 struct Milestone {
     time: Time,
@@ -56,7 +81,7 @@ struct Milestone {
 fn recorded_history(player: &dyn Player, events_max: u32) -> Option<Vec<ClientEvent>> {
     let count = player.event_count().min(events_max);
     let (mut all, mut milestones) = (Vec::new(), Vec::new());
-    for (time, so_far) in player.script()?.transactions(count)? {
+    for (time, Recorded { transactions: so_far, .. }) in player.script()?.transactions(count)? {
         add_milestones(&all, &so_far, time, &mut milestones);
         all = so_far;
     }

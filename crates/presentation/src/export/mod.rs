@@ -74,6 +74,11 @@ impl Format {
         }
     }
 
+    /// Why an export of the first `events` events would lack a part of them, if it would.
+    pub fn omission(self, player: &dyn Player, events: u32) -> Option<LocalizedText> {
+        if self == Format::History { history::omission(player, events) } else { None }
+    }
+
     /// A warning that the target tool will not accept the exported `text` as it is, if that is so.
     pub fn warning(self, text: &str) -> Option<LocalizedText> {
         let length = text.encode_utf16().count();

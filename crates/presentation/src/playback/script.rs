@@ -192,6 +192,6 @@ impl<P: ProtocolView> Playback<P> {
             });
             Some((self.run.trace().time(index), so_far?))
         });
-        Some(Box::new(events.filter(|(_, so_far)| !so_far.is_empty())))
+        Some(Box::new(events.filter(|(_, so_far)| !so_far.transactions.is_empty())))
     }
 }

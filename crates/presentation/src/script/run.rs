@@ -53,8 +53,16 @@ impl MissedGoal {
     }
 }
 
+/// The transactions that a script has recorded so far.
+#[derive(Default)]
+pub struct Recorded {
+    pub transactions: Vec<RecordedTransaction>,
+    /// Whether the history is full, so that further records are dropped.
+    pub is_truncated: bool,
+}
+
 /// The time of each event that records something, with all transactions recorded by then.
-pub type Transactions<'a> = Box<dyn Iterator<Item = (Time, Vec<RecordedTransaction>)> + 'a>;
+pub type Transactions<'a> = Box<dyn Iterator<Item = (Time, Recorded)> + 'a>;
 
 /// Like those of a player, these methods return `None` while their code has not loaded.
 pub trait ScriptRun {

@@ -12,7 +12,7 @@ use splitbrain_sim::world_view::WorldView;
 use crate::cluster_info::PropertyText;
 use crate::script::marks::NoteMark;
 use crate::script::requests::FormsByNode;
-use crate::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use crate::script::run::{MessageWords, OpenGoals, Recorded};
 use crate::shown::ShownMark;
 use crate::table::{Checks, Table};
 
@@ -142,7 +142,7 @@ pub trait ScriptView<P: Protocol = Self> {
         &self,
         seen: &mut P::Observer,
         world: &dyn WorldView<P>,
-    ) -> Option<Vec<RecordedTransaction>>;
+    ) -> Option<Recorded>;
 
     /// `None` if the script has no words for this kind of message.
     fn message_words(&self, message: &P::Message, lang: Lang) -> Option<MessageWords>;

@@ -15,7 +15,6 @@ use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
-use splitbrain_import::trace::read::encode_with;
 use splitbrain_presentation::comparison::trace_hash;
 use splitbrain_presentation::diagram::hideable::Hideable;
 use splitbrain_render::display::{DisplayOptions, without_query};
@@ -183,7 +182,6 @@ fn subject(opened: Opened, response: &mut Response) -> Result<Option<Subject>, S
             warnings.extend(assumed.into_iter().map(|warning| warning.text.en));
             Subject::Trace(Box::new(Trace {
                 player: trace::player(&link, reading, trace::Purpose::Drawing)?,
-                payload: encode_with(&link, &options).unwrap_or_default(),
                 name: link.source.name,
             }))
         }

@@ -16,6 +16,7 @@
 //! run under the same script. The hash is then that of all runs together.
 
 pub mod checksum;
+pub mod comments;
 pub mod compressed;
 pub mod error;
 pub mod faults;

@@ -35,6 +35,22 @@ pub fn after_keyword(text: &str) -> Option<&str> {
     is_header.then_some(rest)
 }
 
+/// The text without its comments, and without the lines that hold nothing else.
+pub(crate) fn without_comments(text: &str) -> String {
+    let (mut bare, mut kept_from) = (String::new(), 0);
+    for comment in line::lines(text).filter_map(|whole| line::Line::new(whole).comment) {
+        let span = comment.span();
+        bare.push_str(text[kept_from..span.start].trim_end_matches([' ', '\t']));
+        kept_from = span.end;
+        if bare.is_empty() || bare.ends_with('\n') {
+            let rest = &text[kept_from..];
+            let next_line = rest.strip_prefix("\r\n").or_else(|| rest.strip_prefix('\n'));
+            kept_from = text.len() - next_line.unwrap_or(rest).len();
+        }
+    }
+    bare + &text[kept_from..]
+}
+
 /// Whether a text of unknown kind is a scenario. A log may begin with that word, too.
 pub fn is_scenario(text: &str) -> bool {
     after_keyword(text).is_some_and(|rest| {

@@ -1,6 +1,8 @@
 // Runs before the page starts, and opens what `splitbrain open` put into its file (see page.rs).
 (() => {
   const POLL_MS = 10;
+  /** A tab may be unable to keep files that are longer than this in Base64. */
+  const KEPT_LENGTH_MAX = 2e6;
 
   const element = /** @type {HTMLElement} */ (document.getElementById("splitbrain-content"));
   /** @type {{query: string, fragment: string, files: {name: string, base64: string}[]}} */
@@ -8,7 +10,9 @@
   element.remove();
 
   // After a reload, the address holds whatever the reader has changed or opened since.
-  if (location.hash && location.hash !== fragment) return;
+  const length = files.reduce((sum, file) => sum + file.base64.length, 0);
+  const isTraceLost = location.hash === "#trace" && length > KEPT_LENGTH_MAX;
+  if (location.hash && location.hash !== fragment && !isTraceLost) return;
   const address = new URL(location.href);
   address.search ||= query;
   address.hash = fragment;

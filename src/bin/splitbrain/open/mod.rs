@@ -12,7 +12,7 @@ use clap::Args;
 use splitbrain::experiment;
 use splitbrain::scenario::address::payload_of;
 use splitbrain::scenario::imported_history::HISTORY_BYTES_MAX;
-use splitbrain::scenario::imported_trace::TRACE_BYTES_MAX;
+use splitbrain::scenario::imported_trace::{TRACE_BYTES_MAX, is_linked};
 use splitbrain::scenario::text::{link_with_text, text_of_link};
 use splitbrain_code::link::is_test;
 use splitbrain_import::{BinaryKind, binary_kind};
@@ -122,6 +122,10 @@ fn content(raw: &RawInput) -> Result<Content, CliError> {
             servers_link::decode(text).map_err(invalid)?;
             return Ok(Content::link(query_of(text), &payload_of(text)));
         }
+        // An old picture of a trace holds its link, which is not to enter the address bar.
+        InputKind::Link(text) if is_linked(text) && raw.is_file() => {
+            raw.parse(kind)?;
+        }
         InputKind::Link(text) => {
             let payload = experiment::link::payload(text);
             if is_test(text) && !raw.looks_like_missing_file() {
@@ -178,7 +182,8 @@ fn trace_content(argument: &str, args: &TraceArgs) -> Result<Content, CliError> 
     let payload = input.encode().map_err(|_| {
         invalid("this trace is too long to be opened with options; set them in the page instead")
     })?;
-    Ok(Content::link("", &payload))
+    // The link is dropped as a file, which keeps it out of the address bar.
+    Ok(Content::link("", GALLERY).with_files([(&input.link.source.name, &payload.into_bytes())]))
 }
 
 /// The query of an address with its `?`. It holds view options such as `t=140`.

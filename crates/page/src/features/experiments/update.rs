@@ -45,7 +45,7 @@ pub fn update(
         ExperimentMsg::SaveAsked { plot: Some(kind) } => return Ok(save::plot(model, kind)),
         ExperimentMsg::SaveAsked { plot: None } => {
             if matches!(state.job.borrow().status, Status::Canceled | Status::Failed(_)) {
-                return Ok(save::table(state));
+                return Ok(save::refuse_table(model));
             }
             state.job.borrow_mut().complete();
             state.saves_table = true;

@@ -6,6 +6,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::features::imported_history::opened::Opened;
+use crate::state::imported_file::ImportedFile;
 use crate::state::imported_history::HistoryMsg;
 use crate::state::model::{Model, Place};
 use crate::state::msg::Cmd;
@@ -17,11 +18,14 @@ pub const ADDRESS: &str = splitbrain_render::destination::HISTORY;
 pub type File<'a> = (&'a str, &'a [u8]);
 
 pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
+    // Back returns to what a file replaces, unless that is the empty page.
+    let has_file = model.imported_history.as_ref().is_some_and(|it| it.borrow().file().is_some());
+    let is_new = !files.is_empty() && (model.place != Place::History || has_file);
+
     // Returning to the page without new files keeps the history that was open.
     if !files.is_empty() || model.imported_history.is_none() {
         model.imported_history = Some(Rc::new(RefCell::new(Opened::new(files))));
     }
-    let is_new = model.place != Place::History && !files.is_empty();
     model.place = Place::History;
     model.playback.playing = false;
     model.notices.problem = None;
@@ -33,6 +37,19 @@ pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
         cmds.push(Cmd::ShowPayload { payload: ADDRESS.to_string(), push: true });
     }
     cmds
+}
+
+/// Opens a history that its tab has kept; `None` if it is damaged.
+pub fn reopen(model: &mut Model, file: ImportedFile) -> Option<Vec<Cmd>> {
+    // The last history need not be checked again.
+    let last = model.imported_history.as_ref().and_then(|page| page.borrow().file());
+    let is_last = last.is_some_and(|last| {
+        Rc::ptr_eq(&last.content, &file.content) && last.settings == file.settings
+    });
+    if !is_last {
+        model.imported_history = Some(Rc::new(RefCell::new(Opened::of_kept(file)?)));
+    }
+    Some(open(model, &[]))
 }
 
 /// Whether a file should open as a history. While the history page is shown, that also covers

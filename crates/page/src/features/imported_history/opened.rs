@@ -20,6 +20,7 @@ use crate::features::imported_history::examples::EXAMPLES;
 use crate::features::imported_history::open::File;
 use crate::features::imported_history::search::next_of;
 use crate::features::imported_history::strings as words;
+use crate::state::imported_file::ImportedFile;
 use crate::state::imported_history::{HistoryMsg, HistoryPage};
 use crate::state::msg::Cmd;
 use crate::state::sharing::Copied;
@@ -31,8 +32,10 @@ pub struct Opened {
     /// The file's name. Empty before a file is opened, and for pasted text.
     pub name: String,
     pub files: Files,
+    /// The same as JSON, which the tab keeps.
+    content: Option<Rc<str>>,
     /// The text of each option's field, by option name. The next three fields are parsed from it.
-    pub typed: Vec<(&'static str, String)>,
+    pub typed: Vec<(String, String)>,
     pub choices: Choices,
     pub options: Options,
     pub outcomes: Outcomes,
@@ -203,6 +206,7 @@ impl Opened {
         let mut opened = Opened {
             name: String::new(),
             files: Files::default(),
+            content: None,
             typed: Vec::new(),
             choices: Choices::default(),
             options: Options::default(),
@@ -216,6 +220,16 @@ impl Opened {
         opened
     }
 
+    /// Opens what [`HistoryPage::file`] has returned; `None` if it is damaged.
+    pub fn of_kept(file: ImportedFile) -> Option<Opened> {
+        let (name, typed) = serde_json::from_str(&file.settings).ok()?;
+        let files = serde_json::from_str(&file.content).ok()?;
+        let content = Some(file.content);
+        let mut opened = Opened { name, files, content, typed, ..Opened::new(&[]) };
+        opened.read_again();
+        Some(opened)
+    }
+
     fn open(&mut self, files: &[File]) {
         self.name = match files {
             [(name, _)] => name.to_string(),
@@ -224,10 +238,12 @@ impl Opened {
         self.typed.clear();
         match decode(files) {
             Ok(files) => {
+                self.content = serde_json::to_string(&files).ok().map(Rc::from);
                 self.files = files;
                 self.read_again();
             }
             Err(why) => {
+                self.content = None;
                 self.files = Files::default();
                 self.stage = Stage::Failed(why);
             }
@@ -301,6 +317,11 @@ fn decode(files: &[File]) -> Result<Files, LocalizedText> {
 impl HistoryPage for Opened {
     fn is_pasted(&self) -> bool {
         self.name.is_empty() && !matches!(self.stage, Stage::Waiting)
+    }
+
+    fn file(&self) -> Option<ImportedFile> {
+        let settings = serde_json::to_string(&(&self.name, &self.typed)).ok()?;
+        Some(ImportedFile { content: self.content.clone()?, settings })
     }
 
     fn work(&mut self, has_time: &dyn Fn() -> bool) -> bool {

@@ -26,7 +26,7 @@ impl Opened {
 
     pub fn set_option(&mut self, name: &'static str, value: String) {
         self.typed.retain(|(own, _)| *own != name);
-        self.typed.push((name, value.trim().to_string()));
+        self.typed.push((name.to_string(), value.trim().to_string()));
     }
 
     /// Turns the texts of all fields into options. An error names the field.
@@ -36,7 +36,7 @@ impl Opened {
         let options = &mut self.options;
         for (name, text) in self.typed.iter().filter(|(_, text)| !text.is_empty()) {
             let pairs = || text.split([',', ' ']).filter(|pair| !pair.is_empty());
-            match *name {
+            match name.as_str() {
                 "model" => {
                     choices.model = Object::ALL.into_iter().find(|model| model.name() == text)
                 }
@@ -74,7 +74,8 @@ impl Opened {
                 "ignore-responses" => options.ignore_responses = true,
                 "lock-owner" => options.lock_has_owner = true,
                 "allow-negative" => options.allows_negative = true,
-                _ => unreachable!("only the fields below set options"),
+                // The tab may have kept an option of another version.
+                _ => {}
             }
         }
         Ok(())

@@ -5,23 +5,47 @@ use splitbrain_import::trace::read::{self as imported_trace, Options, Setting, S
 use splitbrain_presentation::player::LocalizedText;
 
 use crate::features::imported_trace::update;
-use crate::features::notices::problems::sentence;
+use crate::features::notices::problems::{file_not_here, sentence};
 use crate::features::open::fail;
+use crate::state::imported_file::{ImportedFile, TRACE_ADDRESS};
 use crate::state::imported_trace::{ImportedTrace, Replay};
 use crate::state::model::Model;
 use crate::state::msg::Cmd;
 
-pub fn link(model: &mut Model, link: &str) -> Vec<Cmd> {
+pub fn link(model: &mut Model, link: &str, is_pasted: bool) -> Vec<Cmd> {
+    if is_bare_address(link) {
+        return fail(model, file_not_here(), None, "");
+    }
     match imported_trace::decode_with(link) {
         Ok((linked, options)) => {
             let cmds = update::open(model, linked, options);
-            if let Some(opened) = &mut model.imported_trace {
-                opened.is_from_link |= model.notices.problem.is_none();
+            if let (Some(opened), None) = (&mut model.imported_trace, &model.notices.problem) {
+                opened.is_from_link = true;
+                opened.is_in_address = !is_pasted;
             }
             cmds
         }
         Err(error) => fail(model, sentence(&error.message()), error.arrived(), link),
     }
+}
+
+/// Whether this is the address of a trace that only its tab has.
+pub fn is_bare_address(link: &str) -> bool {
+    link.trim().rsplit('#').next() == Some(TRACE_ADDRESS)
+}
+
+/// The trace as its tab keeps it.
+pub fn file(opened: &ImportedTrace) -> ImportedFile {
+    let mut linked = opened.linked();
+    let content = std::mem::take(&mut linked.source.text);
+    ImportedFile { content, settings: imported_trace::to_json(&linked, &opened.options) }
+}
+
+/// Opens what [`file`] has returned; `None` if it is damaged.
+pub fn reopen(model: &mut Model, file: ImportedFile) -> Option<Vec<Cmd>> {
+    let (mut linked, options) = imported_trace::from_json(&file.settings).ok()?;
+    linked.source.text = file.content;
+    Some(update::open(model, linked, options))
 }
 
 pub fn source(model: &mut Model, source: Source) -> Vec<Cmd> {

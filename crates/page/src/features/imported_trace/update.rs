@@ -52,6 +52,7 @@ fn begin(model: &mut Model, linked: TraceLink, read: Read) -> Vec<Cmd> {
         problem: None,
         is_beginning: false,
         is_from_link: false,
+        is_in_address: false,
     };
     run_search(&mut opened);
     let first = first_moment(&opened.shown);
@@ -153,7 +154,12 @@ fn reopen_with(
             if !is_same {
                 linked.lanes.clear();
             }
-            begin(model, linked, read)
+            let cmds = begin(model, linked, read);
+            if let Some(reopened) = &mut model.imported_trace {
+                reopened.is_from_link = opened.is_from_link;
+                reopened.is_in_address = opened.is_in_address;
+            }
+            cmds
         }
         Err(error) => {
             model.imported_trace = Some(opened);

@@ -51,3 +51,18 @@ pub fn other_run() -> LocalizedText {
         "引擎相同，但这次运行与生成链接时的不同。这是 Splitbrain 的缺陷：请报告此链接。",
     )
 }
+
+pub fn file_not_kept() -> LocalizedText {
+    localized!(
+        "This tab can’t store your file, so you will have to open it again after a reload.",
+        "此标签页无法保存你的文件，刷新后需要重新打开它。"
+    )
+}
+
+pub fn file_not_here() -> LocalizedText {
+    localized!(
+        "This address holds no file, and this tab doesn’t have it. Open the file again, or ask \
+         its sender for the link under Share.",
+        "此地址不包含文件，当前标签页中也没有它。请重新打开文件，或请发送者提供“分享”中的链接。"
+    )
+}

@@ -35,6 +35,7 @@ pub fn has_work(model: &Model, waiting: Option<&Msg>) -> bool {
         || (model.editor.draft.is_some() || model.text.unlinked().is_some())
             && model.drafts.open.is_none()
         || model.story.unfinished_note().is_some()
+        || model.imported_trace.as_ref().is_some_and(|trace| !trace.is_in_address)
         || model.imported_history.is_some()
         || model.code.is_some()
         || model.servers.is_some()

@@ -174,7 +174,10 @@ fn show(model: &mut Model, push: bool, fill: impl FnOnce(&mut Servers)) -> Vec<C
     (servers.answer, servers.awaits_file) = (None, None);
     fill(&mut servers);
     read(&mut servers);
-    let payload = servers.link.clone();
+    if matches!(servers.visit, Visit::Linked { .. }) {
+        servers.opened_link.clone_from(&servers.link);
+    }
+    let payload = servers.address().to_string();
     let mut cmds = vec![Cmd::ApplyTheme, Cmd::ShowPayload { payload, push }, Cmd::ShowLink];
     cmds.extend(schedule(&mut servers));
     model.servers = Some(servers);

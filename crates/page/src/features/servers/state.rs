@@ -5,6 +5,7 @@ use std::rc::Rc;
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_servers::form::{Form, Reading};
 use splitbrain_servers::keys::Keys;
+use splitbrain_servers::link::ADDRESS;
 use splitbrain_servers::tally::Tally;
 
 use crate::features::servers::answer::{Answer, Found};
@@ -15,8 +16,10 @@ use crate::state::msg::{Msg, Opaque};
 pub struct Servers {
     pub form: Form,
     pub reading: Reading,
-    /// The payload in the address bar: that of the last form without errors.
+    /// The payload of the last form without errors.
     pub link: String,
+    /// The payload of the link by which the user has opened the view.
+    pub opened_link: String,
     pub visit: Visit,
     /// The fields that have changed since they were stored.
     pub unsaved: Vec<Field>,
@@ -98,6 +101,11 @@ pub enum ServersMsg {
 }
 
 impl Servers {
+    /// The payload in the address bar, which holds only servers that came in a link.
+    pub fn address(&self) -> &str {
+        if self.link == self.opened_link { &self.link } else { ADDRESS }
+    }
+
     pub fn text(&self, field: Field) -> &str {
         match field {
             Field::Servers(at) => &self.form.texts[at],

@@ -123,9 +123,11 @@ fn use_share(props: &ShareProps) -> Html {
         Way::Embed => (words::EMBED, embed_tab(props, start, start_box)),
         Way::Image => (words::IMAGE, image_tab(props, link(props, start).ok().as_deref())),
     };
+    let holds_file = props.imported && props.of_test.is_none() && props.payload.is_ok();
     html! {
         <div class="share">
-            { for props.is_outdated.then(|| outdated(ui)) }
+            { for props.is_outdated.then(|| warning(ui, words::OUTDATED)) }
+            { for holds_file.then(|| warning(ui, words::HOLDS_FILE)) }
             <div class="segmented" role="tablist" aria-label={ui.t(strings::SHARE)}>
                 { for tabs }
             </div>
@@ -287,8 +289,8 @@ fn export_buttons(ShareProps { ui, imported, copied, .. }: &ShareProps) -> Html 
     }
 }
 
-fn outdated(ui: &UiContext) -> Html {
-    html! { <p class="banner" role="alert">{ ui.t(words::OUTDATED) }</p> }
+fn warning(ui: &UiContext, text: StaticText) -> Html {
+    html! { <p class="banner" role="alert">{ ui.t(text) }</p> }
 }
 
 fn copy_diagram(ui: &UiContext, copied: Option<Copied>) -> Html {

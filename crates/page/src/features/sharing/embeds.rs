@@ -162,11 +162,7 @@ pub fn copyable(of: &Copyable, value: &str) -> Html {
 /// The same with a button that sends `copy`.
 pub fn copyable_by(of: &Copyable, value: &str, copy: Msg) -> Html {
     let Copyable { ui, label, what, rows, copied } = *of;
-    let word = match copied {
-        Some(copied) if copied == what => words::COPIED,
-        Some(Copied::Failed) => words::COPY_FAILED,
-        _ => words::COPY,
-    };
+    let word = if copied == Some(what) { words::COPIED } else { words::COPY };
     html! {
         <div class="copyable">
             <label>

@@ -44,7 +44,7 @@ pub fn image_tab(props: &ShareProps, link: Option<&str>) -> Html {
     html! { <>{ pictures(props) }{ for_readme(props, link) }</> }
 }
 
-fn pictures(ShareProps { ui, has_ring, gif, .. }: &ShareProps) -> Html {
+fn pictures(ShareProps { ui, has_ring, gif, imported, .. }: &ShareProps) -> Html {
     let shown = PICTURES.into_iter().filter(|(of, _)| *of != FigureKind::Ring || *has_ring);
     let rows = shown.map(|(of, label)| {
         html! {
@@ -56,19 +56,20 @@ fn pictures(ShareProps { ui, has_ring, gif, .. }: &ShareProps) -> Html {
             </div>
         }
     });
+    let hint = if *imported { words::IMPORTED_PICTURES_HINT } else { words::PICTURES_HINT };
     html! {
         <fieldset class="buttons pictures">
             <legend>{ ui.t(words::PICTURES) }</legend>
             { for rows }
-            { gif_status(ui, *gif) }
+            { gif_status(ui, *gif, hint) }
         </fieldset>
     }
 }
 
 /// The progress of a GIF and what became of it, or else a hint.
-fn gif_status(ui: &UiContext, status: Option<GifStatus>) -> Html {
+fn gif_status(ui: &UiContext, status: Option<GifStatus>, hint: StaticText) -> Html {
     let text = match status {
-        None => ui.t(words::PICTURES_HINT).to_string(),
+        None => ui.t(hint).to_string(),
         Some(GifStatus::Recording { .. }) => ui.t(words::GIF_RECORDING).to_string(),
         Some(GifStatus::Saved { bytes }) => words::gif_saved(bytes.div_ceil(1_000), ui.lang),
         Some(GifStatus::Failed) => ui.t(words::GIF_FAILED).to_string(),

@@ -5,7 +5,7 @@ use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_draw::figure::{Drawings, FigureKind};
 use splitbrain_presentation::comparison;
 use splitbrain_presentation::diagram::hideable::Hideable;
-use splitbrain_presentation::export::{self, Format};
+use splitbrain_presentation::export::Format;
 use splitbrain_presentation::player::LocalizedText;
 use splitbrain_render::display::DisplayOptions;
 use splitbrain_render::options::{Options, View};
@@ -14,6 +14,7 @@ use splitbrain_render::player::{Playing, Side};
 use splitbrain_render::still::Still;
 use splitbrain_render::story::resting_time;
 use splitbrain_scenario::address::payload_of;
+use splitbrain_scenario::link::comments::without_comments;
 use splitbrain_scenario::link::error::LinkErrorKind;
 use splitbrain_scenario::scenario::Scenario;
 use splitbrain_scenario::text::{payload_with_text, script_file};
@@ -26,10 +27,10 @@ use crate::features::notices::problems;
 use crate::features::open::{choose_pace, fail, open_fresh, open_sandbox};
 use crate::features::panels::header::title;
 use crate::features::sharing::arrival::{has_senders_story, keep_text};
+use crate::features::sharing::exports::{self, ExportTrace};
 use crate::features::sharing::file_name::{file_stem, readme_image};
 use crate::features::sharing::gif_recording;
 use crate::features::story::answer;
-use crate::features::story::export::exported_text;
 use crate::features::story::writing::update::true_story;
 use crate::features::{editor, imported_trace};
 use crate::state::imported_trace::Replay;
@@ -37,8 +38,6 @@ use crate::state::model::Model;
 use crate::state::msg::{Cmd, Outcome};
 use crate::state::sharing::{Copied, ExportMsg, ReadmeTheme, StartGif};
 
-/// The number of events that is exported at most: more than other tools draw, and quick to write.
-const EXPORTED_EVENTS_MAX: u32 = 20_000;
 const EVENTS_AT_ONCE: u32 = 10_000;
 /// The width in px of a README's image, whose labels stay legible when a phone scales it down.
 const README_WIDTH: u32 = 400;
@@ -133,6 +132,7 @@ pub fn update(
     model: &mut Model,
     msg: ExportMsg,
     link: WriteLink,
+    export_trace: Option<ExportTrace>,
     gif: &Chunk<StartGif>,
     drawings: Drawings,
 ) -> Outcome {
@@ -141,14 +141,14 @@ pub fn update(
     }
     Ok(match msg {
         ExportMsg::SaveAsked => save(model),
-        ExportMsg::ExportAsked { format } => export(model, format),
-        ExportMsg::DiagramCopied => copy_diagram(model),
+        ExportMsg::ExportAsked { format } => exports::download(model, format, export_trace),
+        ExportMsg::DiagramCopied => exports::copy_diagram(model),
         ExportMsg::LinkCopied { address } => {
             copy(link(model).ok().map(|payload| format!("{address}#{payload}")), Copied::Link)
         }
         ExportMsg::QuotationCopied => copy(answer::quotation(model), Copied::Answer),
-        ExportMsg::PictureAsked { of, png } => picture(model, of, png, link, drawings),
-        ExportMsg::AnimationAsked { theme } => animation(model, theme, link, drawings),
+        ExportMsg::PictureAsked { of, png } => picture(model, of, png, drawings),
+        ExportMsg::AnimationAsked { theme } => animation(model, theme, drawings),
         ExportMsg::Gif(msg) => {
             gif_recording::update(model, msg, *gif.get().ok_or(gif.file)?, drawings)
         }
@@ -184,32 +184,13 @@ fn save(model: &mut Model) -> Vec<Cmd> {
     }
 }
 
-/// Exports the simulated part of the run.
-fn export(model: &mut Model, format: Format) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
-    let name = format!("{}.{}", file_stem(model, run), format.extension());
-    let text = exported_text(model, run, format, 0..EXPORTED_EVENTS_MAX);
-    model.notices.banner = format.warning(&text);
-    vec![Cmd::Download { name, text }]
-}
-
-/// Copies the part of the run that the space-time diagram shows, for Mermaid.
-fn copy_diagram(model: &mut Model) -> Vec<Cmd> {
-    let Some(run) = model.run() else { return Vec::new() };
-    let player = run.player.borrow();
-    let (from, to) = run.in_view.get();
-    let mut part = export::part(&**player, from, to);
-    part.end = part.end.min(part.start.saturating_add(EXPORTED_EVENTS_MAX));
-    let text = exported_text(model, run, Format::Mermaid, part);
-    drop(player);
-    model.notices.banner = Format::Mermaid.warning(&text);
-    vec![Cmd::Copy { text, what: Copied::Diagram }]
-}
-
-/// Returns the link payload to embed in a saved picture. It is empty for an imported run that no
-/// link can hold, which can still be drawn.
-fn payload_in_picture(model: &Model, link: WriteLink) -> Result<String, LocalizedText> {
-    link(model).or_else(|why| if model.is_imported() { Ok(String::new()) } else { Err(why) })
+/// Returns the link payload to embed in a saved picture. It is empty for an imported run, whose
+/// link holds much that the picture doesn't show.
+fn payload_in_picture(model: &Model) -> Result<String, LocalizedText> {
+    if model.is_imported() {
+        return Ok(String::new());
+    }
+    scenario_link(model).map(|link| without_comments(&link))
 }
 
 /// Calls `with` on the open runs and their notes. `None` if no run is open.
@@ -238,13 +219,8 @@ pub fn playing<T>(
 }
 
 /// Saves the run with all its notes as an animated SVG for a README, in the page's language.
-fn animation(
-    model: &mut Model,
-    theme: ReadmeTheme,
-    link: WriteLink,
-    drawings: Drawings,
-) -> Vec<Cmd> {
-    let payload = match payload_in_picture(model, link) {
+fn animation(model: &mut Model, theme: ReadmeTheme, drawings: Drawings) -> Vec<Cmd> {
+    let payload = match payload_in_picture(model) {
         Ok(payload) => payload,
         Err(why) => return fail(model, why, None, ""),
     };
@@ -265,14 +241,8 @@ fn animation(
 
 /// Saves the image that `render` draws, in the page's theme and language. Nodes are shown at the
 /// playhead, once that has moved.
-fn picture(
-    model: &mut Model,
-    of: FigureKind,
-    png: bool,
-    link: WriteLink,
-    drawings: Drawings,
-) -> Vec<Cmd> {
-    let payload = match payload_in_picture(model, link) {
+fn picture(model: &mut Model, of: FigureKind, png: bool, drawings: Drawings) -> Vec<Cmd> {
+    let payload = match payload_in_picture(model) {
         Ok(payload) => payload,
         Err(why) => return fail(model, why, None, ""),
     };

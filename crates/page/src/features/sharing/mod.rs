@@ -5,6 +5,7 @@ pub(crate) mod dialog;
 pub(crate) mod embed_code;
 pub(crate) mod embeds;
 pub(crate) mod experiment;
+pub(crate) mod exports;
 pub(crate) mod file_name;
 pub(crate) mod gif_encoder;
 pub(crate) mod gif_recording;

@@ -25,7 +25,9 @@ words! {
         "它指向本机的文件，其他人需要把 # 之后的部分粘贴到自己的页面中";
     COPY: "Copy", "复制";
     COPIED: "Copied", "已复制";
-    COPY_FAILED: "Select and copy it manually", "请手动选择复制";
+    COPY_FAILED:
+        "The browser doesn’t let this page copy. The text is selected, so press Ctrl+C or ⌘C.",
+        "浏览器不允许此页面复制。文本已选中，请按 Ctrl+C 或 ⌘C。";
     START_HERE: "Start at the current time", "从当前时刻开始";
     EMBED_CODE: "Embed code", "嵌入代码";
     EMBED_FOR: "Format", "格式";
@@ -55,6 +57,12 @@ words! {
     PICTURES_HINT:
         "A GIF plays the run with its notes, in a slide or a chat. Drop a saved SVG or PNG here to reopen its run.",
         "GIF 可在幻灯片或聊天中播放运行及其说明。把保存的 SVG 或 PNG 拖到这里，即可重新打开运行。";
+    IMPORTED_PICTURES_HINT: "A picture holds only what it shows, and not your file.",
+        "图片只包含画出的内容，不包含你的文件。";
+    HOLDS_FILE:
+        "The link and the code hold your whole file, including what is not drawn. Check it for passwords and tokens first.",
+        "链接和代码包含你的整个文件，包括没有画出的内容。请先检查其中有没有密码和令牌。";
+    NOT_EXPORTED: "Not exported", "未导出";
     GIF_RECORDING: "Recording the GIF…", "正在录制 GIF……";
     GIF_FAILED: "The GIF could not be recorded. Try again, or save the self-playing SVG.",
         "无法录制 GIF。请重试，或改为保存自动播放的 SVG。";

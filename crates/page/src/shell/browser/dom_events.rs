@@ -25,6 +25,7 @@ use crate::state::msg::Msg;
 use crate::state::settings::SettingsMsg;
 use crate::state::story::StoryMsg;
 use crate::ui::input_method::is_composing;
+use crate::ui::platform::Platform;
 
 pub const DARK: &str = "(prefers-color-scheme: dark)";
 pub const REDUCED: &str = "(prefers-reduced-motion: reduce)";
@@ -185,7 +186,7 @@ fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
             let is_same_link = browser.shown.replace(payload.clone()) == payload;
             if is_same_link && state.is_empty() {
                 // A link to the present address replaces its entry.
-                return location::set_entry_state(&browser.shown_state.borrow());
+                return browser.set_entry_state(&browser.entry_state());
             }
             if browser.shown_state.replace(state.clone()) != state || !is_same_link {
                 store.dispatch(Msg::LinkArrived { payload });
@@ -200,7 +201,7 @@ fn visits(window: &Window, store: &Rc<Store>, browser: &Rc<Browser>) {
             if is_leaving && let Some(editing) = EDITING.get() {
                 (editing.visits.write_entry)(&store);
             }
-            // No link or draft holds a history, so the browser is to ask before it is lost.
+            // Only this tab holds a pasted history, so the browser is to ask before it is lost.
             let history = store.model().imported_history.clone();
             if kind == "beforeunload" && history.is_some_and(|page| page.borrow().is_pasted()) {
                 event.prevent_default();

@@ -1,11 +1,6 @@
 //! The address bar: content in the fragment, view options in the query.
 
-use wasm_bindgen::JsValue;
-use web_sys::{Location, Url, UrlSearchParams, Window};
-
-/// The query keys that name the content and where it starts. They are removed when the address gets
-/// a new payload.
-const SPENT: [&str; 4] = ["s", "t", "step", "autoplay"];
+use web_sys::{Location, UrlSearchParams};
 
 fn location() -> Option<Location> {
     Some(web_sys::window()?.location())
@@ -45,31 +40,7 @@ pub fn address() -> String {
     href[..end].to_string()
 }
 
-/// Shows the payload in the address bar, unless the browser forbids it.
-pub fn show(window: &Window, payload: &str, push: bool) {
-    let Ok(href) = window.location().href() else { return };
-    let Ok(url) = Url::new(&href) else { return };
-    let params = url.search_params();
-    for key in SPENT {
-        params.delete(key);
-    }
-    url.set_hash(payload);
-    let Ok(history) = window.history() else { return };
-    let href = url.href();
-    let _ = if push {
-        history.push_state_with_url(&JsValue::NULL, "", Some(&href))
-    } else {
-        history.replace_state_with_url(&entry_state().into(), "", Some(&href))
-    };
-}
-
 pub fn entry_state() -> String {
     let state = || web_sys::window()?.history().ok()?.state().ok()?.as_string();
     state().unwrap_or_default()
-}
-
-pub fn set_entry_state(state: &str) {
-    if let Some(history) = web_sys::window().and_then(|window| window.history().ok()) {
-        let _ = history.replace_state_with_url(&state.into(), "", None);
-    }
 }

@@ -12,6 +12,7 @@ pub(crate) mod experiment_worker;
 mod explorer;
 mod files;
 mod frames;
+mod history;
 mod history_judge;
 mod in_view;
 pub(crate) mod lazy_commands;

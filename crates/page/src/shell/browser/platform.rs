@@ -31,7 +31,8 @@ pub struct Browser {
     store: Weak<Store>,
     pub frames: Rc<Frames>,
     explorer: Rc<Explorer>,
-    /// The payload in the address bar, to distinguish the page's own changes from navigation.
+    /// The payload in the address bar, to distinguish the page's own changes from navigation. The
+    /// address bar lags behind it while the browser refuses updates.
     pub shown: RefCell<String>,
     /// The state of that entry of the history. Two entries may have the same payload.
     pub shown_state: RefCell<String>,
@@ -53,10 +54,11 @@ impl Browser {
         if model.options.embed {
             return;
         }
-        if let Some(window) = web_sys::window() {
-            location::show(&window, payload, push);
-            *self.shown.borrow_mut() = location::payload();
-            *self.shown_state.borrow_mut() = location::entry_state();
+        if let Some(commands) = VIEWING_COMMANDS.get() {
+            self.shown.replace((commands.show_payload)(payload, push));
+            if push {
+                self.shown_state.take();
+            }
         }
     }
 }
@@ -71,14 +73,14 @@ impl Platform for Browser {
     }
 
     fn entry_state(&self) -> String {
-        location::entry_state()
+        self.shown_state.borrow().clone()
     }
 
     fn set_entry_state(&self, state: &str) {
-        if location::entry_state() != state {
-            location::set_entry_state(state);
+        self.shown_state.replace(state.to_string());
+        if let Some(commands) = VIEWING_COMMANDS.get() {
+            (commands.set_entry_state)(state);
         }
-        *self.shown_state.borrow_mut() = location::entry_state();
     }
 
     fn show_editor(
@@ -120,7 +122,10 @@ impl Platform for Browser {
         match cmd {
             Cmd::ShowPayload { payload, push } => self.show_payload(model, &payload, push),
             Cmd::ApplyTheme => apply_theme(model),
-            Cmd::AddEntry => self.show_payload(model, &location::payload(), true),
+            Cmd::AddEntry => {
+                let payload = self.shown.borrow().clone();
+                self.show_payload(model, &payload, true);
+            }
             Cmd::Remember { key, value } => _ = WebStorage::Local.set(key, &value),
             Cmd::Append { key, value } => {
                 WebStorage::Local

@@ -44,6 +44,7 @@ use crate::shell::chunks::tables::{
 };
 use crate::shell::store::{tasks, visits};
 use crate::shell::{host_events, input, keyboard};
+use crate::state::imported_file::TRACE_ADDRESS;
 use crate::state::model::Model;
 use crate::state::sharing::StartGif;
 use crate::ui::context::{
@@ -161,7 +162,8 @@ chunk! {
         edits: edits::update::update,
         explorer: explorer::update::update,
         export: |model, msg| {
-            import_export::update(model, msg, current_link, &GIF, loaded_drawings())
+            let of_trace = TRACE_IMPORT.get().map(|chunk| chunk.export);
+            import_export::update(model, msg, current_link, of_trace, &GIF, loaded_drawings())
         },
         faults: faults::update::update,
         grid: grid::update::update,
@@ -259,6 +261,7 @@ chunk! {
         open_files: servers::open::files,
         update: servers::update::update,
         link: servers::state::link,
+        address: |model| servers::state::shown(model).map(|it| it.address().to_string()),
         follow: servers::visit::follow,
     };
 
@@ -268,10 +271,13 @@ chunk! {
             events: imported_trace::events::events,
         },
         open_link: imported_trace::open::link,
+        file: imported_trace::open::file,
+        reopen: imported_trace::open::reopen,
         open_source: imported_trace::open::source,
         open_files: imported_trace::update::open_files,
         update: imported_trace::update::update,
         link: imported_trace::open::payload,
+        export: imported_trace::export::export,
         run: imported_trace::open::run,
     };
 
@@ -304,6 +310,7 @@ chunk! {
         next_break: lanes::next_break::next_break,
         history_page: imported_history::page::page,
         open_history: imported_history::open::open,
+        reopen_history: imported_history::open::reopen,
         check_history: splitbrain_import::history::view::worker::serve,
     };
 
@@ -417,6 +424,16 @@ pub fn current_link(model: &Model) -> Result<String, LocalizedText> {
         (.., Some((chunk, trace))) => (chunk.link)(trace),
         (None, None, None) => import_export::scenario_link(model),
     }
+}
+
+/// The payload for the address bar, if the link to what is open would put a user's file there, and
+/// with it into the browser's history.
+pub fn address_of_import(model: &Model) -> Option<String> {
+    if let Some(address) = SERVERS.get().and_then(|chunk| (chunk.address)(model)) {
+        return Some(address);
+    }
+    let trace = model.imported_trace.as_ref()?;
+    (!trace.is_in_address && model.experiment().is_none()).then(|| TRACE_ADDRESS.to_string())
 }
 
 /// The chunk to load before a link can be run; `None` if all it needs is loaded.

@@ -16,12 +16,15 @@ use splitbrain_scenario::scenario::Scenario;
 use crate::features::explorer::engine::ScenarioLinks;
 use crate::features::imported_history::open as history;
 use crate::features::lanes::next_break::NextBreak;
+use crate::features::sharing::exports::ExportTrace;
 use crate::features::sharing::import_export::WriteLink;
 use crate::shell::host_events::{HostEvent, HostSnapshot};
 use crate::shell::keyboard::Press;
 use crate::shell::store::Store;
+use crate::shell::store::imports::Reopen;
 use crate::shell::store::tasks::TaskFunctions;
 use crate::state::drafts::DraftMsg;
+use crate::state::imported_file::ImportedFile;
 use crate::state::model::{Dialog, Model, Run};
 use crate::state::msg::{Cmd, Msg, NamedFile, Opaque, Outcome};
 use crate::state::text_scenario::TextMsg;
@@ -151,16 +154,20 @@ pub struct Servers {
     pub open_files: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
     pub update: fn(&mut Model, &Opaque) -> Vec<Cmd>,
     pub link: fn(&Model) -> Option<String>,
+    pub address: fn(&Model) -> Option<String>,
     pub follow: fn(&mut Model, &dyn Platform) -> Option<Msg>,
 }
 
 pub struct TraceImport {
     pub views: TraceViews,
-    pub open_link: fn(&mut Model, &str) -> Vec<Cmd>,
+    pub open_link: fn(&mut Model, &str, bool) -> Vec<Cmd>,
+    pub file: fn(&imported_trace::ImportedTrace) -> ImportedFile,
+    pub reopen: Reopen,
     pub open_source: Update<Source>,
     pub open_files: fn(&mut Model, &[NamedFile]) -> Vec<Cmd>,
     pub update: Update<imported_trace::ImportedTraceMsg>,
     pub link: fn(&imported_trace::ImportedTrace) -> Result<String, LocalizedText>,
+    pub export: ExportTrace,
     pub run: RunLink,
 }
 
@@ -184,6 +191,7 @@ pub struct Lanes {
     pub next_break: NextBreak,
     pub history_page: DrawPage,
     pub open_history: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
+    pub reopen_history: Reopen,
     pub check_history: CheckHistory,
 }
 

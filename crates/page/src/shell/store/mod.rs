@@ -3,6 +3,7 @@
 //! of it; the browser and its script interface talk to it.
 
 mod draw_queue;
+pub(crate) mod imports;
 mod rest;
 pub(crate) mod tasks;
 pub(crate) mod visits;
@@ -12,16 +13,19 @@ use std::rc::{Rc, Weak};
 
 use splitbrain_base::chunk::File;
 use splitbrain_draw::surface::SurfaceHandle;
+use splitbrain_render::destination::HISTORY;
 use splitbrain_sim::time::Time;
 use yew::{Callback, Html};
 
 use crate::features::{notices, playback};
-use crate::shell::chunks::VIEWING;
 use crate::shell::chunks::wanted::{chunks_ahead, missing_chunks};
+use crate::shell::chunks::{LANES, TRACE_IMPORT, VIEWING};
 use crate::shell::router;
 use crate::shell::store::tasks::Tasks;
 use crate::state::edits::EditMsg;
-use crate::state::model::{Model, Place, Run, SharedPlayer};
+use crate::state::imported_file::{ImportedFile, TRACE_ADDRESS};
+use crate::state::imported_trace::ImportedTrace;
+use crate::state::model::{Model, Run, SharedPlayer};
 use crate::state::msg::{Cmd, Msg};
 use crate::state::notices::NoticeMsg;
 use crate::state::playback::PlaybackMsg;
@@ -194,14 +198,6 @@ impl Store {
                 }
             }
             (_, Cmd::Fetch { file, then }) => self.fetch(file, Some(then)),
-            // The front page keeps its own address even when its run changes.
-            (_, Cmd::ShowLink) if self.model().place == Place::Start => {}
-            (Some(platform), Cmd::ShowLink) => {
-                self.link.take();
-                // The address names no scenario when no link can hold this one.
-                let payload = self.link().and_then(Result::ok).unwrap_or_default().to_string();
-                platform.run(Cmd::ShowPayload { payload, push: false }, &self.model.borrow());
-            }
             (Some(platform), cmd) => platform.run(cmd, &self.model.borrow()),
             (None, _) => {}
         }
@@ -360,5 +356,17 @@ impl visits::Host for Store {
 
     fn update(&self, msg: Msg) -> Vec<Cmd> {
         Store::update(self, msg)
+    }
+
+    fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile> {
+        Some((TRACE_IMPORT.get()?.file)(trace))
+    }
+
+    fn reopen_at(&self, address: &str) -> Option<imports::Reopen> {
+        match address {
+            TRACE_ADDRESS => Some(TRACE_IMPORT.get()?.reopen),
+            HISTORY => Some(LANES.get()?.reopen_history),
+            _ => None,
+        }
     }
 }

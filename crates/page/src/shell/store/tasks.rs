@@ -11,7 +11,7 @@ use yew::Html;
 
 use crate::features::playback::update::check_provenance;
 use crate::features::story::narrator;
-use crate::shell::chunks::{EDITING, SERVERS};
+use crate::shell::chunks::{EDITING, SERVERS, address_of_import};
 use crate::shell::store::Store;
 use crate::shell::store::draw_queue::{self, DrawQueue};
 use crate::shell::store::rest::Rest;
@@ -46,6 +46,10 @@ pub struct Tasks {
     postponed: Cell<u32>,
     /// Deferred commands. They may run in a later task, but always before the next message.
     waiting: RefCell<VecDeque<Cmd>>,
+    /// Whether a command is running. It has the model borrowed.
+    is_in_command: Cell<bool>,
+    /// The messages that were dispatched during a command, oldest first.
+    inbox: RefCell<VecDeque<Msg>>,
     /// Whether the story is up to date with the last message.
     is_story_synced: Cell<bool>,
     unfinished_narrator: RefCell<Option<Narrator>>,
@@ -76,8 +80,15 @@ fn has_time(store: &Store, is_time_sliced: bool) -> bool {
 }
 
 fn dispatch(store: &Store, msg: Msg) {
+    // A command answers at once if the browser lacks what it needs, or if it moves the focus.
+    if store.tasks.is_in_command.get() {
+        return store.tasks.inbox.borrow_mut().push_back(msg);
+    }
+
     store.tasks.began_ms.set(store.now_ms());
     store.tasks.narrated_ms.set(0.0);
+    while apply_from_inbox(store) {}
+
     // A pause or a fault is to happen where the user sees the playhead.
     let is_behind = store.tasks.rest.interrupt();
     if is_behind {
@@ -105,7 +116,7 @@ fn apply(store: &Store, msg: Msg) {
     for cmd in cmds {
         match cmd {
             Cmd::ShowLink => store.tasks.waiting.borrow_mut().push_back(cmd),
-            cmd => store.run(cmd),
+            cmd => run(store, cmd),
         }
     }
     if is_new
@@ -184,10 +195,10 @@ fn follow_model(store: &Store) {
     });
 }
 
-/// Does the next piece of pending work: a deferred command, a slice of narration, or finally the
-/// redraw. Returns whether more is to come.
+/// Does the next piece of pending work: a deferred command, a message that waits, a slice of
+/// narration, or finally the redraw. Returns whether more is to come.
 fn take_step(store: &Store) -> bool {
-    if run_waiting(store) {
+    if run_waiting(store) || apply_from_inbox(store) {
         return true;
     }
     if store.tasks.is_story_synced.get() {
@@ -223,7 +234,7 @@ fn narrate(store: &Store) -> bool {
         narrator::sync(&mut store.model.borrow_mut(), &mut unfinished_narrator, explain, &has_time);
     store.tasks.is_story_synced.set(unfinished_narrator.is_none());
     store.tasks.unfinished_narrator.replace(unfinished_narrator);
-    cmds.into_iter().for_each(|cmd| store.run(cmd));
+    cmds.into_iter().for_each(|cmd| run(store, cmd));
     if store.tasks.is_story_synced.get() {
         return true;
     }
@@ -265,7 +276,37 @@ fn begin_rest(store: &Store) {
 /// Runs the first command that waits, and returns whether there was one.
 fn run_waiting(store: &Store) -> bool {
     let cmd = store.tasks.waiting.borrow_mut().pop_front();
-    cmd.map(|cmd| store.run(cmd)).is_some()
+    cmd.map(|cmd| run(store, cmd)).is_some()
+}
+
+/// Applies the first message that waits, and returns whether there was one.
+fn apply_from_inbox(store: &Store) -> bool {
+    let Some(msg) = store.tasks.inbox.borrow_mut().pop_front() else { return false };
+    apply(store, msg);
+    store.tasks.is_story_synced.set(false);
+    true
+}
+
+fn run(store: &Store, cmd: Cmd) {
+    store.tasks.is_in_command.set(true);
+    match cmd {
+        Cmd::ShowLink => show_link(store),
+        cmd => store.run(cmd),
+    }
+    store.tasks.is_in_command.set(false);
+}
+
+fn show_link(store: &Store) {
+    // The front page keeps its own address even when its run changes.
+    if store.model().place == Place::Start {
+        return;
+    }
+
+    store.link.take();
+    // The address names no scenario when no link can hold this one.
+    let link = || store.link().and_then(Result::ok).unwrap_or_default().to_string();
+    let payload = address_of_import(&store.model()).unwrap_or_else(link);
+    store.run(Cmd::ShowPayload { payload, push: false });
 }
 
 fn postpone(store: &Store, work: impl FnOnce(&Store) + 'static) {

@@ -10,7 +10,10 @@ use splitbrain_sim::time::Time;
 
 use crate::features::drafts::visit::Visit;
 use crate::features::drafts::{earlier, storage, strings, update::work_of};
+use crate::shell::store::imports::{self, Imports, Reopen};
 use crate::state::drafts::{DraftMsg, LeftRun, Reason};
+use crate::state::imported_file::ImportedFile;
+use crate::state::imported_trace::ImportedTrace;
 use crate::state::model::{Model, Place, Run};
 use crate::state::msg::{Cmd, Msg};
 use crate::ui::context::Link;
@@ -26,6 +29,9 @@ pub trait Host {
     fn platform(&self) -> Option<PlatformHandle>;
     fn link(&self) -> Option<Link>;
     fn update(&self, msg: Msg) -> Vec<Cmd>;
+    fn file_of(&self, trace: &ImportedTrace) -> Option<ImportedFile>;
+    /// The function that reopens the file at this address, once its chunk has loaded.
+    fn reopen_at(&self, address: &str) -> Option<Reopen>;
 }
 
 #[derive(Default)]
@@ -37,6 +43,7 @@ pub struct Visits {
     saved: Option<WorkVersion>,
     /// The document for which the page has said that it can't be saved.
     warned_of: Option<u32>,
+    pub(super) imports: Imports,
 }
 
 #[derive(PartialEq)]
@@ -67,6 +74,19 @@ impl Entry {
     }
 }
 
+pub(super) fn entry_id(platform: &dyn Platform) -> Option<u64> {
+    Entry::read(platform).map(|entry| entry.id)
+}
+
+/// The id of the present entry, which gets one if no run has given it any.
+pub(super) fn own_entry_id(platform: &dyn Platform) -> u64 {
+    entry_id(platform).unwrap_or_else(|| {
+        let id = platform.fresh_id();
+        platform.set_entry_state(&format!("{id} 0 0 "));
+        id
+    })
+}
+
 /// Writes the playhead and the drafts' keys into the present entry.
 pub fn write_entry(store: &impl Host) {
     let model = store.model().borrow();
@@ -87,11 +107,12 @@ pub fn write_entry(store: &impl Host) {
 /// Applies a message, and keeps the visit and the runs that it leaves.
 pub fn update(store: &impl Host, msg: Msg) -> Vec<Cmd> {
     // The browser is at another entry already, which must not get this visit's draft.
-    if matches!(msg, Msg::LinkArrived { .. }) {
+    if let Msg::LinkArrived { payload } = &msg {
         let before = Visit::of(&store.model().borrow());
         leave(store, before);
         save(store);
-        return resume(store).unwrap_or_else(|| store.update(msg));
+        let resumed = resume(store).or_else(|| imports::resume(store, payload));
+        return resumed.unwrap_or_else(|| store.update(msg));
     }
 
     // The last edit is not saved yet if its run is still being narrated.
@@ -141,17 +162,24 @@ fn leave(store: &impl Host, visit: Option<Visit>) {
 
 /// Resumes the visit of the entry that the browser has moved to, if it is in memory.
 fn resume(store: &impl Host) -> Option<Vec<Cmd>> {
-    let id = Entry::read(&*store.platform()?)?.id;
+    let id = entry_id(&*store.platform()?)?;
     let visits = &mut *store.visits().borrow_mut();
     let index = visits.left.iter().position(|(left, _)| *left == id)?;
     visits.present = Some(id);
     Some(visits.left.remove(index).1.resume(&mut store.model().borrow_mut()))
 }
 
-/// Saves the work, and begins the visit of a run that has just opened. Returns the message that
-/// restores what its entry holds.
+/// Saves the work and an imported file. Returns the message that restores what the entry of a run
+/// that has just opened holds.
 pub fn follow(store: &impl Host) -> Option<Msg> {
     save(store);
+    let restoring = begin(store);
+    imports::follow(store);
+    restoring
+}
+
+/// Begins the visit of a run that has just opened.
+fn begin(store: &impl Host) -> Option<Msg> {
     let (model, platform) = (store.model().borrow(), store.platform()?);
     let is_shown = model.place == Place::Run && model.run().is_some();
     let is_opening = model.notices.awaits_download();

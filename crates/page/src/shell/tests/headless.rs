@@ -4,7 +4,7 @@ use std::any::Any;
 use std::cell::{Cell, Ref, RefCell};
 use std::collections::BTreeMap;
 use std::pin::pin;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 use std::task::{Context, Poll, Waker};
 
 use splitbrain_draw::surface::{Local, Surface, SurfaceHandle};
@@ -23,7 +23,7 @@ use crate::shell::app::{callbacks, derive, frame};
 use crate::shell::chunks::{EDITING, loaded_views};
 use crate::shell::keyboard::{Focus, Modifier, Press, message_for};
 use crate::shell::store::visits::Host;
-use crate::shell::store::{StoreHandle, visits};
+use crate::shell::store::{Store, StoreHandle, visits};
 use crate::state::explorer::ExplorerMsg;
 use crate::state::model::{Model, Run};
 use crate::state::msg::{Cmd, Msg};
@@ -102,6 +102,7 @@ impl Page {
     fn load(platform: Rc<Headless>) -> Page {
         let store = StoreHandle::new(fresh(platform.options.clone()));
         let (payload, _) = platform.entry();
+        platform.store.replace(Rc::downgrade(&store.0));
         store.0.set_platform(PlatformHandle(platform.clone()), SurfaceHandle(platform.clone()));
         let sides = (0..ROWS_MAX).map(|side| (DerivedState::default(), callbacks(&store, side)));
         let page = Page { sides: RefCell::new(sides.collect()), store, platform };
@@ -280,6 +281,7 @@ impl Storage for Profile {
 
 #[derive(Default)]
 pub struct Headless {
+    store: RefCell<Weak<Store>>,
     options: Options,
     clock_ms: Cell<f64>,
     fallback: RefCell<String>,
@@ -339,6 +341,11 @@ impl Platform for Headless {
             Cmd::AddEntry => self.show(self.entry().0, true),
             Cmd::Wait(_, then) => self.timers.borrow_mut().push(*then),
             Cmd::Explore { request, .. } => self.search.set(Some(request)),
+            // As a browser without the Clipboard API does, it answers during the command.
+            Cmd::Copy { what, .. } => {
+                let store = self.store.borrow().upgrade().expect("the store");
+                store.dispatch(Msg::TextCopied { what });
+            }
             Cmd::Download { name, text } => *self.download.borrow_mut() = (name, text),
             Cmd::PaintFrame { .. } | Cmd::DownloadBytes { .. } => self.pixels.set(Some(cmd)),
             _ => {}

@@ -212,7 +212,7 @@ fn unrecognized_text_enters_no_address_and_no_draft() {
             (0..2).for_each(|_| page.rest());
             let address = page.fragment();
             assert!(
-                [view, ""].contains(&&*address) || address.starts_with("own"),
+                [view, "trace"].contains(&&*address) || address.starts_with("own"),
                 "{text}: {address}"
             );
             assert!(profile.items.borrow().is_empty(), "{text}");
@@ -247,14 +247,15 @@ fn forms_of_version_0_5_come_back_after_a_reload_and_at_the_bare_address() {
 }
 
 #[test]
-fn the_form_survives_a_reload_and_the_address_waits_for_a_pause() {
+fn the_form_survives_a_reload_and_enters_no_address() {
     let page = Page::open("servers");
     page.send(edit(Field::Keys, "k1\nk2"));
     page.send(edit(AFTER, "10.0.0.2:80"));
     answer(&page, edit(Field::Servers(0), "10.0.0.1:80 # old"));
-    assert_eq!(page.fragment(), "servers");
     page.rest();
-    assert_eq!(decode(&page.fragment()).expect("a link").texts[0], "10.0.0.1:80\n");
+    assert_eq!(page.fragment(), "servers");
+    assert_eq!(decode(&page.link()).expect("a link").texts[0], "10.0.0.1:80\n");
+    assert_eq!(Page::open(&page.link()).fragment(), page.link());
     page.send(edit(AFTER, "10.0.0.2:oops"));
     let page = page.reload();
     assert_eq!(texts(&page), ["10.0.0.1:80 # old", "10.0.0.2:oops"]);

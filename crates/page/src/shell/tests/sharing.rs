@@ -1,14 +1,16 @@
 //! What the Share dialog saves: the names of files, a README's images, and GIFs.
 
 use splitbrain_draw::figure::{Drawings, FigureKind};
+use splitbrain_scenario::image_metadata;
 
 use crate::features::figure::source::EmbeddedRun;
 use crate::features::sharing::embed_code::Shows;
 use crate::shell::tests::headless::Page;
-use crate::shell::tests::text_scenario::type_text;
+use crate::shell::tests::text_scenario::{text, type_text};
 use crate::state::model::Dialog;
 use crate::state::msg::{Cmd, Msg, PIXEL_RATIO};
-use crate::state::sharing::{ExportMsg, FrameId, GifExport, GifMsg, ReadmeTheme};
+use crate::state::sharing::{Copied, ExportMsg, FrameId, GifExport, GifMsg, ReadmeTheme};
+use crate::state::text_scenario::TextMsg;
 
 const TEXT: &str = "\
 scenario commit n=2
@@ -50,6 +52,38 @@ fn a_file_is_named_after_its_title() {
         page.send(msg);
         let (name, _) = page.platform.download.take();
         assert_eq!(name, format!("a-bank-crashes-after-it-has-voted{ending}"));
+    }
+}
+
+#[test]
+fn a_message_that_is_dispatched_during_a_command_waits_for_its_turn() {
+    let page = Page::open("paxos.peace");
+    page.send(Msg::CopyAsked { text: "a link".into(), what: Copied::Link });
+    assert_eq!(page.model().copied, Some(Copied::Link));
+}
+
+#[test]
+fn a_picture_reopens_its_text_without_the_comments() {
+    let page = Page::open("paxos");
+    type_text(
+        &page,
+        "# secret\nscenario paxos # secret\n\nP1: propose blue\n  #1 secret\ndrop P1 A1 #1 # secret\n\
+         note Issue #x stays\n# secret",
+    );
+    for msg in [
+        ExportMsg::PictureAsked { of: FigureKind::Cluster, png: false },
+        ExportMsg::AnimationAsked { theme: ReadmeTheme::Light },
+    ] {
+        page.send(msg);
+        let (_, svg) = page.platform.download.take();
+        let payload = image_metadata::payload(svg.as_bytes()).expect("a link");
+        let reopened = Page::open(&payload);
+        reopened.send(TextMsg::Shown);
+        assert_eq!(
+            text(&reopened),
+            "scenario paxos\n\nP1: propose blue\ndrop P1 A1 #1\nnote Issue #x stays\n"
+        );
+        assert_eq!(reopened.model().trace_hash(), page.model().trace_hash());
     }
 }
 

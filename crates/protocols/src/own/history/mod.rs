@@ -95,7 +95,7 @@ impl History {
         (self.transactions.len() + self.cursors.len()) as u32
     }
 
-    fn is_too_long(&self) -> bool {
+    pub fn is_too_long(&self) -> bool {
         self.transactions.len() > TRANSACTIONS_MAX || self.size > SIZE_MAX
     }
 

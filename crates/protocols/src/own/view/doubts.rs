@@ -4,7 +4,7 @@ use splitbrain_base::lang::{Lang, LocalizedText};
 use splitbrain_base::localized;
 use splitbrain_presentation::script::marks::NoteMark;
 use splitbrain_presentation::script::requests::FormsByNode;
-use splitbrain_presentation::script::run::{MessageWords, OpenGoals, RecordedTransaction};
+use splitbrain_presentation::script::run::{MessageWords, OpenGoals, Recorded};
 use splitbrain_presentation::script::view::{
     Cause, Doubt, GoalState, Restrictions, ScriptView, StatedFaultModel,
 };
@@ -147,7 +147,7 @@ impl ScriptView for OwnProtocol {
         &self,
         seen: &mut Memory,
         world: &dyn WorldView<OwnProtocol>,
-    ) -> Option<Vec<RecordedTransaction>> {
+    ) -> Option<Recorded> {
         let script = &self.program.script;
         let has_own_history = self.has_transactions() || script.roles.iter().any(Role::is_client);
         if has_own_history || !splitbrain_script::declared::shown(script).has_history {
@@ -155,7 +155,11 @@ impl ScriptView for OwnProtocol {
         }
         // The run itself reports a mistake in a record.
         let has_records = !matches!(take_records(&self.program, &mut seen.history, world), Ok(0));
-        Some(if has_records { recorded(&Checker::new(&seen.history)) } else { Vec::new() })
+        if !has_records {
+            return Some(Recorded::default());
+        }
+        let transactions = recorded(&Checker::new(&seen.history));
+        Some(Recorded { transactions, is_truncated: seen.history.is_too_long() })
     }
 
     fn is_background(&self, node: NodeId, timer: &Timer) -> bool {

@@ -103,10 +103,25 @@ pub fn encode(linked: &TraceLink) -> Result<String, EncodeError> {
 
 /// Like [`encode`], with the user's overrides.
 pub fn encode_with(linked: &TraceLink, options: &Options) -> Result<String, EncodeError> {
-    let TraceLink { source, find, only, lanes, from } = linked;
+    let source = &linked.source;
     if source.text.len() > compressed::UNPACKED_BYTES_MAX {
         return Err(EncodeError::File { bytes: source.text.len() });
     }
+    let json = to_json(linked, options);
+    if json.len() > compressed::UNPACKED_BYTES_MAX {
+        return Err(EncodeError::File { bytes: json.len() });
+    }
+    match compressed::pack_as(compressed::TRACE, &json) {
+        payload if payload.len() > PAYLOAD_BYTES_MAX => {
+            Err(EncodeError::Link { bytes: payload.len() })
+        }
+        payload => Ok(payload),
+    }
+}
+
+/// The JSON in a trace's link, of any length.
+pub fn to_json(linked: &TraceLink, options: &Options) -> String {
+    let TraceLink { source, find, only, lanes, from } = linked;
     let mut fields = vec![("v", Json::Whole(version(UPGRADES).into()))];
     fields.extend(source.origin.map(|origin| ("trace", Json::text(origin.name()))));
     fields.push(("name", Json::text(&source.name)));
@@ -135,16 +150,7 @@ pub fn encode_with(linked: &TraceLink, options: &Options) -> Result<String, Enco
     ];
     fields.extend(optional.into_iter().filter_map(|(name, value)| Some((name, value?))));
     fields.push(("text", Json::text(&source.text)));
-    let json = Json::object(fields).to_string();
-    if json.len() > compressed::UNPACKED_BYTES_MAX {
-        return Err(EncodeError::File { bytes: json.len() });
-    }
-    match compressed::pack_as(compressed::TRACE, &json) {
-        payload if payload.len() > PAYLOAD_BYTES_MAX => {
-            Err(EncodeError::Link { bytes: payload.len() })
-        }
-        payload => Ok(payload),
-    }
+    Json::object(fields).to_string()
 }
 
 /// Reads a link: a payload with or without its `#`, or a whole address.
@@ -163,7 +169,7 @@ pub fn decode_with(link: &str) -> Result<(TraceLink, Options), LinkError> {
     }
     let text = compressed::unpack_as(compressed::TRACE, payload)?;
     let (linked, options) =
-        read(&text).map_err(|error| LinkError::of_whole(LinkErrorKind::File(error)))?;
+        from_json(&text).map_err(|error| LinkError::of_whole(LinkErrorKind::File(error)))?;
     let options = without_ignored_host(&linked.source, options);
     Ok((linked, options))
 }
@@ -182,7 +188,8 @@ fn without_ignored_host(source: &Source, options: Options) -> Options {
     if has_states { without } else { options }
 }
 
-fn read(text: &str) -> Result<(TraceLink, Options), FileError> {
+/// Reads what [`to_json`] writes.
+pub fn from_json(text: &str) -> Result<(TraceLink, Options), FileError> {
     let json = json::parse(text).map_err(|error| {
         let JsonError { line, column, message } = error;
         FileError::Syntax { line, column, message }

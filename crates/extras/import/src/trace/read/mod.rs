@@ -45,7 +45,7 @@ pub use crate::trace::read::limits::{
     EACH, EVENTS_MAX, EVENTS_SHOWN_MAX, HOSTS_MAX, TRACE_BYTES_MAX,
 };
 pub use crate::trace::read::link::{
-    EncodeError, TraceLink, decode, decode_with, encode, encode_with, is_linked,
+    EncodeError, TraceLink, decode, decode_with, encode, encode_with, from_json, is_linked, to_json,
 };
 pub use crate::trace::read::options::{
     FROM_FILE, FROM_MESSAGE, FROM_TEXT, FROM_VARIABLE, NONE, Options, Setting,

@@ -1,0 +1,57 @@
+//! An export is whole, or is refused with the command that makes it.
+
+use splitbrain_presentation::export::Format;
+
+use super::headless::Page;
+use crate::features::sharing::exports::check_length;
+use crate::state::msg::Msg;
+use crate::state::sharing::ExportMsg;
+
+#[test]
+fn only_what_exceeds_the_limit_is_refused() {
+    assert_eq!(check_length(Format::Events, 100_000, String::new), Ok(()));
+    let why = check_length(Format::Events, 100_001, || "a.log".into()).expect_err("a refusal");
+    assert!(why.en.ends_with(": splitbrain export events a.log"), "{why:?}");
+}
+
+mod thorough {
+    use super::*;
+
+    fn page_with(name: &str, text: &str) -> Page {
+        let page = Page::open("paxos.peace");
+        page.send(Msg::FileRead { name: name.into(), bytes: text.into() });
+        page
+    }
+
+    fn exported(page: &Page, format: Format) -> String {
+        page.send(ExportMsg::ExportAsked { format });
+        page.platform.download.take().1
+    }
+
+    #[test]
+    fn a_long_run_is_exported_with_the_violation_at_its_end() {
+        let text = include_str!("../../../../../tests/inputs/long-run.scenario");
+        let page = page_with("long-run.scenario", text);
+        let events = page.run().events as usize;
+        assert!(events > 20_000);
+
+        let log = exported(&page, Format::Events);
+        assert_eq!(log.lines().count(), events + 1);
+        assert!(!log.trim_end().ends_with("\"violations\":[]}"));
+        assert_eq!(exported(&page, Format::History).matches(":type :ok").count(), 3);
+
+        assert_eq!(exported(&page, Format::Itf), "");
+        let why = page.model().notices.problem.clone().expect("a refusal").text.en;
+        let (_, link) = why.split_once("splitbrain export itf ").expect("a command");
+        let run = Page::open(link.trim_matches('\''));
+        assert_eq!(run.model().trace_hash(), page.model().trace_hash());
+    }
+
+    #[test]
+    fn a_trace_is_exported_beyond_the_window_that_the_page_shows() {
+        let log: String = (1..=20_010).map(|count| format!("x\na {{\"a\":{count}}}\n")).collect();
+        let page = page_with("long.log", &log);
+        assert_eq!(page.run().events, 20_000);
+        assert_eq!(exported(&page, Format::Events).lines().count(), 20_011);
+    }
+}
