@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 // The command `render` of the native program, without Rust.
-import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, fstatSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { renderAll } from "./plugins/renderer.mjs";
+import { decode, renderAll } from "./plugins/renderer.mjs";
 import { scriptOf } from "./plugins/steps.mjs";
 
 const USAGE = `Draw a run, or the plot of an experiment, as an SVG image
@@ -50,6 +50,25 @@ const OPTIONS = /** @type {const} */ ({
   version: { type: "boolean", short: "V" },
 });
 
+/** @type {import("node:fs").BigIntStats[]} */
+const inputs = [];
+
+/**
+ * Reads a file or a descriptor, and keeps any output from replacing it.
+ * @param {string | number} file
+ */
+function readInput(file) {
+  const bytes = readFileSync(file);
+  inputs.push(typeof file === "number" ? fstatSync(file, { bigint: true }) : statSync(file, { bigint: true }));
+  return bytes;
+}
+
+/** @param {string} file */
+function isInput(file) {
+  const output = statSync(file, { bigint: true, throwIfNoEntry: false });
+  return output?.isFile() && inputs.some(({ dev, ino }) => dev === output.dev && ino === output.ino);
+}
+
 /**
  * Returns the text that an argument stands for, and the name of its file with any keys.
  * @param {string} argument
@@ -60,17 +79,9 @@ function read(argument) {
   const isFile = (existsSync(file) && !statSync(file).isDirectory()) || /\.(json|sb|scenario)$/.test(file);
   if (file !== "-" && !isFile) return { input: argument };
   const name = (isFile ? basename(file) : "") + argument.slice(file.length);
-  const bytes = readFileSync(isFile ? file : 0);
-  // PowerShell writes UTF-16.
-  const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)] ?? "utf-8";
-  let input;
-  try {
-    input = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch (cause) {
-    throw new Error(`${file} is not text in UTF-8 or UTF-16; the native program also reads Latin-1 and PNG`, { cause });
-  }
+  const input = decode(readInput(isFile ? file : 0), isFile ? file : "standard input");
   const script = scriptOf(input, file);
-  return { input, name, script: script && readFileSync(script, "utf8") };
+  return { input, name, script: script && decode(readInput(script), script) };
 }
 
 /**
@@ -101,6 +112,8 @@ function main() {
   const common = { at: to, ...options, show: show?.flatMap((parts) => parts.split(",")) };
   const { pictures, warnings, notes } = renderAll({ ...read(positionals[1]), pictures: wanted.map(({ theme }) => ({ ...common, theme })) });
   if (!pictures.length) throw new Error("this link opens in the page, but has no picture");
+  const replaced = wanted.find(({ file }) => file && isInput(file));
+  if (replaced) throw new Error(`${replaced.file} is an input, and the output would replace it; name another file`);
   wanted.forEach(({ file }, index) => (file ? writeFileSync(file, pictures[index].svg) : process.stdout.write(pictures[index].svg)));
   for (const warning of [...warnings, ...notes]) console.error(`warning: ${warning}`);
 }

@@ -1,8 +1,9 @@
 // Puts an image into each <split-brain> of a page, at build time. Same rules as in splitbrain_images.py.
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 import { OPTIONS, escaped, figure, linkParts, namedFile } from "./figure.mjs";
-import { hasRenderer, renderAll } from "./renderer.mjs";
+import { decode, hasRenderer, renderAll } from "./renderer.mjs";
 import { isScenario, linesWith, scriptOf, subjectOf, titleOf } from "./steps.mjs";
 
 /**
@@ -41,7 +42,7 @@ const unescaped = (text) =>
     name ? (ENTITIES[name] ?? whole) : String.fromCodePoint(decimal ? Number(decimal) : Number.parseInt(hex, 16)));
 
 /** @param {string} path */
-const readText = (path) => new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(path));
+const readText = (path) => decode(readFileSync(path), basename(path));
 
 /**
  * Opens the text of a file, with the script that it names.

@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
  * @typedef {{ link: string, title: string, description: string, warnings: string[], notes: string[], pictures: Picture[] }} Rendered
  * @typedef {{ id: string } & Record<"en" | "zh", { title: string, summary: string }>} Story
  * @typedef {{ memory: WebAssembly.Memory, request(length: number): number }
- *   & Record<"render" | "stories" | "response", () => number>} Exports
+ *   & Record<"render" | "stories" | "decode" | "response", () => number>} Exports
  */
 
 /** The zip file has it beside the plugins. The npm package keeps it out of the folder that sites publish. */
@@ -51,20 +51,27 @@ function instantiate() {
  * @param {Request} request
  * @returns {Rendered}
  */
-export const renderAll = (request) => call("render", request);
+export const renderAll = (request) => call("render", Buffer.from(JSON.stringify(request)));
 
 /** @returns {Story[]} */
-export const stories = () => call("stories", {});
+export const stories = () => call("stories", Buffer.alloc(0));
 
 /**
- * @param {"render" | "stories"} name
- * @param {object} request
+ * Decodes a file as the native program does. Throws the line at which it is not valid.
+ * @param {Uint8Array} bytes
+ * @param {string} name
+ * @returns {string}
  */
-function call(name, request) {
+export const decode = (bytes, name) => call("decode", Buffer.concat([Buffer.from(`${name}\0`), bytes])).text;
+
+/**
+ * @param {"render" | "stories" | "decode"} name
+ * @param {Buffer} bytes
+ */
+function call(name, bytes) {
   const exports = instance ?? instantiate();
   // After a trap its memory is in no known state.
   instance = undefined;
-  const bytes = Buffer.from(JSON.stringify(request));
   const start = exports.request(bytes.length) >>> 0;
   bytes.copy(Buffer.from(exports.memory.buffer), start);
   const length = exports[name]();

@@ -11,7 +11,7 @@ from typing import Any, Callable, NamedTuple
 from urllib.parse import parse_qsl, urlencode
 
 from splitbrain_figure import OPTIONS, escaped, figure, link_parts, named_file, parts
-from splitbrain_renderer import RenderError, has_renderer, render_all
+from splitbrain_renderer import RenderError, has_renderer, read_text, render_all
 from splitbrain_steps import Step, is_scenario, lines_with, script_of, subject_of, title_of
 
 WIDE = 720
@@ -69,7 +69,7 @@ class Image:
 def open_text(text: str, name: str, page: Page) -> dict[str, Any]:
     """Opens the text of a file, with the script that it names. `name` may have keys."""
     script = script_of(text, name.partition("?")[0])
-    return render_all(text, [], name, script and page.locate(script).read_text("utf-8-sig"))
+    return render_all(text, [], name, script and read_text(page.locate(script)))
 
 
 def resolved(text: str, page: Page) -> str | None:
@@ -101,7 +101,7 @@ def with_link(block: str, options: dict[str, str], page: Page) -> tuple[str, dic
     if not file:
         return block, options
     try:
-        result = open_text(page.locate(file).read_text("utf-8-sig"), name, page)
+        result = open_text(read_text(page.locate(file)), name, page)
         if not result["link"]:
             raise RenderError("this is no script and no scenario")
     except (OSError, UnicodeError, RenderError) as error:

@@ -14,6 +14,8 @@ from typing import TYPE_CHECKING, Any, Callable
 from splitbrain_figure import PAGE
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     import wasmtime
 
 MODULE = PAGE / "plugins/renderer.wasm"
@@ -74,28 +76,37 @@ def compiled() -> Callable[[], tuple[wasmtime.Store, Any]]:
 
 
 @functools.lru_cache(maxsize=256)
-def answer(request: bytes) -> bytes:
+def answer(function: str, request: bytes) -> bytes:
     import wasmtime
 
     store, exports = compiled()()
     memory = exports["memory"]
     try:
         memory.write(store, request, exports["request"](store, len(request)) % 2**32)
-        length = exports["render"](store)
+        length = exports[function](store)
     except wasmtime.Trap as trap:
         raise RenderError(f"the renderer failed: {trap.message}") from trap
     start = exports["response"](store) % 2**32
     return bytes(memory.read(store, start, start + length))
 
 
+def call(function: str, request: bytes) -> dict[str, Any]:
+    if not has_renderer():
+        raise RenderError("there is no renderer: pip install wasmtime")
+    response: dict[str, Any] = json.loads(answer(function, request))
+    if "error" in response:
+        raise RenderError(response["error"])
+    return response
+
+
+def read_text(file: Path) -> str:
+    """Decodes a file as the native program does. The error has the line at which it is not valid."""
+    return str(call("decode", file.name.encode() + b"\0" + file.read_bytes())["text"])
+
+
 def render_all(
     text: str, pictures: list[dict[str, Any]], name: str | None = None, script: str | None = None
 ) -> dict[str, Any]:
     """Simulates a link, or the text of a named file, and draws each picture with the options of `splitbrain render`."""
-    if not has_renderer():
-        raise RenderError("there is no renderer: pip install wasmtime")
     request = {"input": text, "name": name, "script": script, "pictures": pictures}
-    response: dict[str, Any] = json.loads(answer(json.dumps(request).encode()))
-    if "error" in response:
-        raise RenderError(response["error"])
-    return response
+    return call("render", json.dumps(request).encode())

@@ -65,6 +65,22 @@ test("the program takes the options and files of the native one", (t) => {
   assert.ok(readFileSync(join(cwd, "x-dark.svg"), "utf8") === native(["render", "paxos.crash", "--theme", "dark"]));
 });
 
+test("the program decodes as the native one, and replaces no input", (t) => {
+  const text = "scenario paxos\nwait 1ms\nnote café\n";
+  const cwd = folderWith(t, { "wide.scenario": Buffer.from(`\ufeff${text}`, "utf16le"), "old.scenario": Buffer.from(text, "latin1") });
+  assert.ok(bin(["render", "wide.scenario"], { cwd }).stdout === native(["render", "wide.scenario"], { cwd }));
+  assert.match(bin(["render", "old.scenario"], { cwd }).stderr, /line 3 of old\.scenario .*save the file as UTF-8/);
+  assert.match(bin(["render", "wide.scenario", "-o", "./wide.scenario"], { cwd }).stderr, /wide\.scenario is an input/);
+  assert.equal(readFileSync(join(cwd, "wide.scenario"), "utf16le"), `\ufeff${text}`);
+});
+
+test("VitePress: a site's own page in the place of Splitbrain's fails the build", async (t) => {
+  const { withSplitbrain } = await load(join(PLUGINS, "vitepress.mjs"));
+  const outDir = folderWith(t, { "splitbrain/index.html": "My own page" });
+  await assert.rejects(withSplitbrain({}).buildEnd({ outDir }), /its own splitbrain\/index\.html/);
+  assert.equal(readFileSync(join(outDir, "splitbrain/index.html"), "utf8"), "My own page");
+});
+
 test("bad input is an error with its cause, and does no harm", () => {
   for (const [args, cause] of [
     [["paxos.dule"], /paxos\.dule/],

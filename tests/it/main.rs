@@ -9,6 +9,7 @@ mod cli {
     mod clocks;
     pub mod commands;
     mod encodings;
+    mod evidence;
     mod explain;
     mod explore;
     mod export;
@@ -20,6 +21,7 @@ mod cli {
     mod late_inputs;
     mod node_files;
     mod open;
+    mod outputs;
     mod place;
     mod plots;
     #[cfg(unix)]

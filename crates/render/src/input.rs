@@ -4,10 +4,11 @@
 
 use std::borrow::Cow;
 
+use html_escape::decode_html_entities;
 use splitbrain_catalog::hints::is_known_name;
 use splitbrain_import::trace::read::Source;
 use splitbrain_import::trace::read::formats::has_trace_format;
-use splitbrain_import::{Detected, decode_text, detect};
+use splitbrain_import::{DecodedFile, Detected, InvalidText, decode, detect_decoded};
 use splitbrain_scenario::link::repair::sealed_link_in;
 use splitbrain_scenario::text::{BYTES_MAX, EXTENSION, after_keyword, is_scenario, name_in_header};
 use splitbrain_servers::detect::is_servers;
@@ -30,8 +31,10 @@ pub enum InputKind<'a> {
     Servers(Source),
     /// A picture that holds no link.
     Picture,
-    /// Neither text nor a picture, such as the module or the recording of a test.
+    /// The module or the recording of a test.
     Binary,
+    /// A file that is not valid text, and no log.
+    Invalid(InvalidText),
 }
 
 /// Classifies an input. `name` is the name of its file, or empty if it has none.
@@ -39,25 +42,21 @@ pub enum InputKind<'a> {
 /// The first kind that is recognized wins: steps, a script, a link with its checksum, a history, a
 /// scenario in JSON, a trace, servers. What is left is a link if it is one line, or else a log.
 pub fn classify<'a>(name: &str, bytes: &'a [u8]) -> InputKind<'a> {
-    let is_named = name.ends_with(EXTENSION);
-    // In UTF-16, a text has twice as many bytes.
-    if (is_named || bytes.len() <= 2 * BYTES_MAX)
-        && let Some(text) = decode_text(bytes)
-    {
-        let text = text.replace("\r\n", "\n").replace('\r', "\n");
-        if let Some(figure) = of_block(&text).or_else(|| of_element(&text)) {
-            return figure;
-        }
-        // A scenario in JSON may have any name.
-        if has_steps(name, &text) || is_named && !text.trim_start().starts_with('{') {
-            return InputKind::Steps(text);
-        }
+    classify_decoded(name, &decode(bytes))
+}
+
+/// Like [`classify`], for a file that has been decoded.
+pub fn classify_decoded<'a>(name: &str, file: &DecodedFile<'a>) -> InputKind<'a> {
+    if let Some(written) = of_written(name, file) {
+        return file.invalid.map_or(written, InputKind::Invalid);
     }
-    match detect(name, bytes) {
+    match detect_decoded(name, file) {
         Detected::Link(text) if sealed_link_in(&text).is_none() && has_servers(name, &text) => {
             InputKind::Servers(Source::of_text(name, &text))
         }
-        Detected::Trace(source) if has_servers(name, &source.text) => InputKind::Servers(source),
+        Detected::Trace(source) if has_servers(name, &source.text) => {
+            file.invalid.map_or(InputKind::Servers(source), InputKind::Invalid)
+        }
         Detected::Link(text) => InputKind::Link(text),
         Detected::Scenario(text) => InputKind::Scenario(text),
         Detected::Script(text) => InputKind::Script(text),
@@ -65,7 +64,26 @@ pub fn classify<'a>(name: &str, bytes: &'a [u8]) -> InputKind<'a> {
         Detected::Trace(source) => InputKind::Trace(source),
         Detected::Picture => InputKind::Picture,
         Detected::Binary => InputKind::Binary,
+        Detected::Invalid(invalid) => InputKind::Invalid(invalid),
     }
+}
+
+/// The steps of a scenario, or the content of a figure's block or element.
+fn of_written(name: &str, file: &DecodedFile) -> Option<InputKind<'static>> {
+    let is_named = name.ends_with(EXTENSION);
+    // In UTF-16, a text has twice as many bytes.
+    if !is_named && file.bytes.len() > 2 * BYTES_MAX {
+        return None;
+    }
+
+    let text = file.content().replace("\r\n", "\n").replace('\r', "\n");
+    if let Some(figure) = of_block(&text).or_else(|| of_element(&text)) {
+        return Some(figure);
+    }
+
+    // A scenario in JSON may have any name.
+    let is_steps = has_steps(name, &text) || is_named && !text.trim_start().starts_with('{');
+    is_steps.then_some(InputKind::Steps(text))
 }
 
 /// Whether the name or the format of a text shows that it is a trace, and not just any text.
@@ -115,11 +133,7 @@ fn of_element(html: &str) -> Option<InputKind<'static>> {
         text.extend(before.matches('\n').chain(attributes.matches('\n')));
         content = inside.split("</pre").next()?;
     }
-    text += content;
-    let markup = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#123;", "{"), ("&amp;", "&")];
-    for (written, meant) in markup {
-        text = text.replace(written, meant);
-    }
+    text += &decode_html_entities(content);
     let is_html = html.trim_start().starts_with('<');
     (is_html && after_keyword(&text).is_some()).then_some(InputKind::Steps(text))
 }

@@ -165,6 +165,7 @@ fn read_file(name: &str, kind: InputKind) -> Result<Opened, String> {
         InputKind::History(_) => Err("this is a client history, not a run or a trace".into()),
         InputKind::Picture => Err("this is a picture with no embedded link".into()),
         InputKind::Binary => Err("this is not text".into()),
+        InputKind::Invalid(invalid) => Err(invalid.refusal(name).en),
     }
 }
 

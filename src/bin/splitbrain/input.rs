@@ -18,10 +18,10 @@ use splitbrain::scenario::validate::ValidScenario;
 use splitbrain::scenario::{file, typed};
 use splitbrain::sim::time::Time;
 use splitbrain_code::link::is_test;
-use splitbrain_import::{binary_kind, decode_text, is_latin1};
+use splitbrain_import::{InvalidText, binary_kind, decode, decode_text};
 use splitbrain_render::destination::Destination;
 use splitbrain_render::display::without_query;
-use splitbrain_render::input::{InputKind, classify};
+use splitbrain_render::input::{InputKind, classify_decoded};
 use splitbrain_render::open::{fixes_length, has_run_extension};
 use splitbrain_servers::link as servers_link;
 use splitbrain_steps::asks_for_experiment;
@@ -173,10 +173,12 @@ impl<'a> RawInput<'a> {
         Ok(RawInput { argument, name, bytes })
     }
 
+    /// Classifies the input, and says so if it is a log with invalid bytes.
     pub fn classify(&self) -> InputKind<'_> {
-        let kind = classify(&self.name, &self.bytes);
-        if !matches!(kind, InputKind::Link(_) | InputKind::Picture | InputKind::Binary) {
-            note_encoding(self.label(), &self.bytes);
+        let file = decode(&self.bytes);
+        let kind = classify_decoded(&self.name, &file);
+        if let (InputKind::Trace(_), Some(error)) = (&kind, file.invalid) {
+            note(error.warning(self.label()).en);
         }
         kind
     }
@@ -240,8 +242,15 @@ impl<'a> RawInput<'a> {
             InputKind::Picture => {
                 Err(invalid(format!("{label} is a picture with no embedded link")))
             }
-            InputKind::Binary => Err(binary_kind(&self.bytes)
-                .map_or_else(|| not_text(label), |kind| misplaced_file(label, kind))),
+            InputKind::Binary => Err(binary_kind(&self.bytes).map_or_else(
+                || invalid(format!("{label} is not text")),
+                |kind| misplaced_file(label, kind),
+            )),
+            InputKind::Invalid(error) => {
+                // A file that is too long may have been cut off within a character.
+                check_length(label, &self.bytes, TRACE_BYTES_MAX)?;
+                Err(not_text(label, error))
+            }
         };
         Ok(Input::Scenario(Box::new(decoded?)))
     }
@@ -296,11 +305,10 @@ pub fn read_text(path: &str, bytes_max: usize) -> Result<String, CliError> {
         return Err(misplaced_file(label(path), kind));
     }
     check_length(label(path), &bytes, bytes_max)?;
-    let text = decode_text(&bytes).ok_or_else(|| not_text(label(path)))?;
-    note_encoding(label(path), &bytes);
+    let text = decode_text(&bytes).map_err(|error| not_text(label(path), error))?;
     // A long file that needs no decoding is not copied.
     if matches!(text, Cow::Borrowed(text) if text.len() == bytes.len()) {
-        return String::from_utf8(bytes).map_err(|_| not_text(label(path)));
+        return String::from_utf8(bytes).map_err(invalid);
     }
     Ok(text.into_owned())
 }
@@ -330,13 +338,6 @@ pub fn open(path: &str) -> Result<Box<dyn Read>, CliError> {
     Ok(Box::new(File::open(path).map_err(file_error(path))?))
 }
 
-/// Says that the encoding was guessed.
-fn note_encoding(label: &str, bytes: &[u8]) {
-    if is_latin1(bytes) {
-        note(format!("{label} is not valid UTF-8: the invalid bytes were read as Latin-1"));
-    }
-}
-
-pub fn not_text(label: &str) -> CliError {
-    invalid(format!("{label} is not text"))
+pub fn not_text(label: &str, error: InvalidText) -> CliError {
+    invalid(error.refusal(label).en)
 }

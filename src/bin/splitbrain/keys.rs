@@ -3,7 +3,7 @@
 use std::io::{BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
-use splitbrain_import::{decode_text, has_cr_line_ends, is_utf16};
+use splitbrain_import::{InvalidText, decode, has_cr_line_ends, is_utf16};
 use splitbrain_servers::keys::KEY_BYTES_MAX;
 
 use crate::error::{CliError, file_error, invalid};
@@ -53,20 +53,29 @@ pub fn each(
     }
 }
 
-/// Keys are hashed as the bytes that they are, unless the file has to be decoded.
+/// Keys are hashed as the bytes that they are, unless a mark says that they are UTF-16.
 fn open(path: &str) -> Result<Box<dyn BufRead>, CliError> {
     let mut source = BufReader::with_capacity(BUFFER_BYTES, input::open(path)?);
-    let start = source.fill_buf().map_err(file_error(path))?;
-    if is_utf16(start) || has_cr_line_ends(start) {
-        let mut bytes = Vec::new();
-        source.read_to_end(&mut bytes).map_err(file_error(path))?;
-        let text = decode_text(&bytes).ok_or_else(|| input::not_text(path))?;
-        return Ok(Box::new(Cursor::new(text.into_owned())));
-    }
-    if start.starts_with(UTF8_MARK) {
+    if source.fill_buf().map_err(file_error(path))?.starts_with(UTF8_MARK) {
         source.consume(UTF8_MARK.len());
     }
-    Ok(Box::new(source))
+    if !is_utf16(source.buffer()) && !has_cr_line_ends(source.buffer()) {
+        return Ok(Box::new(source));
+    }
+
+    let mut bytes = Vec::new();
+    source.read_to_end(&mut bytes).map_err(file_error(path))?;
+    if is_utf16(&bytes) {
+        let file = decode(&bytes);
+        if let Some(InvalidText { line }) = file.invalid {
+            note(format!("{path}: line {line} is not text; invalid characters are replaced"));
+        }
+        bytes = file.text.into_owned().into_bytes();
+    }
+    if has_cr_line_ends(&bytes) {
+        bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
+    }
+    Ok(Box::new(Cursor::new(bytes)))
 }
 
 /// Counts the keys, for algorithms that need their number beforehand.

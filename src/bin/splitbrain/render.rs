@@ -1,6 +1,5 @@
 //! The command `render`: draws a moment of a run, or the plot of an experiment, as an SVG image.
 
-use std::fs;
 use std::io::Write;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
@@ -23,10 +22,11 @@ use splitbrain_render::trace::{Purpose, Trace};
 use splitbrain_timeline::axis::Axis;
 
 use crate::choice::one_of;
-use crate::error::{CliError, file_error, invalid};
+use crate::error::{CliError, invalid};
 use crate::input::{self, Input};
 use crate::output::{is_stdout, warn};
 use crate::progress::Progress;
+use crate::protected;
 use crate::simulation::{Simulation, Snapshots};
 use crate::sweep::{self, threads};
 use crate::trace;
@@ -138,13 +138,15 @@ pub fn render(args: &RenderArgs, out: &mut impl Write) -> Result<(), CliError> {
     } else {
         args.trace.read(&args.scenario)?
     };
+    // Neither picture is written if one can't be.
+    targets.iter().filter_map(|(_, file)| file.as_deref()).try_for_each(protected::check)?;
     let (subject, mut warnings) = subject(input, &options)?;
     for (theme, file) in targets {
         let Picture { svg, warning, .. } =
             subject.draw(&Options { theme, ..options.clone() }).map_err(invalid)?;
         warnings.extend(warning.filter(|warning| !warnings.contains(warning)));
         match file {
-            Some(file) => fs::write(&file, svg).map_err(file_error(&file))?,
+            Some(file) => protected::write(&file, svg)?,
             None => out.write_all(svg.as_bytes())?,
         }
     }

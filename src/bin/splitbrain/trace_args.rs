@@ -9,11 +9,12 @@ use splitbrain::scenario::imported_trace::{
     Rule, Setting, Source, TRACE_BYTES_MAX, TraceLink, format_names,
 };
 use splitbrain::sim::time::Time;
-use splitbrain_import::decode_text;
+use splitbrain_import::decode;
 use splitbrain_render::input::InputKind;
 
 use crate::error::{CliError, invalid};
-use crate::input::{Input, RawInput, check_length, not_text};
+use crate::input::{Input, RawInput, check_length};
+use crate::output::note;
 use crate::trace::TraceInput;
 
 const HEADING: &str = "Reading a trace (each is detected unless given)";
@@ -118,7 +119,7 @@ impl TraceArgs {
                 )));
             }
             check_length(raw.label(), &raw.bytes, TRACE_BYTES_MAX)?;
-            // Says if the encoding was guessed.
+            // Says if a log has invalid bytes.
             raw.classify();
             let name = if raw.name.is_empty() { "stdin".to_string() } else { raw.name };
             files.push((name, raw.bytes));
@@ -170,15 +171,24 @@ fn read_one(argument: &str) -> Result<TraceInput, CliError> {
     let raw = RawInput::read(argument, TRACE_BYTES_MAX)?;
     let kind = raw.classify();
     let may_be_log = raw.is_file()
-        && matches!(kind, InputKind::Link(_) | InputKind::Servers(_) | InputKind::History(_));
+        && matches!(
+            kind,
+            InputKind::Link(_)
+                | InputKind::Servers(_)
+                | InputKind::History(_)
+                | InputKind::Invalid(_)
+        );
     match raw.parse(kind) {
         Ok(Input::Trace(trace)) => Ok(*trace),
         Ok(Input::Scenario(_) | Input::Experiment(_)) => {
             Err(invalid("the options for reading a trace do not apply to a scenario"))
         }
         Err(_) if may_be_log => {
-            let text = decode_text(&raw.bytes).ok_or_else(|| not_text(raw.label()))?;
-            Ok(TraceInput::of(Source::of_text(&raw.name, &text)))
+            let file = decode(&raw.bytes);
+            if let Some(error) = file.invalid {
+                note(error.warning(raw.label()).en);
+            }
+            Ok(TraceInput::of(Source::of_text(&raw.name, &file.log_content())))
         }
         Err(error) => Err(error),
     }

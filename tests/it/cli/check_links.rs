@@ -214,8 +214,15 @@ mod thorough {
     #[test]
     fn this_projects_own_documentation_holds() {
         let root = env!("CARGO_MANIFEST_DIR");
-        let files = ["README.md", "docs", "tests/docs"].map(|file| format!("{root}/{file}"));
-        let told = printed(&["check-links", &files[0], &files[1], &files[2]], "");
+
+        // The tests beside these sites have figures that are broken on purpose.
+        let sites = fs::read_dir(format!("{root}/tests/docs")).expect("the folder");
+        let sites = sites.flatten().map(|entry| entry.path()).filter(|path| path.is_dir());
+        let mut arguments =
+            vec!["check-links".into(), format!("{root}/README.md"), format!("{root}/docs")];
+        arguments.extend(sites.map(|site| site.to_string_lossy().into_owned()));
+
+        let told = printed(&Vec::from_iter(arguments.iter().map(String::as_str)), "");
         assert!(told.ends_with(" 0 broken\n"), "{told}");
     }
 

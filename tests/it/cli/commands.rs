@@ -8,6 +8,7 @@ use splitbrain::catalog;
 use splitbrain::scenario::file;
 use splitbrain::scenario::link;
 use splitbrain::scenario::scenario::ENGINE_EPOCH;
+use tempfile::TempDir;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_splitbrain");
 const DUEL: &str = "paxos?seed=7&q=0-0-blue.1-1-green&f=40c2.90r2";
@@ -36,6 +37,20 @@ pub fn isolated(program: &str) -> Command {
 
 pub fn splitbrain(arguments: &[&str], input: &str) -> Output {
     output_of(isolated(PROGRAM).args(arguments), input.as_bytes())
+}
+
+/// Runs a command in a new folder with these files. Returns its status, all that it printed, and
+/// the folder.
+pub fn in_folder(arguments: &str, files: &[(&str, &[u8])]) -> (i32, String, TempDir) {
+    let folder = tempfile::tempdir().expect("a folder");
+    for (name, bytes) in files {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.with_file_name("")).expect("a folder");
+        fs::write(path, bytes).expect("a file");
+    }
+    let output = output_of(isolated(PROGRAM).args(arguments.split(' ')).current_dir(&folder), b"");
+    let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    (output.status.code().expect("a status"), printed, folder)
 }
 
 pub fn output_of(command: &mut Command, input: &[u8]) -> Output {

@@ -21,11 +21,45 @@ fn an_empty_file_is_called_empty() {
 }
 
 #[test]
-fn a_guessed_encoding_is_reported() {
-    let output = run("run a.sb", "a.sb", b"node A { on start { note \"caf\xe9\" } }");
-    assert!(String::from_utf8_lossy(&output.stdout).contains("café"), "{output:?}");
-    let note = "splitbrain: a.sb is not valid UTF-8: the invalid bytes were read as Latin-1\n";
-    assert_eq!(String::from_utf8_lossy(&output.stderr), note);
+fn a_file_that_is_not_valid_is_refused_with_its_line() {
+    let unmarked = "```splitbrain\npaxos.duel\n```\n".encode_utf16().flat_map(u16::to_le_bytes);
+    for (arguments, file, bytes, line) in [
+        ("run a.sb", "a.sb", &b"node A {\n on start { note \"caf\xe9\" } }"[..], 2),
+        ("run a.scenario", "a.scenario", b"scenario commit\nwait 1ms\nnote \xd0\xad\xb5\xf7\n", 3),
+        ("check a.txt", "a.txt", b"paxos.duel holds\n# caf\xe9\n", 2),
+        ("judge h.log", "h.log", b"0 :invoke :write \"\xe9\"\n", 1),
+        ("place ring --nodes nodes --keys keys", "nodes", b"a\ncaf\xe9\n", 2),
+        ("check-links .", "a.md", b"caf\xe9\n\n```splitbrain\npaxos.duel\n```\n", 1),
+        ("check-links .", "a.md", &Vec::from_iter(unmarked), 1),
+    ] {
+        let output = run(arguments, file, bytes);
+        let printed = [output.stdout, output.stderr].concat();
+        let printed = String::from_utf8_lossy(&printed);
+        let parts = [file, &format!("line {line} "), "save the file as UTF-8"];
+        assert!(parts.iter().all(|part| printed.contains(part)), "{printed}");
+        assert!(!output.status.success(), "{printed}");
+    }
+}
+
+#[test]
+fn a_log_goes_on_with_replacement_characters_and_says_so() {
+    let output = run("run a.log", "a.log", b"up\nc {\"c\":1}\ncaf\xe9\nc {\"c\":2}\n");
+    assert!(output.status.success(), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stdout).contains("caf\u{fffd}"), "{output:?}");
+    assert!(output.stderr.starts_with(b"splitbrain: line 3 of a.log is not text"), "{output:?}");
+}
+
+#[test]
+fn keys_are_bytes_unless_they_have_a_mark() {
+    for (bytes, key) in [
+        (&b"caf\xe9\n"[..], &b"caf\xe9"[..]),
+        (b"\xef\xbb\xbfcaf\xe9\rb\r", b"caf\xe9"),
+        (b"\xff\xfea\0\0\xd8\n\0", "a\u{fffd}".as_bytes()),
+    ] {
+        let output = run("place ring --nodes nodes --keys keys", "keys", bytes);
+        assert!(output.status.success(), "{output:?}");
+        assert!(output.stdout.starts_with(&[key, b"\t"].concat()), "{output:?}");
+    }
 }
 
 mod thorough {
@@ -33,7 +67,7 @@ mod thorough {
 
     #[test]
     fn byte_order_marks_line_ends_and_utf16_change_nothing() {
-        let script = "node A {\n  on start { note \"café\" }\n}\nalways \"été\": true\n";
+        let script = "node A {\n  on request { note \"café\" }\n}\nask A\nalways \"été\": true\nsearch crash=0\n";
         let history =
             "0 :invoke :write \"é\"\n0 :ok :write \"é\"\n1 :invoke :read nil\n1 :ok :read \"é\"\n";
         for (arguments, file, text) in [

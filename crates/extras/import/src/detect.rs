@@ -7,12 +7,14 @@ use splitbrain_scenario::file::FILE_BYTES_MAX;
 use splitbrain_scenario::image_metadata::{self, Kind};
 use splitbrain_scenario::link::repair::sealed_link_in;
 
-use crate::encoding::{BYTE_ORDER_MARK, decode_text, decode_with_mark};
+use crate::encoding::{DecodedFile, InvalidText, decode};
 use crate::history::read::is_history;
+use crate::trace::read::formats::has_trace_format;
 use crate::trace::read::{Source, is_list, is_scenario};
 
 /// The extension of scripts.
 pub const SCRIPT_EXTENSION: &str = ".sb";
+const LOG_EXTENSIONS: [&str; 3] = [".log", ".jsonl", ".out"];
 /// Substrings that logs have and prose rarely has: vector clocks, Jepsen's keywords, TLC's states,
 /// and ShiViz's regular expressions.
 const LOG_MARKERS: [&str; 6] = ["{", " :", "State 1: ", "@!@!@", "(?<", "(?P<"];
@@ -28,12 +30,15 @@ pub enum Detected<'a> {
     Script(Cow<'a, str>),
     /// The invocations and responses of a real system's clients.
     History(Cow<'a, str>),
-    /// The log, spans or states of a real system.
+    /// The log, spans or states of a real system. Only a log may have had invalid bytes, of which
+    /// the caller has to [warn](InvalidText::warning).
     Trace(Source),
     /// An SVG or PNG file that holds no link.
     Picture,
-    /// Neither text nor a picture. [`binary_kind`] may know more.
+    /// A module or a recording. [`binary_kind`] tells which.
     Binary,
+    /// Anything else that is not valid text.
+    Invalid(InvalidText),
 }
 
 /// A binary file that belongs to a test of a real program.
@@ -56,21 +61,47 @@ pub fn binary_kind(bytes: &[u8]) -> Option<BinaryKind> {
 /// Detects the kind of an input. `name` is the name of its file, or empty if it was pasted, piped
 /// or given as an argument.
 pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
-    if binary_kind(bytes).is_some() {
+    detect_decoded(name, &decode(bytes))
+}
+
+/// Like [`detect`], for a file that has been decoded.
+pub fn detect_decoded<'a>(name: &str, file: &DecodedFile<'a>) -> Detected<'a> {
+    if binary_kind(file.bytes).is_some() {
         return Detected::Binary;
     }
-    // Links hold a script's exact text, so it keeps its byte order mark.
-    if let Some(text) = decode_with_mark(bytes).filter(|text| is_script(name, text)) {
+    if image_metadata::kind(file.bytes) == Kind::Png {
+        return link_in_picture(file.bytes).unwrap_or(Detected::Picture);
+    }
+
+    let detected = detect_text(name, file);
+    match file.invalid {
+        Some(invalid) if !is_log(name, file, &detected) => Detected::Invalid(invalid),
+        _ => detected,
+    }
+}
+
+/// Whether an input is a log, as opposed to a JSON document or a file that is no text at all.
+fn is_log(name: &str, file: &DecodedFile, detected: &Detected) -> bool {
+    let Detected::Trace(source) = detected else { return false };
+    let is_named = LOG_EXTENSIONS.iter().any(|extension| name.ends_with(extension));
+    let is_text = || !file.text.contains('\0') || has_trace_format(&source.text);
+    is_named || !name.ends_with(".json") && is_text()
+}
+
+fn link_in_picture(bytes: &[u8]) -> Option<Detected<'static>> {
+    let payload = image_metadata::payload(bytes).filter(|payload| !payload.is_empty())?;
+    Some(Detected::Link(payload.into()))
+}
+
+fn detect_text<'a>(name: &str, file: &DecodedFile<'a>) -> Detected<'a> {
+    let text = file.content();
+    if is_script(name, &text) {
         return Detected::Script(text);
     }
-    if let Some(payload) = image_metadata::payload(bytes).filter(|payload| !payload.is_empty()) {
-        return Detected::Link(payload.into());
+    if let Some(link) = link_in_picture(file.bytes) {
+        return link;
     }
-    let picture = image_metadata::kind(bytes);
-    if picture == Kind::Png {
-        return Detected::Picture;
-    }
-    let Some(text) = decode_text(bytes) else { return Detected::Binary };
+
     let text = scenario_below_comments(&text).map_or(text, Cow::Owned);
     let content = text.trim();
     // Hugo's shortcodes begin with two braces.
@@ -80,7 +111,7 @@ pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
     if may_be_link && sealed_link_in(content).is_some() {
         return Detected::Link(text);
     }
-    if picture == Kind::Svg && content.contains("<svg") {
+    if image_metadata::kind(file.bytes) == Kind::Svg && content.contains("<svg") {
         return Detected::Picture;
     }
     if is_history(content) {
@@ -91,12 +122,12 @@ pub fn detect<'a>(name: &str, bytes: &'a [u8]) -> Detected<'a> {
     }
     // Any other single line is taken for a link.
     if name.ends_with(".log") && !is_object && content.contains(' ') && !content.contains('\n') {
-        return Detected::Trace(Source::of_text(name, &text));
+        return Detected::Trace(Source::of_text(name, &file.log_content()));
     }
     if !is_object && !matches!(content, "null" | "[]") && has_typed_link(name, content) {
         return Detected::Link(text);
     }
-    Source::of(name, bytes).map_or(Detected::Link(text), Detected::Trace)
+    Source::of_decoded(name, file).map_or(Detected::Link(text), Detected::Trace)
 }
 
 /// If the text is a scenario below comment lines, returns it with those lines blanked, so that line
@@ -115,7 +146,6 @@ fn scenario_below_comments(text: &str) -> Option<String> {
 /// Whether the input is a script. A log can have a line such as `node A {`, too, so a file without
 /// the script extension must also begin with a declaration.
 fn is_script(name: &str, text: &str) -> bool {
-    let text = text.trim_start_matches(BYTE_ORDER_MARK);
     name.ends_with(SCRIPT_EXTENSION)
         || ((name.is_empty() || splitbrain_script::begins_with_declaration(text))
             && splitbrain_script::is_script(text))

@@ -14,5 +14,9 @@ mod scanner;
 mod stamp;
 pub mod trace;
 
-pub use crate::detect::{BinaryKind, Detected, SCRIPT_EXTENSION, binary_kind, detect};
-pub use crate::encoding::{decode_text, has_cr_line_ends, is_latin1, is_utf16};
+pub use crate::detect::{
+    BinaryKind, Detected, SCRIPT_EXTENSION, binary_kind, detect, detect_decoded,
+};
+pub use crate::encoding::{
+    DecodedFile, InvalidText, decode, decode_text, has_cr_line_ends, is_utf16,
+};

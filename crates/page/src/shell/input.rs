@@ -5,23 +5,26 @@ use splitbrain_base::localized;
 use splitbrain_catalog::{self as catalog, Decoding};
 use splitbrain_experiment::one_run::link_of_file;
 use splitbrain_import::trace::read::{Source, is_linked};
-use splitbrain_import::{binary_kind, decode_text, is_latin1};
+use splitbrain_import::{DecodedFile, binary_kind};
 use splitbrain_render::destination::{Destination, example_name};
-use splitbrain_render::input::{InputKind, classify};
+use splitbrain_render::input::{InputKind, classify_decoded};
 use splitbrain_scenario::address::payload_of;
 use splitbrain_scenario::file::error::FileError;
+use splitbrain_scenario::image_metadata::{self, Kind};
 use splitbrain_scenario::link::repair::unescape;
 use splitbrain_scenario::names::unabbreviated;
 use splitbrain_scenario::text::script_file;
 
-use crate::features::imported_history::open::is_history;
+use crate::features::imported_history::open::{self as history, is_history};
 use crate::features::notices::problems;
 use crate::features::open::{fail, play_if_bare};
 use crate::features::sharing::import_export;
 use crate::features::{code, editor, imported_trace, servers};
-use crate::shell::chunks::{CODE, EXPERIMENT, LANES, SERVERS, TEXT, TRACE_IMPORT, editing, loaded};
+use crate::shell::chunks::{
+    CODE, DECODER, EXPERIMENT, LANES, SERVERS, TEXT, TRACE_IMPORT, editing, loaded,
+};
 use crate::state::imported_trace::Replay;
-use crate::state::model::Model;
+use crate::state::model::{Model, Place};
 use crate::state::msg::{Cmd, NamedFile, Outcome};
 use crate::state::options::Layer;
 
@@ -49,7 +52,7 @@ pub fn text(model: &mut Model, text: &str) -> Outcome {
         );
         return Ok(fail(model, why, None, ""));
     }
-    match classify("", text.as_bytes()) {
+    match classify_decoded("", &DecodedFile::of_text(text)) {
         InputKind::Steps(steps) => Ok(show_address((loaded(&TEXT)?.load)(model, &steps)?, model)),
         InputKind::Scenario(_) | InputKind::Script(_) => file(model, "", text.as_bytes()),
         InputKind::Link(link) => open_link(model, &link, true),
@@ -97,17 +100,17 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
     if binary_kind(bytes).is_some() || model.is_testing() && code::address::is_executable(bytes) {
         return Ok((loaded(&CODE)?.open_file)(model, name, bytes));
     }
-    let open_history = |model: &mut Model| -> Outcome {
-        Ok((loaded(&LANES)?.open_history)(model, &[(name, bytes)]))
-    };
-    let cmds = match classify(name, bytes) {
+    let named = [(name, decoded(bytes)?)];
+    let open_history =
+        |model: &mut Model| -> Outcome { Ok((loaded(&LANES)?.open_history)(model, &named)) };
+    let cmds = match classify_decoded(name, &named[0].1) {
         InputKind::Steps(text) if model.layer() != Layer::Full => {
             (loaded(&TEXT)?.load)(model, &text)?
         }
         InputKind::Steps(text) => show_address((loaded(&TEXT)?.open)(model, &text, None)?, model),
         InputKind::History(_) => open_history(model)?,
         other if servers::open::takes(model, &other, name) => {
-            (loaded(&SERVERS)?.open_files)(model, &[(name, bytes)])
+            (loaded(&SERVERS)?.open_files)(model, &named)
         }
         other if is_history(model, &other) => open_history(model)?,
         InputKind::Trace(source) | InputKind::Servers(source) => {
@@ -133,34 +136,46 @@ pub fn file(model: &mut Model, name: &str, bytes: &[u8]) -> Outcome {
         InputKind::Binary => {
             fail(model, problems::sentence(&FileError::NotAnObject.message()), None, "")
         }
+        InputKind::Invalid(invalid) => {
+            fail(model, problems::sentence(&invalid.refusal(name)), None, "")
+        }
     };
-    warn_of_encoding(model, &[(name, bytes)]);
+    warn_of_replacements(model, &named);
     Ok(cmds)
 }
 
 /// Opens files together, or the first if they can't be joined.
 pub fn files(model: &mut Model, files: &[NamedFile]) -> Outcome {
-    let named: Vec<_> = files.iter().map(|(name, bytes)| (&name[..], &bytes[..])).collect();
-    if named.iter().any(|(_, bytes)| binary_kind(bytes).is_some()) {
+    if files.iter().any(|(_, bytes)| binary_kind(bytes).is_some()) {
         return Ok((loaded(&CODE)?.open_files)(model, files.to_vec()));
     }
-    let kinds = Vec::from_iter(named.iter().map(|(name, bytes)| classify(name, bytes)));
+    let named = files.iter().map(|(name, bytes)| Ok((&name[..], decoded(bytes)?)));
+    let named = named.collect::<Result<Vec<history::File>, &File>>()?;
+    let kinds = Vec::from_iter(named.iter().map(|(name, file)| classify_decoded(name, file)));
     let steps = kinds.iter().find(|kind| matches!(kind, InputKind::Steps(_)));
-    let cmds = if let Some(InputKind::Steps(text)) = steps {
+    let are_servers = servers::open::takes_all(model, &named, &kinds);
+    let invalid = named.iter().zip(&kinds).find_map(|((name, _), kind)| match kind {
+        InputKind::Invalid(invalid) if !are_servers => Some(invalid.refusal(name)),
+        _ => None,
+    });
+
+    let cmds = if let Some(why) = invalid {
+        fail(model, problems::sentence(&why), None, "")
+    } else if let Some(InputKind::Steps(text)) = steps {
         let wanted = script_file(text).and_then(|path| path.rsplit('/').next());
         let script = named.iter().find(|(name, _)| Some(*name) == wanted);
-        let script = script.and_then(|(_, bytes)| decode_text(bytes));
+        let script = script.map(|(_, file)| file.content());
         show_address((loaded(&TEXT)?.open)(model, text, script.as_deref())?, model)
-    } else if servers::open::takes_all(model, &named, &kinds) {
+    } else if are_servers {
         (loaded(&SERVERS)?.open_files)(model, &named)
     } else if kinds.iter().any(|kind| is_history(model, kind)) {
         (loaded(&LANES)?.open_history)(model, &named)
-    } else if named.iter().any(|(name, bytes)| Source::of(name, bytes).is_some()) {
-        show_address((loaded(&TRACE_IMPORT)?.open_files)(model, files), model)
+    } else if named.iter().any(|(name, file)| Source::of_decoded(name, file).is_some()) {
+        show_address((loaded(&TRACE_IMPORT)?.open_files)(model, &named), model)
     } else {
-        return named.first().map_or(Ok(Vec::new()), |(name, bytes)| file(model, name, bytes));
+        return files.first().map_or(Ok(Vec::new()), |(name, bytes)| file(model, name, bytes));
     };
-    warn_of_encoding(model, &named);
+    warn_of_replacements(model, &named);
     Ok(cmds)
 }
 
@@ -172,12 +187,25 @@ pub fn unreadable(model: &mut Model, name: &str) -> Vec<Cmd> {
     fail(model, why, None, "")
 }
 
-fn warn_of_encoding(model: &mut Model, files: &[(&str, &[u8])]) {
-    let guessed = files.iter().find(|(_, bytes)| is_latin1(bytes) && decode_text(bytes).is_some());
-    if let Some((name, _)) = guessed
+/// The decoder is a large download, which neither UTF-8 nor a picture needs.
+fn decoded(bytes: &[u8]) -> Result<DecodedFile<'_>, &'static File> {
+    match str::from_utf8(bytes) {
+        Ok(text) => Ok(DecodedFile::of_text(text)),
+        Err(_) if image_metadata::kind(bytes) == Kind::Png => {
+            Ok(DecodedFile { bytes, ..DecodedFile::of_text("") })
+        }
+        Err(_) => Ok(loaded(&DECODER)?(bytes)),
+    }
+}
+
+/// Says so if a log with invalid bytes has opened.
+fn warn_of_replacements(model: &mut Model, files: &[history::File]) {
+    let warning = files.iter().find_map(|(name, file)| Some(file.invalid?.warning(name)));
+    if let Some(warning) = warning
         && model.notices.problem.is_none()
+        && model.place != Place::History
     {
-        model.notices.banner = Some(problems::read_as_latin1(name));
+        model.notices.banner = Some(problems::sentence(&warning));
     }
 }
 

@@ -2,7 +2,8 @@
 //!
 //! The host calls `request` with the length of a [`Request`] in JSON, and writes it to the address
 //! that it gets. `render` then returns the length of the answer, and `response` its address. The
-//! answer is a [`Response`], or an object with the field `error`. `stories` answers likewise.
+//! answer is a [`Response`], or an object with the field `error`. `stories` and `decode` answer
+//! likewise.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -15,6 +16,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_draw::figure::THEMES;
 use splitbrain_experiment::sweep::Sweep;
 use splitbrain_experiment::valid::ValidExperiment;
+use splitbrain_import::decode as decode_file;
 use splitbrain_presentation::comparison::trace_hash;
 use splitbrain_presentation::diagram::hideable::Hideable;
 use splitbrain_render::display::{DisplayOptions, without_query};
@@ -87,6 +89,19 @@ extern "C" fn render() -> usize {
         Ok(response) => respond(&json!(response)),
         Err(error) => respond(&json!({ "error": error })),
     }
+}
+
+/// Decodes a file. The request is its name, a NUL and its bytes, and the answer has its `text`.
+#[unsafe(no_mangle)]
+extern "C" fn decode() -> usize {
+    let request = BUFFER.take();
+    let mut parts = request.splitn(2, |byte| *byte == 0);
+    let name = String::from_utf8_lossy(parts.next().unwrap_or_default());
+    let file = decode_file(parts.next().unwrap_or_default());
+    respond(&match file.invalid {
+        Some(invalid) => json!({ "error": invalid.refusal(&name).en }),
+        None => json!({ "text": file.text }),
+    })
 }
 
 /// Lists the gallery, for the previews of a published site.

@@ -55,11 +55,17 @@ pub struct Finder<'a> {
     base: Option<&'a str>,
     found: Vec<Found>,
     depth: usize,
+    takes_addresses: bool,
 }
 
 impl<'a> Finder<'a> {
     pub fn new(base: Option<&'a str>) -> Finder<'a> {
-        Finder { base, found: Vec::new(), depth: 0 }
+        Finder { base, found: Vec::new(), depth: 0, takes_addresses: true }
+    }
+
+    /// A finder that leaves out plain addresses.
+    pub fn of_figures(base: Option<&'a str>) -> Finder<'a> {
+        Finder { takes_addresses: false, ..Finder::new(base) }
     }
 
     /// The links in the order of their lines.
@@ -104,6 +110,9 @@ impl<'a> Finder<'a> {
     /// Adds the addresses in plain text. Without a base, ours are those whose fragment begins with
     /// the name of a protocol, or is compressed.
     pub fn addresses(&mut self, text: Text) {
+        if !self.takes_addresses {
+            return;
+        }
         let ends = |c: char| c.is_whitespace() || ENDS.contains(&c) || FULL_WIDTH_ENDS.contains(c);
         for (line, content) in text.lines() {
             for (address, payload) in content.split(ends).filter_map(|word| word.split_once('#')) {

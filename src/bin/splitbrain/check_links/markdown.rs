@@ -1,4 +1,4 @@
-//! Finds figures and links in Markdown, with the additions of MyST, MkDocs, MDX and Hugo.
+//! Finds figures and links in Markdown, with the additions of MyST, MkDocs, MDX, Quarto and Hugo.
 
 use std::ops::Range;
 
@@ -141,7 +141,7 @@ fn fenced(finder: &mut Finder, info: &str, block: Text) {
             let first = rst::link_in(name, argument).map(|link| (opening, link));
             finder.block(opening, first.into_iter().chain(without_options(body.lines())));
         }
-        "raw" => html::read(finder, body),
+        "raw" | "=html" => html::read(finder, body),
         "eval-rst" => finder.nested(rst::read, body),
         _ if rst::is_code(name) || name.trim_start().starts_with(['.', '#']) => {}
         _ => finder.nested(read, body),

@@ -2,6 +2,7 @@
 //! made from.
 
 mod fences;
+mod files;
 mod finder;
 mod html;
 mod markdown;
@@ -10,38 +11,24 @@ mod rst;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
 use splitbrain::presentation::comparison;
 use splitbrain::scenario::text::{Diagnostic, header};
-use splitbrain_import::is_utf16;
 use splitbrain_render::input::{InputKind, classify};
 use splitbrain_render::open::{Opened, named_file, open_file, open_link};
 use splitbrain_render::run::mismatch;
 use splitbrain_steps::Resolved;
 
-use crate::check_links::finder::{Finder, Found, Text};
+use crate::check_links::files::Findings;
+use crate::check_links::finder::Found;
 use crate::error::{CliError, Outcome, file_error, invalid};
 use crate::output::{note, warn};
 use crate::progress::Progress;
 use crate::simulation::{Snapshots, simulate};
 use crate::text_scenario::TextScenario;
 use crate::warnings::{of_runs, unused_settings};
-
-type Reader = fn(&mut Finder, Text);
-
-/// How the files in a folder are read, by extension. A file of another kind is read only if it is
-/// given by name, and then as Markdown.
-const READERS: [(&[&str], Reader); 5] = [
-    (&["md", "markdown", "txt"], markdown::read),
-    (&["mdx", "adoc", "org"], markdown::read_without_indented_code),
-    (&["html", "htm", "xml", "vue"], html::read),
-    (&["rst"], rst::read),
-    (&["ipynb"], markdown::read_notebook),
-];
-/// Larger files are skipped, because they are not documentation.
-const FILE_BYTES_MAX: u64 = 16 << 20;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -51,7 +38,8 @@ Examples:
 /// Check that the links in documentation still show the same runs
 ///
 /// Lists the links that no longer open or whose run has changed since they were made, and
-/// exits with 1 if there are any. What a code block or a comment holds is not checked.
+/// exits with 1 if there are any, or if a file with links can't be read. What a code block or a
+/// comment holds is not checked.
 #[derive(Args)]
 #[command(after_help = EXAMPLES)]
 pub struct CheckLinksArgs {
@@ -73,6 +61,11 @@ struct Link {
 }
 
 impl Link {
+    fn new((page, Found { line, payload }): (PathBuf, Found)) -> Link {
+        let file = named_file(&payload).map(|file| page.with_file_name("").join(file));
+        Link { page, line, payload, file }
+    }
+
     /// The file and the line of this line of the payload, from 1.
     fn place(&self, line: u32) -> String {
         format!("{}:{}", self.page.display(), self.line + line as usize - 1)
@@ -86,10 +79,8 @@ impl Link {
 
 pub fn check_links(args: &CheckLinksArgs, out: &mut impl Write) -> Result<Outcome, CliError> {
     let progress = Progress::start("Checking links");
-    let mut links = Vec::new();
-    for path in &args.paths {
-        collect_links(path, true, args.base.as_deref(), &mut links)?;
-    }
+    let Findings { links, unreadable, .. } = files::find(&args.paths, args.base.as_deref())?;
+    let links = Vec::from_iter(links.into_iter().map(Link::new));
     let total = links.len();
     let mut results = BTreeMap::new();
     let mut broken = Vec::new();
@@ -107,61 +98,22 @@ pub fn check_links(args: &CheckLinksArgs, out: &mut impl Write) -> Result<Outcom
         let content = link.payload.lines().nth(*line as usize - 1).unwrap_or_default();
         writeln!(out, "{}: {}\n    {error}", link.place(*line), content.trim())?;
     }
-    writeln!(out, "{total} links, {} broken", broken.len())?;
-    if broken.is_empty() {
+    for (path, invalid) in &unreadable {
+        let (file, why) = (path.display(), invalid.refusal("").en);
+        writeln!(out, "{file}:{}: not checked\n    {why}", invalid.line)?;
+    }
+
+    let unread = match unreadable.len() {
+        0 => String::new(),
+        1 => String::from(", 1 file not read"),
+        count => format!(", {count} files not read"),
+    };
+    writeln!(out, "{total} links, {} broken{unread}", broken.len())?;
+    if broken.is_empty() && unreadable.is_empty() {
         return Ok(Outcome::Success);
     }
-    warn(Some(format!("{} of {total} links are broken", broken.len())), out)?;
+    warn(Some(format!("{} of {total} links are broken{unread}", broken.len())), out)?;
     Ok(Outcome::Failure)
-}
-
-/// Reads files and folders in the order of their names, so that the report is the same everywhere.
-fn collect_links(
-    path: &Path,
-    named: bool,
-    base: Option<&str>,
-    links: &mut Vec<Link>,
-) -> Result<(), CliError> {
-    let metadata = fs::metadata(path).map_err(file_error(path))?;
-    if metadata.is_dir() {
-        let entries = fs::read_dir(path).map_err(file_error(path))?;
-        let mut inside: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-        inside.sort();
-        let hidden = |path: &PathBuf| {
-            path.file_name().is_some_and(|name| name.as_encoded_bytes().starts_with(b"."))
-        };
-        // Symbolic links are skipped, because they could lead back here.
-        for path in inside.iter().filter(|path| !hidden(path) && !path.is_symlink()) {
-            collect_links(path, false, base, links)?;
-        }
-        return Ok(());
-    }
-    let extension = path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
-    let reader = READERS.iter().find(|(extensions, _)| extensions.contains(&&*extension));
-    if !named && (reader.is_none() || metadata.len() > FILE_BYTES_MAX) {
-        return Ok(());
-    }
-    let read = reader.map_or(markdown::read as Reader, |(_, read)| *read);
-    let bytes = fs::read(path).map_err(file_error(path))?;
-    let text = decode(&bytes).replace("\r\n", "\n").replace('\r', "\n").replace('\u{feff}', "");
-    let mut finder = Finder::new(base);
-    read(&mut finder, Text { content: &text, first_line: 1 });
-    for Found { line, payload } in finder.into_found() {
-        let file = named_file(&payload).map(|file| path.with_file_name("").join(file));
-        links.push(Link { page: path.to_path_buf(), line, payload, file });
-    }
-    Ok(())
-}
-
-/// Unlike the reader of traces, this keeps a code fence around the whole text.
-fn decode(bytes: &[u8]) -> String {
-    if !is_utf16(bytes) {
-        return String::from_utf8_lossy(bytes).into_owned();
-    }
-    let is_big_endian = matches!(bytes, [0xfe | 0, ..]);
-    let unit = if is_big_endian { u16::from_be_bytes } else { u16::from_le_bytes };
-    let units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
-    String::from_utf16_lossy(&units)
 }
 
 fn check_text(link: &Link) -> Result<(), Diagnostic> {

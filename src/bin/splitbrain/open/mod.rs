@@ -4,7 +4,6 @@ mod browser;
 mod figure;
 mod page;
 
-use std::fs;
 use std::io::Write;
 use std::path::{self, Path, PathBuf};
 
@@ -25,6 +24,7 @@ use self::page::Content;
 use crate::error::{CliError, file_error, invalid};
 use crate::input::{RawInput, check_length, label, read_bytes};
 use crate::output::{is_stdout, note, write_temporary};
+use crate::protected;
 use crate::test::links;
 use crate::text_scenario::TextScenario;
 use crate::trace;
@@ -75,7 +75,7 @@ pub fn open(args: &OpenArgs, out: &mut impl Write) -> Result<(), CliError> {
     };
     let path = match &args.output {
         Some(path) if is_stdout(path) => return Ok(out.write_all(html.as_bytes())?),
-        Some(path) => fs::write(path, html).map(|()| path.clone()).map_err(file_error(path))?,
+        Some(path) => protected::write(path, html).map(|()| path.clone())?,
         // It is kept, because there is no telling when the browser has read it.
         None => {
             write_temporary(html.as_bytes(), ".html").map_err(file_error(std::env::temp_dir()))?
@@ -141,7 +141,7 @@ fn content(raw: &RawInput) -> Result<Content, CliError> {
             read.map_err(|error| invalid(format!("{}: {error}", raw.label())))?;
         }
         InputKind::Binary if binary == Some(BinaryKind::Module) => {}
-        InputKind::Scenario(_) | InputKind::Picture | InputKind::Binary => {
+        InputKind::Scenario(_) | InputKind::Picture | InputKind::Binary | InputKind::Invalid(_) => {
             raw.parse(kind)?;
         }
         InputKind::Script(_)

@@ -1,6 +1,6 @@
 //! Telling the kind of an input, whether it is a file or was pasted.
 
-use splitbrain_import::{BinaryKind, Detected, binary_kind, decode_text, detect};
+use splitbrain_import::{BinaryKind, Detected, InvalidText, binary_kind, decode_text, detect};
 
 const SEALED: &str = "https://x.org/#paxos.duel?c=N.05Q1I4I&e=1.2d66757b";
 const SCRIPT: &str = "// A lock.\nconst n = 2\nnode A { }\n";
@@ -17,6 +17,7 @@ fn kind(name: &str, bytes: impl AsRef<[u8]>) -> &'static str {
         Detected::Trace(_) => "trace",
         Detected::Picture => "picture",
         Detected::Binary => "binary",
+        Detected::Invalid(_) => "invalid",
     }
 }
 
@@ -53,7 +54,6 @@ fn the_kind_depends_neither_on_a_name_nor_on_the_encoding() {
                 format!("\u{feff}{}", text.replace('\n', "\r\n")).into_bytes(),
                 utf16(text, u16::to_le_bytes),
                 utf16(text, u16::to_be_bytes),
-                utf16(text, u16::to_le_bytes)[2..].to_vec(),
                 text.replace('\n', "\r").into_bytes(),
                 format!("```text\n{text}\n```\n").into_bytes(),
             ];
@@ -88,30 +88,28 @@ fn a_picture_stands_for_its_link() {
     assert_eq!(detect("a.svg", svg), Detected::Link("paxos?n=3&p=1".into()));
     assert_eq!(kind("a.svg", "<svg>\n</svg>"), "picture");
     assert_eq!(kind("a.png", b"\x89PNG\r\n\x1a\n"), "picture");
-    assert_eq!(kind("a.bin", (0..=255).collect::<Vec<u8>>()), "binary");
+    assert_eq!(kind("a.bin", (0..=255).collect::<Vec<u8>>()), "invalid");
 }
 
 #[test]
 fn text_is_decoded_without_its_byte_order_mark() {
-    let bytes: [&[u8]; 4] = [
-        b"\xef\xbb\xbfcaf\xc3\xa9",
-        b"caf\xe9",
-        b"\xef\xbb\xbfcaf\xe9",
-        b"\xff\xfec\0a\0f\0\xe9\0",
-    ];
-    for bytes in bytes {
-        assert_eq!(decode_text(bytes).as_deref(), Some("café"), "{bytes:?}");
+    for bytes in
+        [&b"\xef\xbb\xbfcaf\xc3\xa9"[..], b"\xff\xfec\0a\0f\0\xe9\0", b"\xfe\xff\0c\0a\0f\0\xe9"]
+    {
+        assert_eq!(decode_text(bytes).as_deref(), Ok("café"), "{bytes:?}");
     }
-    assert_eq!(decode_text(b"key\0a").as_deref(), Some("key\0a"));
 }
 
 #[test]
-fn utf16_needs_no_byte_order_mark() {
-    for text in ["café\n", "节点一号机器\n节点二号机器\n", "узел\nсеть\n", "ab", LOG]
-    {
-        for unit in [u16::to_le_bytes, u16::to_be_bytes] {
-            assert_eq!(decode_text(&utf16(text, unit)[2..]).as_deref(), Some(text));
-        }
+fn no_encoding_is_guessed() {
+    for (bytes, line) in [
+        (&b"caf\xe9"[..], 1),
+        (b"\xef\xbb\xbf\xef\xbf\xbd\r\ncaf\xe9", 2),
+        (b"a\rb\r\x80", 3),
+        (b"\xff\xfea\0\n\0\0\xd8", 2),
+        (&utf16("a\nb\n", u16::to_le_bytes)[2..], 1),
+    ] {
+        assert_eq!(decode_text(bytes), Err(InvalidText { line }), "{bytes:?}");
     }
 }
 
@@ -120,13 +118,12 @@ fn every_line_keeps_its_number() {
     for (file, text) in [
         (&b"\xef\xbb\xbfa\rb\r"[..], "a\nb\n"),
         (b"a\n\xef\xbb\xbfb\n", "a\nb\n"),
-        (b"\x93a\x94 \x80", "“a” €"),
         (b"\n```text\r\na\r\n```\r\n", "\n\na\r\n"),
         (b"~~~~\n```\n~~~~", "\n```\n"),
         (b"```\na\n```\n```\nb\n```", "```\na\n```\n```\nb\n```"),
         (b"```splitbrain\npaxos\n```", "```splitbrain\npaxos\n```"),
     ] {
-        assert_eq!(decode_text(file).as_deref(), Some(text));
+        assert_eq!(decode_text(file).as_deref(), Ok(text));
     }
 }
 

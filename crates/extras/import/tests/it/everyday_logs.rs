@@ -183,8 +183,7 @@ mod thorough {
     fn logs_are_read_in_other_encodings_and_with_zeros() {
         let log = "café\na {\"a\":1}\nanswers\nb {\"a\":1,\"b\":1}\n";
         let units = || [0xfeff].into_iter().chain(log.encode_utf16());
-        let files: [Vec<u8>; 4] = [
-            log.chars().map(|c| c as u8).collect(),
+        let files: [Vec<u8>; 3] = [
             units().flat_map(u16::to_le_bytes).collect(),
             units().flat_map(u16::to_be_bytes).collect(),
             [&[0; 20], log.as_bytes(), &[0; 20]].concat(),
@@ -194,7 +193,6 @@ mod thorough {
             assert_eq!(messages(&trace), ["a: café -> b: answers"]);
             assert_eq!(remarks(&trace), "");
         }
-        assert_eq!(Source::of("a.bin", &(0..=255).collect::<Vec<u8>>()), None);
         let mut long = log.as_bytes().to_vec();
         long.resize(TRACE_BYTES_MAX + 1, 0);
         let error = Source::of("a.log", &long).expect("a log").read().expect_err("too long");

@@ -1,5 +1,6 @@
 //! Opening the page of imported histories, by its address or with a file.
 
+use splitbrain_import::DecodedFile;
 use splitbrain_render::input::InputKind;
 
 use std::cell::RefCell;
@@ -15,7 +16,7 @@ use crate::state::msg::Cmd;
 pub const ADDRESS: &str = splitbrain_render::destination::HISTORY;
 
 /// A file, with its name.
-pub type File<'a> = (&'a str, &'a [u8]);
+pub type File<'a> = (&'a str, DecodedFile<'a>);
 
 pub fn open(model: &mut Model, files: &[File]) -> Vec<Cmd> {
     // Back returns to what a file replaces, unless that is the empty page.
@@ -59,7 +60,7 @@ pub fn is_history(model: &Model, file: &InputKind) -> bool {
     match file {
         InputKind::History(_) => true,
         InputKind::Scenario(text) => takes_any && !text.contains("\"scenario\""),
-        InputKind::Trace(_) | InputKind::Binary => takes_any,
+        InputKind::Trace(_) | InputKind::Invalid(_) => takes_any,
         _ => false,
     }
 }

@@ -5,7 +5,7 @@ use std::ops::{Deref, Range};
 use std::rc::Rc;
 
 use splitbrain_base::lang::LocalizedText;
-use splitbrain_import::decode_text;
+use splitbrain_import::DecodedFile;
 use splitbrain_import::history::read::{FileReader, Files, HISTORY_BYTES_MAX, Options, Outcomes};
 use splitbrain_import::history::view::judging::Judging;
 use splitbrain_import::history::view::levels::LevelStatus;
@@ -20,6 +20,7 @@ use crate::features::imported_history::examples::EXAMPLES;
 use crate::features::imported_history::open::File;
 use crate::features::imported_history::search::next_of;
 use crate::features::imported_history::strings as words;
+use crate::features::notices::problems::sentence;
 use crate::state::imported_file::ImportedFile;
 use crate::state::imported_history::{HistoryMsg, HistoryPage};
 use crate::state::msg::Cmd;
@@ -299,16 +300,16 @@ impl Opened {
     }
 }
 
-/// Decodes the files as text, within the size limit. Files of the same name are numbered, because
+/// The texts of the files, within the size limit. Files of the same name are numbered, because
 /// browsers don't reveal their folders.
 fn decode(files: &[File]) -> Result<Files, LocalizedText> {
-    if files.iter().map(|(_, bytes)| bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
+    if files.iter().map(|(_, file)| file.bytes.len()).sum::<usize>() > HISTORY_BYTES_MAX {
         return Err(words::too_long(HISTORY_BYTES_MAX >> 20));
     }
-    let decoded = files.iter().zip(1..).map(|((name, bytes), number)| {
+    let decoded = files.iter().zip(1..).map(|((name, file), number)| {
         let is_unique = files.iter().filter(|(other, _)| other == name).count() == 1;
         let name = if is_unique { name.to_string() } else { format!("{name} #{number}") };
-        let text = decode_text(bytes).ok_or_else(|| words::not_text(&name))?;
+        let text = file.valid_content().map_err(|error| sentence(&error.refusal(&name)))?;
         Ok((name, text.into_owned()))
     });
     Ok(Files::new(decoded.collect::<Result<Vec<_>, LocalizedText>>()?))
@@ -338,7 +339,7 @@ impl HistoryPage for Opened {
         match msg {
             HistoryMsg::ExampleOpened { example } => {
                 if let Some(example) = EXAMPLES.get(example) {
-                    self.open(&[(example.file, example.text.as_bytes())]);
+                    self.open(&[(example.file, DecodedFile::of_text(example.text))]);
                 }
             }
             HistoryMsg::OptionSet { name, value } => {

@@ -86,10 +86,6 @@ pub fn too_long(megabytes: usize) -> LocalizedText {
     )
 }
 
-pub fn not_text(name: &str) -> LocalizedText {
-    both(format!("{name} is not text."), format!("{name} 不是文本文件。"))
-}
-
 pub fn summary(operations: usize, clients: usize, keys: usize, open: usize, lang: Lang) -> String {
     let s = if keys == 1 { "" } else { "s" };
     text!(

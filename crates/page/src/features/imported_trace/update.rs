@@ -11,13 +11,14 @@ use splitbrain_import::trace::view::{ImportedTracePlayer, first_moment};
 use splitbrain_presentation::player::{Moment, Player};
 use splitbrain_sim::time::Time;
 
+use crate::features::imported_history::open::File;
 use crate::features::imported_trace::reading::{Read, preview, read};
 use crate::features::notices::problems::sentence;
 use crate::features::open::{fail, reset_session, show_runs};
 use crate::features::selection;
 use crate::state::imported_trace::{ImportedTrace, ImportedTraceMsg, Replay, Search};
 use crate::state::model::{Model, Run, RunSource};
-use crate::state::msg::{Cmd, NamedFile};
+use crate::state::msg::Cmd;
 use crate::state::panels::TimelineView;
 use crate::state::selection::Selection;
 
@@ -30,8 +31,8 @@ pub fn open(model: &mut Model, linked: TraceLink, options: Options) -> Vec<Cmd> 
 }
 
 /// Opens several files as one trace.
-pub fn open_files(model: &mut Model, files: &[NamedFile]) -> Vec<Cmd> {
-    match Source::of_files(files) {
+pub fn open_files(model: &mut Model, files: &[File]) -> Vec<Cmd> {
+    match Source::of_decoded_files(files) {
         Ok(source) => open(model, TraceLink { source, ..TraceLink::default() }, Options::default()),
         Err(error) => fail(model, sentence(&error.message()), None, ""),
     }

@@ -12,13 +12,6 @@ pub fn not_opened() -> LocalizedText {
     LocalizedText::new("This could not be opened", "无法打开")
 }
 
-pub fn read_as_latin1(file: &str) -> LocalizedText {
-    localized!(
-        "{file} is not valid UTF-8, so the invalid bytes were read as Latin-1.",
-        "{file} 不是有效的 UTF-8，其中的无效字节已按 Latin-1 读取。"
-    )
-}
-
 pub fn changed_run(theirs: u32, ours: u32) -> LocalizedText {
     localized!(
         "This run differs from the one that was shared: the link is from engine {theirs}, \

@@ -5,7 +5,7 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_base::localized;
 use splitbrain_catalog as catalog;
-use splitbrain_import::{decode_text, is_latin1};
+use splitbrain_import::DecodedFile;
 use splitbrain_render::destination::Destination;
 use splitbrain_render::input::{InputKind, is_surely_trace};
 use splitbrain_scenario::address::payload_of;
@@ -34,6 +34,7 @@ pub fn takes(model: &Model, kind: &InputKind, name: &str) -> bool {
         _ if model.place != Place::Servers => return false,
         InputKind::Link(text) => is_link(text),
         InputKind::Trace(source) => is_surely_trace(name, &source.text),
+        InputKind::Invalid(_) => false,
         InputKind::Scenario(text) => return !text.contains("\"scenario\""),
         _ => return false,
     };
@@ -47,7 +48,7 @@ pub fn takes_all(model: &Model, files: &[File], kinds: &[InputKind]) -> bool {
         return all.all(|((name, _), kind)| takes(model, kind, name));
     }
     let is_list = |kind: &InputKind| matches!(kind, InputKind::Servers(_));
-    kinds.iter().any(is_list) && all.all(|((_, bytes), kind)| is_list(kind) || has_keys(bytes))
+    kinds.iter().any(is_list) && all.all(|((_, file), kind)| is_list(kind) || has_keys(file))
 }
 
 fn is_link(text: &str) -> bool {
@@ -60,7 +61,7 @@ fn is_link(text: &str) -> bool {
 }
 
 /// Whether a text that was meant for no particular field is servers rather than keys.
-fn may_be_list((name, bytes): File, text: &str) -> bool {
+fn may_be_list(name: &str, file: &DecodedFile, text: &str) -> bool {
     let is_host = |line: &str| line.trim().chars().all(|c| c.is_alphanumeric() || ".-".contains(c));
     // Keys in Base64, and URLs, have such signs too.
     let is_setting = |line: &str| {
@@ -70,17 +71,13 @@ fn may_be_list((name, bytes): File, text: &str) -> bool {
     let are_hosts = || text.lines().nth(BARE_HOSTS_MAX).is_none() && text.lines().all(is_host);
     let lines = text.split_whitespace().take(LINES_LOOKED_AT);
     let are_settings = lines.clone().filter(|it| is_setting(it)).count() * 2 >= lines.count();
-    !name.contains("keys") && (!has_keys(bytes) || are_hosts() || are_settings)
-}
-
-fn has_servers(bytes: &[u8]) -> bool {
-    decode_text(bytes).is_some_and(|text| is_servers(&text))
+    !name.contains("keys") && (!has_keys(file) || are_hosts() || are_settings)
 }
 
 /// Whether each line is one word, and not JSON.
-fn has_keys(bytes: &[u8]) -> bool {
+fn has_keys(file: &DecodedFile) -> bool {
     let is_key = |line: &str| !line.trim().contains(char::is_whitespace) && !line.contains("{\"");
-    decode_text(bytes).is_some_and(|text| text.lines().take(LINES_LOOKED_AT).all(is_key))
+    file.content().lines().take(LINES_LOOKED_AT).all(is_key)
 }
 
 /// The field that a file was chosen for. Pasted text has no name.
@@ -140,19 +137,22 @@ fn lists_and_keys(
 ) -> Result<(Vec<String>, Option<String>), LocalizedText> {
     let (mut lists, mut keys) = (Vec::new(), Vec::new());
     // Beside files that surely have servers, bare words are keys.
-    let has_list = files.iter().any(|(_, bytes)| has_servers(bytes));
-    for (name, bytes) in files {
-        let text = decode_text(bytes).unwrap_or_default().into_owned();
-        let guess = || {
-            is_servers(&text) || !(has_list && has_keys(bytes)) && may_be_list((name, bytes), &text)
-        };
+    let has_list = files.iter().any(|(_, file)| is_servers(&file.content()));
+    for (name, file) in files {
+        let text = file.content().into_owned();
+        let guess =
+            || is_servers(&text) || !(has_list && has_keys(file)) && may_be_list(name, file, &text);
         if chosen.map_or_else(guess, |field| field != Field::Keys) {
             check_length(&text)?;
+            if let Some(invalid) = file.invalid {
+                return Err(invalid.refusal(name));
+            }
             lists.push(text);
-        } else if is_latin1(bytes) {
+        } else if let Some(invalid) = file.invalid {
             return Err(localized!(
-                "the keys in {name} are not UTF-8; splitbrain moved hashes them as the bytes they are",
-                "{name} 中的键不是 UTF-8；splitbrain moved 可以按原始字节哈希它们"
+                "{}; splitbrain moved hashes keys as the bytes they are",
+                "{}；splitbrain moved 可以按原始字节对键做哈希",
+                invalid.fact(name)
             ));
         } else {
             keys.push(text);

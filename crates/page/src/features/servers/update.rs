@@ -3,6 +3,7 @@
 use std::mem::{replace, take};
 use std::rc::Rc;
 
+use ::csv::{QuoteStyle, WriterBuilder};
 use splitbrain_servers::keys::{self, Keys};
 use splitbrain_servers::link::ADDRESS;
 use splitbrain_servers::method::Method;
@@ -149,13 +150,14 @@ fn look_up(servers: &mut Servers) {
 
 /// Writes the moved keys. Every cell is quoted, which tells a reader that `007` is no number.
 fn csv(tally: &Tally, keys: &Keys) -> String {
-    let cell =
-        |text: &str| String::from_utf8_lossy(&keys::cell(text.as_bytes())).replace('"', "\"\"");
-    let server = |id| cell(tally.change.membership.address(id));
-    let mut csv = String::from("key,from,to\n");
+    let header = Vec::from("key,from,to\n");
+    let mut writer = WriterBuilder::new().quote_style(QuoteStyle::Always).from_writer(header);
+    let server = |id| tally.change.membership.address(id);
     for (key, owners) in tally.moved(keys) {
-        let (key, from, to) = (cell(key), server(owners.from), server(owners.to));
-        csv += &format!("\"{key}\",\"{from}\",\"{to}\"\n");
+        let cells = [key, server(owners.from), server(owners.to)];
+        let cells = cells.map(|text| keys::cell(text.as_bytes()));
+        writer.write_record(cells).expect("a vector takes any bytes");
     }
-    csv
+    let bytes = writer.into_inner().expect("a vector takes any bytes");
+    String::from_utf8_lossy(&bytes).into_owned()
 }

@@ -221,8 +221,7 @@ pub fn linked_image(title: &str, [light, dark]: &[String; 2], link: &str) -> Str
 
 /// The text escaped for HTML, also where Vue or MDX reads braces.
 fn escaped(text: &str) -> String {
-    let text = text.replace('&', "&amp;").replace('"', "&quot;").replace('{', "&#123;");
-    text.replace('<', "&lt;").replace('>', "&gt;")
+    html_escape::encode_double_quoted_attribute(text).replace('{', "&#123;")
 }
 
 #[cfg(test)]

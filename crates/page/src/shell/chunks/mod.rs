@@ -21,6 +21,7 @@ use splitbrain_catalog as catalog;
 use splitbrain_catalog::own_scripts::MISTAKES;
 use splitbrain_draw::figure::Drawings;
 use splitbrain_draw::spacetime::WindowRequest;
+use splitbrain_import::DecodedFile;
 use splitbrain_presentation::dyn_protocol::DynProtocol;
 use splitbrain_presentation::playback::deferred::{Analysis, Deferred, Inspection};
 use splitbrain_presentation::player::LocalizedText;
@@ -56,6 +57,7 @@ use crate::ui::derived;
 use crate::ui::glossary::{Define, Glossary};
 
 type Css = &'static str;
+type Decode = fn(&[u8]) -> DecodedFile<'_>;
 
 /// Style sheets that come with a chunk, and not with the first download.
 macro_rules! styles {
@@ -280,6 +282,9 @@ chunk! {
         export: imported_trace::export::export,
         run: imported_trace::open::run,
     };
+
+    /// The decoder of files that are not UTF-8. Its library brings the tables of all encodings.
+    pub static DECODER: Decode = "decoder" of splitbrain_import::decode;
 
     /// The editor of text scenarios.
     pub static TEXT: Text = "text" of Text {

@@ -164,7 +164,7 @@ pub struct TraceImport {
     pub file: fn(&imported_trace::ImportedTrace) -> ImportedFile,
     pub reopen: Reopen,
     pub open_source: Update<Source>,
-    pub open_files: fn(&mut Model, &[NamedFile]) -> Vec<Cmd>,
+    pub open_files: fn(&mut Model, &[history::File]) -> Vec<Cmd>,
     pub update: Update<imported_trace::ImportedTraceMsg>,
     pub link: fn(&imported_trace::ImportedTrace) -> Result<String, LocalizedText>,
     pub export: ExportTrace,

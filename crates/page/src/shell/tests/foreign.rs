@@ -82,15 +82,22 @@ fn a_note_names_a_control_and_no_flag() {
 }
 
 #[test]
-fn a_guessed_encoding_is_said() {
-    let history = b"{:process 0 :type :invoke :f :write :value \"caf\xe9\"}\n";
-    for bytes in [&b"caf\xe9\nc {\"c\":1}\n"[..], history] {
+fn only_a_log_opens_with_invalid_bytes() {
+    let read = |bytes: &[u8]| {
         let mut model = opened("paxos.peace");
         update(&mut model, Msg::FileRead { name: "old.log".to_string(), bytes: bytes.to_vec() });
-        let banner = model.notices.banner.as_ref().expect("a banner");
-        assert!(banner.en.starts_with("old.log is not valid UTF-8"), "{banner:?}");
-        dropped(&mut model, LOG);
-        assert_eq!(model.notices.banner, None);
+        model
+    };
+    let mut model = read(b"caf\xe9\nc {\"c\":1}\n");
+    let banner = model.notices.banner.as_ref().expect("a banner");
+    assert!(banner.en.starts_with("Line 1 of old.log is not text in UTF-8"), "{banner:?}");
+    dropped(&mut model, LOG);
+    assert_eq!(model.notices.banner, None);
+
+    let history = b"\n{:process 0 :type :invoke :f :write :value \"caf\xe9\"}\n";
+    for bytes in [&history[..], b"scenario commit\nnote caf\xe9\n"] {
+        let problem = format!("{:?}", read(bytes).notices.problem);
+        assert!(problem.contains("Line 2 of old.log") && problem.contains("as UTF-8"), "{problem}");
     }
 }
 

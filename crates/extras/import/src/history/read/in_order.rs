@@ -103,7 +103,7 @@ impl OrderedReader {
 
     /// Reads the next whole lines of the file. `None` means that it gives up.
     pub fn read(&mut self, lines: &[u8]) -> Option<()> {
-        let text = decode_text(lines).filter(|text| text.as_bytes() == lines)?;
+        let text = decode_text(lines).ok().filter(|text| text.as_bytes() == lines)?;
         if self.next_line == 1 && !maps::begins_with_maps(&text) {
             return None;
         }

@@ -103,11 +103,7 @@ impl Calls {
         }
         result = fields.take_as(Field::Result, &["value", "val", "result"])?.or(result);
         statuses.extend(errors(fields)?);
-        let is_found = flag(&mut fields.map, &["exists", "found"]);
-        if is_found.is_some() && function == "delete" {
-            fields.source.leave_out(Omitted::Responses(function.clone()), fields.location.line);
-            result = None;
-        } else if is_found == Some(false) {
+        if is_missing(fields, &function) {
             result = Some(Form::Nil);
         }
         let is_unknown = flag(&mut fields.map, &["unknown", "timeout"]) == Some(true);
@@ -227,6 +223,15 @@ impl Calls {
             )
         }));
     }
+}
+
+/// Whether an output says that the key was not found. A delete's answer is left out of the check.
+fn is_missing(fields: &mut Fields, function: &str) -> bool {
+    let is_found = flag(&mut fields.map, &["exists", "found"]);
+    if is_found.is_some() && function == "delete" {
+        fields.source.leave_out(Omitted::Responses(function.into()), fields.location.line);
+    }
+    is_found == Some(false)
 }
 
 /// Takes the error and the status out of a map, if they are set.

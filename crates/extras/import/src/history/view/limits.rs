@@ -89,6 +89,11 @@ impl Cause {
     }
 }
 
+fn unread_field(line: u32, places: &Places) -> LocalizedText {
+    let line = places.line(line);
+    localized!("the write on {} has a field that was not read.", "{}的写入中有未读取的字段。", line)
+}
+
 impl Open {
     /// Converts the judge's result. `place` maps the judge's index of an operation to its index in
     /// the history.
@@ -187,11 +192,7 @@ impl Open {
             }
             Cause::NoFinalRead => localized!("no final read succeeded.", "没有任何最终读取成功。"),
             Cause::Skipped { line } => skipped::in_words(None, line, places),
-            Cause::UnreadField { line } => localized!(
-                "the write on {} has a field that was not read.",
-                "{}的写入中有未读取的字段。",
-                places.line(line)
-            ),
+            Cause::UnreadField { line } => unread_field(line, places),
         }
     }
 }

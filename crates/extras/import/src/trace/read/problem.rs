@@ -5,6 +5,7 @@ use std::fmt;
 use splitbrain_base::lang::{LocalizedText, StaticText};
 use splitbrain_base::localized;
 
+use crate::encoding::InvalidText;
 use crate::trace::read::options::Setting;
 use crate::trace::read::pattern::{PatternError, PatternProblem, TooSlow};
 use crate::trace::read::text_json::{JsonFault, Wanted};
@@ -96,6 +97,11 @@ pub enum Problem {
     /// One of several files is something else, such as a scenario.
     NotATrace {
         file: String,
+    },
+    /// One of several files is no log, and not valid text.
+    NotText {
+        file: String,
+        invalid: InvalidText,
     },
 }
 
@@ -232,6 +238,7 @@ impl Problem {
                 "{file} is not a trace, so it can't be opened with other files",
                 "{file} 不是轨迹，不能与其他文件一起打开"
             ),
+            Problem::NotText { file, invalid } => invalid.refusal(file),
             other => other.format_message().unwrap_or_else(|| other.clock_message()),
         }
     }

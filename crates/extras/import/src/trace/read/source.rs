@@ -6,8 +6,8 @@ use std::rc::Rc;
 use splitbrain_scenario::file;
 use splitbrain_scenario::link::repair::sealed_link_in;
 
-use crate::detect::{Detected, detect};
-use crate::encoding::decode_log;
+use crate::detect::{Detected, detect_decoded};
+use crate::encoding::{DecodedFile, decode};
 use crate::trace::read::formats::{self, Input, PATTERN, Rule};
 use crate::trace::read::limits::{EACH, TRACE_BYTES_MAX};
 use crate::trace::read::log::header;
@@ -41,16 +41,21 @@ pub struct Source {
 }
 
 impl Source {
-    /// Makes a source of a file's content; `None` for a scenario file or a link, or if the file is
-    /// not text.
+    /// Makes a source of a file's content; `None` for a scenario file or a link. Invalid bytes
+    /// are replaced: [`detect`](crate::detect()) tells whether a file may have any.
     pub fn of(name: &str, bytes: &[u8]) -> Option<Source> {
-        let mut text = decode_log(bytes)?;
+        Source::of_decoded(name, &decode(bytes))
+    }
+
+    /// Like [`Source::of`], for a file that has been decoded.
+    pub fn of_decoded(name: &str, file: &DecodedFile) -> Option<Source> {
+        let (bytes, mut text) = (file.bytes, file.log_content());
         // Of a file that is too long only the beginning is here, which must not pass for the whole.
         if bytes.len() > TRACE_BYTES_MAX && text.len() < bytes.len() {
             let blanks = " ".repeat(bytes.len() - text.len());
             text.to_mut().push_str(&blanks);
         }
-        let content = text.trim_start_matches('\u{feff}').trim();
+        let content = text.trim();
         let is_json = content.starts_with(['{', '[']) || content == "null";
         // A link has a single line.
         let is_text = content.contains(['\n', '\r']);
@@ -71,11 +76,18 @@ impl Source {
 
     /// Several files, given as names and contents, as one trace.
     pub fn of_files(files: &[(String, Vec<u8>)]) -> Result<Source, TraceError> {
-        let sources = files.iter().map(|(name, bytes)| {
-            let max = TRACE_BYTES_MAX;
-            let file = name.clone();
-            match detect(name, bytes) {
-                _ if bytes.len() > max => Err(Problem::TooLong { bytes: bytes.len(), max }),
+        let decoded = Vec::from_iter(files.iter().map(|(name, bytes)| (&**name, decode(bytes))));
+        Source::of_decoded_files(&decoded)
+    }
+
+    /// Like [`Source::of_files`], for files that have been decoded.
+    pub fn of_decoded_files(files: &[(&str, DecodedFile)]) -> Result<Source, TraceError> {
+        let sources = files.iter().map(|(name, decoded)| {
+            let (bytes, max) = (decoded.bytes.len(), TRACE_BYTES_MAX);
+            let file = name.to_string();
+            match detect_decoded(name, decoded) {
+                _ if bytes > max => Err(Problem::TooLong { bytes, max }),
+                Detected::Invalid(invalid) => Err(Problem::NotText { file, invalid }),
                 Detected::Trace(source) => Ok(source),
                 // A node may have logged a single line, or nothing.
                 Detected::Link(text) if sealed_link_in(&text).is_none() => {
