@@ -15,7 +15,7 @@
 //! | [`INCIDENTS`] | the stories that retell an outage, a bug or an analysis of a real system |
 //! | [`EXPERIMENT_PATH`] | the stories that lead from single runs to experiments |
 //! | [`RULE_RUNS`] | a line for each rule: protocol, key, link and the optional effect |
-//! | [`RULE_SEARCHES`] | a line for each search of a `searches.txt`: link, budget and start in ms |
+//! | [`RULE_SEARCHES`] | a line for each search of a `searches.txt`: link, budget, start, states |
 //! | [`SETTING_VALUES`] | a line for each value that only one setting has: `lock kind=redlock` |
 //! | [`EXPLORATIONS`] | what `explore` checks for a bare protocol |
 //! | [`STORY_INDEX`] | a line for each section of the gallery and for each of its stories |

@@ -148,12 +148,13 @@ fn unshown(rule: &RuleOff, scenario: &ValidScenario) -> Caution {
         "{key}={value} turns off “{}”, but these requests and faults show no violation",
         title.en
     );
-    if let Some(RuleSearch { link, budget, from_ms, .. }) =
+    if let Some(RuleSearch { link, budget, from_ms, states_max, .. }) =
         catalog::rule_search(scenario.info(), rule)
     {
         text += &format!("; this search does: splitbrain explore '{link}'");
         text.extend((!budget.is_empty()).then(|| format!(" --budget {budget}")));
         text.extend(from_ms.map(|ms| format!(" --from {ms}")));
+        text.extend(states_max.map(|states| format!(" --limit {states}")));
     }
     warning("rule-off", text)
 }

@@ -142,11 +142,25 @@ export default [
       await dialog(tab, "commit?alone=abort&q=5-0-t1a2b30");
       await bounds(tab);
       await tab.click(WITHIN);
-      await card(tab, "all gone through", (text) => text.includes("✓ Holds with"));
+      await card(tab, "all gone through", (text) => /^Holds with no faults, for 1 request.*a rule is off/.test(text));
+      await axe(tab);
       await tab.click(`${DIALOG} >> role=button|timeout`);
       await card(tab, "a violation", (text) => text.includes("Violated in 11 steps"));
       await axe(tab);
       await noOverflow(tab, "the dialog");
+    },
+  },
+  {
+    name: "explore: a rule that the run's requests can't show offers the search that does",
+    async run(tab) {
+      await dialog(tab, "paxos?one=break");
+      await bounds(tab);
+      await tab.click(WITHIN);
+      await card(tab, "no tick", (text) => text.includes("“One value per ballot” is off"));
+      await tab.click(`${DIALOG} >> role=button|Search a scenario that needs this rule`);
+      await card(tab, "a violation", (text) => text.includes("for 2 requests") && text.includes("Open counterexample"));
+      await tab.click(OPEN);
+      await reach(tab, "the run", (now) => now.finished && now.violations.length > 0);
     },
   },
   {

@@ -347,7 +347,9 @@ fn each_row_is_offered_for_its_own_rule() {
         assert!(matches!(&offered(link)[..], [search] if search.contains(pair)), "{link}");
     }
     assert!(offered("paxos?n=5&q1=2")[0].contains("q1=1"));
-    for link in ["raft", "raft?prevote=off", "raft?sticky=off", "raft?vote=members"] {
+    for link in
+        ["raft", "raft?prevote=off", "raft?sticky=off", "raft?vote=members", "raft?reads=lease"]
+    {
         assert_eq!(offered(link), [""; 0], "{link}");
     }
 }

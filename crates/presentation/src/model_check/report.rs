@@ -68,6 +68,8 @@ pub struct RuleSearch {
     pub budget: String,
     /// The search starts after so much of the scenario's own run.
     pub from_ms: Option<u32>,
+    /// The limit at which random runs take over, if the violation needs running clocks.
+    pub states_max: Option<u32>,
 }
 
 /// The bounds and the size of a check's searches, which its report does not hold.

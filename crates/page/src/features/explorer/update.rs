@@ -84,7 +84,9 @@ fn search_rule(model: &mut Model, position: usize) -> Option<Vec<Cmd>> {
         events = player.events_until(Time::from_ms(ms.into()));
     }
 
-    let draft = Draft { budget: search.budget.parse().ok()?, is_of_rule: true, ..Draft::default() };
+    let mut draft =
+        Draft { budget: search.budget.parse().ok()?, is_of_rule: true, ..Draft::default() };
+    draft.limits.states = search.states_max.map_or(draft.limits.states, u64::from);
     Some(search_link(model, draft, events, Some(search.link)))
 }
 

@@ -97,11 +97,9 @@ fn checked_once(link: &str) -> Page {
 
 #[test]
 fn a_rule_that_is_off_gets_no_tick_but_the_search_that_shows_it() {
-    for (link, violated) in [
-        ("paxos?store=none", "Stability"),
-        ("raft?clients=1&reads=follower&q=none", "Lineariz"),
-        ("register?n=3&r=1&q=none", "Lineariz"),
-    ] {
+    for (link, violated) in
+        [("commit?n=2&alone=commit", "Validity"), ("chain?lease=off&q=none", "Lineariz")]
+    {
         let page = checked_once(link);
         let document = page.document();
         document.assert_says("dialog .verdict", "^[^✓]*request.*a rule is off");
@@ -139,6 +137,21 @@ mod thorough {
         assert!(document.texts("a").iter().any(|link| link.starts_with("Next: Exercise 4")));
         document.assert_says(".search-box", "^[^✓]*not checked · it may depend on the time");
         document.assert_says(".exercise .solved", "^Accepted, but not proved");
+    }
+
+    #[test]
+    fn the_search_for_a_rule_that_needs_time_runs_the_clocks() {
+        for link in [
+            "lock?margin=0&q=none",
+            "lock?ephemeral=off&q=none",
+            "register?tag=clock&q=none",
+            "raft?transfer=lease&q=none",
+        ] {
+            let page = checked_once(link);
+            page.send(ExplorerMsg::RuleSearched { position: 0 });
+            page.finish_check();
+            page.document().assert_says("dialog .result .primary", "Open counterexample");
+        }
     }
 
     #[test]
