@@ -159,11 +159,7 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
     let mut sides = open_sides_with_few_snapshots(&scenario).map_err(invalid(start.name))?;
     let scenario = grown(scenario, &mut sides, latest).to_scenario();
     if !resolver.agrees_with(&*sides[0].player) {
-        return Err(start.name.error(localized!(
-            "On this network, no timed faults give the run of these steps. Use one with latency \
-             and without random loss.",
-            "在这个网络上，无法用定时故障重现这些步骤的运行。请改用有延迟且没有随机丢失的网络。"
-        )));
+        return Err(start.name.error(unrepeatable()));
     }
     let scenario = ValidScenario::sorted(scenario, &catalog::protocols());
     let scenario = scenario.map_err(invalid(start.name))?;
@@ -212,6 +208,14 @@ fn follow(start: &Start, steps: &[ParsedStep], is_whole: bool) -> Result<Resolve
         origins,
         castings: resolver.castings,
     })
+}
+
+fn unrepeatable() -> LocalizedText {
+    localized!(
+        "On this network, no timed faults give the run of these steps. Use one with latency \
+         and without random loss.",
+        "在这个网络上，无法用定时故障重现这些步骤的运行。请改用有延迟且没有随机丢失的网络。"
+    )
 }
 
 /// Why `expect predictions` is not met by so many predictions, if it is not.

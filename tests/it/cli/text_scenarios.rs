@@ -1,5 +1,7 @@
 //! Commands take a scenario as text.
 
+use splitbrain::scenario::text::link_with_text;
+
 use std::fs;
 
 use super::commands::{printed, refused, splitbrain};
@@ -54,7 +56,11 @@ fn sweep_keeps_the_roles_of_a_text_and_refuses_the_times_of_one_seed() {
     assert!(report.contains("cL&") && report.contains("measure=failover"), "{report}");
     assert!(status_and_output(&["render", "--", "-?runs=4"], text).1.contains("cL&amp;"));
 
-    let error = refused(&["sweep", "--", "-?runs=4"], &text.replace("1s", "until any sends"));
+    let shared = link_with_text(printed(&["link", "encode", "-"], text).trim(), text);
+    assert!(printed(&["sweep", "--json", &format!("{shared}&runs=4")], "").contains("cL&"));
+
+    let error =
+        refused(&["sweep", "--", "-?runs=4"], &text.replace("1s", "until any sends\nwait 1s"));
     assert!(error.contains(":2: An experiment can’t repeat “wait until any sends”"), "{error}");
 }
 

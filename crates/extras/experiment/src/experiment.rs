@@ -3,10 +3,11 @@
 use splitbrain_base::lang::LocalizedText;
 use splitbrain_presentation::measures::Measure;
 use splitbrain_presentation::player::ClusterInfo;
+use splitbrain_presentation::request_form::Entry;
 use splitbrain_scenario::annotation::is_annotation;
 use splitbrain_scenario::frozen::corrected_in;
 use splitbrain_scenario::link::Provenance;
-use splitbrain_scenario::registry::ProtocolInfo;
+use splitbrain_scenario::registry::{self, ProtocolInfo};
 use splitbrain_scenario::scenario::{Scenario, Story};
 use splitbrain_scenario::validate::{ScenarioError, ValidScenario};
 use splitbrain_scenario::writer_names::WriterNames;
@@ -14,7 +15,6 @@ use splitbrain_scenario::writer_names::WriterNames;
 use crate::chaos::Chaos;
 use crate::goal::Goal;
 use crate::load::Load;
-use crate::template::without_own_story;
 
 /// The number of runs of each setting, unless the link has `runs`.
 pub const RUNS_DEFAULT: u32 = 1_000;
@@ -89,11 +89,19 @@ impl Experiment {
         Ok(ValidScenario::new(scenario, infos)?.with_names(&self.names, infos))
     }
 
-    /// Returns a cluster with the writer's names in place of ids.
+    /// Returns a cluster with the writer's names in place of ids and accounts.
     pub fn named_cluster(&self, mut cluster: ClusterInfo) -> ClusterInfo {
         for node in &mut cluster.nodes {
             if let Some(name) = self.names.of_node(&node.name) {
                 node.name = name;
+            }
+        }
+        for field in cluster.requests.iter_mut().flat_map(|form| &mut form.fields) {
+            let Entry::Choice(choices) = &mut field.entry else { continue };
+            for (_, choice) in choices {
+                if let Some(name) = self.names.get(&choice.en) {
+                    *choice = LocalizedText::same(name);
+                }
             }
         }
         cluster
@@ -111,4 +119,10 @@ impl Experiment {
         }
         epoch
     }
+}
+
+pub(crate) fn without_own_story(scenario: Scenario, infos: &[ProtocolInfo]) -> Scenario {
+    let entry = scenario.base.and_then(|id| registry::entry(infos, id)).map(|entry| entry.make);
+    let make = entry.or(registry::find(infos, scenario.protocol).map(|info| info.plain));
+    Scenario { story: make.map(|make| make().story).unwrap_or_default(), ..scenario }
 }

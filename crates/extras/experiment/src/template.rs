@@ -257,9 +257,3 @@ pub(crate) fn payload(
     link::encode(&experiment.named(scenario, infos)?, None, infos)
         .map_err(|error| ExperimentError::of("runs", error.message()))
 }
-
-pub(crate) fn without_own_story(scenario: Scenario, infos: &[ProtocolInfo]) -> Scenario {
-    let entry = scenario.base.and_then(|id| registry::entry(infos, id)).map(|entry| entry.make);
-    let make = entry.or(registry::find(infos, scenario.protocol).map(|info| info.plain));
-    Scenario { story: make.map(|make| make().story).unwrap_or_default(), ..scenario }
-}

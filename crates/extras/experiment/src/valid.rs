@@ -14,7 +14,7 @@ use splitbrain_sim::params::ParamKind;
 
 use crate::chaos::Chaos;
 use crate::error::ExperimentError;
-use crate::experiment::Experiment;
+use crate::experiment::{Experiment, without_own_story};
 use crate::extras::Extras;
 use crate::fixed::{self, Fixed};
 use crate::limits::Limit;
@@ -63,7 +63,7 @@ impl ValidExperiment {
     ) -> Result<ValidExperiment, ExperimentError> {
         let infos = protocols.infos();
         validate::well_formed(&experiment.scenario, infos)?;
-        experiment.scenario = template::without_own_story(experiment.scenario, infos);
+        experiment.scenario = without_own_story(experiment.scenario, infos);
         extras.aimed.sort_by_key(|timed| timed.at);
         extras.keeps_majority &= measures_of(&experiment).any(|it| it == Measure::Majority);
         extras.ties_spread &= !tied::varies(&experiment, tied::SPREAD);
@@ -263,7 +263,7 @@ fn parts(experiment: &Experiment, protocols: &dyn Protocols) -> Result<Vec<Part>
     let replaces_samples = replaces_samples(experiment, infos)?;
     let mut parts = comparison::parts(scenario, infos)?;
     for part in &mut parts {
-        part.scenario = template::without_own_story(part.scenario.clone(), infos);
+        part.scenario = without_own_story(part.scenario.clone(), infos);
         if replaces_samples {
             let clients = Clients::of(&part.scenario, protocols)?;
             part.scenario.requests.retain(|request| !clients.could_send(request));

@@ -66,6 +66,15 @@ fn each_run_crashes_its_own_leader_under_the_names_and_title_of_the_text() {
 }
 
 #[test]
+fn its_notes_name_nodes_and_accounts_as_the_text_does() {
+    let text = "scenario commit\nname C1 Orders\nname Checking Wallet\n\
+                C1: transfer 30 from Wallet to Savings";
+    let link = repeat(Source { text, ..Source::default() }).expect(text).link;
+    let notes = format!("{:?}", catalog::read_experiment(&link).expect(&link).notes());
+    assert!(notes.contains("asks Orders to transfer $30 from Wallet to Savings"), "{notes}");
+}
+
+#[test]
 fn a_step_of_one_run_is_refused_by_name() {
     for (steps, line, step) in [
         ("wait until any leads; crash S1; at 400ms; restart S1", 2, "wait until any leads"),

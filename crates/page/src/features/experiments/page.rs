@@ -16,6 +16,7 @@ use crate::features::experiments::state::State;
 use crate::features::experiments::strings as words;
 use crate::features::experiments::tuner_panel::tuner_panel;
 use crate::features::experiments::way_back::styles;
+use crate::features::notices::banner::banner;
 use crate::features::open::GALLERY;
 use crate::features::panels::header;
 use crate::state::experiments::Exit;
@@ -53,6 +54,7 @@ pub fn page(ui: &UiContext, model: &Model) -> Html {
             { styles() }
             if model.layer() == Layer::Full {
                 { top(ui, model, state) }
+                { banner(ui, model) }
                 { columns(ui, model, state) }
                 { footer(ui, model, state) }
             } else {
