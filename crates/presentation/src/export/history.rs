@@ -49,7 +49,7 @@ pub fn write(player: &dyn Player, events_max: u32) -> String {
 pub fn omission(player: &dyn Player, events_max: u32) -> Option<LocalizedText> {
     let count = player.event_count().min(events_max);
     let recorded = player.script().and_then(|script| script.transactions(count));
-    let cause = if player.lanes().whole(player.clients()).omits_keys() {
+    let cause = if player.clients().lanes().whole(player.clients().kind()).omits_keys() {
         localized!("clients use more than 256 keys", "客户端使用的键超过 256 个")
     } else if recorded?.any(|(_, so_far)| so_far.is_truncated) {
         localized!(
